@@ -20,22 +20,27 @@ import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { useElementSize } from '#ui/hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import { formatTraceLines, getTraceOutcome } from './model/text/summary.ts'
-import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
+import {
+  useCurrentTraceProblem as useCurrentFinding,
+  useTraceProblems as useFindings,
+  useTrace,
+} from './trace-context.ts'
 import type { SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/timeline/violation-markers.css'
 
-/** Describes the current event or rule violation, with a button that seeks to the next problem. */
+/** Describes the current event or rule violation, with a button that seeks to the next finding. */
 export function TraceProblemBar() {
-  const problem = useCurrentTraceProblem()
+  const finding = useCurrentFinding()
   return (
     <section
       className="live-caption"
       aria-label={tInContext('heading', 'Now')}
-      data-violation={problem?.severity}
+      data-violation={finding?.severity}
     >
-      {problem === null ? <EventCaption /> : <TraceProblemCaption problem={problem} />}
-      {problem !== null && <WhyButton onlyWhileOpen />}
-      {problem !== null && (
+      {finding === null ? <EventCaption /> : <FindingCaption finding={finding} />}
+      {/* At a finding, "Why?" appears only while its list of causes is already open. */}
+      {finding !== null && <WhyButton onlyWhileOpen />}
+      {finding !== null && (
         <Button onClick={() => showInPanel('.safety-violation:not(:empty)')}>{t('How it happened')}</Button>
       )}
       <NextFindingButton />
@@ -47,7 +52,7 @@ export function TraceProblemBar() {
 function NextFindingButton() {
   const run = useRun()
   const { result } = useTrace()
-  const findings = useTraceProblems().toSorted((a, b) => a.eventCount - b.eventCount)
+  const findings = useFindings().toSorted((a, b) => a.eventCount - b.eventCount)
   const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
   if (result === null)
     return (
@@ -57,9 +62,7 @@ function NextFindingButton() {
     )
   if (findings.length === 0)
     return (
-      <Button onClick={() => showInPanel('.trace-verdict')}>
-        {RESULT_LABELS[getTraceOutcome(result)] ?? t('See what was not checked')}
-      </Button>
+      <Button onClick={() => showInPanel('.trace-verdict')}>{getResultLabel(getTraceOutcome(result))}</Button>
     )
   // After the last finding, wrap around to the first, unless the playhead is already there.
   const next =
@@ -73,10 +76,11 @@ function NextFindingButton() {
   )
 }
 
-/** Labels of the button that opens the result of a trace without findings, unless parts of it were not checked. */
-const RESULT_LABELS: { readonly [Outcome in ReturnType<typeof getTraceOutcome>]?: string } = {
-  clean: t('No problems found'),
-  stalled: t('See how the run ended'),
+/** Returns the label of the button that opens the result of a trace without findings. */
+function getResultLabel(outcome: ReturnType<typeof getTraceOutcome>): string {
+  if (outcome === 'clean') return t('No problems found')
+  if (outcome === 'stalled') return t('See how the run ended')
+  return t('See what was not checked')
 }
 
 const SEEK_LABELS = {
@@ -117,7 +121,7 @@ export function TraceOutcomeChip() {
   )
 }
 
-/** Opens the trace panel and scrolls to `selector`, or to the top if nothing matches it. */
+/** Opens the trace panel and scrolls to `selector`, or else to the paragraph that names the current trace line. */
 function showInPanel(selector: string): void {
   const find = (part: string) => document.querySelector(`.trace-panel ${part}`)
   openAndScrollToSidePanel('trace')
@@ -126,14 +130,14 @@ function showInPanel(selector: string): void {
 }
 
 /** A caption that states which Raft rule the current trace event violates, with the offending values. */
-function TraceProblemCaption({ problem }: { problem: SeekableTraceProblem }) {
+function FindingCaption({ finding }: { finding: SeekableTraceProblem }) {
   const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
-  const { sentence, section, detail } = problem
+  const { sentence, section, detail } = finding
   const values = { time: formatMillisWithoutUnit(at), finding: sentence }
   return (
     <div className="live-caption-text">
       <p>
-        {problem.severity === 'problem'
+        {finding.severity === 'problem'
           ? tRich(
               /* id: traceViolation */ '<b>Your implementation violates a safety rule.</b> At {time} ms: {finding}',
               values,
@@ -153,9 +157,9 @@ const DEFAULT_TIMELINE_HEIGHT_PX = 190
 export function TraceProblemMarkers() {
   const run = useRun()
   const { playback, result } = useTrace()
-  const findings = useTraceProblems()
+  const findings = useFindings()
   // Also mark the first violation of each safety property in Figure 3, unless a finding already marks its line.
-  const violations = (result?.violations ?? [])
+  const propertyViolations = (result?.violations ?? [])
     .filter(({ line }) => !findings.some((finding) => finding.line === line))
     .map((violation) => ({
       ...violation,
@@ -168,15 +172,17 @@ export function TraceProblemMarkers() {
   // Moves each marker to the time in its `data-at` attribute, and unhides it while that time is in view.
   useTimelineMarkerPositions(box)
   const layout = computeTimelineLayout(height, servers)
+  // A marker's line ends at the top edge of the timeline's band of terms.
+  const markerHeight = layout.bandTop
   return (
     <div className="violation-marks" ref={box}>
-      {[...violations, ...findings].map(({ line, sentence, at, server, eventCount, severity }) => (
+      {[...propertyViolations, ...findings].map(({ line, sentence, at, server, eventCount, severity }) => (
         <button
           key={`${line} ${sentence}`}
           type="button"
           data-at={at}
           hidden
-          style={{ height: layout.bandTop }}
+          style={{ height: markerHeight }}
           data-violation={severity}
           aria-label={t('{label}: {value}', {
             label: SEEK_LABELS[severity].only,

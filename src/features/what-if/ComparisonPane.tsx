@@ -130,7 +130,7 @@ function ComparedLogs({ label, position }: { label: string; position: LogScrollP
   const { original, variant } = useRunComparison()
   const presenting = useUiState(isPresenting)
   const longest = Math.max(useStore(original.state, longestLog), useStore(variant.state, longestLog))
-  const differences = useRunDifferences(({ now }) => now.entries)
+  const differences = useRunDifferences(({ stateDiff }) => stateDiff.entries)
   const box = useRef<HTMLDivElement>(null)
   // Render again after a resize, because the font size of present mode depends on the size of the window.
   useElementSize(box, {})

@@ -24,7 +24,7 @@ const MAX_LINK_MARKS = 4
 /** Marks the servers and links that differ between the original and what-if runs, and while paused, the messages. */
 export function RingDifferenceMarkers({ scene: { layout, messages }, side }: Props) {
   const isPlaying = useRunState(({ playing }) => playing)
-  const difference = useRunDifferences(({ now }) => now)
+  const difference = useRunDifferences(({ stateDiff }) => stateDiff)
   const links = difference.links.length > MAX_LINK_MARKS ? [] : difference.links
   return (
     <g className="diff-marks">

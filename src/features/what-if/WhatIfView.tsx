@@ -76,6 +76,10 @@ const HOMEWORK_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter((id) =
   /^(time|tool|cluster|page)\./.test(id),
 )
 
+const ORIGINAL_SIDE = 0
+const VARIANT_SIDE = 1
+
+/** @param props.onExplore Opens a scenario in the main simulator. If `null`, the panes offer to keep a run instead. */
 function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf'>) {
   const comparison = useRunComparison()
   const presenting = useUiState(isPresenting)
@@ -86,7 +90,9 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
     ...(isHomework && { only: HOMEWORK_COMMANDS }),
   })
   usePresentationZoom()
-  const activity = usePresenterActivity()
+  // On a presented question's slide, CSS uses this to hide the controls while the presenter is not using the pointer.
+  const presenterActivity = usePresenterActivity()
+  // `getAskedQuestion` reads the UI state itself, so the selector needs no argument.
   const question = useUiState(() => (presenting ? getAskedQuestion(comparison) : null))
   // The scroll position and its setter, which both panes share so that their logs stay aligned.
   const logPosition = useState<number | null>(null)
@@ -99,7 +105,7 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
   return (
     <div
       className={presenting ? 'what-if presenting presentation' : 'what-if'}
-      data-activity={question === null ? undefined : activity}
+      data-activity={question === null ? undefined : presenterActivity}
     >
       {question === null ? (
         <ComparisonHeader isHomework={isHomework} />
@@ -107,10 +113,10 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
         <QuestionHeading question={question} />
       )}
       <main className="what-if-sides">
-        <ComparisonPane side={0} shows={shows} logPosition={logPosition} onExplore={onExplore} />
+        <ComparisonPane side={ORIGINAL_SIDE} shows={shows} logPosition={logPosition} onExplore={onExplore} />
         <RunContext value={comparison.variant}>
           <ComparisonPane
-            side={1}
+            side={VARIANT_SIDE}
             shows={shows}
             logPosition={logPosition}
             onExplore={onExplore}
@@ -165,7 +171,10 @@ type WhatIfQuestion = Extract<Question, { kind: 'what if' }>
 /** Returns the lesson's question that the comparison answers, or `null` if the user started the comparison. */
 function getAskedQuestion({ original }: RunComparison): WhatIfQuestion | null {
   const question = getCurrentStep(getLessonStore(original).getState())?.question
-  return question?.kind === 'what if' && activeComparison()?.title === question.text ? question : null
+  if (question?.kind !== 'what if') return null
+  // A lesson that starts a comparison gives it the question's text as its title.
+  const isStartedByQuestion = activeComparison()?.title === question.text
+  return isStartedByQuestion ? question : null
 }
 
 /**
@@ -228,6 +237,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
   const { original } = comparison
   const playing = useRunState((state) => state.playing)
   const presenting = useUiState(isPresenting)
+  // Checks both runs again whenever the variant's state changes.
   const isOver = useStore(
     comparison.variant.state,
     () => hasRunEnded(original) && hasRunEnded(comparison.variant),
@@ -266,16 +276,20 @@ function ComparisonFooter({ children }: PropsWithChildren) {
   )
 }
 
-/** Buttons that seek to the first and the next difference between the two compared runs. */
+/**
+ * A button that seeks to the next difference between the two runs, and is labeled "First difference" until playback
+ * reaches one. Once playback is past the first difference, a second button leads back there.
+ */
 function DifferenceButtons() {
   const comparison = useRunComparison()
   const times = useRunDifferences((differences) => differences.times)
   const now = useRunState(({ frame }) => frame?.time ?? 0)
   const [first] = times
   const next = times.find((at) => at > now)
+  const isPastFirst = first !== undefined && now > first
   return (
     <span className="what-if-jumps">
-      {first !== undefined && now > first && (
+      {isPastFirst && (
         <Button variant="quiet" onClick={() => pauseAtTime(comparison.original, first)}>
           {t('First difference')}
         </Button>
@@ -304,9 +318,10 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
   { id: 'time.stepBack', run: () => stepPlayback(comparison.original, -1, comparison.variant) },
   { id: 'time.nextEvent', run: () => stepComparedRunsByEvent(comparison, 1) },
   { id: 'time.previousEvent', run: () => stepComparedRunsByEvent(comparison, -1) },
-  ...BUILT_IN_UI_COMMANDS.filter(({ group }) => group === 'time').map(({ id, run }) => ({
+  // Bindings are tried in order, so those above take precedence over these defaults.
+  ...BUILT_IN_UI_COMMANDS.filter(({ group }) => group === 'time').map(({ id, run: execute }) => ({
     id,
-    run: () => run?.(comparison.original),
+    run: () => execute?.(comparison.original),
   })),
   {
     id: 'page.cancel',

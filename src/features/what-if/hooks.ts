@@ -70,19 +70,21 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
 
 /**
  * Returns a headline and a line of detail on what has happened so far in one of the compared runs.
- * @param side 0 for the original run, 1 for the what-if run.
+ * @param side The index of the run's pane: 0 for the original run, 1 for the what-if run.
  */
 export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
+  // A lag is an interval in which one run is merely a little behind the other.
   const lags = useRunDifferences((differences) => differences.lags)
-  const divergedAt = useRunDifferences(({ times }) => times[0])
-  const minorDifference = useRunDifferences(({ now }) => describeMinorRunDifference(now))
+  const divergedAt = useRunDifferences(({ times: differenceTimes }) => differenceTimes[0])
+  const minorDifference = useRunDifferences(({ stateDiff }) => describeMinorRunDifference(stateDiff))
   return useComparedRunsSelector(() => {
     const outcomes = describeComparisonOutcomes(original, variant, divergedAt, lags)
+    const [originalOutcome, variantOutcome] = outcomes
     const [headline, detail] = outcomes[side]
     const hasDiverged = divergedAt !== undefined && divergedAt <= original.player.now
     // If the runs differ but their captions would not show it, mention a minor difference instead.
-    const needsDetail = hasDiverged && dequal(outcomes[0], outcomes[1]) && detail === ''
+    const needsDetail = hasDiverged && dequal(originalOutcome, variantOutcome) && detail === ''
     return [headline, needsDetail ? minorDifference : detail] as const
   })
 }
@@ -107,7 +109,9 @@ export function useWhatIfChangeSummary(): ChangeSummary {
     const change = diffScenarios(originalScenario, variantScenario)
     // A variant that has its own name and omits some of the original's script is a scenario in itself, such as
     // another ending of Figure 8. No single question describes it, so its name is the title.
-    const isSeparateScenario = change.left.length > 0 && variantScenario.name !== originalScenario.name
+    const { left: omittedInterventions } = change
+    const isSeparateScenario =
+      omittedInterventions.length > 0 && variantScenario.name !== originalScenario.name
     return {
       question: isSeparateScenario ? formatScenarioTitle(variantScenario.name) : formatWhatIfQuestion(change),
       text: describeWhatIfChanges(change),

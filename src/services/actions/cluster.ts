@@ -51,15 +51,18 @@ export function crashServers(run: Run, ids: readonly ServerId[]): void {
 }
 
 /**
- * Lists the messages that the simulation has sent but that playback has not shown leaving yet. A leader
- * appends a command and sends it in one event, which playback shows in stages, starting with `append`.
+ * Lists the messages that are in flight in the simulation, but have not left their sender on screen.
+ *
+ * A leader appends a command and sends it to the followers in a single event. Playback shows the append first
+ * and the sending afterward. In between, the messages of that event count as unsent.
  */
 function listUnsentMessages(run: Run, { inFlightMessages, eventCount }: Frame): Frame['inFlightMessages'] {
-  const isBeforeSending = run.player.getMoment()?.position.stage === 'append'
-  // A lesson's goal may allow crashes but forbid dropping messages, so during a goal a crash drops none.
-  if (!isBeforeSending || getPlaybackStatus(run) === 'pausedByGoal') return []
-  const lastEventIndex = eventCount - 1
-  return inFlightMessages.filter(({ cause }) => cause === lastEventIndex)
+  const isShowingAppend = run.player.getMoment()?.position.stage === 'append'
+  if (!isShowingAppend) return []
+  // A goal is a task that a lesson sets the user. It may forbid dropping messages, so a crash must drop none.
+  if (getPlaybackStatus(run) === 'pausedByGoal') return []
+  const lastEvent = eventCount - 1
+  return inFlightMessages.filter(({ cause: sendingEvent }) => sendingEvent === lastEvent)
 }
 
 /**
@@ -301,9 +304,10 @@ function extendPartition(frame: Frame, added: readonly ServerId[]): Intervention
   const created = added.filter((id) => id > servers.length)
   const sides = getSides(frame)
   const largestSide = greatest(sides, (side) => side.filter((id) => servers[id - 1]?.state === 'up').length)
-  // While a site (a data center) is disconnected, a new server's site decides which side it is on. A new
-  // partition would also reconnect that site.
-  if (created.length === 0 || largestSide === undefined || topology.disconnected.length > 0) return []
+  if (created.length === 0 || largestSide === undefined) return []
+  // If a site (a data center) is disconnected, a new server's site already decides which side it is on. A
+  // `Partition` would also end that disconnection, because it sets every link anew.
+  if (topology.disconnected.length > 0) return []
   const groups = sides.map((side) => (side === largestSide ? [...side, ...created] : side))
   // A partition replaces all existing cuts, so the cuts between servers on the same side must be repeated.
   const innerCuts = cuts.filter((cut) => sides.some((side) => cut.every((id) => side.includes(id))))
@@ -325,15 +329,21 @@ export function lacksEntryOfOwnTerm(frame: Frame): boolean {
   if (end !== null || settings.noOp || settings.clientRate > 0) return false
   const leader = currentLeader(servers)
   if (leader !== null && leader.lastTerm === leader.currentTerm) return false
-  const willReachLeader = (write: ClientOperation) => {
-    const isRetriedUntilAnswered = !write.once
-    if (isRetriedUntilAnswered) return true
-    const isAppended = write.entry !== undefined
-    return write.server === leader?.id && !isAppended && !isWriteStranded(write, frame)
-  }
-  return !clients.some(({ open }) =>
-    open.filter(({ command }) => command.kind === 'Put').some(willReachLeader),
+  const pendingOperations = clients.flatMap((client) => client.open)
+  const isWriteComing = pendingOperations.some(
+    (operation) => operation.command.kind === 'Put' && willReachLeader(operation, frame),
   )
+  return !isWriteComing
+}
+
+/** Whether the current or next leader can be expected to append a client's unanswered write. */
+function willReachLeader(write: ClientOperation, frame: Frame): boolean {
+  const isRetriedUntilAnswered = !write.once
+  if (isRetriedUntilAnswered) return true
+  const isAddressedToLeader = write.server === currentLeader(frame.servers)?.id
+  const isAppended = write.entry !== undefined
+  // A write is stranded if no reply is likely to come, for example because its request was lost.
+  return isAddressedToLeader && !isAppended && !isWriteStranded(write, frame)
 }
 
 /**

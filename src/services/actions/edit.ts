@@ -46,11 +46,12 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
   const { scenario } = run.state.getState()
   if (frame.end !== null) return
   // `scriptDone` counts the items of the script that have already run.
-  const pending = scenario.script.slice(frame.scriptDone)
-  // A settings change at time 0 is in effect even before its event has run, so it is kept, ahead of the new
-  // items.
-  const interventions = [...pending.filter(isInitialSettingsChange).map(({ act }) => act), ...added]
-  const future = pending.filter((item) => !isInitialSettingsChange(item))
+  const pendingItems = scenario.script.slice(frame.scriptDone)
+  // The edit may discard the pending items, except for settings changes at time 0. Those are already in effect
+  // although they have not run, so they are inserted again, ahead of the added interventions.
+  const initialChanges = pendingItems.filter(isInitialSettingsChange).map(({ act }) => act)
+  const futureItems = pendingItems.filter((item) => !isInitialSettingsChange(item))
+  const interventions = [...initialChanges, ...added]
   if (frame.scriptDone + interventions.length > MAX_SCRIPT_LENGTH) {
     return showToast(
       t(
@@ -62,21 +63,23 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
       'bad',
     )
   }
-  const now = Math.floor(run.player.now) as Micros
-  const position = getWorldPosition({ now: frame.at, eventCountNow: frame.eventCountNow }, now)
+  // The simulation's clock is at the frame's last event, but the playhead may have moved on from there.
+  const simulationClock = { now: frame.at, eventCountNow: frame.eventCountNow }
+  const playheadTime = Math.floor(run.player.now) as Micros
+  const position = getWorldPosition(simulationClock, playheadTime)
   const { at, skip } = position
   const positionAfter = { at, skip: skip + interventions.length }
   editScenario(run, position, positionAfter, (draft) => {
     const { script } = draft
-    const later = run.keepsLaterInterventions ? shiftByEvents(future, at, interventions.length) : []
-    const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...later]
+    const keptItems = run.keepsLaterInterventions ? shiftByEvents(futureItems, at, interventions.length) : []
+    const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...keptItems]
     script.splice(frame.scriptDone, script.length, ...(items as typeof script))
     draft.steps = truncateSteps(scenario.steps, position) as typeof draft.steps
   })
   if (run.keepsLaterInterventions) return
   // Tell the user what the edit has discarded, except in a presentation, where a toast would cover the slide.
   if (isPresenting()) return
-  if (future.length > 0) notifyReplaced(run, future.length)
+  if (futureItems.length > 0) notifyReplaced(run, futureItems.length)
   else if (run.state.getState().scenario.steps.length < scenario.steps.length)
     showUndoToast(run, t('Your change removed the later steps.'))
 }
@@ -118,16 +121,24 @@ function showUndoToast(run: Run, text: string): void {
 export function renameScenario(run: Run, name: string): void {
   // Unlike other edits, renaming does not wait for a seek to finish, because a name has no position.
   run.afterQueuedActions(() => {
-    const { frame, scenario, positionAfterEdit, seekProgress } = run.state.getState()
+    const { frame, scenario } = run.state.getState()
     if (frame === null || name === scenario.name) return
-    // During a long seek, undo returns to how far the seek has got, since its target may never be reached.
-    const positionWhileLoading = seekProgress === null ? positionAfterEdit : afterEventsAt(seekProgress.time)
-    const here = run.isCurrentFrame(frame) ? run.player.currentPosition(frame) : positionWhileLoading
-    const recipe = (draft: Draft<Scenario>) => {
+    const position = getReachedPosition(run, frame)
+    const setName = (draft: Draft<Scenario>) => {
       draft.name = name
     }
-    editScenario(run, here, here, recipe, run.player.seekTarget ?? undefined)
+    // Undo and redo both return to `position`, while a seek that is under way continues to its target.
+    editScenario(run, position, position, setName, run.player.seekTarget ?? undefined)
   })
+}
+
+/** Returns where playback is, even if `frame` is outdated because an edited scenario is still being simulated. */
+function getReachedPosition(run: Run, frame: Frame): StoredPosition {
+  if (run.isCurrentFrame(frame)) return run.player.currentPosition(frame)
+  const { positionAfterEdit, seekProgress } = run.state.getState()
+  // A long seek may never reach its target, so use the time that it has simulated so far.
+  if (seekProgress !== null) return afterEventsAt(seekProgress.time)
+  return positionAfterEdit
 }
 
 /** Restores a scenario version that later edits replaced (see `listAbandonedScenarioVersions`). Undoable. */
@@ -145,7 +156,7 @@ export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
  * @param before The playback position that undo returns to.
  * @param after The playback position that redo returns to.
  * @param seekTarget The position to show now. Defaults to `after`.
- * @param joins Whether to merge this edit into the previous undo entry.
+ * @param joinsPreviousEdit Whether to merge this edit into the previous undo entry.
  */
 export function editScenario(
   run: Run,
@@ -153,11 +164,11 @@ export function editScenario(
   after: StoredPosition,
   recipe: (draft: Draft<Scenario>) => void,
   seekTarget?: RunPosition,
-  joins = false,
+  joinsPreviousEdit = false,
 ): void {
   const [, patches] = produceWithPatches(run.state.getState().scenario, recipe)
   const change = { patches, before: pickPosition(before), after: pickPosition(after) }
-  commitOperation(run, joins ? { ...change, joins } : change, seekTarget)
+  commitOperation(run, joinsPreviousEdit ? { ...change, joins: joinsPreviousEdit } : change, seekTarget)
 }
 
 /** Copies only a position's own fields, since a caller may pass a larger object that extends it. */
@@ -175,10 +186,11 @@ export const replayEditOperation = (run: Run, operation: EditOperation): void =>
 /** Applies an edit, undo or redo to the run's history, and simulates the resulting scenario. */
 function commitOperation(run: Run, operation: EditOperation, seekTarget?: RunPosition): void {
   if (!canEditRun(run)) return
-  const edits = run.state.getState()
-  const next = applyEditOperation(edits, operation)
-  if (next === edits) return
+  const current = run.state.getState()
+  const next = applyEditOperation(current, operation)
+  if (next === current) return
   // Load first, so that subscribers can tell that the displayed frame is outdated.
   void run.load(next.scenario, seekTarget ?? toRunPosition(next.positionAfterEdit))
+  // Also clear any warning that the run may differ from what the scenario's author saw.
   run.state.setState({ ...next, edited: true, replayMismatchWarning: null })
 }

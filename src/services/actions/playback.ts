@@ -22,10 +22,14 @@ import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts
 import { showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 
-/** Starts playback, unless the run has ended or its first frame (the simulated state) has not arrived. */
+/**
+ * Starts playback, unless the run has ended or its first frame (the simulated state) has not arrived. It also
+ * starts in those cases if a second run, which plays beside this one, has not ended.
+ */
 export function resumePlayback(run: Run): void {
-  if (run.state.getState().frame?.end === null || run.player.canPlayPastEnd())
-    run.state.setState({ playing: true })
+  const { frame } = run.state.getState()
+  const canContinue = frame !== null && frame.end === null
+  if (canContinue || run.player.canPlayPastEnd()) run.state.setState({ playing: true })
 }
 
 /** Pauses playback at the displayed time. */
@@ -87,11 +91,13 @@ export function setPlaybackSpeed(run: Run, autoRate: number): void {
   run.state.setState({ autoRate })
 }
 
-/** Switches to the next slower (+1) or faster (−1) speed, if there is one. */
-export function changePlaybackSpeed(run: Run, by: 1 | -1): void {
+/** Slows playback down by one notch (+1), or speeds it up by one (−1), if there is such a speed. */
+export function changePlaybackSpeed(run: Run, slowDownBy: 1 | -1): void {
   const { autoRate } = run.state.getState()
   const next =
-    by === 1 ? AUTO_RATES.findLast((rate) => rate < autoRate) : AUTO_RATES.find((rate) => rate > autoRate)
+    slowDownBy === 1
+      ? AUTO_RATES.findLast((rate) => rate < autoRate)
+      : AUTO_RATES.find((rate) => rate > autoRate)
   setPlaybackSpeed(run, next ?? autoRate)
 }
 
@@ -143,18 +149,20 @@ export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promi
     if (direction === 1 && state.getState().stepping !== null) player.jumpToDestination()
     pausePlayback(run)
     await player.settled()
-    const from = { ...player.getMoment()?.position, at: Math.floor(player.now) }
+    const displayedPosition = player.getMoment()?.position
+    const from = { ...displayedPosition, at: Math.floor(player.now) }
     const rest = await findAdjacentRest({ run, compared }, from, direction, isCancelled)
     if (isCancelled() || state.getState().playing || state.getState().status.kind === 'failed') return
-    const { kind, ...end } = rest ?? { kind: 'heartbeats', at: findEndOfHeartbeatRound(run, from) }
-    if (direction === 1 && !prefersReducedMotion()) player.playToRest(kind, end)
-    else await player.jumpToRest(kind, end)
+    // With no rest left to go to, stop after one round of heartbeats.
+    const { kind, ...destination } = rest ?? { kind: 'heartbeats', at: findEndOfHeartbeatRound(run, from) }
+    if (direction === 1 && !prefersReducedMotion()) player.playToRest(kind, destination)
+    else await player.jumpToRest(kind, destination)
   })
 }
 
 /**
- * In *What if*, two runs play side by side. Returns the nearer of their rests. Their event counts are
- * unrelated, so rests are compared by time.
+ * Returns the run's next or previous rest. If a `compared` run plays beside it, this returns the nearer of
+ * their rests. The two runs' event counts are unrelated, so rests are compared by time.
  */
 async function findAdjacentRest(
   { run, compared }: { run: Run; compared: Run | undefined },
@@ -166,8 +174,10 @@ async function findAdjacentRest(
   const rest = await find(run, from, isCancelled)
   const comparedRest = compared && (await find(compared, { at: from.at }, isCancelled))
   if (!comparedRest) return rest
-  const isComparedNearer = rest === null || direction * comparedRest.at < direction * rest.at
-  return isComparedNearer ? { kind: comparedRest.kind, at: comparedRest.at } : rest
+  const comparedRestByTime = { kind: comparedRest.kind, at: comparedRest.at }
+  if (rest === null) return comparedRestByTime
+  const isComparedNearer = direction === 1 ? comparedRest.at < rest.at : comparedRest.at > rest.at
+  return isComparedNearer ? comparedRestByTime : rest
 }
 
 /** Pauses and moves one event forward (1) or backward (−1). */
@@ -191,17 +201,17 @@ export function stepPlaybackByTime(run: Run, by: number): void {
   })
 }
 
-/** A kind of event to which the user can jump. */
+/** A kind of event to which the user can jump: an election, a commit, or an intervention (`act`) such as a crash. */
 export type JumpTarget = Exclude<Landmark, 'notable'>
 
-const NO_EARLIER_LANDMARK: Readonly<Record<JumpTarget, string>> = {
+const NO_EARLIER_TARGET_TEXT: Readonly<Record<JumpTarget, string>> = {
   election: t('There is no earlier election.'),
   commit: t('There is no earlier commit.'),
   act: t('There is no earlier intervention.'),
 }
 
 /** The messages for a search ahead that found nothing up to `time`, in milliseconds. */
-const NO_LATER_LANDMARK: Readonly<Record<JumpTarget, (time: string) => string>> = {
+const NO_LATER_TARGET_TEXT: Readonly<Record<JumpTarget, (time: string) => string>> = {
   election: (time) => t('There are no more elections up to {time} ms.', { time }),
   commit: (time) => t('There are no more commits up to {time} ms.', { time }),
   act: () => t('There is no later intervention.'),
@@ -211,15 +221,15 @@ const NO_LATER_LANDMARK: Readonly<Record<JumpTarget, (time: string) => string>> 
  * Pauses and seeks to the next (1) or previous (−1) election, commit or intervention. Shows a
  * toast if there is none.
  */
-export function seekToAdjacentEventOfKind(run: Run, landmark: JumpTarget, direction: 1 | -1): Promise<void> {
+export function seekToAdjacentEventOfKind(run: Run, target: JumpTarget, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
   return enqueueMove(run, async (from, isCancelled) => {
-    const response = await findEvent(run, { what: landmark, from, direction }, isCancelled)
+    const response = await findEvent(run, { what: target, from, direction }, isCancelled)
     if (response === null) return
     const { eventCount, searchedTo } = response
     if (eventCount !== null) void run.player.seek({ kind: 'events', eventCount })
-    else if (direction === -1) showToast(NO_EARLIER_LANDMARK[landmark])
-    else showToast(NO_LATER_LANDMARK[landmark](formatWholeMillis(searchedTo)))
+    else if (direction === -1) showToast(NO_EARLIER_TARGET_TEXT[target])
+    else showToast(NO_LATER_TARGET_TEXT[target](formatWholeMillis(searchedTo)))
   })
 }
 
@@ -235,6 +245,7 @@ export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Pro
     const { eventCount, searchedTo } = response
     if (eventCount !== null) {
       void run.player.seek({ kind: 'events', eventCount })
+      // Record which rule playback stopped for, and that a jump rather than a breakpoint stopped it.
       run.state.setState({ ruleStop: { rule, event: eventCount - 1, isBreakpoint: false } })
     } else if (direction === -1)
       showToast(t(/* id: ruleNotEarlier */ 'This rule did not take effect earlier in this run.'))

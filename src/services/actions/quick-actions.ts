@@ -26,17 +26,17 @@ interface QuickActionTraits {
   /**
    * Whether it is too early for the action, for example because there is no leader to crash yet.
    * @param earlier The actions that are ahead of it in the queue.
-   * @param isRequestedWhilePaused Whether the action is being requested right now, in a run that is not playing.
+   * @param isRequestedWhilePaused True at the click, if the run is paused. False at each later check of the queue.
    */
-  mustWait(frame: Frame, earlier: readonly QuickAction[], isRequestedWhilePaused?: boolean): boolean
+  mustWait(frame: Frame, earlier: readonly QuickAction[], isRequestedWhilePaused: boolean): boolean
   /** Edits the script, unless there is nothing to act on. */
   perform(run: Run, frame: Frame): void
 }
 
 const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   send: { mustWait: mustCommandWait, perform: sendNewCommand },
-  // Waits until the majority has its own leader. Until then, a follower would redirect the client to the old
-  // leader on the other side of the partition.
+  // Like `send`, but waits for a *working* leader, which is one that can reach a quorum. Until the majority has
+  // one, a follower would redirect the client to the old leader on the other side of the partition.
   sendToMajority: {
     mustWait: (frame) => findWorkingLeader(frame) === null && canElectLeader(frame),
     perform: sendNewCommand,
@@ -77,9 +77,8 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
 const sendsNewCommand = (action: QuickAction): boolean => action === 'send' || action === 'sendToMajority'
 
 /**
- * Performs a one-click action as an undoable edit, now or as soon as it no longer has to wait. An action that
- * has to wait resumes playback, except that a run that the user has paused outside a presentation stays
- * paused. Each request for a new command is queued, but any other action is queued only once.
+ * Performs a one-click action as an undoable edit. If it is too early, the action is queued, and a paused run
+ * resumes or offers to. A new command can be queued several times, but any other action only once.
  */
 export function requestQuickAction(run: Run, action: QuickAction): void {
   const store = getWaitingActionsStore(run)
@@ -164,8 +163,9 @@ function performNextWaitingAction(run: Run): void {
   const store = getWaitingActionsStore(run)
   run.withSettledFrame((frame) => {
     const { actions } = store.getState()
+    const isRequestedWhilePaused = false
     const index = actions.findIndex(
-      (action, i) => !QUICK_ACTIONS[action].mustWait(frame, actions.slice(0, i)),
+      (action, i) => !QUICK_ACTIONS[action].mustWait(frame, actions.slice(0, i), isRequestedWhilePaused),
     )
     const next = actions[index]
     if (next === undefined || mustShowLastEvent(frame, next)) return
@@ -175,13 +175,14 @@ function performNextWaitingAction(run: Run): void {
 }
 
 /**
- * Whether to put off the `next` action so that the user first sees the event that has just happened, such as
- * the election that the action waited for. A new command is not put off by the sending of another, so that
- * commands that waited together are sent together. An event's `facts` are the records of what happened in it.
+ * Whether to delay the `next` action so that the user first sees the latest event, such as the election that
+ * the action waited for. An event's `facts` are the records of what happened in it.
  */
 function mustShowLastEvent({ lastEvent }: Frame, next: QuickAction): boolean {
   const facts = lastEvent?.facts ?? []
-  if (facts.some(({ kind }) => kind === 'ClientSent')) return !sendsNewCommand(next)
+  const hasJustSentCommand = facts.some(({ kind }) => kind === 'ClientSent')
+  // Commands that waited together are sent together. Any other action lets the user see the sending first.
+  if (hasJustSentCommand) return !sendsNewCommand(next)
   return facts.some((fact) => factImportance(fact) === 'notable')
 }
 
@@ -192,9 +193,12 @@ function mustShowLastEvent({ lastEvent }: Frame, next: QuickAction): boolean {
  * until it finds a leader.
  */
 function mustCommandWait(frame: Frame, earlier: readonly QuickAction[]): boolean {
-  const wouldOvertake = earlier.some((action) => action !== 'heal' && !sendsNewCommand(action))
+  const wouldOvertake = earlier.some((action) => !canCommandOvertake(action))
   return wouldOvertake || (!frame.settings.sessions && isAwaitingLeader(frame))
 }
+
+/** Whether a command may be sent ahead of a queued action. It may pass other new commands, and a waiting heal. */
+const canCommandOvertake = (action: QuickAction): boolean => action === 'heal' || sendsNewCommand(action)
 
 function sendNewCommand(run: Run, frame: Frame): void {
   sendCommand(run, chooseRecipient(frame))
@@ -217,6 +221,7 @@ function isWriteUnderWay(frame: Frame): boolean {
   const [client] = frame.clients
   if (client === undefined) return false
   const leader = findWorkingLeader(frame)
+  // `open` has the client's unfinished commands. A stranded write is one to which no reply is likely to come.
   const isWithLeader = client.open.some(
     (write) => write.server === leader && write.command.kind !== 'Get' && !isWriteStranded(write, frame),
   )

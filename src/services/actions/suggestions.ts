@@ -107,61 +107,76 @@ export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[]
   return minority.sort((a, b) => a - b)
 }
 
-/** How soon after the first follower's repair another one must begin to be replayed with it. */
+/** One replay shows several followers' repairs, if they start at most this long after the first repair ends. */
 const MAX_REPAIR_GAP = millis(1000)
 
+/** A stretch of a run. Each end has a time `at` and the index of an `event`. */
+type Span = Pick<Episode, 'start' | 'end'>
+
 /**
- * After the network heals, the leader repairs the followers' logs, and the user can replay that. Returns the
- * span that covers those repairs, or `'under way'` until playback has passed its end. Returns `null` if there
- * is no such repair, or if the user has intervened again after it.
- * @param episodes The run's stretches with one theme each. Every follower's repair is a separate episode.
+ * After the network heals, the leader repairs the followers' logs, and the user can replay that.
+ * @param episodes The run's elections, commands and log repairs. Each follower's repair is a separate episode.
+ * @returns The span to replay, or `'under way'` if playback has not shown the end of the repairs yet. `null` if
+ * there is no such repair, or if the user has intervened again after it.
  */
 export function findRepairToReplay(
   frame: Frame,
   { script }: Scenario,
   episodes: readonly Episode[],
-): Pick<Episode, 'start' | 'end'> | 'under way' | null {
+): Span | 'under way' | null {
   const done = script.slice(0, frame.scriptDone)
   const heal = done.findLast(({ act }) => act.kind === 'Heal')
   if (heal === undefined || frame.cuts.length > 0) return null
   // Between one follower's repair and the next one's, all episodes look complete, so check the logs as well.
   if (isOverwriteDue(frame)) return 'under way'
+
   const lastInterventionAt = done.at(-1)?.at ?? heal.at
-  const begunRepairs = episodes.filter(
-    ({ kind, start, end }) =>
-      kind === 'repair' && end.at >= lastInterventionAt && start.event < frame.eventCount,
-  )
-  const [first] = begunRepairs
+  const recentRepairs = episodes.filter(({ kind, end }) => kind === 'repair' && end.at >= lastInterventionAt)
+  const startedRepairs = recentRepairs.filter(({ start }) => hasHappened(start, frame))
+  const [first] = startedRepairs
   if (first === undefined) return null
-  const repairs = begunRepairs.filter(({ start }) => start.at <= first.end.at + MAX_REPAIR_GAP)
-  if (repairs.some(({ isComplete, end }) => !isComplete || end.event >= frame.eventCount)) return 'under way'
+
+  const repairs = startedRepairs.filter(({ start }) => start.at <= first.end.at + MAX_REPAIR_GAP)
+  const haveAllEnded = repairs.every(({ isComplete, end }) => isComplete && hasHappened(end, frame))
+  if (!haveAllEnded) return 'under way'
   const last = repairs.reduce((a, b) => (b.end.event > a.end.event ? b : a))
   return { start: first.start, end: last.end }
 }
 
+const hasHappened = ({ event }: { readonly event: number }, frame: Frame): boolean => event < frame.eventCount
+
 /**
- * Whether the leader has yet to overwrite the entry of an unanswered command on some running server. That is
- * expected if the server's log ends in the entry's term, and the leader has an entry from a later term or is
- * about to append one.
+ * Whether the leader has yet to overwrite the entry of an unanswered command on some running server. For
+ * example, S1 appended x←1 in term 2 while it was cut off. Its log still ends in term 2, but the leader's ends
+ * in term 3.
  */
 function isOverwriteDue({ servers, clients }: Frame): boolean {
   const leader = currentLeader(servers)
   if (leader === null) return false
   const operations = listUserOperations(clients)
-  const isAboutToAppend = operations.some(
+  const isLeaderAboutToAppend = operations.some(
     ({ state, server, command }) => state === 'waiting' && server === leader.id && command.kind !== 'Get',
   )
-  const leaderTerm = isAboutToAppend ? leader.currentTerm : leader.lastTerm
-  const hasStaleTail = ({ state, lastIndex, lastTerm }: ServerViewModel) => {
-    const differsFromLeader = lastTerm !== leader.lastTerm || lastIndex > leader.lastIndex
-    return state === 'up' && lastTerm < leaderTerm && differsFromLeader
-  }
-  return operations.some(({ entry, result, lostIn }) => {
-    const isUndecided = result === null && lostIn === undefined
-    if (entry === undefined || !isUndecided) return false
-    return servers.some((server) => server.lastTerm === entry.term && hasStaleTail(server))
-  })
+  const expectedLastTerm = isLeaderAboutToAppend ? leader.currentTerm : leader.lastTerm
+  const outdatedServers = servers.filter(
+    (server) =>
+      server.state === 'up' && server.lastTerm < expectedLastTerm && endsDifferently(server, leader),
+  )
+  const undecidedTerms = operations.filter(isUndecided).map(({ entry }) => entry?.term)
+  return outdatedServers.some(({ lastTerm }) => undecidedTerms.includes(lastTerm))
 }
+
+/** Whether a server's log ends in another term than the leader's log, or is longer. */
+const endsDifferently = (server: LogEnd, leader: LogEnd): boolean =>
+  server.lastTerm !== leader.lastTerm || server.lastIndex > leader.lastIndex
+
+type LogEnd = Pick<ServerViewModel, 'lastIndex' | 'lastTerm'>
+
+/** Whether a command has no result yet, but is not known to be lost either. */
+const isUndecided = (operation: ClientOperation): boolean => operation.result === null && !isLost(operation)
+
+/** Whether no server has a command's entry, and it can no longer be committed. */
+const isLost = ({ lostIn: lossEvent }: ClientOperation): boolean => lossEvent !== undefined
 
 /** Returns the crashed server that went down last, or `null` if none is down. */
 export function findServerToRestart({ servers, scriptDone }: Frame, { script }: Scenario): ServerId | null {
@@ -172,29 +187,35 @@ export function findServerToRestart({ servers, scriptDone }: Frame, { script }: 
 }
 
 /**
- * Returns the oldest unanswered command that the user may want to send again, or `null`. The command's entry
- * may have survived, in which case a retry applies the command twice (§8).
+ * Returns the command that the Retry action sends, or `null`. That is the oldest unanswered command that needs
+ * a retry. Its entry may have survived, in which case a retry applies the command twice (§8).
  */
 export function findCommandToRetry(frame: Frame): KeyValueCommand | null {
   const offered = listUnansweredCommands(frame.clients).find((operation) => needsRetry(operation, frame))
   return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
 }
 
-/** Like `findCommandToRetry`, but `null` while it is unclear which of two sides or leaders should get the command. */
+/**
+ * Returns the command that the UI offers to retry right now, or `null`. With two leaders or a cut-off leader, it
+ * offers none, because it is unclear where the command should go.
+ */
 export const findOfferedRetry = (frame: Frame): KeyValueCommand | null =>
   runningLeaders(frame.servers).length > 1 || findCutOffLeader(frame) !== null
     ? null
     : findCommandToRetry(frame)
 
 /**
- * Returns the command for which the action bar shows a Retry button, or `null`. That is the oldest unanswered
- * write that was sent once, was followed by another kind of intervention such as a crash, and is not waiting
- * at a leader that can commit it. There is none while a leader is cut off, because no retry is offered then.
+ * Returns the command for which the action bar shows a Retry button, or `null`. The button can appear before
+ * `findOfferedRetry` allows the retry.
+ *
+ * The command is the oldest unanswered write that was sent once and then interrupted, for example by a crash.
+ * A write that is waiting at a leader that can commit it does not count.
  */
 export function findInterruptedCommand(frame: Frame, { script }: Scenario): KeyValueCommand | null {
   if (findCutOffLeader(frame) !== null) return null
   const done = script.slice(0, frame.scriptDone)
-  // `Deliver` is no interruption, because a command that is sent while paused comes with one.
+  // Any intervention interrupts a write, except another command or a `Deliver`, which makes a message arrive at
+  // once. Sending a command while paused adds a `Deliver` for the request.
   const interruptionIndex = done.findLastIndex(({ act }) => act.kind !== 'Command' && act.kind !== 'Deliver')
   const leader = findWorkingLeader(frame)
   const interrupted = listUnansweredCommands(frame.clients).find(({ once, command, state, server }) => {
@@ -208,8 +229,8 @@ export function findInterruptedCommand(frame: Frame, { script }: Scenario): KeyV
 
 /** Whether a command's entry is known to be lost, or the command was sent once and no reply is coming. */
 function needsRetry(operation: ClientOperation, frame: Frame): boolean {
-  const { once, lostIn, state, session } = operation
-  if (lostIn !== undefined) return true
+  if (isLost(operation)) return true
+  const { once, state, session } = operation
   // Offer no retry within a session: the user's retry gets a new serial number, so the session would not
   // recognize it as a duplicate (Thesis §6.3).
   if (!once || session !== null) return false

@@ -3,13 +3,12 @@
 // flight.
 //
 // Each event is one line of the trace, and is identified by its index in playback order. A playback position is an
-// `eventCount`, the number of events played. A `ReplayMessage` names three events: the one that `sent` it, the one at
-// which it `arrived`, and the one `after` which it is in flight. A message's *serial* is its index in send order.
+// `eventCount`, the number of events played. A message's *serial* is its index in send order.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
-import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import { type InFlightMessage, NO_LOSS_PLACE } from '#core/simulation/cluster/network.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
 import {
   type FactRecord,
@@ -24,23 +23,27 @@ import { toPeerMessage } from '../model/replay/peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
 import { NOT_LOGGED, type ReplayMessage } from '../model/replay/replay-messages.ts'
 
-/** How many trace events before the playback position to build records for. */
-const EVENTS_BEFORE = 3000
-/**
- * How many trace events ahead of the playhead are converted to timeline records. The cache has a limited
- * size, so looking further ahead could evict records that are still needed.
- */
-const EVENTS_AFTER = MIN_RETAINED_RUN_RECORDS / 2
-
-/** With fewer cached events than this before the playhead, the cache no longer covers it. */
-const MIN_EVENTS_BEFORE = EVENTS_BEFORE / 10
-/** With fewer cached events than this ahead of the playhead, the cache is refilled. */
-const MIN_EVENTS_AFTER = EVENTS_AFTER / 2
+/** A new cache starts this many events before the playhead. */
+const LOOKBACK_EVENTS = 3000
+/** If the playhead moves back to within this many events of the cache's start, a new cache is needed. */
+const MIN_LOOKBACK_EVENTS = LOOKBACK_EVENTS / 10
+/** A refill ends this many events after the playhead. Going further could evict records that are still needed. */
+const LOOKAHEAD_EVENTS = MIN_RETAINED_RUN_RECORDS / 2
+/** If the playhead moves on to within this many events of the cache's end, the cache is refilled. */
+const MIN_LOOKAHEAD_EVENTS = LOOKAHEAD_EVENTS / 2
+/** How many of the messages sent before a new cache's start are checked for still being in flight. */
+const LOOKBACK_MESSAGES = 3000
 const EVENTS_PER_DEADLINE_CHECK = 50
 
-/** Caches the facts and messages that the timeline shows for the part of a trace near the playhead. */
+/**
+ * Caches the timeline's facts and messages for a window of events around the playhead:
+ *
+ *     completeFromEvent <-- lookback -- playhead -- lookahead --> end
+ *
+ * The window only moves forward. After a long jump, the caller creates a new cache (see `canServe`).
+ */
 export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
-  /** The messages whose outcome changed after they were recorded. It stays empty, since a trace never changes. */
+  /** `RunRecordsSource` requires this set of messages whose outcome has changed. In a trace, none ever does. */
   readonly changed = new Set<number>()
   /** The index of the next event to record. */
   end: number
@@ -48,33 +51,40 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   /** The serial number of the next message to record. */
   private nextSerial: number
 
-  /** Creates a cache that begins `EVENTS_BEFORE` events before `eventCount`. `fillAround` fills it. */
+  /** Creates a cache that begins `LOOKBACK_EVENTS` events before `eventCount`. `fillAround` fills it. */
   constructor(replay: TraceReplay, eventCount: number) {
     super()
     this.replay = replay
-    this.end = Math.max(0, eventCount - EVENTS_BEFORE)
+    this.end = Math.max(0, eventCount - LOOKBACK_EVENTS)
     this.completeFromEvent = this.end
     this.statusChanges.push(...replay.statusChanges)
-    this.nextSerial = countLeadingMatches(replay.messages, ({ after }) => after < this.end)
-    // Include earlier messages that are still in flight at the start of the window.
-    for (let i = Math.max(0, this.nextSerial - EVENTS_BEFORE); i < this.nextSerial; i++)
-      if ((replay.messages[i]?.arrived ?? 0) >= this.end) this.writeMessage(i)
+    this.nextSerial = countMessagesSent(replay, this.end)
+    this.writeMessagesArrivingFrom(this.end)
   }
 
-  /** Whether these records cover `eventCount` or can be extended to cover it. */
-  isNear(eventCount: number): boolean {
-    const isWithinReach = eventCount <= this.end + EVENTS_AFTER
-    const hasEnoughHistory =
-      this.completeFromEvent === 0 || eventCount >= this.completeFromEvent + MIN_EVENTS_BEFORE
-    return isWithinReach && hasEnoughHistory
+  /** Records the messages that were sent before the window's `firstEvent`, but arrive in it or later. */
+  private writeMessagesArrivingFrom(firstEvent: number): void {
+    const oldestSerial = Math.max(0, this.nextSerial - LOOKBACK_MESSAGES)
+    for (let serial = oldestSerial; serial < this.nextSerial; serial++) {
+      const { arrived: arrivalEvent } = this.replay.messages[serial] as ReplayMessage
+      if (arrivalEvent >= firstEvent) this.writeMessage(serial)
+    }
+  }
+
+  /** Whether the window contains the position `eventCount`, or can be extended to it with `fillAround`. */
+  canServe(eventCount: number): boolean {
+    const isWithinReach = eventCount <= this.end + LOOKAHEAD_EVENTS
+    const startsAtFirstEvent = this.completeFromEvent === 0
+    const hasEnoughLookback = eventCount >= this.completeFromEvent + MIN_LOOKBACK_EVENTS
+    return isWithinReach && (startsAtFirstEvent || hasEnoughLookback)
   }
 
   /** Fills the cache until it reaches well past `eventCount`. Returns false if the deadline passes first. */
   fillAround(eventCount: number, isPastDeadline: () => boolean): boolean {
     const { replay } = this
-    const requiredEnd = Math.min(replay.length, eventCount + MIN_EVENTS_AFTER)
+    const requiredEnd = Math.min(replay.length, eventCount + MIN_LOOKAHEAD_EVENTS)
     if (this.end >= requiredEnd) return true
-    const refilledEnd = Math.min(replay.length, eventCount + EVENTS_AFTER)
+    const refilledEnd = Math.min(replay.length, eventCount + LOOKAHEAD_EVENTS)
     while (this.end < refilledEnd) {
       if (this.end % EVENTS_PER_DEADLINE_CHECK === 0 && isPastDeadline()) return false
       this.writeEvent(this.end)
@@ -98,10 +108,17 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   }
 }
 
+/**
+ * Counts the messages that the first `eventCount` events have put in flight. A message's `after` is the index of the
+ * event that sent it or, if the trace did not log the sending, of the last event before its estimated departure.
+ */
+const countMessagesSent = ({ messages }: TraceReplay, eventCount: number): number =>
+  countLeadingMatches(messages, ({ after: departureEvent }) => departureEvent < eventCount)
+
 /** The `cause` of an event that receives no message, or whose message has no logged sender. */
 const NO_CAUSE = -1
 
-/** Returns a record of a fact with the index, time and cause of the trace event in which it happened. */
+/** Returns a record of a fact in `event`. The event's cause is the event that sent the message that it receives. */
 const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
   event,
   at: replay.timeOf(event),
@@ -137,7 +154,7 @@ export class InFlightMessageIndex {
     time: number,
   ): { readonly flights: readonly InFlightMessage[]; readonly until: number } {
     const { messages } = this.replay
-    const sentCount = countLeadingMatches(messages, ({ after }) => after < eventCount)
+    const sentCount = countMessagesSent(this.replay, eventCount)
     const flightsBySerial = new Map<number, InFlightMessage>()
     let until = Number.POSITIVE_INFINITY
     for (let block = 0; block * BLOCK_SIZE < sentCount; block++) {
@@ -174,33 +191,37 @@ function findNextChangeTime(message: ReplayMessage, time: number): number {
 /** Converts trace message number `serial` to the simulator's format. Returns `null` if its type is unsupported. */
 function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
   const traced = replay.messages[serial] as ReplayMessage
-  const { from, to, said, request, sentAt, endsAt, after } = traced
+  const { from, to, said: content, request: answeredRequest, sentAt, endsAt, after: departureEvent } = traced
   const message = toPeerMessage(
-    said,
-    request,
+    content,
+    answeredRequest,
     nodeIndexToServerId(from),
     nodeIndexToServerId(to),
     replay.recording.logs,
   )
   if (message === null) return null
   const isLost = !isArrivalLogged(traced)
+  // A message whose sending was not logged appears halfway along its path.
+  const initialProgress = isSendingLogged(traced) ? 0 : MESSAGE_PROGRESS_AT_ARRIVAL / 2
+  // A message that never arrives vanishes halfway, so it moves as if its flight took twice as long.
+  const reachesRecipientAt = isLost ? 2 * endsAt - sentAt : endsAt
   return {
-    at: Math.round(endsAt) as Micros,
-    name: { from: message.from, to: message.to, n: serial + 1, copy: 0 },
     message,
-    sentAt: Math.round(sentAt) as Micros,
-    cause: after,
+    name: { from: message.from, to: message.to, n: serial + 1, copy: 0 },
     serial,
+    cause: departureEvent,
+    sentAt: Math.round(sentAt) as Micros,
+    // When the message leaves the network, by arriving or by being lost. `seq` breaks ties.
+    at: Math.round(endsAt) as Micros,
     seq: serial,
-    copies: 0,
+    // The animation has one *leg*, a stretch at constant speed. It starts at time `legAt` from the point `legFrom`.
     legAt: Math.round(sentAt) as Micros,
-    // The animation starts at time `legAt`, from the point `legFrom` of the path. A message whose sending was not
-    // logged starts halfway.
-    legFrom: isSendingLogged(traced) ? 0 : MESSAGE_PROGRESS_AT_ARRIVAL / 2,
-    // A message that never arrives vanishes halfway, so it moves as if its flight took twice as long.
-    arrivesAt: Math.round(isLost ? 2 * endsAt - sentAt : endsAt) as Micros,
-    lossPlace: 0,
+    legFrom: initialProgress,
+    arrivesAt: Math.round(reachesRecipientAt) as Micros,
     lost: isLost ? 'Loss' : null,
+    // Only the simulated network duplicates messages, or loses them at a random point.
+    copies: 0,
+    lossPlace: NO_LOSS_PLACE,
   }
 }
 
@@ -210,7 +231,8 @@ function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord
   if (inFlight === null) return null
   const traced = replay.messages[serial] as ReplayMessage
   const record = toMessageRecord(inFlight)
-  // The trace cannot show whether a message was lost or its arrival was not logged, so the record does not say.
+  // A message without a logged arrival is animated as lost, but it may have arrived without being logged. So the
+  // timeline's record clears `lost`, and says only that the arrival was not seen.
   if (!isArrivalLogged(traced)) return { ...record, lost: null, unseen: 'arrival' }
   return isSendingLogged(traced) ? record : { ...record, unseen: 'sending' }
 }

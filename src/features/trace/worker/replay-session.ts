@@ -39,7 +39,7 @@ import { listLinesAround } from '../model/parsing/parser.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
 import { shortenServerNames } from '../model/replay/server-names.ts'
-import { findTraceCausalChain, findTraceEventCauses } from './causes.ts'
+import { findTraceCausalChain, findTraceEventCauses as findViolationCauses } from './causes.ts'
 import type { TraceLinePosition, TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'
 import type { TraceLineStore } from './trace-file.ts'
@@ -55,17 +55,17 @@ const NORMAL_CLOCK_RATE = 1000
 /** Plays back a recorded trace in the worker, answering the UI's requests as a simulation would. */
 export class TraceReplaySession implements TraceWorkerApi {
   private readonly replay: TraceReplay
-  private readonly flights: InFlightMessageIndex
+  private readonly inFlightIndex: InFlightMessageIndex
   private readonly batcher = new RunRecordsBatcher()
   private readonly clock: () => number
-  private records: TraceTimelineCache
+  private timelineCache: TraceTimelineCache
   private readonly lineStore: TraceLineStore
 
   constructor(replay: TraceReplay, lineStore: TraceLineStore, clock = () => performance.now()) {
     this.replay = replay
     this.lineStore = lineStore
-    this.flights = new InFlightMessageIndex(replay)
-    this.records = new TraceTimelineCache(replay, 0)
+    this.inFlightIndex = new InFlightMessageIndex(replay)
+    this.timelineCache = new TraceTimelineCache(replay, 0)
     this.clock = clock
   }
 
@@ -78,7 +78,7 @@ export class TraceReplaySession implements TraceWorkerApi {
       eventCount: length,
       latencyMicros: medianLatency,
       hasClock: timeline.hasClock,
-      hasUnloggedEntries: timeline.events.some(({ after }) => (after.log?.base ?? 0) > (after.snapshot ?? 0)),
+      hasUnloggedEntries: timeline.events.some(({ after }) => hasGapBeforeLog(after)),
     }
   }
 
@@ -90,8 +90,8 @@ export class TraceReplaySession implements TraceWorkerApi {
   }
 
   /** Returns the chain of causes of an event, or the fuller explanation of a violation at that event. */
-  causes({ event, of }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
-    const find = of === 'event' ? findTraceCausalChain : findTraceEventCauses
+  causes({ event, of: topic }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
+    const find = topic === 'event' ? findTraceCausalChain : findViolationCauses
     return { links: find(this.replay, event) }
   }
 
@@ -111,7 +111,7 @@ export class TraceReplaySession implements TraceWorkerApi {
   }
 
   /** Returns the frame at a position. What a trace does not record, such as cut links and clients, is left empty. */
-  frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
+  frame({ position, window, lastDelta: lastBatchNumber }: WorkerRequestParams['frame']): Frame {
     const { replay } = this
     const eventCount = this.eventCountAt(position)
     const traceEndsAt = replay.timeOf(replay.length - 1)
@@ -119,22 +119,24 @@ export class TraceReplaySession implements TraceWorkerApi {
     const nextEventAt = eventCount < replay.length ? replay.timeOf(eventCount) : Number.POSITIVE_INFINITY
     // A requested time can lie between two events, but not past the end of the trace.
     const requestedTime = position.kind === 'time' ? Math.min(position.at, traceEndsAt) : lastEventAt
-    const time = Math.max(lastEventAt, requestedTime) as Micros
-    const recordDelta = this.collectRecords(eventCount, lastDelta, traceEndsAt)
-    const { flights, until: flightsChangeAt } = this.flights.at(eventCount, time)
+    const displayedTime = Math.max(lastEventAt, requestedTime) as Micros
+    const timelineBatch = this.nextTimelineBatch(eventCount, lastBatchNumber, traceEndsAt)
+    const { flights, until: flightsChangeAt } = this.inFlightIndex.at(eventCount, displayedTime)
     const firstLogIndex = firstVisibleIndex(replay, eventCount, window)
+    const eventsAtLastEventTime = eventCount === 0 ? 0 : eventCount - countEventsBefore(replay, lastEventAt)
     return {
+      // A trace has no scenario, so the scenario's revision number and its count of executed actions are constant.
       epoch: RECORDED_TRACE_EPOCH,
-      eventCount,
-      time,
+      scriptDone: 0,
+      // A seek in a trace always reaches its target in one request.
       reached: true,
+      eventCount,
+      eventCountNow: eventsAtLastEventTime,
+      at: lastEventAt,
+      time: displayedTime,
       // The frame stays valid until the next event, or until a message appears or vanishes without one.
       until: Math.min(nextEventAt, Math.ceil(flightsChangeAt)) as Micros,
-      // How many of the events played have the same time as the latest.
-      eventCountNow: eventCount === 0 ? 0 : eventCount - replay.countEventsUpTo(lastEventAt - 1),
       committed: replay.committedBy(eventCount),
-      at: lastEventAt,
-      scriptDone: 0,
       servers: replay.ids.map((_, node) =>
         buildRecordedServerFrame(replay, node, eventCount, firstLogIndex, window.columns),
       ),
@@ -151,20 +153,27 @@ export class TraceReplaySession implements TraceWorkerApi {
       end: null,
       violation: null,
       safety: NO_SAFETY_SUMMARY,
-      recordDelta,
+      recordDelta: timelineBatch,
     }
   }
 
   /**
    * Returns the next batch of the messages and facts that the timeline draws around a position.
-   * @param lastDelta The number of the last batch that the page received.
+   * @param lastBatchNumber The number of the last batch that the page received.
    */
-  private collectRecords(eventCount: number, lastDelta: number, traceEndsAt: Micros): Frame['recordDelta'] {
-    if (!this.records.isNear(eventCount)) this.records = new TraceTimelineCache(this.replay, eventCount)
+  private nextTimelineBatch(
+    eventCount: number,
+    lastBatchNumber: number,
+    traceEndsAt: Micros,
+  ): Frame['recordDelta'] {
+    if (!this.timelineCache.canServe(eventCount))
+      this.timelineCache = new TraceTimelineCache(this.replay, eventCount)
     const deadline = this.clock() + TIME_BUDGET_MS
-    const isFilled = this.records.fillAround(eventCount, () => this.clock() >= deadline)
-    const batch = this.batcher.next(this.records, lastDelta)
-    return { ...batch, knownTo: traceEndsAt, unfinished: !isFilled || batch.upTo < this.records.end }
+    const isFilled = this.timelineCache.fillAround(eventCount, () => this.clock() >= deadline)
+    const batch = this.batcher.next(this.timelineCache, lastBatchNumber)
+    const hasUnsentEvents = batch.upTo < this.timelineCache.end
+    // Unlike a simulation, a trace is known to its end from the start. If `unfinished`, the page asks for more.
+    return { ...batch, knownTo: traceEndsAt, unfinished: !isFilled || hasUnsentEvents }
   }
 
   /** Returns the number of events that have been played at a position. */
@@ -174,7 +183,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     const { at, eventCountAtTime } = position
     if (eventCountAtTime === undefined) return replay.countEventsUpTo(at)
     // Count all events before that time, and at most `eventCountAtTime` of those at exactly that time.
-    return Math.min(replay.countEventsUpTo(at), replay.countEventsUpTo(at - 1) + eventCountAtTime)
+    return Math.min(replay.countEventsUpTo(at), countEventsBefore(replay, at) + eventCountAtTime)
   }
 
   /** Returns the position just after the next or previous event of a kind, searching from the event count `from`. */
@@ -235,7 +244,17 @@ const NO_SAFETY_SUMMARY: SafetyCheckSummary = {
 const STATE_FIELDS = ['term', 'vote', 'role', 'commit', 'log'] as const
 const ZERO = 0 as Micros
 
-/** Returns the log index of the leftmost column in the log view. */
+/** Whether a server's log begins after entries that neither the trace nor a recorded snapshot accounts for. */
+function hasGapBeforeLog({ log, snapshot }: TraceServerState): boolean {
+  const lastOmittedIndex = log?.base ?? 0
+  const lastSnapshotIndex = snapshot ?? 0
+  return lastOmittedIndex > lastSnapshotIndex
+}
+
+/** Counts the events strictly before the time `at`, which is a whole number of microseconds. */
+const countEventsBefore = (replay: TraceReplay, at: Micros): number => replay.countEventsUpTo(at - 1)
+
+/** Returns the log index of the log view's leftmost column. `first` is that index, or `'head'` to show the end. */
 function firstVisibleIndex(replay: TraceReplay, eventCount: number, { first, columns }: LogWindow): LogIndex {
   if (first !== 'head') return first
   const lengths = replay.ids.map((_, node) => replay.serverAt(node, eventCount).state.log?.length ?? 0)

@@ -64,7 +64,10 @@ export async function checkTraceAsync(trace: ParsedTrace): Promise<TraceVerdict>
   }
 }
 
-/** Builds the report for the UI, adding each problem's playback position and the text of nearby lines. */
+/**
+ * Builds the report for the UI, adding playback positions and the text of nearby lines. The report has two kinds of
+ * findings: *problems*, which violate a safety rule, and less serious *warnings*.
+ */
 export function buildTraceCheckResult(
   trace: ParsedTrace,
   verdict: TraceVerdict,
@@ -77,34 +80,42 @@ export function buildTraceCheckResult(
     ...note,
     eventCount: positionOf(note.line).eventCount,
   })
-  const withPosition = (finding: ReportedTraceProblem, severity: SeekableTraceProblem['severity']) => ({
-    ...finding,
-    ...positionOf(finding.line),
-    severity,
-    consequences: finding.then.map(withEventCount),
-  })
+  const withPosition = (finding: ReportedTraceProblem, severity: SeekableTraceProblem['severity']) => {
+    const { line, then: consequences } = finding
+    return { ...finding, ...positionOf(line), severity, consequences: consequences.map(withEventCount) }
+  }
+  // A trace can hold several runs, each the life of one cluster. For a run, `since` has notes on the lines at which
+  // progress stopped, and `lastActions` has notes on what each server did last.
+  const progress = report.progress.map((run) => ({
+    ...run,
+    since: run.since.map(withEventCount),
+    lastActions: run.lastActions.map(withEventCount),
+  }))
+  const unreadableLineCount = report.unreadable.length
+  const linesToShow = listQuotedLines(report).flatMap((line) => listLinesAround(trace, line))
   return {
     ...report,
     files: trace.files,
     runStarts: trace.runs.map(({ events }) => events[0]?.line ?? 1),
     problems: report.problems.map((problem) => withPosition(problem, 'problem')),
     warnings: report.warnings.map((warning) => withPosition(warning, 'warning')),
-    progress: report.progress.map((run) => ({
-      ...run,
-      since: run.since.map(withEventCount),
-      lastActions: run.lastActions.map(withEventCount),
-    })),
-    violations: FIGURE_3_PROPERTIES.flatMap((rule) => {
-      const line = verdict.findings.find((finding) => finding.rule === rule)?.line
-      return line === undefined ? [] : [{ rule, line, ...positionOf(line) }]
-    }),
+    progress,
+    violations: findFirstPropertyViolations(verdict, positionOf),
     unreadable: report.unreadable.slice(0, MAX_UNREADABLE_LINES),
-    unreadableLines: report.unreadable.length,
-    texts: lines.readLines(
-      trace,
-      listQuotedLines(report).flatMap((line) => listLinesAround(trace, line)),
-    ),
+    unreadableLines: unreadableLineCount,
+    texts: lines.readLines(trace, linesToShow),
   }
+}
+
+/** Returns where each safety property of the paper's Figure 3 is first violated, if it is. */
+function findFirstPropertyViolations(
+  { findings }: TraceVerdict,
+  positionOf: (line: number) => TraceLinePosition,
+): TraceCheckResult['violations'] {
+  return FIGURE_3_PROPERTIES.flatMap((rule) => {
+    const line = findings.find((finding) => finding.rule === rule)?.line
+    return line === undefined ? [] : [{ rule, line, ...positionOf(line) }]
+  })
 }
 
 /** Returns the line of each problem and warning, and the lines of its first few consequences. */

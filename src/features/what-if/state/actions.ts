@@ -59,8 +59,10 @@ function findDivergenceTime(original: Scenario, variant: Scenario): number {
 }
 
 /**
- * Pauses and seeks to the next (1) or previous (-1) event in either run. Only the original can be moved by events, so
- * an event of the variant is reached by seeking the shared clock to its time.
+ * Pauses and seeks to the next (1) or previous (-1) event in either run. The variant only follows the original's clock,
+ * so an event of the variant is reached by seeking the original to that event's time.
+ *
+ * A frame is a run's displayed state. `at` is the time (µs) of its latest event, and `until` that of its next one.
  */
 export function stepComparedRunsByEvent({ original, variant }: RunComparison, by: 1 | -1): void {
   const originalFrame = original.state.getState().frame
@@ -71,19 +73,21 @@ export function stepComparedRunsByEvent({ original, variant }: RunComparison, by
   else goToPreviousEvent(original, originalFrame, variantFrame)
 }
 
-/** Seeks to the earlier of the runs' next events. A frame is a run's displayed state, valid `until` its next event. */
+/** Seeks to the earlier of the runs' next events. */
 function goToNextEvent(original: Run, originalFrame: Frame, variantFrame: Frame): void {
   if (variantFrame.until < originalFrame.until) seekToTime(original, variantFrame.until)
   else stepPlaybackByEvent(original, 1)
 }
 
-/** Seeks to just before the latest event of either run. A frame's `at` is the time (µs) of its latest event. */
+/** Seeks to just before the latest event of either run. */
 function goToPreviousEvent(original: Run, originalFrame: Frame, variantFrame: Frame): void {
   if (variantFrame.at > originalFrame.at) return seekToTime(original, variantFrame.at - 1)
-  // If the original's latest event is the only one at its time, seek to just before that time. Going back to the
-  // original's previous event would also skip all of the variant's events since then.
-  const isOnlyLatestEvent = originalFrame.at > variantFrame.at && originalFrame.eventCountNow === 1
-  if (isOnlyLatestEvent) seekToTime(original, originalFrame.at - 1)
+  // Say the original has events at 10 and 30 ms, and the variant has one at 20 ms. Stepping the original back from 30
+  // would land on 10 and undo the variant's event too, so seek to just before 30 instead. That works only if the event
+  // at 30 is the only one at its time.
+  const isOriginalLatest = originalFrame.at > variantFrame.at
+  const isAloneAtItsTime = originalFrame.eventCountNow === 1
+  if (isOriginalLatest && isAloneAtItsTime) seekToTime(original, originalFrame.at - 1)
   else stepPlaybackByEvent(original, -1)
 }
 
@@ -94,11 +98,13 @@ export function rescheduleIntervention(run: Run, item: ScriptItem, at: Micros, c
   const { seekTarget } = run.player
   // Each move simulates the run again, up to the playhead. During a drag, the previous move's seek may not have
   // finished, so use its target instead of the position that it has reached.
-  const position =
+  const playhead =
     seekTarget?.kind === 'time' ? toStoredPosition(seekTarget) : run.player.currentPosition(frame)
   const script = rescheduleScriptItem(scenario.script, item, at)
   const replaceScript = (draft: Draft<Scenario>) => void Object.assign(draft, { script })
-  const positionToShow = toRunPosition(afterEventsAt(position.at))
-  // Both undo and redo return to `position`.
-  editScenario(run, position, position, replaceScript, positionToShow, coalesce)
+  // Undo and redo return to exactly the playhead. For now, show its time with all of the events at that time.
+  const positionForUndo = playhead
+  const positionForRedo = playhead
+  const positionToShow = toRunPosition(afterEventsAt(playhead.at))
+  editScenario(run, positionForUndo, positionForRedo, replaceScript, positionToShow, coalesce)
 }

@@ -126,7 +126,7 @@ test('wherever playback is paused, the marked entries are those of the two frame
     await settle()
     const [a, b] = [original.state.getState().frame, variant.state.getState().frame]
     assert(a !== null && b !== null, 'both runs have a frame')
-    expect(differences.getState().now.entries, `at ${original.player.now}`).toEqual(
+    expect(differences.getState().stateDiff.entries, `at ${original.player.now}`).toEqual(
       diffClusterStates(a, b).entries,
     )
   }
@@ -234,7 +234,7 @@ test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
       // The UI ends a run at a safety violation, whereas a bare World continues.
       if (hasRunEnded(original) || hasRunEnded(variant)) continue
       const [a, b] = [statesAt(original.state.getState(), ms), statesAt(variant.state.getState(), ms)]
-      const { servers, entries, messages, links } = differences.getState().now
+      const { servers, entries, messages, links } = differences.getState().stateDiff
       const ids = (a.servers.length > b.servers.length ? a : b).servers.map((_, i) => i + 1)
       expect(servers.map(({ server }) => server)).toEqual(
         ids.filter((id) => a.servers[id - 1] !== b.servers[id - 1]),

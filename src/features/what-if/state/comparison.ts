@@ -52,44 +52,33 @@ export function startRunComparison(
   // The panes are small, so a selection's popover would cover other servers.
   setSelection(original, null)
   cancelWaitingActions(original)
-  const { scenario, frame, playing, autoRate } = original.state.getState()
-  const initialScenario = { ...(whatIf.scenario ?? scenario), steps: [], view }
+  const initialScenario = { ...(whatIf.scenario ?? original.state.getState().scenario), steps: [], view }
   const variant = new Run(initialScenario)
-  // After a reload, `savedState` has the comparison as the user left it.
-  const { serializedInitialScenario, edits, initialView } = whatIf.savedState ?? {
+  // After a page reload, `savedState` has the comparison as the user left it. `savedHistory` is then the variant's
+  // latest scenario, with its undo and redo stacks.
+  const {
+    serializedInitialScenario,
+    edits: savedHistory,
+    initialView,
+  } = whatIf.savedState ?? {
     serializedInitialScenario: serializeScenarioCompact(initialScenario),
     edits: null,
     initialView: view,
   }
-  if (edits !== null) void variant.open(edits.scenario, edits)
+  if (savedHistory !== null) void variant.open(savedHistory.scenario, savedHistory)
   // A what-if intervention is inserted into the script. Normally, adding one discards all the later ones.
   variant.keepsLaterInterventions = true
-  // Show the original's frame until the variant's worker responds.
-  const canReuseFrame = frame !== null && edits === null && original.isCurrentFrame(frame)
-  variant.state.setState({
-    playing,
-    autoRate,
-    ...(canReuseFrame && { frame: { ...frame, epoch: INITIAL_EPOCH } }),
-  })
+  copyPlaybackState(original, variant, { includesFrame: savedHistory === null })
   variant.player.follow(createSharedClock(original, variant))
   if (whatIf.intervention !== undefined) addIntervention(variant, whatIf.intervention)
   variant.player.start()
   variant.start(makePort)
   const { differences, stop } = trackRunDifferences(original, variant)
-  const cleanups = [
-    stop,
-    original.player.playUntilEndOf(variant.player),
-    syncState(original, variant),
-    syncState(variant, original),
-    pauseOnViolation(original, variant),
-    endOnEdit(original),
-  ]
-  // After a reload, a lesson reopens where its current step begins. Seek to where the comparison was saved.
-  if (edits !== null && edits.scenario.view.at !== view.at)
-    void original.player.seek(toRunPosition(edits.scenario.view))
-  if (whatIf.autoplay === true) autoplay(original)
-  if (whatIf.until !== undefined)
-    void original.player.playTo(positionAt(whatIf.until), { maxMs: MAX_PLAYBACK_MS })
+  const cleanups = [stop, ...linkRuns(original, variant)]
+  // The original may have reopened elsewhere after a reload, as in a lesson. Seek to where the comparison was saved.
+  const savedView = savedHistory?.scenario.view
+  if (savedView !== undefined && savedView.at !== view.at) void original.player.seek(toRunPosition(savedView))
+  startRequestedPlayback(original, whatIf)
   return {
     original,
     variant,
@@ -103,12 +92,42 @@ export function startRunComparison(
   }
 }
 
+/**
+ * Gives the variant the original's play state and speed (`autoRate`). With `includesFrame`, the variant also shows the
+ * original's frame until its own worker responds.
+ */
+function copyPlaybackState(original: Run, variant: Run, { includesFrame }: { includesFrame: boolean }): void {
+  const { frame, playing, autoRate } = original.state.getState()
+  const canReuseFrame = frame !== null && includesFrame && original.isCurrentFrame(frame)
+  variant.state.setState({
+    playing,
+    autoRate,
+    ...(canReuseFrame && { frame: { ...frame, epoch: INITIAL_EPOCH } }),
+  })
+}
+
+/** Makes the two runs react to each other. Returns the functions that undo this. */
+const linkRuns = (original: Run, variant: Run): (() => void)[] => [
+  original.player.playUntilEndOf(variant.player),
+  syncState(original, variant),
+  syncState(variant, original),
+  pauseOnViolation(original, variant),
+  endOnEdit(original),
+]
+
+/** Starts playing if the options ask for it. With `until`, playback pauses at that time. */
+function startRequestedPlayback(original: Run, whatIf: ComparisonOptions): void {
+  if (whatIf.autoplay === true) autoplay(original)
+  if (whatIf.until !== undefined)
+    void original.player.playTo(positionAt(whatIf.until), { maxMs: MAX_PLAYBACK_MS })
+}
+
 /** Whether the run's current frame is the end of its simulation. */
 export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?.end ?? null) !== null
 
 const positionAt = (at: Micros) => ({ kind: 'time', at }) as const
 
-/** When a lesson sets the time at which a comparison ends, playback speeds up to get there within this many ms. */
+/** If a comparison has a time to play `until`, playback speeds up to get there within this many ms. */
 const MAX_PLAYBACK_MS = 30_000
 
 /** Returns the clock that the variant follows, which reads and moves the original's player. */
@@ -123,25 +142,28 @@ function createSharedClock(original: Run, variant: Run): SharedPlaybackClock {
   }
 }
 
-/**
- * Returns where the variant should be: the time `now` (µs), and how many of the events at exactly that time have run,
- * which is `undefined` for all of them.
- */
+/** The `eventCountAtTime` that includes every event at that time. A stored position writes this as `null`. */
+const ALL_EVENTS = undefined
+
+/** Returns where the variant should be: the time `now` (µs), and how many events at exactly that time have run. */
 function getTimeForVariant(original: Run, variant: Run): ReturnType<SharedPlaybackClock['getTime']> {
   const { now } = original.player
-  const { frame, positionAfterEdit } = original.state.getState()
-  // While the original loads another scenario, its frame is stale. Use the position at which it will open.
-  if (frame === null || !original.isCurrentFrame(frame))
-    return { now: positionAfterEdit.at, eventCountAtTime: positionAfterEdit.skip ?? undefined }
+  const { frame, positionAfterEdit: openingPosition } = original.state.getState()
+  // While the original loads a new or edited scenario, its frame is stale. Use the position at which it will open.
+  if (frame === null || !original.isCurrentFrame(frame)) {
+    const { at, skip: eventCountAtTime } = openingPosition
+    return { now: at, eventCountAtTime: eventCountAtTime ?? ALL_EVENTS }
+  }
 
   // During a long seek, the original shows intermediate frames. Send the variant straight to the target, because an
   // edit made meanwhile applies at the variant's position.
   const { seekTarget } = original.player
-  if (!frame.reached && original.player.isSeeking() && seekTarget?.kind === 'time')
+  const isIntermediateFrame = !frame.reached
+  if (isIntermediateFrame && original.player.isSeeking() && seekTarget?.kind === 'time')
     return { now: seekTarget.at, eventCountAtTime: seekTarget.eventCountAtTime }
 
   const { at, skip: originalEventCount } = original.player.currentPosition(frame)
-  if (originalEventCount === null) return { now, eventCountAtTime: undefined }
+  if (originalEventCount === null) return { now, eventCountAtTime: ALL_EVENTS }
   // Each extra intervention at this exact time adds one event to the variant.
   const extraEventCount = Math.max(0, countInterventionsAt(variant, at) - countInterventionsAt(original, at))
   return { now, eventCountAtTime: originalEventCount + extraEventCount }
@@ -184,6 +206,7 @@ const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
     if (!playing || frame === null) return
     // Frames from before and after an edit belong to different histories, so their counts cannot be compared.
     if (before.frame === null || frame.epoch !== before.frame.epoch) return
+    // `pauseEvents` has one item for each event so far that should pause playback, such as a violation.
     const hasNewViolation = frame.safety.pauseEvents.length > before.frame.safety.pauseEvents.length
     if (!hasNewViolation) return
     pausePlayback(original)
@@ -193,18 +216,23 @@ const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
 /** Ends the comparison when the original scenario is edited or replaced. */
 const endOnEdit = (original: Run): (() => void) =>
   original.state.subscribe(({ operations }, before) => {
+    // `operations` lists the edits, undos and redos since the scenario was opened.
     if (operations !== before.operations) endComparison()
   })
 
-/** The differences found so far between two runs. */
+/**
+ * The differences found so far between two runs. It inherits `times`, the times at which they differ, and `lags`, the
+ * intervals in which one run is merely a little behind the other.
+ */
 export interface RunDifferencesSoFar extends RunDifferences {
   /** How the two runs' cluster states differ at the current playback position. */
-  readonly now: ClusterStateDiff
+  readonly stateDiff: ClusterStateDiff
 }
 
 const NO_DIFFERENCE: ClusterStateDiff = {
   servers: [],
   entries: [],
+  // The in-flight messages that only one run has, listed for each of the two.
   messages: [[], []],
   links: [],
   network: false,
@@ -221,7 +249,7 @@ function trackRunDifferences(
   variant: Run,
 ): { differences: StoreApi<RunDifferencesSoFar>; stop: () => void } {
   const differences = createStore<RunDifferencesSoFar>()(() => ({
-    now: NO_DIFFERENCE,
+    stateDiff: NO_DIFFERENCE,
     times: [],
     lags: [],
   }))
@@ -237,7 +265,7 @@ function trackRunDifferences(
   }
 }
 
-/** Returns a function that compares the two displayed frames, if either is new, and stores the result as `now`. */
+/** Returns a function that compares the two displayed frames, if either is new, and stores the `stateDiff`. */
 function createFrameComparer(
   original: Run,
   variant: Run,
@@ -254,8 +282,8 @@ function createFrameComparer(
     if (!isAtPlayhead(original, originalFrame) || !isAtPlayhead(variant, variantFrame)) return
     lastOriginalFrame = originalFrame
     lastVariantFrame = variantFrame
-    const now = diffClusterStates(originalFrame, variantFrame)
-    if (!dequal(now, differences.getState().now)) differences.setState({ now })
+    const stateDiff = diffClusterStates(originalFrame, variantFrame)
+    if (!dequal(stateDiff, differences.getState().stateDiff)) differences.setState({ stateDiff })
   }
 }
 
@@ -292,8 +320,10 @@ function createDifferenceSearch(
 /** Whether a frame shows the run's current time. It lasts from its last event (`at`) to the next one (`until`). */
 function isAtPlayhead({ player, state }: Run, { at, until }: Frame): boolean {
   if (player.seekTarget !== null) return false
-  // A run that lingers on an event to show it is behind the shared clock. If playback is paused there, no later frame
-  // will come, so accept this one.
+  // A run can fall behind the shared clock while it animates an event. If playback is paused then, no later frame will
+  // come, so accept this one.
   if (!state.getState().playing) return true
-  return at <= player.now && (player.now < until || player.now === at)
+  // If the next event has the same time as the last one, `until` equals `at`, and the frame is valid only then.
+  if (player.now === at) return true
+  return at < player.now && player.now < until
 }

@@ -54,13 +54,14 @@ function describeOutcome(
   const [frame, otherFrame] = [run.state.getState().frame, otherRun.state.getState().frame]
   const now = Math.floor(run.player.now) as Micros
   const hasDiverged = divergedAt !== undefined && divergedAt <= now
-  // The description starts when the runs stopped having the same leader.
-  const leadersDivergedAt = findLastLeaderAgreementTime(
+  const lastSameLeaderAt = findLastLeaderAgreementTime(
     run.records.statusChanges,
     otherRun.records.statusChanges,
     now,
   )
-  const from = hasDiverged ? (leadersDivergedAt ?? divergedAt) : now
+  // Describe the time since the runs last had the same leader, or else since their first difference. Until they
+  // diverge, that interval is empty.
+  const from = hasDiverged ? (lastSameLeaderAt ?? divergedAt) : now
   const leadership = summarizeLeadership(run.records.statusChanges, from, now)
   const { first: firstLeader, last: lastLeader } = leadership
   const isReplaced = firstLeader !== null && lastLeader !== null && firstLeader.server !== lastLeader.server
@@ -95,23 +96,25 @@ function differencesBetween(
 ): Pick<ComparedRunOutcome, keyof typeof NO_DIFFERENCES> {
   const { servers } = frame
   const lagIn = (metric: RunComparisonMetric) => lags.find((lag) => lag.measure === metric)
-  // Find the servers that lead in only one run, or in different terms. Map each to the lag that explains the
-  // difference, or to `undefined` if no lag does.
-  const leaderLags = servers
-    .filter((server) => termLedBy(server) !== termLedBy(otherFrame.servers[server.id - 1]))
-    .map(({ id }) => lagIn(`leads ${id}`))
-  const hasSameLeadersButForLag = leaderLags.every((lag) => lag !== undefined)
+  // The servers that lead in only one run, or in different terms.
+  const differingLeaders = servers.filter(
+    (server) => termLedBy(server) !== termLedBy(otherFrame.servers[server.id - 1]),
+  )
+  const doLagsExplainLeaders = differingLeaders.every(({ id }) => lagIn(`leads ${id}`) !== undefined)
   const isEquallySafe = frame.safety.violatedProperties.length === otherFrame.safety.violatedProperties.length
-  const isOnlyDelayed = lags.length > 0 && hasSameLeadersButForLag && isEquallySafe
+  const isOnlyDelayed = lags.length > 0 && doLagsExplainLeaders && isEquallySafe
   const commitLag = lagIn('committed')
-  const mainLag = leaderLags[0] ?? commitLag
+  const [firstDifferingLeader] = differingLeaders
+  const leaderLag = firstDifferingLeader && lagIn(`leads ${firstDifferingLeader.id}`)
+  const delay = (leaderLag ?? commitLag)?.delay ?? null
+  // A commit that is merely late is not a difference, so the other run's count is then reported as equal.
+  const committedInOtherRun = commitLag ? frame.committed : otherFrame.committed
   const nonLeadersWithoutTermLag = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
   const serversWithoutLogLag = servers.filter(({ id }) => !lagIn(`log ${id}`))
   return {
-    lag: isOnlyDelayed ? { delay: mainLag?.delay ?? null, affectsLeader: leaderLags.length > 0 } : null,
-    // This run's count and the other's. They are reported as equal if a commit is merely late.
-    committed: [frame.committed, commitLag ? frame.committed : otherFrame.committed],
-    deposed: hasSameLeadersButForLag ? null : deposedLeaderDifference(frame, otherFrame),
+    lag: isOnlyDelayed ? { delay, affectsLeader: differingLeaders.length > 0 } : null,
+    committed: [frame.committed, committedInOtherRun],
+    deposed: doLagsExplainLeaders ? null : deposedLeaderDifference(frame, otherFrame),
     term: largestDifference(nonLeadersWithoutTermLag, otherFrame, ({ currentTerm }) => currentTerm),
     state: serverStatusDifference(frame, otherFrame),
     log: largestDifference(serversWithoutLogLag, otherFrame, ({ lastIndex }) => lastIndex),
@@ -122,7 +125,10 @@ function differencesBetween(
 const termLedBy = (server: ServerViewModel | undefined): number | null =>
   server !== undefined && isRunningLeader(server) ? server.currentTerm : null
 
-/** Finds a server that this run lacks, or else one whose status (up, down or paused) differs in the other run. */
+/**
+ * Finds a server that this run lacks, or else one whose status differs in the other run. The result says what the
+ * server `is` in this run: missing, up, down or paused.
+ */
 function serverStatusDifference({ servers }: Frame, otherFrame: Frame): ComparedRunOutcome['state'] {
   const firstMissing = otherFrame.servers[servers.length]
   if (firstMissing !== undefined) return { server: firstMissing.id, is: 'missing' }
@@ -132,7 +138,8 @@ function serverStatusDifference({ servers }: Frame, otherFrame: Frame): Compared
 
 /**
  * Finds an old leader that has stepped down in one run but still believes that it leads in the other. Returns
- * `null` if there is none, or if the runs have different new leaders. `knows` is true if it has stepped down here.
+ * `null` if there is none, or if the runs have different new leaders.
+ * The result says whether, in this run, the old leader `knows` that it has been replaced.
  */
 function deposedLeaderDifference(frame: Frame, otherFrame: Frame): ComparedRunOutcome['deposed'] {
   // Leaders are listed with the highest term first, so a second one is stale.

@@ -11,14 +11,16 @@ import type { MissingField } from '../normalize/missing-fields.ts'
 import type { ParsedTrace } from '../parsing/parser.ts'
 import { TRACE_RULE_TEXT } from './findings/findings.ts'
 
-/** Rules that could not be checked at `count` lines, starting at `line`. `hint` says what to add to the trace. */
+/** The `rules` that were skipped at some `lines` of the trace because one kind of evidence was `missing`. */
 export interface ReportedUncheckedRules extends UncheckedRules {
+  /** The first of those lines, or 0 if there is none. */
   readonly line: number
   /** What is missing. `sentence` adds the names of the rules. */
   readonly reason: string
   readonly sentence: string
+  /** What to add to the trace. */
   readonly hint: string
-  /** Whether a field that many rules need is missing throughout. A report lists such items first. */
+  /** Whether the user can supply a message field or state field that is missing altogether. Such items come first. */
   readonly isEssential: boolean
 }
 
@@ -48,15 +50,17 @@ const MESSAGE_FIELDS: { readonly [Missing in MissingEvidence]?: readonly Missing
 function describeItem(trace: ParsedTrace, unchecked: UncheckedRules): ReportedUncheckedRules {
   const { missing, rules, lines } = unchecked
   const { reason, advice } = MISSING_EVIDENCE_TEXT[missing]
-  const fields = trace.missingFields.filter(({ meaning }) => MESSAGE_FIELDS[missing]?.includes(meaning))
+  // A missing field's `meaning` is its name in Figure 2.
+  const absentFields = trace.missingFields.filter(({ meaning }) => MESSAGE_FIELDS[missing]?.includes(meaning))
   // Users decide what a trace in Whitewater's own format records. With other formats, they can only add more servers.
   const isFixable = trace.format === 'native' || missing === 'otherServers'
   const hint = isFixable
-    ? (suggestMapping(fields) ?? advice)
+    ? (suggestMapping(absentFields) ?? advice)
     : t('This format does not record that information, but Whitewater’s own trace format does.')
   const names = formatRuleNames(rules)
   const sentence = names === '' ? reason : joinSentences(reason, t('Not checked: {rules}.', { rules: names }))
-  const isEssential = isFixable && (fields.length > 0 || lacksStateThroughout(trace, missing))
+  const lacksMessageField = absentFields.length > 0
+  const isEssential = isFixable && (lacksMessageField || lacksStateThroughout(trace, missing))
   return { ...unchecked, line: lines[0] ?? 0, reason, sentence, hint, isEssential }
 }
 
@@ -67,10 +71,13 @@ function describeItem(trace: ParsedTrace, unchecked: UncheckedRules): ReportedUn
 function lacksStateThroughout({ events }: ParsedTrace, missing: MissingEvidence): boolean {
   const field = (['term', 'vote', 'role', 'commit', 'log'] as const).find((name) => name === missing)
   if (field === undefined || events.some(({ after }) => after[field] !== null)) return false
-  return events.some(({ stated }) => stated.length > 0)
+  return events.some(({ stated: stateFieldsOnLine }) => stateFieldsOnLine.length > 0)
 }
 
-/** Suggests which of the program's fields to map to the missing ones. Returns `null` if there are no candidates. */
+/**
+ * Suggests which of the program's fields to map to the missing ones, or returns `null` if it has no suggestion. A
+ * missing field's `candidates` are the unrecognized fields that could stand for it.
+ */
 function suggestMapping(fields: readonly MissingField[]): string | null {
   const names = [...new Set(fields.flatMap(({ candidates }) => candidates))]
   if (names.length === 0) return null

@@ -30,7 +30,7 @@ export interface TraceReport {
    * one test of a suite. The list is empty if there are no events.
    */
   readonly progress: readonly ReportedProgress[]
-  /** The rules that the trace has too little information to check. Fields that many rules need come first. */
+  /** The rules that the trace has too little information to check, grouped by what is missing. */
   readonly notChecked: readonly ReportedUncheckedRules[]
   readonly unreadable: readonly UnreadableLine[]
   readonly conventions: TraceConventions
@@ -86,10 +86,10 @@ export function buildTraceReport(trace: ParsedTrace, verdict: TraceVerdict = che
 }
 
 /**
- * Chooses the findings that get an item in the report. A finding that an earlier one explains is a consequence, and
- * appears only under `then` of its root cause. Of the others, each rule's first violation gets an item, which lists the
- * later ones under `again`. That first violation may have done no harm, so for each property in Figure 3, the rule's
- * first violation that led to breaking the property gets an item too.
+ * Folds findings into the report's items.
+ *
+ * A finding that an earlier one explains is a *consequence*, and is listed under its root cause. Of the other findings,
+ * the first of each rule gets an item, and the later ones are listed under it as repetitions.
  */
 function groupFindings(trace: ParsedTrace, findings: readonly TraceFinding[]): ReportedTraceProblem[] {
   const rootCauseOf = findRootCauses(findings)
@@ -98,24 +98,40 @@ function groupFindings(trace: ParsedTrace, findings: readonly TraceFinding[]): R
     findings.filter((finding) => !rootCauseOf.has(finding)),
     ({ rule }) => rule,
   )
-  const brokenProperties = [...new Set([...rootCauseOf.keys()].map(({ rule }) => rule))]
-  const findFirstCause = (violations: readonly TraceFinding[], property: TraceRuleId) =>
-    violations.find((finding) => consequencesOf.get(finding)?.some(({ rule }) => rule === property))
   const listed = new Set(
-    [...violationsByRule.values()].flatMap((violations) => [
-      violations[0],
-      ...brokenProperties.map((property) => findFirstCause(violations, property)),
-    ]),
+    [...violationsByRule.values()].flatMap((violations) => chooseListed(violations, consequencesOf)),
   )
   return findings
     .filter((finding) => listed.has(finding))
     .map((finding) => {
       const [first, ...later] = violationsByRule.get(finding.rule) ?? []
       const repeats = finding === first ? later.filter((repeat) => !listed.has(repeat)) : []
-      const again = [...new Set(repeats.map(({ line }) => line))].filter((line) => line !== finding.line)
+      const repeatLines = [...new Set(repeats.map(({ line }) => line))].filter(
+        (line) => line !== finding.line,
+      )
+      // `again` and `then` are the JSON report's names for repetitions and consequences.
       const then = summarizeFirstOfEachRule(trace, consequencesOf.get(finding) ?? [])
-      return { ...describeTraceFinding(trace, finding), again, then }
+      return { ...describeTraceFinding(trace, finding), again: repeatLines, then }
     })
+}
+
+/**
+ * Chooses which violations of one rule get an item. The first always does, but it may have done no harm. So a later one
+ * also does if it is the first that led to breaking some property of Figure 3, such as Election Safety.
+ */
+function chooseListed(
+  violations: readonly TraceFinding[],
+  consequencesOf: ReadonlyMap<TraceFinding | undefined, readonly TraceFinding[]>,
+): TraceFinding[] {
+  const listed: TraceFinding[] = []
+  const brokenProperties = new Set<TraceRuleId>()
+  for (const violation of violations) {
+    const consequences = consequencesOf.get(violation) ?? []
+    const breaksNewProperty = consequences.some(({ rule }) => !brokenProperties.has(rule))
+    if (violation === violations[0] || breaksNewProperty) listed.push(violation)
+    for (const { rule } of consequences) brokenProperties.add(rule)
+  }
+  return listed
 }
 
 function summarizeFirstOfEachRule(
@@ -135,6 +151,8 @@ export function describeTraceFinding<Rule extends TraceRuleId>(
   { rule, line, node, details, severity }: TraceFinding<Rule>,
 ): ReportedTraceProblem {
   const format = createTraceFormatter(names, conventions)
+  // Some violations are only warnings, because a safe variant of Raft would do the same. `safeVariant` is a sentence
+  // that tells the user what the risk is.
   const { describe, hint, field = null, safeVariant = '' } = TRACE_RULE_TEXT[rule]
   const [sentence, detail] = describe(format.server(node), details, format)
   const { section } = TRACE_RULES[rule]

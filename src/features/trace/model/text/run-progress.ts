@@ -17,7 +17,7 @@ export interface ReportedProgress<Note = LineNote> {
   /** `partial` means that a majority was making progress, but another running server was not. */
   readonly status: 'progressing' | 'partial' | 'stalled' | 'unknown'
   readonly sentence: string
-  /** The line at which the cluster stopped making progress or, for `partial`, at which each lagging server did. */
+  /** Notes on where progress stopped: one for a `stalled` cluster, or one for each lagging server if `partial`. */
   readonly since: readonly Note[]
   /** What each server did last. */
   readonly lastActions: readonly (Note & { readonly node: string })[]
@@ -31,17 +31,18 @@ export interface LineNote {
 
 const MAX_EARLIER_RUNS = 3
 
-/** Describes the end of a trace's last run, preceded by the first few earlier runs that hung. */
+/** Describes the end of a trace's last run, preceded by the first few earlier runs that ended in a lasting stall. */
 export function describeProgress(
   { names, conventions }: Pick<ParsedTrace, 'names' | 'conventions'>,
   runs: readonly RunProgress[],
 ): ReportedProgress[] {
   const format = createTraceFormatter(names, conventions)
   const numbered = runs.map((progress, i) => ({ progress, run: i + 1 }))
-  const hung = numbered
+  // A stall is lasting unless it may be an ordinary election or repair that the end of the run cut short.
+  const stalledRuns = numbered
     .slice(0, -1)
     .filter(({ progress }) => progress.status === 'stalled' && progress.stall.isLasting)
-  return [...hung.slice(0, MAX_EARLIER_RUNS), ...numbered.slice(-1)].map(({ progress, run }) => {
+  return [...stalledRuns.slice(0, MAX_EARLIER_RUNS), ...numbered.slice(-1)].map(({ progress, run }) => {
     const { status, sentence, since } = describeStatus(progress, format)
     return {
       run,
@@ -65,24 +66,26 @@ function describeStatus(
   format: TraceFormatter,
 ): Pick<ReportedProgress, 'status' | 'sentence' | 'since'> {
   if (progress.status === 'unknown') {
+    // The check must know who the voters are, and which messages a majority of them received in which order.
     const sentence = t(
       'Progress was not checked. That needs the voters, and the messages that a majority of them received, in order.',
     )
     return { status: 'unknown', sentence, since: [] }
   }
   if (progress.status === 'stalled') {
-    const { symptom, since, wait, isLasting, mayBeIntended } = progress.stall
+    const { symptom, since: stallStart, wait, isLasting, mayBeIntended } = progress.stall
     const sentence = joinSentences(
       t(/* id: traceStalled */ 'The cluster was not making progress at the end.'),
       isLasting ? '' : t('The trace ends too soon to tell whether it would have recovered.'),
     )
     const { sentence: observation, hint = '' } = STALL_TEXT[symptom]
-    // The report's warning about a stall normally carries the hint. There is no warning if the test may have caused the
-    // stall on purpose, so the hint goes here instead.
+    // The hint says what to inspect in the program. It normally appears among the report's warnings. A stall
+    // that the user's test may have caused on purpose is not listed there, so its hint goes here.
     const onset = joinSentences(observation, describeWait(wait.micros), mayBeIntended ? hint : '')
-    return { status: 'stalled', sentence, since: [{ line: since.event.line, sentence: onset }] }
+    return { status: 'stalled', sentence, since: [{ line: stallStart.event.line, sentence: onset }] }
   }
-  const { leader, commitIndex, showsEnd, stragglers } = progress
+  // Only `crash` lines show when a run ended. Without them, it may have gone on with every server blocked.
+  const { leader, commitIndex, showsEnd: isEndOfRunLogged, stragglers } = progress
   return {
     status: stragglers.length > 0 ? 'partial' : 'progressing',
     sentence: joinSentences(
@@ -92,7 +95,9 @@ function describeStatus(
       commitIndex > 0
         ? t('Entries were committed through index {index}.', { index: format.index(commitIndex) })
         : '',
-      showsEnd ? '' : t('A deadlock that silenced all servers after their last lines would not show.'),
+      isEndOfRunLogged
+        ? ''
+        : t('A deadlock that silenced all servers after their last lines would not show.'),
     ),
     since: stragglers.map((straggler) => ({
       line: straggler.since.event.line,

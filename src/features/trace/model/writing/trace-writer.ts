@@ -46,7 +46,7 @@ export class TraceWriter implements SimulationObserver {
   /** Indexed by server ID minus 1, as `world.hosts` is. */
   private readonly written: WrittenState[] = []
   private at = 0 as Micros
-  /** Whether the current event is an outside action. An election that it forces is not written as a timeout. */
+  /** Whether the current event is an outside action (an `Act`). An election that it forces is not a timeout. */
   private isIntervention = false
   /** The messages of the current event that have not been written yet. */
   private received: Message | null = null
@@ -58,18 +58,19 @@ export class TraceWriter implements SimulationObserver {
     this.repeatsFullState = repeatsFullState
     this.at = world.now
     // Write each server's `start` line.
-    this.end()
+    this.flush()
   }
 
   /** Called when an event begins. */
   event(_index: number, at: Micros, _cause: number, trigger: SimulationEventTrigger): void {
-    this.end()
+    this.flush()
     this.isIntervention = trigger.kind === 'Act'
     this.at = at
   }
 
-  sent({ message, name }: InFlightMessage): void {
-    const isCopy = name.copy > 0 // Duplicated by the network.
+  /** Called when a message is sent. */
+  sent({ message, name: messageId }: InFlightMessage): void {
+    const isCopy = messageId.copy > 0 // Duplicated by the network.
     if (!isCopy && isServer(message.from) && isServer(message.to)) this.sends.push(message)
   }
 
@@ -77,39 +78,47 @@ export class TraceWriter implements SimulationObserver {
   ended({ message }: InFlightMessage, lost: MessageLossReason | null): void {
     if (lost !== null) return
     // Flush the previous message first: a server that resumes after a pause receives several in one event.
-    this.end()
+    this.flush()
     if (isServer(message.to)) this.received = message
   }
 
   fact(_fact: Fact): void {}
 
-  /** Flushes the lines of the most recent event. Must be called after the run. */
+  /** Writes the lines of the last event. Must be called after the run. */
   end(): void {
+    this.flush()
+  }
+
+  /** Writes the lines for everything that has happened since the previous flush. */
+  private flush(): void {
     const { received, sends } = this
     this.received = null
     this.sends = []
-    if (received !== null) this.writeReceived(received, sends)
+    // The reply to a received request goes on the request's line, so it gets no `send` line.
+    const reply = received === null ? undefined : takeReplyTo(received, sends)
+    if (received?.kind === 'ClientRequest') this.writeProposal(received.to as ServerId)
+    else if (received !== null) this.writeReceived(received, reply)
     for (const host of this.world.hosts) this.writeChange(host)
     for (const message of sends)
       this.writeLine(message.from as ServerId, 'send', { peer: message.to, ...serializeMessage(message) })
     for (const host of this.world.hosts) this.writeApplied(host)
   }
 
-  /** Writes a `recv` line, whose reply it removes from `sends`, or a `propose` line for an appended client command. */
-  private writeReceived(message: Message, sends: Message[]): void {
+  /** Writes a `propose` line if a server that has received a client's command is the leader and has appended it. */
+  private writeProposal(id: ServerId): void {
+    const { log, role } = (this.world.hosts[id - 1] as Host).server
+    const lastEntry = log.buffer[log.length - 1 - log.base]
+    const hasLogGrown = log.length > (this.written[id - 1]?.log.length ?? 0)
+    if (role === 'leader' && lastEntry !== undefined && hasLogGrown)
+      this.writeLine(id, 'propose', {
+        index: lastEntry.index,
+        command: formatEntryPayload(lastEntry.command),
+      })
+  }
+
+  /** Writes a `recv` line, which includes the server's reply if there is one. */
+  private writeReceived(message: Message, reply: Message | undefined): void {
     const to = message.to as ServerId
-    if (message.kind === 'ClientRequest') {
-      const { log, role } = (this.world.hosts[to - 1] as Host).server
-      const entry = log.buffer[log.length - 1 - log.base]
-      const hasLogGrown = log.length > (this.written[to - 1]?.log.length ?? 0)
-      if (role === 'leader' && entry !== undefined && hasLogGrown)
-        this.writeLine(to, 'propose', { index: entry.index, command: formatEntryPayload(entry.command) })
-      return
-    }
-    const replyIndex = sends.findIndex(
-      (sent) => sent.to === message.from && sent.kind === `${message.kind}Reply`,
-    )
-    const [reply] = replyIndex < 0 ? [] : sends.splice(replyIndex, 1)
     const replyField = reply === undefined ? {} : { reply: serializeMessageFields(reply) }
     this.writeLine(to, 'recv', { peer: message.from, ...serializeMessage(message), ...replyField })
   }
@@ -132,8 +141,8 @@ export class TraceWriter implements SimulationObserver {
   }
 
   private hasChanged({ server }: Host, written: WrittenState): boolean {
-    const now = stateOf(server)
-    return Object.keys(now).some((key) => now[key] !== written.state[key]) || !isSameLog(server, written)
+    const state = stateOf(server)
+    return Object.keys(state).some((key) => state[key] !== written.state[key]) || !isSameLog(server, written)
   }
 
   private writeApplied({ id, up, server }: Host): void {
@@ -142,8 +151,9 @@ export class TraceWriter implements SimulationObserver {
     const from = (written.lastApplied + 1) as typeof server.lastApplied
     for (const { index, command } of entriesBetween(server.log, from, server.lastApplied))
       this.writeLine(id, 'apply', { index, command: formatEntryPayload(command) })
-    // `writeLine` has replaced the record that `written` refers to.
-    Object.assign(this.written[id - 1] as WrittenState, { lastApplied: server.lastApplied })
+    // Each `writeLine` stores a new record for the server, so look it up again.
+    const latest = this.written[id - 1] as WrittenState
+    latest.lastApplied = server.lastApplied
   }
 
   /** Writes a line with the server's current state, and remembers that state. */
@@ -155,11 +165,17 @@ export class TraceWriter implements SimulationObserver {
     const changed = isWhole
       ? state
       : Object.fromEntries(Object.entries(state).filter(([key, value]) => written.state[key] !== value))
-    const log = isWhole ? logOf(server) : logSince(server, written)
-    this.write({ t: this.at, node: id, event, ...eventFields, ...changed, ...log })
+    const logFields = isWhole ? serializeWholeLog(server) : serializeLogChange(server, written)
+    this.write({ t: this.at, node: id, event, ...eventFields, ...changed, ...logFields })
     const lastApplied = event === 'start' ? server.lastApplied : (written?.lastApplied ?? 0)
     this.written[id - 1] = { up, state, log: copyLog(server.log), snapshot: server.snapshot, lastApplied }
   }
+}
+
+/** Removes the reply to `request` from `sends`, and returns it. Returns `undefined` if there is none. */
+function takeReplyTo(request: Message, sends: Message[]): Message | undefined {
+  const index = sends.findIndex((sent) => sent.to === request.from && sent.kind === `${request.kind}Reply`)
+  return index < 0 ? undefined : sends.splice(index, 1)[0]
 }
 
 const serializeMessage = (message: Message) => ({ type: message.kind, msg: serializeMessageFields(message) })
@@ -174,13 +190,13 @@ function stateOf(server: Host['server']): Record<string, unknown> {
 type StoredLog = Pick<WrittenState, 'log' | 'snapshot'>
 
 /** An entry in a buffer is never overwritten, so logs with the same buffer and length have the same entries. */
-const isSameLog = (now: StoredLog, before: StoredLog): boolean =>
-  now.log.buffer === before.log.buffer &&
-  now.log.length === before.log.length &&
-  now.snapshot === before.snapshot
+const isSameLog = (current: StoredLog, before: StoredLog): boolean =>
+  current.log.buffer === before.log.buffer &&
+  current.log.length === before.log.length &&
+  current.snapshot === before.snapshot
 
 /** Returns the fields that give a whole log. `logFrom` is needed if the log keeps entries that the snapshot covers. */
-function logOf({ log, snapshot }: StoredLog): object {
+function serializeWholeLog({ log, snapshot }: StoredLog): object {
   const entries = log.buffer.slice(0, log.length - log.base).map(serializeLogEntry)
   if (snapshot === null) return { log: entries }
   const { lastIncludedIndex, lastIncludedTerm } = snapshot
@@ -191,11 +207,11 @@ function logOf({ log, snapshot }: StoredLog): object {
 }
 
 /** Returns only the appended entries if the log merely grew, and otherwise the whole log. */
-function logSince(now: StoredLog, before: StoredLog): object {
-  if (isSameLog(now, before)) return {}
-  const [log, oldLog] = [now.log, before.log]
-  if (log.buffer !== oldLog.buffer || now.snapshot !== before.snapshot || log.length < oldLog.length)
-    return logOf(now)
+function serializeLogChange(current: StoredLog, before: StoredLog): object {
+  if (isSameLog(current, before)) return {}
+  const [log, oldLog] = [current.log, before.log]
+  if (log.buffer !== oldLog.buffer || current.snapshot !== before.snapshot || log.length < oldLog.length)
+    return serializeWholeLog(current)
   return {
     logFrom: oldLog.length + 1,
     log: log.buffer.slice(oldLog.length - oldLog.base, log.length - log.base).map(serializeLogEntry),
