@@ -130,7 +130,7 @@ function listShownStages(
     if (group.stage === undefined) return []
     const facts = group.facts.filter(({ event }) => event < position.eventCount)
     // The reading time counts from the caption's latest fact, or else from the group's first event.
-    const latestEvent: Pick<FactRecord, 'event' | 'at'> = facts.at(-1) ?? group
+    const latestEvent = facts.at(-1) ?? group
     const readingEndsMs = schedule.viewingTimeOfEvent(latestEvent) + MAX_READING_MS
     const nextCaptionMs = lastTwoGroups[i + 1]?.viewingMs ?? Infinity
     const stuckCheckMs = findStuckCheckMs(schedule, group, position) ?? Infinity
