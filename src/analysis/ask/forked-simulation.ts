@@ -2,9 +2,8 @@
 // the cluster's state. Each continuation from it, called a future, can be given its own interventions: outside actions
 // such as crashes, partitions and commands. A script is a timed list of interventions.
 
-import { type Micros, millis, type ServerId } from '#core/base/ids.ts'
+import { MANUAL_CLIENT_ID, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'

@@ -6,12 +6,11 @@ import { greatest, groups, max } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerId, Term } from '#core/base/ids.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
-import { getLongestLatency } from '#core/simulation/cluster/network.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
-import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
+import { getLongestLatency, type NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
   type ClusterSummary,

@@ -4,10 +4,9 @@
 // from append to commit.
 
 import { dequal } from 'dequal'
-import type { ClientId, LogIndex, ServerId } from '#core/base/ids.ts'
+import { type ClientId, type LogIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
 import { type ClientCommand, isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { EntryId } from '#core/raft/model/log.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import {

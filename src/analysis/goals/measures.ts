@@ -2,11 +2,10 @@
 // "the vote is split". A server is "running" if it is neither down nor paused. The "newest leader" is the
 // running leader with the highest term.
 
-import { logIndex, type ServerId } from '#core/base/ids.ts'
+import { logIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex, termAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import { isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { World } from '#core/simulation/world.ts'
 import type { WatchedRun } from './watched-run.ts'

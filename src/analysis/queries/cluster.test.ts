@@ -10,14 +10,10 @@ import {
   describeElectionForecast,
   describeElectionWinners,
 } from '#content/narration/futures/election-forecasts.ts'
-import { logIndex, millis, serverId, term } from '#core/base/ids.ts'
+import { logIndex, MANUAL_CLIENT_ID, millis, serverId, term, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import {
-  type ClientOperation,
-  MANUAL_CLIENT_ID,
-  WORKLOAD_CLIENT_ID,
-} from '#core/simulation/cluster/clients.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'

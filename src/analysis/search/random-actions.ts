@@ -5,9 +5,15 @@
 // A seed determines a search's result, so any change in the order of the random draws changes what it finds.
 
 import { unreachable } from '#core/base/assert.ts'
-import { MAX_SERVERS, type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
+import {
+  MANUAL_CLIENT_ID,
+  MAX_SERVERS,
+  type Micros,
+  millis,
+  type ServerId,
+  serverId,
+} from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'

@@ -3,8 +3,8 @@
 // Some stale reads are possible only during a short window, such as the remainder of a deposed leader's lease.
 // Independent random actions rarely fit a whole write and then a read into that window, so this action does both.
 
+import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { isLeaderHost } from '../queries/world.ts'

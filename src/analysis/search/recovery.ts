@@ -5,12 +5,18 @@
 // 2. Repairs every fault that is still in effect, and has a client send a new command.
 // 3. Waits a generous but finite time for a stable leader, and for every running member to apply that command.
 
-import { type LogIndex, type Micros, micros, type ServerId, type Term } from '#core/base/ids.ts'
+import {
+  type LogIndex,
+  MANUAL_CLIENT_ID,
+  type Micros,
+  micros,
+  type ServerId,
+  type Term,
+} from '#core/base/ids.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
 import { lastIndex } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer, type Server } from '#core/raft/model/server.ts'
 import { hasCommittedInCurrentTerm } from '#core/raft/replication/commit.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'

@@ -57,3 +57,8 @@ export const formatDefaultNodeName = (id: NodeId): string =>
 
 /** The deadline of a timer that is not running: later than every real timestamp. */
 export const NEVER = Infinity as Micros
+
+/** Client C1, which sends the user's and the scenario's commands. */
+export const MANUAL_CLIENT_ID = clientId(11)
+/** Client C2, which sends random commands at the rate of the setting `clientRate`. */
+export const WORKLOAD_CLIENT_ID = clientId(12)

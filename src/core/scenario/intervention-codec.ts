@@ -18,7 +18,6 @@ import { revealInvisibleChars } from '../base/visible.ts'
 import { BUG_IDS, BUG_TRAITS } from '../bugs/bugs.ts'
 import { t } from '../i18n/translate.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
-import { NETWORK_LINK_SETTING_KEYS } from '../simulation/cluster/network.ts'
 import {
   EDITABLE_VARIABLES,
   type EditableVariable,
@@ -38,6 +37,7 @@ import {
 } from '../simulation/model/script.ts'
 import {
   BASIC_CLUSTER_SETTINGS,
+  NETWORK_LINK_SETTING_KEYS,
   type NetworkLinkSettings,
   type Settings,
 } from '../simulation/model/settings.ts'

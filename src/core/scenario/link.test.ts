@@ -8,9 +8,8 @@ import { micros } from '../base/ids.ts'
 import { byTestSize } from '../base/testing/test-size.ts'
 import { sanitizeDisplayName } from '../base/visible.ts'
 import { BUG_IDS, BUG_TRAITS } from '../bugs/bugs.ts'
-import { NETWORK_LINK_SETTING_KEYS } from '../simulation/cluster/network.ts'
 import type { Edit, Intervention } from '../simulation/model/script.ts'
-import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
+import { BASIC_CLUSTER_SETTINGS, NETWORK_LINK_SETTING_KEYS } from '../simulation/model/settings.ts'
 import {
   ALL_INTERVENTION_KINDS,
   buildIntervention,

@@ -6,7 +6,14 @@
 // for one such check, or `null` if there is nothing to add. Some checks allow for an *unsafe edit*, in which the user
 // has overwritten part of the state in a way that Raft does not tolerate.
 
-import { type LogIndex, logIndex, type Micros, type ServerId } from '../base/ids.ts'
+import {
+  type LogIndex,
+  logIndex,
+  MANUAL_CLIENT_ID,
+  type Micros,
+  type ServerId,
+  WORKLOAD_CLIENT_ID,
+} from '../base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '../base/random.ts'
 import { isBugEffectActive, type ServerFact } from '../bugs/bugs.ts'
 import type { ContextWithBugs } from '../bugs/handle-input-with-bugs.ts'
@@ -15,7 +22,6 @@ import { entriesBetween, entryAt, type Log, lastIndex, termAt } from '../raft/mo
 import type { RuleReporter } from '../raft/model/rules.ts'
 import { findPeer, type Server } from '../raft/model/server.ts'
 import { CORRECT_PROCEDURES } from '../raft/procedures.ts'
-import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from './cluster/clients.ts'
 import type { SimulationEventContext } from './cluster/event-context.ts'
 import { type Host, persistServerState, simulationTimeToHostClock } from './cluster/host.ts'
 import { lastCommittedIndexIn } from './cluster/world-state.ts'

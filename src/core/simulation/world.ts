@@ -12,11 +12,13 @@ import {
   isServer,
   type LogIndex,
   logIndex,
+  MANUAL_CLIENT_ID,
   type Micros,
   NEVER,
   type ServerId,
   serverId,
   type Term,
+  WORKLOAD_CLIENT_ID,
 } from '../base/ids.ts'
 import { type ContextWithBugs, handleInputWithBugs } from '../bugs/handle-input-with-bugs.ts'
 import type { ServerInput } from '../raft/handle-input.ts'
@@ -30,11 +32,9 @@ import {
   type ClientContext,
   createClient,
   fireDueClientTimers,
-  MANUAL_CLIENT_ID,
   nextClientDeadline,
   onClientReply,
   rescheduleClientWorkload,
-  WORKLOAD_CLIENT_ID,
 } from './cluster/clients.ts'
 import { endDiskStall, flushPageCache } from './cluster/disk-events.ts'
 import type { RunHalt, SimulationObserver } from './cluster/event-context.ts'

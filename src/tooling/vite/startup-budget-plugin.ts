@@ -17,7 +17,7 @@ const ON_DEMAND_MODULES = [
   /\/src\/content\/(narration\/(facts\/describe-fact|glossary)|algorithm\/rule-text)\.ts/,
   /\/src\/content\/algorithm\/demonstrations\//,
   /\/src\/core\/scenario\/(bugs\/|settings\/setting-text\.ts)/,
-  /\/src\/core\/(simulation\/world|bugs\/definitions)\.ts/,
+  /\/src\/core\/(simulation\/(world|cluster\/(clients|network))|bugs\/definitions)\.ts/,
 ]
 
 /**

@@ -4,8 +4,8 @@
 
 import { dequal } from 'dequal'
 import { useMemo } from 'react'
+import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { CLOSE_UP_IDS, type CloseUpId, isFigureId, type ScenarioStep } from '#core/scenario/step.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { getCurrentStep, isAtOrSeekingStep, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'

@@ -3,8 +3,7 @@ import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask
 import type { CommitRecoveryAction } from '#analysis/ask/commit-recovery.ts'
 import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { analyzeEntryLoss, type EntryLossAnalysis } from '#analysis/ask/loss.ts'
-import { logIndex, type Micros, serverId, term } from '#core/base/ids.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import { logIndex, MANUAL_CLIENT_ID, type Micros, serverId, term } from '#core/base/ids.ts'
 import {
   ELECT_S1_SCRIPT,
   RecordingTestSimulation,

@@ -1,5 +1,4 @@
-import { type Micros, millis, type ServerId, serverId, term } from '../../base/ids.ts'
-import { MANUAL_CLIENT_ID } from '../../simulation/cluster/clients.ts'
+import { MANUAL_CLIENT_ID, type Micros, millis, type ServerId, serverId, term } from '../../base/ids.ts'
 import { hashWorldState } from '../../simulation/cluster/state-hash.ts'
 import type {
   InitialServerState,

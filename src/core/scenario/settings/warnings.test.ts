@@ -1,7 +1,10 @@
 import { describe, expect, it, test } from 'vitest'
 import { BUG_IDS, BUG_TRAITS, SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
-import { NETWORK_LINK_SETTING_KEYS } from '../../simulation/cluster/network.ts'
-import { DEFAULT_SETTINGS, type Settings } from '../../simulation/model/settings.ts'
+import {
+  DEFAULT_SETTINGS,
+  NETWORK_LINK_SETTING_KEYS,
+  type Settings,
+} from '../../simulation/model/settings.ts'
 import { getSettingDefinition, SETTING_DEFINITIONS } from './all-definitions.ts'
 import { findSettingsWarnings } from './warnings.ts'
 

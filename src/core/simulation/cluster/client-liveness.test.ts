@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { millis } from '../../base/ids.ts'
+import { MANUAL_CLIENT_ID, millis } from '../../base/ids.ts'
 import { byTestSize } from '../../base/testing/test-size.ts'
 import {
   clientPutIntervention,
@@ -8,7 +8,6 @@ import {
   RecordingTestSimulation,
   scriptItemAt,
 } from '../testing/observed-run.ts'
-import { MANUAL_CLIENT_ID } from './clients.ts'
 
 const idsUpTo = (servers: number) => Array.from({ length: servers }, (_, i) => i + 1)
 const manualClient = ({ world }: RecordingTestSimulation) =>

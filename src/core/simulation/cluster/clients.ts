@@ -5,7 +5,6 @@
 
 import {
   type ClientId,
-  clientId,
   type LogIndex,
   type Micros,
   NEVER,
@@ -24,11 +23,6 @@ import type { ClientReply, ClientRequest } from '../../raft/model/messages.ts'
 import type { ClientSideFact } from '../model/facts.ts'
 import type { Settings } from '../model/settings.ts'
 import type { StaleReadDetector } from './stale-reads.ts'
-
-/** Client C1, which sends the user's and the scenario's commands. Client IDs start at 11, above the servers' IDs. */
-export const MANUAL_CLIENT_ID = clientId(11)
-/** Client C2, which sends random commands at the rate set by `clientRate`. */
-export const WORKLOAD_CLIENT_ID = clientId(12)
 
 /** The maximum number of unanswered commands that the automatic workload client may have. */
 const MAX_OPEN_OPERATIONS = 10

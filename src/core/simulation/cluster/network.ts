@@ -10,7 +10,11 @@ import type { Micros, NodeId } from '../../base/ids.ts'
 import { RandomPurpose, randomChance, randomIntBetween } from '../../base/random.ts'
 import type { Message } from '../../raft/model/messages.ts'
 import type { MessageId } from '../model/script.ts'
-import type { NetworkLinkSettings } from '../model/settings.ts'
+import {
+  MAX_REORDER_LATENCIES,
+  NETWORK_LINK_SETTING_KEYS,
+  type NetworkLinkSettings,
+} from '../model/settings.ts'
 import {
   CLIENT_IDS,
   FLAT_TOPOLOGY,
@@ -36,13 +40,8 @@ const MAX_LOSS_PROGRESS = 750_000
 /** The `lossPlace` of a message that is not randomly lost. State hashes depend on this value. */
 export const NO_LOSS_PLACE = 0
 
-/** A reordered message is delayed by up to this many times the link's highest latency. */
-const MAX_REORDER_LATENCIES = 3
 /** Each duplicate that the user makes needs its own random draw. Copy `c` of message `n` uses draw `n * 16 + c`. */
 const COPY_DRAW_STRIDE = 16
-
-/** The settings that a single link can override. State hashes depend on their order. */
-export const NETWORK_LINK_SETTING_KEYS = ['latencyMin', 'latencyMax', 'loss', 'duplicate', 'reorder'] as const
 
 /** A message in flight, and its copy if the network duplicated it. */
 export interface NetworkSendResult {
@@ -392,7 +391,3 @@ const hasMessageId = (flight: InFlightMessage, name: MessageId): boolean =>
   flight.name.to === name.to &&
   flight.name.n === name.n &&
   flight.name.copy === name.copy
-
-/** Returns the longest time that a message can take on a link, in µs. */
-export const getLongestLatency = ({ latencyMin, latencyMax, reorder }: NetworkLinkSettings): number =>
-  Math.max(latencyMin, latencyMax) + (reorder > 0 ? MAX_REORDER_LATENCIES * latencyMax : 0)

@@ -8,11 +8,13 @@ import { unreachable } from '../../base/assert.ts'
 import {
   isServer,
   logIndex,
+  MANUAL_CLIENT_ID,
   MAX_MESSAGE_COPIES,
   type Micros,
   NEVER,
   type NodeId,
   type ServerId,
+  WORKLOAD_CLIENT_ID,
 } from '../../base/ids.ts'
 import { isBugEffectActive } from '../../bugs/bugs.ts'
 import {
@@ -25,10 +27,8 @@ import {
 import { lastSnapshotIndex } from '../../raft/model/state-machine.ts'
 import {
   issueClientCommand,
-  MANUAL_CLIENT_ID,
   rescheduleClientWorkload,
   retryOrAbandonClientOperation,
-  WORKLOAD_CLIENT_ID,
 } from '../cluster/clients.ts'
 import { stallHostDisk } from '../cluster/disk-events.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'

@@ -20,6 +20,16 @@ export interface NetworkLinkSettings {
   readonly reorder: number
 }
 
+/** The settings that a single link can override. State hashes depend on their order. */
+export const NETWORK_LINK_SETTING_KEYS = ['latencyMin', 'latencyMax', 'loss', 'duplicate', 'reorder'] as const
+
+/** A reordered message is delayed by up to this many times the link's highest latency. */
+export const MAX_REORDER_LATENCIES = 3
+
+/** Returns the longest time that a message can take on a link, in µs. */
+export const getLongestLatency = ({ latencyMin, latencyMax, reorder }: NetworkLinkSettings): number =>
+  Math.max(latencyMin, latencyMax) + (reorder > 0 ? MAX_REORDER_LATENCIES * latencyMax : 0)
+
 interface ClientSettings {
   /** Commands per second from the client that sends random commands automatically. 0 disables it. */
   readonly clientRate: number

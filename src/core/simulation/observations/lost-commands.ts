@@ -4,10 +4,10 @@
 // has them any more, and no leader can append the command again.
 
 import { dequal } from 'dequal'
-import type { LogIndex } from '../../base/ids.ts'
+import { type LogIndex, MANUAL_CLIENT_ID } from '../../base/ids.ts'
 import { type EntryId, entriesBetween, type Log, type LogEntry, lastIndex } from '../../raft/model/log.ts'
 import type { Message } from '../../raft/model/messages.ts'
-import { type ClientOperation, MANUAL_CLIENT_ID } from '../cluster/clients.ts'
+import type { ClientOperation } from '../cluster/clients.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'
 import { committedTermAt } from '../cluster/world-state.ts'
 

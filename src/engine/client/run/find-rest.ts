@@ -7,7 +7,7 @@
 //   as without a majority.
 
 import { micros } from '#core/base/ids.ts'
-import { getLongestLatency } from '#core/simulation/cluster/network.ts'
+import { getLongestLatency } from '#core/simulation/model/settings.ts'
 import { type Frame, SMALLEST_LOG_WINDOW } from '../../protocol/protocol.ts'
 import type { KeyEventGroup } from '../schedule/key-event-groups.ts'
 import { comparePositions, type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'

@@ -6,9 +6,9 @@
 //
 // The input is each event's *facts*: records of what happened in it, such as `EntriesErased`.
 
+import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'

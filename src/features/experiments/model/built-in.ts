@@ -2,12 +2,11 @@
 // one per series of the plot), the metric to measure, the number of runs per series, and each run's time limit.
 
 import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
-import { millis, serverId } from '#core/base/ids.ts'
+import { millis, serverId, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { msg } from '#core/i18n/translate.ts'
 import { buildScenario, type ScenarioOptions } from '#core/scenario/build-scenario.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
-import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import {
   crashServer,
   cutLink,

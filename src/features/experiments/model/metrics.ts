@@ -5,10 +5,9 @@
 // halts if it cannot go on, for example after a safety violation. Times are in µs, except in a metric's value.
 
 import { logHasEntry } from '#analysis/queries/world.ts'
-import { type ClientId, isServer, type Micros } from '#core/base/ids.ts'
+import { type ClientId, isServer, type Micros, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
-import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { isFault } from '#core/simulation/interventions/intervention-traits.ts'

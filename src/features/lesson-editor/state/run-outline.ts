@@ -6,7 +6,7 @@
 
 import { groups } from 'd3-array'
 import { dequal } from 'dequal'
-import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import { WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { type Fact, type FactKind, type FactOfKind, isNewCommit } from '#core/simulation/model/facts.ts'
 import {

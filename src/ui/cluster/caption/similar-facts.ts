@@ -2,8 +2,8 @@
 // caption, as in "S2 and S3 vote for S1". They must have the same kind and equal grouping keys.
 
 import { dequal } from 'dequal'
+import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 

@@ -11,12 +11,19 @@ import {
   toShownIndex,
 } from '#analysis/logs/board.ts'
 import { withDisplayFormat } from '#core/base/display-format.ts'
-import { formatNodeName, logIndex, MAX_SERVER_NAME_LENGTH, micros, term } from '#core/base/ids.ts'
+import {
+  formatNodeName,
+  logIndex,
+  MANUAL_CLIENT_ID,
+  MAX_SERVER_NAME_LENGTH,
+  micros,
+  term,
+  WORKLOAD_CLIENT_ID,
+} from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
-import { MANUAL_CLIENT_ID, WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { type LogEntryOverwritePlan, simulateEntryLoss } from '../entry-loss.ts'
 import { type LeaderHistoryReplay, listVotersByTerm } from '../replay.ts'

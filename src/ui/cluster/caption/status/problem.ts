@@ -5,8 +5,8 @@
 import { dequal } from 'dequal'
 import type { LoggedCommand } from '#content/narration/command-list.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
+import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { EntrySet } from './unsettled.ts'
 

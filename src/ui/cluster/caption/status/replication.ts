@@ -12,7 +12,7 @@ import {
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
-import { WORKLOAD_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
+import { WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
 import {

@@ -3,7 +3,7 @@
 
 import { millis } from '#core/base/ids.ts'
 import { MAX_ELECTION_TIMEOUT } from '#core/scenario/settings/table.ts'
-import { getLongestLatency } from '#core/simulation/cluster/network.ts'
+import { getLongestLatency } from '#core/simulation/model/settings.ts'
 import { toLatencyRange } from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 

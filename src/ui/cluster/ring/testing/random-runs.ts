@@ -1,7 +1,6 @@
-import { millis, serverId } from '#core/base/ids.ts'
+import { MANUAL_CLIENT_ID, millis, serverId } from '#core/base/ids.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'

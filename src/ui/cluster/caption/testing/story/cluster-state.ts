@@ -1,9 +1,8 @@
 // All that the oracle sees of a run. It has no facts, so it cannot share a mistake with the captions.
 
-import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { formatNodeName, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
 import { formatCommandAsInLog, formatEntryPayload } from '#core/raft/model/format-command.ts'
 import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
-import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
