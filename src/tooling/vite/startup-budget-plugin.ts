@@ -5,8 +5,8 @@ import { listChunksOf, listStartupChunks, listStyleSheets } from './chunks.ts'
 
 /** The limit on what the home page downloads before it runs: scripts, styles, fonts and the simulation worker. */
 const MAX_STARTUP_GZIP_BYTES = 425_000
-/** The simulation worker and the fonts. */
-const STARTUP_ASSETS = /^assets\/(worker-.+\.js|.+\.woff2)$/
+/** The simulation worker, whose name ends in a hash of eight characters, and the fonts. */
+const STARTUP_ASSETS = /^assets\/(worker-[\w-]{8}\.js|.+\.woff2)$/
 /** Large modules that the first screen does not need. */
 const ON_DEMAND_MODULES = [
   /\/@base-ui\/react\/(menu|dialog|popover|autocomplete|tabs)\//,
