@@ -20,10 +20,11 @@ const LABEL_PHASE: Phase = [0.7, 1]
 export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[] {
   const { columns, timing, options, fontSize } = layout
   const { server, leader, record } = erasure
+  // From 0 to 1 as the entries slide out of the row.
   const pushProgress = timing.transitionOf(record, PUSH_PHASE)
   const { y, height, pitch } = rowOf(layout, server)
   const band = { y: y + (leavesUpward(erasure) ? -pushProgress : pushProgress) * pitch, height }
-  // The entries vanish in the first half of the erasure's fade. Their space closes in the second half.
+  // Later, `erasure.opacity` falls from 1 to 0. The entries are gone by 1/2, and `gutters.ts` then closes their space.
   const entriesOpacity = Math.max(0, 2 * erasure.opacity - 1)
   const visible = erasure.entries.filter(({ index }) => isInView(columns, index))
   if (visible.length === 0) return []
@@ -33,7 +34,8 @@ export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[
     const erased = entryShape(entry, { ...placement, look: 'erased', opacity })
     if (pushProgress === 1) return [erased]
     // While an entry slides out, its former look fades on top of the struck-through one.
-    const formerLook = leader === null ? 'unwritten' : 'stored'
+    const isLostByCrashOrDisk = leader === null
+    const formerLook = isLostByCrashOrDisk ? 'unwritten' : 'stored'
     return [erased, entryShape(entry, { ...placement, look: formerLook, opacity: 1 - pushProgress })]
   })
   const opacity = entriesOpacity * timing.transitionOf(record, LABEL_PHASE)
@@ -58,8 +60,10 @@ export function describeErasure(id: number, { fact }: FactRecord): string[] {
   if (fact.kind === 'ServerCrashed') return [t('lost: not yet on {server}’s disk', { server }), t('lost')]
   const plain = [t('erased from {server}', { server }), t('erased')]
   if (fact.kind === 'SnapshotInstalled') return plain
+  // No leader erased these entries. For example, the disk lost them.
   if (fact.kind !== 'EntriesErased') return [t('lost by {server}', { server }), t('lost')]
   // `theirs` and `mine` are the terms of the leader's and the follower's entries at the first erased index.
+  // The note cites a conflict only if the leader sent an entry for that index, and its term differs.
   if (fact.theirs === null || fact.theirs === fact.mine) return plain
   const values = {
     server,

@@ -1,7 +1,9 @@
 // Decides which erased entries the logs picture still shows. Entries that leave the end of a log, through a
 // conflict (§5.3), a snapshot or a crash, stay beside their row for a while, so that the user can see what
 // was lost. They are read from the recent facts, which are the simulator's records of what happened.
-// Durations are in milliseconds of playback.
+//
+// A *repair* is a leader's work to make a follower's log match its own. Its failed consistency checks and
+// deletions also need space beside a row. Durations are in milliseconds of playback.
 
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -28,8 +30,8 @@ export interface Erasure {
   readonly record: FactRecord
   readonly opacity: number
   /**
-   * The other servers whose erasures have the same `leader`, but do not fit into the picture. Only the latest
-   * erasure lists them, so that one note can name them.
+   * The other servers whose entries the same `leader` erased, but for which the picture has no space. A note
+   * names them, as in “also from S4”. The list is empty for all but the latest erasure.
    */
   readonly crowdedOut: readonly number[]
 }
@@ -42,15 +44,22 @@ export function listErasures(timing: SceneTiming, capacity: number): Erasure[] {
   const erasures = listLatestErasures(timing)
   return erasures
     .map((erasure, i) => {
+      // With a capacity of 2, for example, the third erasure replaces the first.
       const replacement = erasures[i + capacity]
       const replacedFraction = replacement === undefined ? 0 : timing.transitionOf(replacement.record)
       const isLatest = i === erasures.length - 1
-      const crowdedOut = (isLatest ? erasures.slice(0, -capacity) : [])
-        .filter(({ leader, opacity }) => leader === erasure.leader && opacity > 0)
-        .map(({ server }) => server)
+      const crowdedOut = isLatest ? listCrowdedOut(erasures, capacity, erasure.leader) : []
       return { ...erasure, crowdedOut, opacity: erasure.opacity * (1 - replacedFraction) }
     })
     .filter(({ opacity }) => opacity > 0)
+}
+
+/** Lists the servers whose erasures by `leader` would still be visible if the picture had space for them. */
+function listCrowdedOut(erasures: readonly Erasure[], capacity: number, leader: number | null): number[] {
+  const replaced = erasures.slice(0, -capacity)
+  return replaced
+    .filter((erasure) => erasure.leader === leader && erasure.opacity > 0)
+    .map(({ server }) => server)
 }
 
 /** Lists each server's latest erasure, oldest first, even if it has faded or does not fit. */
@@ -59,9 +68,12 @@ function listLatestErasures(timing: SceneTiming): Erasure[] {
   for (const record of timing.facts) {
     const { fact } = record
     const removal = findRemoval(record)
-    if (removal === null || timing.isLeftOut(removal) || isShownAsStage(timing, record)) continue
+    if (removal === null) continue
+    const isLessonAboutSomethingElse = timing.isLeftOut(removal)
+    if (isLessonAboutSomethingElse || isShownAsStage(timing, record)) continue
     const { server, entries } = removal
     const leader = fact.kind === 'EntriesErased' || fact.kind === 'SnapshotInstalled' ? fact.leader : null
+    // While the user steps through the run, the entries also fade when the next caption appears.
     const opacity = measureOpacity(timing, record, removal) * timing.opacityUntilNextCaption(record)
     // Deleting first moves the server to the end of the map's order.
     byServer.delete(server)
@@ -77,6 +89,7 @@ function listLatestErasures(timing: SceneTiming): Erasure[] {
 const isShownAsStage = (timing: SceneTiming, record: FactRecord): boolean =>
   record.fact.kind === 'EntriesErased' &&
   timing.isShownInStages(record.at) &&
+  // Even then, an event that involves a fault, a bug or a safety violation is shown whole.
   isDivisibleEvent(timing.facts.filter(({ event }) => event === record.event))
 
 /**
@@ -101,10 +114,15 @@ export function findRemoval({ fact }: FactRecord): (Topic & Pick<Erasure, 'entri
 export const leavesUpward = ({ server, leader }: Pick<Erasure, 'server' | 'leader'>): boolean =>
   leader !== null && leader > server
 
-/** Returns the opacity of erased entries. A later repair shortens their stay, unless a lesson is about them. */
-function measureOpacity(timing: SceneTiming, record: FactRecord, topic: Topic): number {
-  const opacity = timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS, topic)
-  if (opacity === 0 || timing.isSubject(topic)) return opacity
+/**
+ * Returns the opacity of erased entries. They normally fade after `ERASED_LIFETIME_MS`, or sooner if a later
+ * repair needs their space. `firstEntry` gives their server and first index.
+ */
+function measureOpacity(timing: SceneTiming, record: FactRecord, firstEntry: Topic): number {
+  // If a lesson step is about the entries, they are its evidence, and do not time out until the next election is won.
+  const opacity = timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS, firstEntry)
+  const isLessonAboutThem = timing.isSubject(firstEntry)
+  if (opacity === 0 || isLessonAboutThem) return opacity
   const laterRepair = timing.facts.find(
     (other) =>
       other.event > record.event &&
@@ -113,10 +131,9 @@ function measureOpacity(timing: SceneTiming, record: FactRecord, topic: Topic): 
   )
   if (laterRepair === undefined) return opacity
   // The entries fade once the shorter lifetime is over and the later repair has begun, whichever is last.
-  const crowdedOpacity = Math.max(
-    timing.opacityOf(record, CROWDED_LIFETIME_MS),
-    timing.opacityOf(laterRepair, 0),
-  )
+  const untilShorterLifetime = timing.opacityOf(record, CROWDED_LIFETIME_MS)
+  const untilLaterRepair = 1 - timing.easeAfter(laterRepair)
+  const crowdedOpacity = Math.max(untilShorterLifetime, untilLaterRepair)
   return Math.min(opacity, crowdedOpacity)
 }
 

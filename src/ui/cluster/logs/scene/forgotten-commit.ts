@@ -5,8 +5,8 @@
 import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { isInView } from './columns.ts'
-import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { columnX, isInView } from './columns.ts'
+import type { LogsLayout } from './layout.ts'
 import { omits } from './options.ts'
 import { sumFocus } from './repairs.ts'
 import { EDGE_MARGIN_PX, keepInside, type Shape, textShape } from './shapes.ts'
@@ -21,22 +21,30 @@ export interface ForgottenCommit {
 }
 
 /**
- * Builds the note and shades the entry's column. The note uses the line on which leaders count an entry's
- * copies. Returns `null` if no commit is forgotten, or if the note is unwanted or does not fit.
+ * Builds the note, on the line of text below the rows, and shades the entry's column. Returns `null` if no
+ * commit is forgotten, or if the note is unwanted or does not fit.
  */
 export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null {
-  const { frame, columns, options, timing, fontSize, tallyY: y } = layout
+  const { frame, columns, options, timing, fontSize, tallyY: bottomLineY } = layout
   const { committed: index, servers, violation } = frame
-  // A lesson may be asking about commitment, or may not have introduced it yet.
-  if (y === null || options.hasOpenQuestion || omits(options, 'commitment')) return null
-  if (violation !== null || !isInView(columns, index)) return null
-  const isOffTopic = servers.every(({ id }) => timing.isLeftOut({ server: id, index }))
-  if (isOffTopic || !isForgotten(frame, index)) return null
+  // A short pane has no line below the rows.
+  if (bottomLineY === null) return null
+  // The note could give away the answer to a lesson's question, or mention commitment before the lesson does.
+  if (options.hasOpenQuestion || omits(options, 'commitment')) return null
+  const hasViolatedSafety = violation !== null
+  if (hasViolatedSafety || !isInView(columns, index)) return null
+  // A lesson step can name the servers and entries that it is about. Notes on any others are left out.
+  const isLessonAboutSomethingElse = servers.every(({ id }) => timing.isLeftOut({ server: id, index }))
+  if (isLessonAboutSomethingElse || !isForgotten(frame, index)) return null
+
   const entry = findUndisputedEntry(frame, index)
-  // The note fades out while a log repair is in focus.
-  const opacity = 1 - sumFocus(layout.repairs)
-  const anchor = { x: cellBox(layout, rowOf(layout, 1), index).x, y, align: 'left' } as const
-  const note = [nameEntry(layout, index, entry?.command), nameByIndex(index)]
+  // Rises from 0 to 1 as the picture turns to the repair of a follower's log. The note fades out meanwhile.
+  const repairVisibility = sumFocus(layout.repairs)
+  const opacity = 1 - repairVisibility
+  const anchor = { x: columnX(columns, index), y: bottomLineY, align: 'left' } as const
+  // The note uses the first of these names with which it fits.
+  const entryNames = [nameEntry(layout, index, entry?.command), nameByIndex(index)]
+  const note = entryNames
     .map((name) => t('{entry} is committed, but no running server knows it', { entry: name }))
     .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity }))
     .find(({ box }) => box.width <= options.width - 2 * EDGE_MARGIN_PX)

@@ -1,7 +1,6 @@
 // Decides which gutters are open in the logs picture, and how far. A gutter is a space that opens above or
-// below a server's row. It contains the leader's request during a log repair (such a gutter is also called
-// the *lane*), the entries that were erased from the log, or a nextIndex marker. `row-heights.ts` turns the
-// result into pixels.
+// below a server's row. It contains the entries that were erased from the log, a nextIndex marker, or the
+// request with which a leader is repairing the log (§5.3). `row-heights.ts` turns the result into pixels.
 
 import { sum } from 'd3-array'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -39,22 +38,26 @@ export function measureGutters(
   erasures: readonly Erasure[],
 ): Gutters[] {
   const gutters: Gutter[] = []
-  // A repair's `focus` is its share of the picture's attention, from 0 to 1. Its lane opens that far, unless
-  // the lane is empty.
-  const lanes = repairs.map((repair) => ({
+  const hasLessonSubject = timing.subject.isExclusive
+  // `focus` says how far a repair's gutter may open, from 0 to 1. An empty gutter closes regardless.
+  const ongoingRepairs = repairs.map((repair) => ({
     ...repair,
-    focus: Math.min(repair.focus, measureLaneUse(frame, timing, repair)),
+    focus: Math.min(repair.focus, measureGutterUse(frame, timing, repair)),
   }))
-  for (const { server, leader, focus } of [...lanes, ...listDroppedRepairs(timing, lanes)]) {
-    // Rows are in the order of server IDs, so this puts the lane on the side that faces the leader.
-    gutters.push({ server, leader, isAbove: leader < server, content: 'request', open: focus })
-    // If a lesson step is about the repair, a labeled nextIndex marker goes on the opposite side.
-    if (timing.subject.isExclusive)
-      gutters.push({ server, leader, isAbove: leader > server, content: 'marker', open: focus })
+  // If the network has just dropped a repair's request, the gutter that showed it is still closing.
+  const interruptedRepairs = listDroppedRepairs(timing, ongoingRepairs)
+  for (const { server, leader, focus: open } of [...ongoingRepairs, ...interruptedRepairs]) {
+    // Rows are in the order of server IDs, so this puts the request on the side that faces the leader.
+    gutters.push({ server, leader, isAbove: leader < server, content: 'request', open })
+    // A lesson step that names its subject shows only repairs that concern it. Those also get a labeled
+    // nextIndex marker, on the opposite side.
+    if (hasLessonSubject) gutters.push({ server, leader, isAbove: leader > server, content: 'marker', open })
   }
   for (const erasure of erasures) {
+    // The gutter opens as the new entries push the erased ones out of the row.
+    const pushProgress = timing.transitionOf(erasure.record, PUSH_PHASE)
     // The erased entries vanish in the first half of the erasure's fade, and the gutter closes in the second.
-    const open = Math.min(1, 2 * erasure.opacity) * timing.transitionOf(erasure.record, PUSH_PHASE)
+    const open = Math.min(1, 2 * erasure.opacity) * pushProgress
     gutters.push({ ...erasure, isAbove: leavesUpward(erasure), content: 'erased', open })
   }
   return frame.servers.map(({ id }) => {
@@ -79,16 +82,19 @@ const sumOpenings = (gutters: readonly Gutter[]): number =>
   )
 
 /**
- * Returns 1 while a repair's lane shows a request, a consistency check or the chunks of a snapshot, and falls
- * to 0 once the lane is empty.
+ * Returns 1 while a repair's gutter shows a request, a consistency check or the chunks of a snapshot, and falls
+ * to 0 once the gutter is empty.
  */
-function measureLaneUse(frame: Frame, timing: SceneTiming, repair: Repair): number {
+function measureGutterUse(frame: Frame, timing: SceneTiming, repair: Repair): number {
   const arrival = findLastArrival(repair)
   const incomingSnapshot = frame.servers[repair.server - 1]?.incoming
   if (incomingSnapshot) return 1
   const useByRequests = Math.max(0, ...repair.requests.map((flight) => easeInRequest(timing, flight)))
   if (arrival === undefined) return useByRequests
-  // If the request erased entries, the lane closes at the pace at which their gutter opens.
+  // If the request erased entries, its gutter closes at the pace at which theirs opens.
   if (hasErased(repair, arrival)) return Math.max(useByRequests, 1 - timing.transitionOf(arrival, PUSH_PHASE))
-  return readCheck(frame, arrival) ? 1 : Math.max(useByRequests, timing.opacityOf(arrival, 0))
+  const showsConsistencyCheck = readCheck(frame, arrival) !== null
+  if (showsConsistencyCheck) return 1
+  const fadeOutAfterArrival = 1 - timing.easeAfter(arrival)
+  return Math.max(useByRequests, fadeOutAfterArrival)
 }

@@ -4,6 +4,11 @@
 //
 //   Logs      ▢ stored  ■ known committed
 //   « 3 more    4    5    6    2 more »    State machines
+//   ^         ^              ^
+//   start     left           right
+//
+// Those three x coordinates are in `layout.columns`. The server names begin at `start`, and the entries lie
+// between `left` and `right`. `first` and `last` are the log indexes in view, and `pitch` is a column's width.
 
 import { range } from 'd3-array'
 import { displayIndex } from '#core/base/numbering.ts'
@@ -22,7 +27,7 @@ const TITLE_EM = 1.1
 const LEGEND = {
   /** The greatest font size, relative to ordinary text. */
   maxFontSize: 0.9,
-  /** The text shrinks until the pane is this many of its ems wide. */
+  /** The font size is the pane's width divided by this, within limits: 12 px in a pane of 480 px. */
   paneWidth: 40,
   /** The size of an index marker, and the gaps after a symbol and after a label, in the legend's ems. */
   marker: 0.6,
@@ -33,6 +38,8 @@ const LEGEND = {
 const INDEX_GAP_EM = 0.2
 /** The least space between an index and a count of hidden entries. */
 const COUNT_GAP_EM = 0.6
+/** The least space after the count of entries that are hidden on the right. */
+const COUNT_MARGIN_PX = 1
 
 /** The heading of a column of entries. */
 export interface IndexHeading {
@@ -74,6 +81,7 @@ export function buildTitles(layout: LogsLayout, rows: readonly LogRow[]): Shape[
 /** Builds the names of the columns and the counts of hidden entries. A count replaces a name that it overlaps. */
 function buildHeadings(layout: LogsLayout): TextShape[] {
   const names = buildColumnNames(layout)
+  // Only the heading of the state machines lies to the right of the entries.
   const machinesHeading = names.find(({ box }) => box.x >= layout.columns.right)
   const maxX = machinesHeading?.box.x ?? layout.options.width
   const counts = [...buildEarlierCount(layout), ...buildLaterCount(layout, maxX)]
@@ -86,7 +94,8 @@ function buildEarlierCount(layout: LogsLayout): TextShape[] {
   const count = first - 1
   if (count === 0) return []
   const texts = [t('« {count} more', { count }), `« +${count}`, '«']
-  return fitCount(layout, texts, anchorBeforeIndexes(layout), left + measureIndexInset(layout) - start)
+  const maxX = left + measureIndexInset(layout)
+  return fitCount(layout, texts, anchorBeforeIndexes(layout), maxX - start)
 }
 
 /**
@@ -95,12 +104,14 @@ function buildEarlierCount(layout: LogsLayout): TextShape[] {
  */
 function buildLaterCount(layout: LogsLayout, maxX: number): TextShape[] {
   const { columns, frame, headingY: y } = layout
-  const { right, last, pitch, cellWidth, offset, maxOffset } = columns
+  const { right, last, pitch, cellWidth, offset: scrollOffset, maxOffset: maxScrollOffset } = columns
   const count = Math.max(...frame.servers.map(({ lastIndex }) => lastIndex)) - last
-  if (count <= 0 || offset === maxOffset) return []
+  if (count <= 0 || scrollOffset === maxScrollOffset) return []
   const texts = [t('{count} more »', { count }), `+${count} »`, `+${count}`, '»']
-  const x = right - (pitch - cellWidth) - measureIndexInset(layout)
-  return fitCount(layout, texts, { x, y, align: 'left' }, maxX - x - 1)
+  const cellGap = pitch - cellWidth
+  const lastCellRight = right - cellGap
+  const x = lastCellRight - measureIndexInset(layout)
+  return fitCount(layout, texts, { x, y, align: 'left' }, maxX - x - COUNT_MARGIN_PX)
 }
 
 const fitCount = ({ minFontSize }: LogsLayout, texts: readonly string[], anchor: Anchor, maxWidth: number) =>
@@ -113,9 +124,9 @@ function measureIndexInset({ columns, fontSize }: LogsLayout): number {
 }
 
 /**
- * Returns the place for the text before the indexes, which is normally above the server names. If a lesson
- * hides the ring of servers, the names are discs and a crown may be there, so the text goes next to the first
- * column.
+ * Returns the place for the text before the indexes, which is normally above the server names. A lesson can
+ * hide the ring, the diagram of the servers. Each row then starts with a disc for its server, and a leader's
+ * disc wears a crown. The text goes next to the first column instead, clear of that crown.
  */
 const anchorBeforeIndexes = ({ columns, options, fontSize, headingY: y }: LogsLayout): Anchor =>
   omits(options, 'ring')
@@ -133,10 +144,15 @@ function buildColumnNames(layout: LogsLayout): TextShape[] {
       { x, y: y - fontSize / 2, width, height: fontSize },
       { fontSize, minFontSize, style: 'note' },
     )
-  const index = textShape(t('index'), anchorBeforeIndexes(layout), { fontSize: minFontSize, style: 'note' })
-  const logHeading = hasNumbers(layout.options)
-    ? [index].filter(({ box }) => rightOf(box) <= left)
-    : place([hasOneServer ? t('Log') : t('Logs')], left, right - left - (columns.pitch - columns.cellWidth))
+  const buildLogHeading = (): TextShape[] => {
+    if (!hasNumbers(layout.options)) {
+      const cellGap = columns.pitch - columns.cellWidth
+      return place([hasOneServer ? t('Log') : t('Logs')], left, right - left - cellGap)
+    }
+    const label = textShape(t('index'), anchorBeforeIndexes(layout), { fontSize: minFontSize, style: 'note' })
+    return rightOf(label.box) <= left ? [label] : []
+  }
+  const logHeading = buildLogHeading()
   if (machines === null) return logHeading
   const names = [hasOneServer ? t('State machine') : t('State machines'), t('State')]
   return [...logHeading, ...place(names, machines.x, machines.width)]
@@ -156,6 +172,7 @@ function buildLegend(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }
   )
   let x = left
   const style = { fontSize: size, style: 'note' } as const
+  // Places an item at `x`, and advances `x` to where the next one goes.
   const placeItem = ([text, buildSymbol]: LegendItem): Shape[] => {
     const symbol = buildSymbol({ x: x + size / 2, y })
     const label = textShape(text, { x: x + size + LEGEND.symbolGap * size, y, align: 'left' }, style)
@@ -163,10 +180,12 @@ function buildLegend(layout: LogsLayout, rows: readonly LogRow[], { x: left, y }
     return [symbol, label]
   }
   const end = options.width - columns.margin / 2
-  const items = listLegendGroups(layout, rows, size).flatMap((group) => {
+  const items: Shape[] = []
+  for (const group of listLegendGroups(layout, rows, size)) {
     const shapes = group.flatMap(placeItem)
-    return x <= end ? shapes : []
-  })
+    if (x > end) break
+    items.push(...shapes)
+  }
   const notes = hasNumbers(options) ? [t('number and color: term'), t('number: term')] : []
   const anchor = { x: x + LEGEND.labelGap * size, y, align: 'left' } as const
   const note = notes.map((text) => textShape(text, anchor, style)).find(({ box }) => rightOf(box) <= end)
@@ -186,7 +205,8 @@ function listLegendGroups(layout: LogsLayout, rows: readonly LogRow[], size: num
       rectShape(style, boxAt(center, { width: size, height: size }), { term })
   const markerSize = LEGEND.marker * size
   const groups: LegendItem[][] = []
-  if (markedLeader !== undefined && !omits(options, 'names'))
+  const showsVariableNames = !omits(options, 'names')
+  if (markedLeader !== undefined && showsVariableNames)
     groups.push([
       ['nextIndex', (center) => nextIndexMarker(center, markerSize)],
       ['matchIndex', (center) => matchIndexMarker(center, markerSize)],

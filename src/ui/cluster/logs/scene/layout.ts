@@ -4,7 +4,7 @@
 //   Logs  ▢ stored  ■ known committed      the title line
 //   index   1    2    3                    the heading line
 //   S1     [ ]  [ ]  [ ]                   a row
-//                    [ ]                   a gutter, which opens for a repair's request or erased entries
+//                    [ ]                   a gutter: space that opens for a leader's request or erased entries
 //   S2     [ ]  [ ]
 //          ● ● | ○                         the tally line
 //
@@ -35,20 +35,23 @@ export interface LogsLayout {
   readonly frame: Frame
   readonly timing: SceneTiming
   readonly options: LogsSceneOptions
-  /** The followers' logs that are being repaired (§5.3). The picture follows the first. */
+  /** The followers' logs that are being repaired (§5.3). Only the first has its requests drawn. */
   readonly repairs: readonly Repair[]
   /** The entries that were recently erased from the logs, and are still drawn beside their rows. */
   readonly erasures: readonly Erasure[]
   /** The leader whose nextIndex and matchIndex are marked in every row, if any. */
   readonly markedLeader: ServerViewModel | undefined
+  /** The sizes of ordinary and of small text. `options.minFontSize` is the caller's lower limit for both. */
   readonly fontSize: number
   readonly minFontSize: number
   readonly columns: LogColumns
   /** Indexed by server ID minus one. */
   readonly rows: readonly RowLayout[]
-  /** The middle of each line of text, or `null` if there is no space for that line. */
+  /** The middle of the title line, or `null` if that line is left out. */
   readonly titleY: number | null
+  /** The middle of the heading line. */
   readonly headingY: number
+  /** The middle of the tally line, or `null` if that line is left out. */
   readonly tallyY: number | null
 }
 
@@ -66,8 +69,16 @@ const UNTITLED_LINES: LineHeights = { title: 0, heading: 2.1, tally: 2.5 }
 const TIGHT_LINES: LineHeights = { title: 0, heading: 1.4, tally: 1.8 }
 const BARE_LINES: LineHeights = { title: 0, heading: 1.4, tally: 0 }
 
-/** A row's height in ems, with its padding: at most, for two lines of text, for one with ease, and for one. */
-const ROW_EM = { max: 5, twoLines: 2.5, roomyOneLine: 2, oneLine: 1.4 } as const
+/** The heights of a row in ems, with its padding. */
+const ROW_EM = {
+  max: 5,
+  /** Enough for two lines of text. */
+  twoLines: 2.5,
+  /** One line of text with space around it. */
+  roomyOneLine: 2,
+  /** Just enough for one line of text. */
+  oneLine: 1.4,
+} as const
 /** The title is shown only if this many rows would fit, so that it does not vanish when a small cluster grows. */
 const MIN_TITLED_ROWS = 4
 const SLIDE = {
@@ -76,14 +87,14 @@ const SLIDE = {
   maxRowEm: 3.6,
   /** The gap after each row, in row heights. */
   gap: MIN_GAP,
-  /** The font size is at most `px`, or `ofMin` times the requested minimum if that is more. */
+  /** The font size is at most `px`, or `ofMin` times `options.minFontSize` if that is more. */
   maxFontSize: { px: 28, ofMin: 1.6 },
 } as const
 /** The padding of a row that writes a command below its term. */
 const TWO_LINE_PADDING_PX = { comfortable: 11, min: 8 } as const
 /** The most that the gaps between rows take, each and in total, in row heights. Gutters use this space first. */
 const GAPS = { each: 0.7, total: 2.2 } as const
-/** The fraction of a gutter's height that a repair's request fills. */
+/** The fraction of a gutter's height that a leader's request fills. See `laneOf`. */
 export const LANE_FILL = 0.72
 /** `prefixBox` leaves out anything narrower than this. */
 const MIN_PREFIX_WIDTH_PX = 2
@@ -94,13 +105,13 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   // This is fractional while a new server's row grows.
   const rowCount = sum(frame.servers, ({ id }) => measureRowScale(timing, id))
   const { fontSize, minFontSize } = chooseFontSizes(options, rowCount)
-  const gapsInRows = isSlide(options) ? SLIDE.gap * rowCount : measureGaps(rowCount)
+  const totalGapRatio = isSlide(options) ? SLIDE.gap * rowCount : measureGaps(rowCount)
   const maxRowEm = isSlide(options) ? SLIDE.maxRowEm : ROW_EM.max
   const lines = chooseLines(options, fontSize, frame.servers.length)
   // A picture that does not need the whole height is centered.
   const height = Math.min(
     options.height,
-    measureHeightEm(lines, (rowCount + gapsInRows) * maxRowEm) * fontSize,
+    measureHeightEm(lines, (rowCount + totalGapRatio) * maxRowEm) * fontSize,
   )
   const top = (options.height - height) / 2
   const headingTop = top + lines.title * fontSize
@@ -111,7 +122,7 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   const columns = layOutColumns({ frame, timing, repairs, options, fontSize, minFontSize, hasTwoLines })
   const rowHeights = chooseRowHeights(
     { options, columns, fontSize, minFontSize },
-    { height: area.height, rowCount, gapsInRows, hasTwoLines },
+    { height: area.height, rowCount, totalGapRatio, hasTwoLines },
   )
   const erasures = listErasures(timing, countErasuresThatFit(area.height, rowCount, rowHeights))
   const rowNeeds = measureGutters(frame, timing, repairs, erasures).map((gutters, i) => ({
@@ -143,7 +154,7 @@ interface RowSpace {
   readonly height: number
   readonly rowCount: number
   /** The total of the preferred gaps between the rows, in row heights. */
-  readonly gapsInRows: number
+  readonly totalGapRatio: number
   /** Whether every row can be high enough to write a command below its term. */
   readonly hasTwoLines: boolean
 }
@@ -151,9 +162,11 @@ interface RowSpace {
 /** Returns the heights that a row can take, from its preferred height down to a single line of text. */
 function chooseRowHeights(
   { options, columns, fontSize, minFontSize }: RowText,
-  { height, rowCount, gapsInRows, hasTwoLines }: RowSpace,
+  { height, rowCount, totalGapRatio, hasTwoLines }: RowSpace,
 ): RowHeights {
-  const hasTermAndCommand = columns.hasLabels && hasNumbers(options)
+  const showsCommands = columns.hasLabels
+  const showsTerms = hasNumbers(options)
+  const hasTermAndCommand = showsCommands && showsTerms
   const oneLine = ROW_EM.oneLine * fontSize
   const maxComfortable = hasTermAndCommand
     ? measureTwoLineHeight(minFontSize)
@@ -161,10 +174,11 @@ function chooseRowHeights(
   const comfortable = clamp(height / rowCount, oneLine, maxComfortable)
   // In a narrow column, a command no longer fits beside its term, and needs a second line. That need rises
   // from 0 to 1 over the last em of narrowing, so that the row's height does not jump.
-  const secondLineNeed =
-    hasTwoLines && hasTermAndCommand ? clamp(ONE_LINE_PITCH_EM + 1 - columns.pitch / minFontSize, 0, 1) : 0
+  const columnWidthEm = columns.pitch / minFontSize
+  const narrowingStartEm = ONE_LINE_PITCH_EM + 1
+  const secondLineNeed = hasTwoLines && hasTermAndCommand ? clamp(narrowingStartEm - columnWidthEm, 0, 1) : 0
   return {
-    preferred: Math.max(comfortable, height / (rowCount + gapsInRows)),
+    preferred: Math.max(comfortable, height / (rowCount + totalGapRatio)),
     comfortable,
     withCommands: lerp(oneLine, 2 * minFontSize + TWO_LINE_PADDING_PX.min, secondLineNeed),
     oneLine,
@@ -177,7 +191,7 @@ const measureTwoLineHeight = (minFontSize: number): number =>
 /** Returns the layout of a server's row. */
 export const rowOf = ({ rows }: LogsLayout, server: number): RowLayout => rows[server - 1] as RowLayout
 
-/** Returns the box of the cell at a log index in a row, or in any other strip. */
+/** Returns the box of the cell at a log index within a `Band`: a horizontal strip, such as a row. */
 export const cellBox = ({ columns }: LogsLayout, { y, height }: Band, index: number): Box => ({
   x: columnX(columns, index),
   y,
@@ -192,7 +206,7 @@ export function prefixBox({ columns }: LogsLayout, { y, height }: Band, last: nu
   return right - x < MIN_PREFIX_WIDTH_PX ? null : { x, y, width: right - x, height }
 }
 
-/** Returns the lane: the strip beside a follower's row, on the leader's side, that shows a repair's requests. */
+/** Returns the *lane*, where requests are drawn: the middle of the follower's gutter that faces the leader. */
 export function laneOf(layout: LogsLayout, { server, leader }: Pick<Repair, 'server' | 'leader'>): Band {
   const row = rowOf(layout, server)
   const space = leader < server ? row.above : row.below

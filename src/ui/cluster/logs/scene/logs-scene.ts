@@ -63,8 +63,8 @@ export interface LogsScene extends Size {
 
 /**
  * Builds the picture of all logs, with a row per server and a column per index as in Figure 7 of the Raft
- * paper. It is a pure function. It draws only the entries that `moment.frame` includes, so request the frame
- * with a log window that covers `columns.first` to `columns.last`.
+ * paper. It is a pure function. A frame includes only a window of each log, and entries outside it are not
+ * drawn. The result's `columns.first` and `columns.last` tell the caller which window to request.
  */
 export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions): LogsScene {
   const { frame } = moment
@@ -99,9 +99,11 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
       ...buildEmptyNote(layout),
       ...frame.servers.flatMap((server) => [
         ...buildRowShading(layout, server.id),
+        // The background of a log without numbered columns.
         ...buildLogTray(layout, server.id),
         ...buildExpectedEntries(layout, server),
         ...buildRowNote(layout, server, check),
+        // “Still on disk”, beside a crashed server's log.
         ...buildSurvivalNote(layout, server),
         ...buildApplyArrow(layout, server),
         ...buildCompaction(layout, server),
@@ -110,7 +112,8 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
       ...buildIndexMarkers(layout),
     ],
   }
-  // Every query of `timing` can lower `steadyMs`, so it is read last.
+  // `timing` notes how soon each opacity or position that it hands out will change, and keeps the minimum in
+  // `steadyMs`. That value is only complete once everything above has been built.
   return { ...scene, steadyMs: timing.steadyMs }
 }
 
@@ -142,12 +145,14 @@ function canReuse(
   options: LogsSceneOptions,
   ageMs: number,
 ): boolean {
+  // `repairsStagedUntil` is the time up to which log repairs are shown one rule at a time.
   const hasSameInputs =
     cached.moment.frame === moment.frame &&
     cached.moment.repairsStagedUntil === moment.repairsStagedUntil &&
     dequal(cached.options, options)
   if (!hasSameInputs) return false
   if (moment === cached.moment) return true
+  // `transition` is the progress of the last event's animation.
   const isLater = ageMs >= cached.ageMs && moment.transition >= cached.moment.transition
   return isLater && ageMs - cached.ageMs < cached.scene.steadyMs
 }
@@ -171,8 +176,10 @@ function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }
   const hasEntries = frame.servers.some(({ lastIndex, unknown }) => lastIndex > 0 || unknown?.includes('log'))
   if (options.emptyText === undefined || hasEntries || frame.clients.some(({ open }) => open.length > 0))
     return []
-  if (!hasNumbers(options)) return []
-  const usesEmptyText = frame.end !== null || listLeaders(frame.servers).length > 0
+  const showsTermsAndIndexes = hasNumbers(options)
+  if (!showsTermsAndIndexes) return []
+  const hasRunEnded = frame.end !== null
+  const isWaitingForLeader = !hasRunEnded && listLeaders(frame.servers).length === 0
   const y = rows[0]?.y ?? 0
   const area = {
     x: columns.left,
@@ -180,6 +187,6 @@ function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }
     width: columns.right - columns.left,
     height: (rows.at(-1)?.below.y ?? 0) - y,
   }
-  const texts = [...(usesEmptyText ? [options.emptyText] : []), t('No entries yet.')]
+  const texts = [...(isWaitingForLeader ? [] : [options.emptyText]), t('No entries yet.')]
   return fitTextIn(texts, area, { fontSize, minFontSize, style: 'note' })
 }

@@ -22,11 +22,11 @@ export interface LogsSceneOptions {
   readonly selected?: number | null
   /**
    * The servers and entries to emphasize. The entries are outlined, and the logs scroll to them if necessary.
-   * If the author of a step chose the subject, it is *exclusive*: counts of copies, repairs and notes about
-   * anything else are hidden, and the subject's erased entries and failed checks do not fade with age.
+   * If a step's author chose them, notes about anything else are hidden. Notes about the chosen ones, such as
+   * why an entry was erased, then stay instead of timing out.
    */
   readonly subject?: PictureSubject
-  /** Whether stepping with ‹ or › has stopped. Nothing is then drawn halfway through a fade. */
+  /** True if the user pressed ‹ or › and playback has stopped at the new position. Fades then skip to their end. */
   readonly isAtRest?: boolean
   /** Whether to mark the leader's nextIndex and matchIndex in every row, even if it is not selected. */
   readonly hasIndexMarkers?: boolean
@@ -41,11 +41,11 @@ export interface LogsSceneOptions {
   readonly initialLength?: number
   /** How long the logs will get, if that is known, as in a lesson. The picture is sized for that length. */
   readonly plannedLength?: number | undefined
-  /** Whether logs that outgrow the pane first hide their commands and show only terms, before they scroll. */
+  /** Whether to keep long logs wholly in view by showing only their terms. They scroll if even that is too wide. */
   readonly prefersWholeLogs?: boolean
   /** How many columns the user has scrolled out on the left, or `null` to scroll automatically. */
   readonly scrollOffset?: number | null
-  /** What to say while all logs are empty and there is a leader, or the run has ended. */
+  /** What to say while all logs are empty. A run that is still waiting for a leader says “No entries yet.” instead. */
   readonly emptyText?: string
   /** Set if these are the logs of one of two runs that are shown side by side. */
   readonly comparison?: LogsComparison | undefined
@@ -60,11 +60,14 @@ export const hasNumbers = (options: LogsSceneOptions): boolean => !omits(options
 
 /**
  * Whether the logs are laid out as a slide: without a title or legend, and as large as the space allows. That
- * is so if a step omits the ring of servers, which leaves the logs as its only picture. It is also so if a
- * lesson is being presented, which sets both `minFontSize` and `plannedLength`.
+ * is so if a step omits the ring of servers, which leaves the logs as its only picture, or if a lesson is
+ * being presented.
  */
-export const isSlide = (options: LogsSceneOptions): boolean =>
-  omits(options, 'ring') || (options.minFontSize !== undefined && options.plannedLength !== undefined)
+export function isSlide(options: LogsSceneOptions): boolean {
+  // No option says so directly, but presenting a lesson sets both of these.
+  const isPresentingLesson = options.minFontSize !== undefined && options.plannedLength !== undefined
+  return omits(options, 'ring') || isPresentingLesson
+}
 
 /** How the logs of one run relate to those of the run beside it. */
 export interface LogsComparison {
@@ -106,11 +109,11 @@ export function estimateLogLength(scenario: Scenario, step?: ScenarioStep): numb
     ...scenario,
     script: scenario.script.filter(({ at }) => at <= step.at),
   })
-  return Math.min(finalLength, Math.max(STEADY_LENGTH, lengthAtStep))
+  return Math.min(finalLength, Math.max(MIN_PLANNED_LENGTH, lengthAtStep))
 }
 
 /** Early steps plan for this many entries, so that short logs are not resized from one step to the next. */
-const STEADY_LENGTH = 4
+const MIN_PLANNED_LENGTH = 4
 
 /** Counts the initial entries of a scenario, and those that its script will add. The result is at least 1. */
 function countEntries(scenario: Scenario): number {

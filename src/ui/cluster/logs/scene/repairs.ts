@@ -3,8 +3,11 @@
 // requests.
 //
 // Nothing is remembered between calls. Repairs are found anew in the messages in flight and in the recent
-// facts, which are the simulator's records of what happened. Each repair gets a share of the *focus*, which
-// changes gradually, so that the picture moves smoothly from one repair to the next.
+// facts, which are the simulator's records of what happened. `SceneTiming` supplies those facts, the progress
+// of animations, and the `subject`: the servers and entries that the picture emphasizes.
+//
+// A repair's *focus*, from 0 to 1, limits how far its lane opens. It changes gradually, so that one lane
+// closes as the next one opens.
 
 import { sum } from 'd3-array'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
@@ -47,17 +50,20 @@ type FoundRepair = Omit<Repair, 'focus'>
  * Lists the repairs that are under way or have just ended. The first is the one to follow: that of the
  * selected server, or else the one with the most to do.
  *
- * If a lesson step names what it is about, other repairs are left out. A repair that playback shows in
- * stages, one rule at a time, needs no lane, so it is listed only for the transfer of a snapshot.
+ * Playback can also show a repair *in stages*: one rule at a time, drawn within the rows by `stage-marks.ts`.
+ * Such a repair is not listed, except for its transfer of a snapshot, which still uses a lane.
  */
 export function listRepairs(frame: Frame, timing: SceneTiming, selected: number | null): Repair[] {
+  const { isExclusive: hasLessonSubject, isOutcome: showsReachedGoal } = timing.subject
+  // A follower's backlog is the entries that were appended while it was out of touch.
   const backlogs = new Backlogs(frame)
   const facts = groupRepairFacts(frame, timing, backlogs)
   const ranked = frame.servers
     .flatMap((server) => findRepair({ frame, timing, backlogs }, server, facts.get(server.id) ?? []) ?? [])
-    .filter((repair) => !timing.subject.isExclusive || isLessonSubject(frame, timing, repair))
+    // If a lesson step names what it is about, other repairs are left out.
+    .filter((repair) => !hasLessonSubject || isLessonSubject(frame, timing, repair))
     // When a lesson shows that the user has reached its goal, a repair that has yet to begin is left out.
-    .filter((repair) => !timing.subject.isOutcome || repair.facts.length > 0)
+    .filter((repair) => !showsReachedGoal || repair.facts.length > 0)
     .map((repair) => ({ repair, work: measureWork(frame, repair) }))
     .sort((a, b) => b.work - a.work)
     .map(({ repair }) => repair)
@@ -95,11 +101,15 @@ export function measureProgressOpacity(timing: SceneTiming, repair: FoundRepair,
   const { end, facts } = repair
   if (end === null) return 0
   const last = facts.findLast(isFactAtFollower)
-  const opacity =
+  const opacityByAge =
     last?.fact.kind === 'AppendRefused'
       ? timing.evidenceOpacityOf(end, lifetimeMs, repair)
       : timing.opacityOf(end, lifetimeMs)
-  return opacity * timing.opacityUntilNextCaption(last ?? end) * timing.easeAfterStages(facts[0])
+  // While the user steps through the run, the marks also fade when the next caption appears.
+  const opacityByCaption = timing.opacityUntilNextCaption(last ?? end)
+  // This is 1, unless the repair began in stages and is only now opening a lane.
+  const fadeIn = timing.easeAfterStages(facts[0])
+  return opacityByAge * opacityByCaption * fadeIn
 }
 
 /** Whether a repair's fact happened at the follower. Only the leader's facts have a `follower` field. */
@@ -132,24 +142,17 @@ export function listDroppedRepairs(
 ): Pick<Repair, 'server' | 'leader' | 'focus'>[] {
   for (const record of timing.facts.toReversed()) {
     if (record.fact.kind !== 'MessageLost' || record.fact.why !== 'Dropped') continue
-    const remainingOpacity = timing.opacityOf(record, 0)
-    if (remainingOpacity === 0) break
+    // Falls from 1 to 0 right after the drop. Once it is 0, older drops have faded too.
+    const fadeOut = 1 - timing.easeAfter(record)
+    if (fadeOut === 0) break
     const request = timing.findLostMessage(record)
-    if (
-      request === undefined ||
-      timing.isShownInStages(request.sentAt) ||
-      !wasRepairRequest(request) ||
-      timing.isLeftOut({ server: request.to })
-    )
-      continue
-    const openingAtDrop = timing.easeBetween({ event: request.event, at: request.sentAt }, record)
-    return [
-      {
-        server: request.to,
-        leader: request.from,
-        focus: (1 - sumFocus(repairs)) * openingAtDrop * remainingOpacity,
-      },
-    ]
+    if (request === undefined) continue
+    const hadLane = !timing.isShownInStages(request.sentAt) && wasRepairRequest(request)
+    // A lesson step that is about something else leaves the follower's lane out.
+    if (!hadLane || timing.isLeftOut({ server: request.to })) continue
+    const laneOpenAtDrop = timing.easeBetween({ event: request.event, at: request.sentAt }, record)
+    const unusedFocus = 1 - sumFocus(repairs)
+    return [{ server: request.to, leader: request.from, focus: unusedFocus * laneOpenAtDrop * fadeOut }]
   }
   return []
 }
@@ -159,16 +162,18 @@ export const sumFocus = (repairs: readonly Repair[]): number => sum(repairs, ({ 
 
 /** Whether a request was drawn in a lane. A request that merely brings a single missing entry is not. */
 function wasRepairRequest({ tone, repairSize = 0, significantTransitTime }: MessageRecord): boolean {
+  // The simulator sets `significantTransitTime` only on a message that tells its recipient something new.
   const bringsNewInformation = significantTransitTime !== undefined
-  // `repairSize` is 1 if the follower lacked one entry, and more if it lacked several or had to erase any. A
-  // heartbeat brings no entry, so even one missing entry makes it fail the consistency check.
-  const minRepairSize = tone === 'heartbeat' ? 1 : 2
-  return bringsNewInformation && repairSize >= minRepairSize
+  // `repairSize` is the number of entries that the follower lacked, plus twice the number that it had to erase.
+  const isMoreThanOneMissingEntry = repairSize >= 2
+  // A heartbeat brings no entry, so even one missing entry makes it fail the consistency check.
+  const isFailingHeartbeat = tone === 'heartbeat' && repairSize >= 1
+  return bringsNewInformation && (isMoreThanOneMissingEntry || isFailingHeartbeat)
 }
 
 /**
- * Whether a repair's latest progress at its follower came before a higher-ranked repair's time in focus ran
- * out. Such progress is skipped, and not shown late when the focus becomes free.
+ * Whether a repair last made progress before the picture was done showing a higher-ranked one. For example,
+ * S3's log is fixed while the picture follows S2. When S2's lane closes, S3's does not open to show that late.
  */
 function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, higherRanked: FoundRepair): boolean {
   const progress = repair.facts.findLast(isFactAtFollower)
@@ -191,6 +196,7 @@ function groupRepairFacts(
     const isAboutSnapshot = 'lastIncludedIndex' in fact
     const hasLane = !timing.isShownInStages(record.at) || isAboutSnapshot
     if (isProgress && hasLane) facts.set(follower, [...earlier, record])
+    // `backlogs` works out what each follower has missed from the facts, which it must see in order.
     backlogs.note(record, isProgress)
   }
   return facts
@@ -248,8 +254,10 @@ function findRepair(
 ): FoundRepair | null {
   const hasLane = ({ sentAt, message }: InFlightMessage) =>
     !timing.isShownInStages(sentAt) || message.kind === 'InstallSnapshot'
-  // Stepping with ‹ or › can stop just as a request is sent. Only a lesson step then draws that request.
-  const isDrawn = (flight: InFlightMessage) => timing.subject.isExclusive || !timing.hasJustLeftAtRest(flight)
+  // The ‹ and › buttons can pause playback when a request has barely left the leader. That request is not
+  // drawn yet, unless a lesson step names what to show.
+  const hasLessonSubject = timing.subject.isExclusive
+  const isDrawn = (flight: InFlightMessage) => hasLessonSubject || !timing.hasJustLeftAtRest(flight)
   const requests = frame.inFlightMessages.filter(
     (flight) => isRepairRequest(frame, backlogs, server, flight) && hasLane(flight) && isDrawn(flight),
   )
@@ -337,8 +345,11 @@ function measureWork({ servers }: Frame, repair: FoundRepair): number {
   for (const { fact } of listFactsUnderLeader(repair.facts, leader)) {
     if (fact.kind === 'EntriesErased') erasedCount += fact.last - fact.first + 1
     if (fact.kind === 'EntriesAppended') lastMatchingIndex = Math.min(lastMatchingIndex, fact.first - 1)
-    if (fact.kind === 'SnapshotInstalled')
-      lastMatchingIndex = Math.min(lastMatchingIndex, fact.removed?.at(-1)?.index ?? 0)
+    if (fact.kind === 'SnapshotInstalled') {
+      // `removed` lists entries that left the follower's log. If there are none, count from the log's start.
+      const lastRemovedIndex = fact.removed?.at(-1)?.index ?? 0
+      lastMatchingIndex = Math.min(lastMatchingIndex, lastRemovedIndex)
+    }
   }
   return ERASED_ENTRY_WEIGHT * erasedCount + leader.lastIndex - lastMatchingIndex
 }

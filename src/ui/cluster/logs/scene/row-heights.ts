@@ -6,11 +6,11 @@ import { sum } from 'd3-array'
 import { type Band, clamp, lerp } from '../../scene/geometry.ts'
 import type { Gutter, Gutters } from './gutters.ts'
 
-/** Where one server's row is. */
+/** Where one server's row is. `emphasis` is the opacity of the shading behind the row and its gutters. */
 export interface RowLayout extends Band, Pick<Gutters, 'emphasis'> {
   /** Grows from 0 to 1 while a new server's row appears. */
   readonly scale: number
-  /** The row's height with its padding. Erased entries come to a stop this far from their row. */
+  /** The row's height with its padding. Erased entries are drawn this far above or below the row. */
   readonly pitch: number
   /** The space on each side of the row: its half of the gap to the next row, and any gutter. */
   readonly above: Band
@@ -29,11 +29,18 @@ export interface RowHeights {
   readonly oneLine: number
 }
 
-/** The least space between two cells of a column: as a fraction of a row, and its limits. */
+/** A candidate set of heights: for the rows involved in a repair, for the others, and for the gap after each. */
+interface Plan {
+  readonly involved: number
+  readonly uninvolved: number
+  readonly gap?: number
+}
+
+/** The padding that keeps a row's cells apart from the next row's. It is `ratio` of the row's pitch, within limits. */
 const ROW_PADDING = { ratio: 0.09, minPx: 2, maxPx: 8 } as const
 /** The gap that rows of the preferred height keep besides their padding, in row heights. */
 export const MIN_GAP = 0.12
-/** The height of a fully open gutter, in heights of its row, by its content. */
+/** The height of a fully open gutter, in heights of its row, by its content. A `marker` shows a nextIndex. */
 const GUTTER_HEIGHTS = { request: 1.2, erased: 1, marker: 0.45 } as const
 /**
  * The heights of a row that is squeezed to make space for a repair, as fractions of `oneLine`. The row first
@@ -49,18 +56,19 @@ export function countErasuresThatFit(
 ): number {
   // The leader's row shows its commands, and the other rows need one line each.
   const heightWithoutErasures = withCommands + (rowCount - 1) * oneLine
-  // An erasure makes a one-line row show its commands too, and adds a gutter of the same height.
-  const heightPerErasure = 2 * withCommands - oneLine
+  // A row with erased entries needs that height twice, for itself and its gutter, instead of one line.
+  const rowWithErasure = 2 * withCommands
+  const heightPerErasure = rowWithErasure - oneLine
   return Math.max(1, Math.floor((height - heightWithoutErasures) / heightPerErasure))
 }
 
 /**
- * Fills an area with one row for each of `rowNeeds`, from the top. Gutters take their space from the gaps
+ * Fills an area with the `rows`, from the top. Gutters take their space from the gaps
  * first, then from all rows alike, and then from the rows that have no part in a repair. Erased entries are
  * always as high as the row that they left.
  */
 export function stackRows(
-  rowNeeds: readonly (Gutters & Pick<RowLayout, 'scale'>)[],
+  rows: readonly (Gutters & Pick<RowLayout, 'scale'>)[],
   area: Band,
   { preferred, comfortable, withCommands, oneLine }: RowHeights,
 ): RowLayout[] {
@@ -76,41 +84,35 @@ export function stackRows(
     { involved: 0, uninvolved: 0 },
   ]
   const measurePlan = (plan: Plan) =>
-    sum(rowNeeds, (row) => {
-      const heightInRows = 1 + measureSide(row.above) + measureSide(row.below)
-      return row.scale * (heightInRows * measurePitch(plan, row) + (plan.gap ?? 0))
+    sum(rows, (row) => {
+      const pitchesWithGutters = 1 + measureGutterRatio(row.above) + measureGutterRatio(row.below)
+      return row.scale * (pitchesWithGutters * measurePitch(plan, row) + (plan.gap ?? 0))
     })
   const plan = fitPlan(plans, measurePlan, area.height)
-  const gap = (area.height - measurePlan(plan)) / sum(rowNeeds, ({ scale }) => scale)
+  const gap = (area.height - measurePlan(plan)) / sum(rows, ({ scale }) => scale)
   let y = area.y
   const takeBand = (height: number): Band => {
     y += height
     return { y: y - height, height }
   }
-  return rowNeeds.map((row) => {
+  return rows.map((row) => {
     const { emphasis, scale } = row
     const pitch = measurePitch(plan, row)
     const padding = Math.min(pitch, clamp(ROW_PADDING.ratio * pitch, ROW_PADDING.minPx, ROW_PADDING.maxPx))
     const margin = (gap + padding) / 2
-    const above = takeBand(scale * (margin + measureSide(row.above) * pitch))
+    const above = takeBand(scale * (margin + measureGutterRatio(row.above) * pitch))
     const cells = takeBand(scale * (pitch - padding))
-    const below = takeBand(scale * (margin + measureSide(row.below) * pitch))
+    const below = takeBand(scale * (margin + measureGutterRatio(row.below) * pitch))
     return { ...cells, emphasis, scale, pitch, above, below }
   })
 }
 
-/** A candidate set of heights: for the rows involved in a repair, for the others, and for the gap after each. */
-interface Plan {
-  readonly involved: number
-  readonly uninvolved: number
-  readonly gap?: number
-}
-
+/** Returns a row's height with its padding. `involvement` rises from 0 to 1 as the row joins a repair. */
 const measurePitch = ({ involved, uninvolved }: Plan, { involvement }: Gutters): number =>
   lerp(uninvolved, involved, involvement)
 
 /** Returns the height of the gutters on one side of a row, in heights of that row. */
-const measureSide = (gutters: readonly Gutter[]): number =>
+const measureGutterRatio = (gutters: readonly Gutter[]): number =>
   Math.max(0, ...gutters.map(({ content, open }) => GUTTER_HEIGHTS[content] * open))
 
 /**

@@ -1,6 +1,9 @@
 // What the logs picture draws in and around a server's row, apart from its entries: shading, outlines of
 // entries in flight, the leader's nextIndex and matchIndex markers, and short notes. A note or outline is
 // left out (`timing.isLeftOut`) if a lesson step is about something else.
+//
+// Playback shows the repair of a log (§5.3) in one of two ways. Either a *gutter*, a space beside the row,
+// opens for the leader's request, or the repair is shown within the rows in *stages*, one rule at a time.
 
 import { sum } from 'd3-array'
 import { dequal } from 'dequal'
@@ -62,12 +65,14 @@ export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
 /** Builds the tray, a background that shows where a log is while a lesson hides the numbered columns. */
 export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
   const row = rowOf(layout, server)
-  const box = hasNumbers(layout.options) ? null : prefixBox(layout, row, layout.columns.last)
+  const hasNumberedColumns = hasNumbers(layout.options)
+  const box = hasNumberedColumns ? null : prefixBox(layout, row, layout.columns.last)
   if (box === null) return []
-  // In a low pane, the margin around the entries shrinks, so that the trays stay apart.
+  // A tray has the same margin as an outline around its entries, or less if it would touch the next tray.
   const maxMargin = Math.min(row.above.height, row.below.height) - TRAY_GAP_PX / 2
-  const usualMargin = box.y - outlineOf(layout, box).y
-  return [rectShape('card', inflate(box, clamp(maxMargin, 0, usualMargin)))]
+  const outline = outlineOf(layout, box)
+  const outlineMargin = box.y - outline.y
+  return [rectShape('card', inflate(box, clamp(maxMargin, 0, outlineMargin)))]
 }
 
 /**
@@ -77,7 +82,8 @@ export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
 export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { frame, columns, timing, repairs } = layout
   const { id, state, currentTerm, lastIndex, lastTerm, unknown } = server
-  if (state !== 'up' || unknown?.includes('log') || repairs[0]?.server === id) return []
+  const [shownRepair] = repairs
+  if (state !== 'up' || unknown?.includes('log') || shownRepair?.server === id) return []
   const outlines = new Map<number, Shape>()
   for (const { message, lost, cause, sentAt } of frame.inFlightMessages) {
     if (message.kind !== 'AppendEntries' || message.to !== id || lost !== null) continue
@@ -86,10 +92,9 @@ export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel
     for (const { index, term } of message.entries) {
       if (outlines.has(index) || !isInView(columns, index) || timing.isLeftOut({ server: id, index }))
         continue
-      const opacity =
-        timing.easeAfter({ event: cause, at: sentAt }) *
-        columnOpacity(columns, index) *
-        (1 - timing.repairStageOpacity)
+      const fadeInAfterSending = timing.easeAfter({ event: cause, at: sentAt })
+      const fadeOutForStages = 1 - timing.repairStageOpacity
+      const opacity = fadeInAfterSending * columnOpacity(columns, index) * fadeOutForStages
       outlines.set(index, {
         ...expectedShape(cellBox(layout, rowOf(layout, id), index), index, opacity),
         term,
@@ -112,6 +117,7 @@ export function buildSurvivalNote(
   const crash = timing.facts.findLast(({ fact }) => fact.kind === 'ServerCrashed' && fact.server === id)
   // `unwritten` is `null` in an imported trace, which does not record what is on a disk.
   if (crash?.fact.kind !== 'ServerCrashed' || crash.fact.unwritten === null) return []
+  // A lesson may be waiting for an answer that the note would give away, or may not have introduced commitment.
   const canMentionCommit =
     !mayLoseCommittedEntries(frame) && !options.hasOpenQuestion && !omits(options, 'commitment')
   const committed = canMentionCommit
@@ -122,11 +128,14 @@ export function buildSurvivalNote(
   // The note goes after the longest log. In a column that other logs fill, it would be taken for an entry.
   const longest = Math.max(...frame.servers.map((server) => server.lastIndex))
   const cell = cellBox(layout, rowOf(layout, id), longest)
-  const [, anchor] = anchorsBeside(cell, fontSize)
-  return texts
-    .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity: timing.transitionOf(crash) }))
-    .filter(({ box }) => rightOf(box) <= (columns.machines?.x ?? columns.right) && fontSize <= cell.height)
-    .slice(0, 1)
+  const [, afterLogs] = anchorsBeside(cell, fontSize)
+  // The note ends before the state machines, if they are shown.
+  const maxX = columns.machines?.x ?? columns.right
+  const opacity = timing.transitionOf(crash)
+  const longestThatFits = texts
+    .map((text) => textShape(text, afterLogs, { fontSize, style: 'note', opacity }))
+    .find(({ box }) => rightOf(box) <= maxX && fontSize <= cell.height)
+  return longestThatFits === undefined ? [] : [longestThatFits]
 }
 
 /** Whether Raft's guarantees may not hold, because the run was made unsafe or uses a learner's program. */
@@ -141,11 +150,13 @@ function mayLoseCommittedEntries({ safety, program }: Frame): boolean {
  */
 export function buildIndexMarkers(layout: LogsLayout): Shape[] {
   const { markedLeader, repairs, options, timing } = layout
-  const [followed] = repairs
+  // Repairs are ranked, and the picture shows the first.
+  const [shownRepair] = repairs
   // A lesson may not have introduced the variable names of Figure 2 yet.
   if (omits(options, 'names')) return []
   if (markedLeader !== undefined) return markedLeader.peers.flatMap((peer) => buildPeerMarkers(layout, peer))
-  return followed !== undefined && timing.subject.isExclusive ? buildLabeledNextIndex(layout, followed) : []
+  const hasLessonSubject = timing.subject.isExclusive
+  return shownRepair !== undefined && hasLessonSubject ? buildLabeledNextIndex(layout, shownRepair) : []
 }
 
 /** Returns the path of a triangle whose tip is at (x, y). It points up if `size` is positive. */
@@ -193,7 +204,8 @@ function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
   const next = findNextIndexPosition(layout, peer)
   // With pipelining, the triangle is hollow while the leader is still probing for where the logs match.
   const style = frame.settings.pipeline > 0 && peer.mode === 'probe' ? 'probing' : 'next'
-  // When the logs fill every column, the index after the last one is marked at the edge.
+  // When the logs fill every column, the index after the last one is marked at the edge. Its own column is
+  // out of view, so the marker stays visible as long as the column before it is.
   const { x, y } = centerAt(next)
   return [
     {

@@ -51,6 +51,7 @@ export interface LogCell {
   readonly entry: LogEntry
   readonly box: Box
   readonly opacity: number
+  /** How the entry is drawn. `status` and `isWritten` are the underlying state. */
   readonly look: EntryLook
   /** How the entry looked before the last event, while that look fades. */
   readonly previous: { readonly look: EntryLook; readonly opacity: number } | null
@@ -61,7 +62,7 @@ export interface LogCell {
   readonly status: 'committed' | 'open' | 'unknown' | 'doomed'
   /** Whether the entry is on disk. */
   readonly isWritten: boolean
-  /** Whether the server's snapshot also covers the entry. */
+  /** Whether the server has kept the entry in its log although its snapshot covers it. */
   readonly isRetained: boolean
   /** Whether the cell shows the entry's command, and whether it shows its term. */
   readonly hasLabel: boolean
@@ -114,7 +115,7 @@ export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
   const lastFacts = timing.facts.filter(({ event }) => event === frame.eventCount - 1)
   return frame.servers.map((server) => {
     const { y, height, scale, pitch, above, below } = rowOf(layout, server.id)
-    const changes = lastFacts.filter(({ fact }) => 'server' in fact && fact.server === server.id)
+    const newFacts = lastFacts.filter(({ fact }) => 'server' in fact && fact.server === server.id)
     return {
       server,
       membership: getMembershipStatus(frame.servers, server).membership,
@@ -126,25 +127,28 @@ export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
       disc: omits(options, 'ring')
         ? { hasRole: !omits(options, 'crown'), hasTerm: hasNumbers(options) }
         : null,
+      // A new server's row fades in as its scale grows from 0 to 1.
       opacity: scale,
       hasText: pitch >= MIN_TEXT_PITCH_EM * minFontSize,
       maxOutlineGap: Math.max(
         MIN_OUTLINE_GAP_PX,
         Math.min(above.height, below.height) - OUTLINE_WIDTH_EM * minFontSize,
       ),
-      snapshot: buildSnapshotCell(layout, server, changes),
+      snapshot: buildSnapshotCell(layout, server, newFacts),
       cells: server.entries
         .filter(({ index }) => isInView(columns, index))
-        .map((entry) => buildCell(layout, server, entry, { changes, isSkipped })),
+        .map((entry) => buildCell(layout, server, entry, { newFacts, isSkipped })),
       missing: listMissingEntries(layout, server),
       machine: buildStateMachine(layout, server),
     }
   })
 }
 
+/** Lists the places beyond the end of a log that a lesson step or a safety violation points to. */
 function listMissingEntries(layout: LogsLayout, { id, lastIndex }: ServerViewModel): LogRow['missing'] {
-  const { entries, isExclusive } = layout.timing.subject
-  const highlighted = entries.filter(({ server }) => isExclusive && server === id).map(({ index }) => index)
+  const { entries, isExclusive: isChosenByLesson } = layout.timing.subject
+  const lessonEntries = isChosenByLesson ? entries : []
+  const highlighted = lessonEntries.filter(({ server }) => server === id).map(({ index }) => index)
   const violated = logIndexesToMark(layout.frame.violation, id)
   return [...new Set([...highlighted, ...violated])]
     .filter((index) => index > lastIndex && isInView(layout.columns, index))
@@ -154,17 +158,17 @@ function listMissingEntries(layout: LogsLayout, { id, lastIndex }: ServerViewMod
     }))
 }
 
-/** Builds the cell of one entry. `changes` are the facts that the server reported in the last event. */
+/** Builds the cell of one entry. `newFacts` are those that the server reported in the last event. */
 function buildCell(
   layout: LogsLayout,
   server: ServerViewModel,
   entry: LogEntry,
-  { changes, isSkipped }: { changes: readonly FactRecord[]; isSkipped: SkipTest },
+  { newFacts, isSkipped }: { newFacts: readonly FactRecord[]; isSkipped: SkipTest },
 ): LogCell {
   const { index } = entry
   const status = getStatus(server, index)
   const isWritten = index <= getLastIndexOnDisk(server)
-  const addition = changes.find(
+  const addition = newFacts.find(
     ({ fact }) =>
       (fact.kind === 'EntriesAppended' && index >= fact.first) ||
       (isLeaderAppend(fact) && fact.index === index),
@@ -172,7 +176,7 @@ function buildCell(
   const { band, opacity } = placeArrival(layout, server.id, addition)
   // When playback shows a command or a repair in stages, one rule at a time, the entries that the current
   // stage adds are outlined. They are not if two runs are compared, because an outline then means that the
-  // other run lacks the entry.
+  // other run lacks the entry. While stages cross-fade, the current one is the one that is over half opaque.
   const isNewInStage =
     layout.options.comparison === undefined &&
     layout.timing.stages.some((stage) => stage.opacity > 1 / 2 && addsEntry(stage, server.id, index))
@@ -181,7 +185,7 @@ function buildCell(
     box: cellBox(layout, band, index),
     opacity: opacity * columnOpacity(layout.columns, index),
     look: isWritten && isSkipped(server, entry) ? 'skipped' : getEntryLook(server, index),
-    previous: findPreviousLook(layout, index, changes),
+    previous: findPreviousLook(layout, index, newFacts),
     status,
     isWritten,
     isRetained: isCoveredBySnapshot(server, index),
@@ -206,7 +210,7 @@ function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewM
 
 /**
  * Returns the strip in which to draw the entries or snapshot that `record` adds to a log, and their opacity.
- * If the picture is following this log's repair, they slide into the row from the *lane*, the strip beside it
+ * If the picture is showing this log's repair, they slide into the row from the *lane*, the strip beside it
  * in which the request was drawn. Otherwise, they fade in. Without a `record`, they are simply in the row.
  */
 function placeArrival(
@@ -215,16 +219,20 @@ function placeArrival(
   record: FactRecord | undefined,
 ): { band: Band; opacity: number } {
   const { timing, repairs } = layout
-  const [followed] = repairs
+  // Repairs are ranked, and the picture shows the first.
+  const [shownRepair] = repairs
   const row = rowOf(layout, server)
   if (record === undefined) return { band: row, opacity: 1 }
+  // From 0 to 1 as the new entries move into the row and push out any that they replace.
   const pushProgress = timing.transitionOf(record, PUSH_PHASE)
   const isReplacing = layout.erasures.some((erasure) => erasure.record.event === record.event)
-  if (followed?.server === server && followed.facts.includes(record)) {
-    const lane = laneOf(layout, followed)
-    // If the entries replace others, the lane closes as they leave it. Dividing undoes that shrinking.
-    const height =
-      isReplacing && pushProgress < 1 ? Math.min(row.height, lane.height / (1 - pushProgress)) : lane.height
+  if (shownRepair?.server === server && shownRepair.facts.includes(record)) {
+    const lane = laneOf(layout, shownRepair)
+    // If the entries replace others, the lane closes while they leave it, but they should not shrink with it.
+    // Halfway through, for example, the lane has half its height, so the entries get twice the lane's.
+    const laneOpenFraction = 1 - pushProgress
+    const isLaneClosing = isReplacing && pushProgress < 1
+    const height = isLaneClosing ? Math.min(row.height, lane.height / laneOpenFraction) : lane.height
     return {
       band: lerpBand({ y: lane.y + (lane.height - height) / 2, height }, row, pushProgress),
       opacity: 1,
@@ -237,26 +245,30 @@ function placeArrival(
  * Returns the look that is fading from an entry which the last event committed, or whose commitment a crash
  * made the server forget. Returns `null` for any other entry.
  */
-function findPreviousLook({ timing, frame }: LogsLayout, index: number, changes: readonly FactRecord[]) {
+function findPreviousLook({ timing, frame }: LogsLayout, index: number, newFacts: readonly FactRecord[]) {
   const fading = (look: EntryLook, progress: number) =>
     progress < 1 ? { look, opacity: 1 - progress } : null
-  // In a repair's separate `apply` stage, the appended entries are already in place.
-  const hasAppended =
-    timing.stages[0]?.kind !== 'apply' && changes.some(({ fact }) => fact.kind === 'EntriesAppended')
-  for (const record of changes) {
+  // Entries that the same event appended must reach their place before they turn solid. If playback shows the
+  // commit as a separate `apply` stage, they are already there.
+  const areEntriesArriving =
+    timing.stages[0]?.kind !== 'apply' && newFacts.some(({ fact }) => fact.kind === 'EntriesAppended')
+  for (const record of newFacts) {
     const { fact } = record
     if (fact.kind === 'ServerCrashed' && index <= findForgottenCommitIndex(frame, fact.server))
       return fading('committed', timing.transitionOf(record))
     const isCommit = fact.kind === 'Committed' || fact.kind === 'CommitLearned'
     if (isCommit && index >= fact.first && index <= fact.last)
-      return fading('stored', timing.transitionOf(record, hasAppended ? PHASES.lateCommit : PHASES.commit))
+      return fading(
+        'stored',
+        timing.transitionOf(record, areEntriesArriving ? PHASES.lateCommit : PHASES.commit),
+      )
   }
   return null
 }
 
 /** Returns the commitIndex that a server had before it crashed in the last event, or 0 if that did not change. */
-function findForgottenCommitIndex({ changes }: Frame, id: number): number {
-  const change = changes.find(({ server, name }) => server === id && name === 'commitIndex')
+function findForgottenCommitIndex(frame: Frame, id: number): number {
+  const change = frame.changes.find(({ server, name }) => server === id && name === 'commitIndex')
   return typeof change?.before === 'number' ? change.before : 0
 }
 
@@ -280,22 +292,24 @@ function findOutline(
 function buildSnapshotCell(
   layout: LogsLayout,
   { id, snapshot }: ServerViewModel,
-  changes: readonly FactRecord[],
+  newFacts: readonly FactRecord[],
 ): SnapshotCell | null {
   if (snapshot === null) return null
   const last = snapshot.lastCompactedIndex
   const change = findSnapshotChange(layout, id)
   // Only a snapshot that the last event took or installed is still moving.
-  const record = changes.find((candidate) => candidate === change)
+  const record = newFacts.find((candidate) => candidate === change)
   const { band, opacity } = placeArrival(
     layout,
     id,
     record?.fact.kind === 'SnapshotInstalled' ? record : undefined,
   )
-  // A new snapshot grows over the entries that it replaces.
+  // A new snapshot grows over the entries that it replaces, during `FOLD_PHASE` of the transition.
   const compactedCount = record?.fact.kind === 'SnapshotTaken' ? (record.fact.removed?.length ?? 0) : 0
   const growth = record === undefined ? 1 : layout.timing.transitionOf(record, FOLD_PHASE)
-  const box = prefixBox(layout, band, last - compactedCount * (1 - growth))
+  // The block's right edge glides across the columns, so this index can be fractional.
+  const edgeIndex = last - compactedCount * (1 - growth)
+  const box = prefixBox(layout, band, edgeIndex)
   const outline = findOutline(layout, id, (index) => index <= last)
   if (box === null) return null
   return { snapshot, box, opacity, outline, ...measureSnapshotState(layout, change) }

@@ -22,12 +22,16 @@ interface Contents extends Pick<SnapshotViewModel, 'store'> {
   readonly lastIncludedIndex: number
 }
 
-/** Text is sized so that a block measures at least this many ems. */
+/** The font size is a block's width or height divided by these, whichever gives less, within limits. */
 const BLOCK_EM = { width: 14, height: 4.2 } as const
 /** The least height of a block with one line of text, and with the state below the title, in ems. */
 const MIN_HEIGHT_EM = { oneLine: 0.9, twoLines: 2.3 } as const
-/** The title's share of the height if the state is below it, and its least share of the width otherwise. */
-const TITLE_SHARE = { height: 0.44, width: 0.4 } as const
+/** The title's share of the height, if the state is below it. */
+const TITLE_HEIGHT_SHARE = 0.44
+/** The title's least share of the width, if the state is beside it. */
+const MIN_TITLE_WIDTH_SHARE = 0.4
+/** How far the title's area is from the top of the block, if the state is below it. */
+const TITLE_TOP_PX = 1
 /** The space between a block's edge and its contents. */
 const PADDING_PX = 4
 
@@ -65,14 +69,14 @@ export function layOutSnapshotFace(
 function divideBlock(area: Box, fontSize: number): { titleArea: Box; stateArea: Box } {
   const { x, width, height } = area
   if (height >= MIN_HEIGHT_EM.twoLines * fontSize + PADDING_PX) {
-    const titleHeight = TITLE_SHARE.height * height
+    const titleHeight = TITLE_HEIGHT_SHARE * height
     return {
-      titleArea: { ...area, y: 1, height: titleHeight },
+      titleArea: { ...area, y: TITLE_TOP_PX, height: titleHeight },
       stateArea: { ...area, y: titleHeight, height: height - titleHeight - PADDING_PX },
     }
   }
   const shortTitleWidth = estimateLabelWidth(t('snapshot'), fontSize) + PADDING_PX
-  const titleWidth = Math.max(TITLE_SHARE.width * width, shortTitleWidth)
+  const titleWidth = Math.max(MIN_TITLE_WIDTH_SHARE * width, shortTitleWidth)
   return {
     titleArea: { ...area, width: titleWidth },
     stateArea: {
@@ -87,9 +91,11 @@ function divideBlock(area: Box, fontSize: number): { titleArea: Box; stateArea: 
 /** Centers as much of the key-value store as fits on one line in `area`. Returns `null` if nothing fits. */
 function placeState(store: Contents['store'], area: Box, fontSize: number): SnapshotFace['state'] {
   if (area.height < fontSize) return null
-  const text = listStoreAbbreviations(store)
-    .map((items) => items.join(', '))
-    .find((candidate) => estimateLabelWidth(candidate, fontSize) + PADDING_PX <= area.width)
+  // From the fullest to the shortest, such as “x = 1, y = 2” down to “x=1, …”.
+  const wordings = listStoreAbbreviations(store).map((items) => items.join(', '))
+  const text = wordings.find(
+    (candidate) => estimateLabelWidth(candidate, fontSize) + PADDING_PX <= area.width,
+  )
   if (text === undefined) return null
   const anchor = centerOf(area)
   const width = Math.min(area.width, estimateLabelWidth(text, fontSize) + fontSize)

@@ -1,7 +1,11 @@
 // Animates snapshots (§7) in the logs picture. A server folds the start of its log into one block, which
 // shows the state that those entries produced. A follower that needs entries which the leader has discarded
-// receives a copy of that block instead. The copy moves into the *lane*, a strip beside the row of the
-// follower whose log repair is in focus. A *transition* is the short animation that shows an event's change.
+// receives a copy of that block instead. The copy moves into the *lane*, a strip beside the follower's row.
+// `layout.repairs` ranks the followers whose logs a leader is bringing up to date. The first is *in focus*,
+// and only its transfer is drawn in a lane.
+//
+// A *transition* is the short animation of an event. `timing.transitionOf` gives its progress from 0 to 1, and
+// `timing.flightOf` that of a message. `prefixBox` is the box around a log's entries up to some index.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -64,9 +68,12 @@ export const findSnapshotChange = ({ timing }: LogsLayout, server: number): Fact
  */
 export function measureSnapshotState({ timing }: LogsLayout, change: FactRecord | undefined) {
   if (change === undefined) return { hasState: true, highlight: 0 }
-  const isTaken = change.fact.kind === 'SnapshotTaken'
-  const highlight = timing.opacityOf(change, CHANGE_LIFETIME_MS) * (isTaken ? 1 : timing.transitionOf(change))
-  return { hasState: !isTaken || timing.transitionOf(change) === 1, highlight }
+  const highlight = timing.opacityOf(change, CHANGE_LIFETIME_MS)
+  const progress = timing.transitionOf(change)
+  // A snapshot that the server takes is empty until the copy of the state has moved into it.
+  if (change.fact.kind === 'SnapshotTaken') return { hasState: progress === 1, highlight }
+  // An installed snapshot arrives with its state, and the highlight fades in.
+  return { hasState: true, highlight: highlight * progress }
 }
 
 /** Builds what moves while a server takes or installs a snapshot: the replaced entries and the state. */
@@ -78,6 +85,7 @@ export function buildCompaction(layout: LogsLayout, { id, snapshot }: ServerView
   const removedEntries = 'removed' in record.fact ? (record.fact.removed ?? []) : []
   const replaced = removedEntries.filter(({ index }) => index <= snapshot.lastIncludedIndex)
   const isTaken = record.fact.kind === 'SnapshotTaken'
+  // `PUSH_PHASE` is the part of the transition in which an installed snapshot slides from the lane into the row.
   const progress = timing.transitionOf(record, isTaken ? FOLD_PHASE : PUSH_PHASE)
   const entries = replaced.map((entry, i) => {
     // A new snapshot grows from the left, and each entry folds up as the block reaches it. Under an installed
@@ -102,8 +110,10 @@ function buildSavedState(
   record: FactRecord,
 ): Shape[] {
   const block = prefixBox(layout, rowOf(layout, id), snapshot.lastCompactedIndex)
-  const state = block && layOutSnapshotFace(snapshot, block, layout.minFontSize).state
-  if (block === null || state === null) return []
+  if (block === null) return []
+  // Where the block will show the state, relative to its own corner. This is `null` if it shows none.
+  const { state } = layOutSnapshotFace(snapshot, block, layout.minFontSize)
+  if (state === null) return []
   const target = { ...state.box, x: block.x + state.box.x, y: block.y + state.box.y }
   const box = lerpBox(machineBox(layout, id) ?? target, target, layout.timing.transitionOf(record))
   const opacity = layout.timing.transitionOf(record, STATE_APPEAR_PHASE)
@@ -168,8 +178,8 @@ function findTransfer(
 
 /**
  * Builds a progress bar for a transfer in chunks and, for the follower in focus, notes that explain the
- * transfer. The notes share the lane with the failed consistency check, so they appear as the label in
- * `checkShapes` fades.
+ * transfer. The notes take the place of the consistency check that failed, which is drawn as `checkShapes`.
+ * They fade in while that check's label fades out.
  */
 export function buildSnapshotTransfer(
   layout: LogsLayout,
@@ -184,6 +194,7 @@ export function buildSnapshotTransfer(
   const row = rowOf(layout, server.id)
   const band =
     repair === undefined ? { y: row.y + row.height + 1, height: THIN_BAR_PX } : laneOf(layout, repair)
+  // If the snapshot's entries are all scrolled out of view, the bar is one cell wide, at the left edge.
   const box = prefixBox(layout, band, lastIncludedIndex) ?? { ...cellBox(layout, band, 1), x: columns.left }
   const source = frame.servers.find(({ snapshot }) => snapshot?.lastIncludedIndex === lastIncludedIndex)
   const paint = { opacity, term: source?.snapshot?.lastIncludedTerm }
@@ -192,26 +203,28 @@ export function buildSnapshotTransfer(
     rectShape('stored', box, paint),
     rectShape('committed', sliceBox(box, 0, received / Math.max(1, bytes)), paint),
   ]
-  const verdictOpacity = checkShapes.find(({ kind }) => kind === 'label')?.opacity ?? 0
+  const checkLabelOpacity = checkShapes.find(({ kind }) => kind === 'label')?.opacity ?? 0
   const notes =
     repair === undefined
       ? []
-      : describeTransfer(layout, repair, { ...transfer, opacity: opacity * (1 - verdictOpacity) }, box)
+      : buildTransferNotes(layout, repair, { ...transfer, opacity: opacity * (1 - checkLabelOpacity) }, box)
   return [...(isChunked ? chunks : []), ...notes]
 }
 
-/** Says beside the lane why the leader sends a snapshot and how much has arrived, as far as there is space. */
-function describeTransfer(
+/** Builds notes that say why the leader sends a snapshot and how much has arrived, as far as there is space. */
+function buildTransferNotes(
   layout: LogsLayout,
   repair: Repair,
   { received, bytes, isChunked, opacity }: Transfer,
   box: Box,
 ): Shape[] {
   const { fontSize, options } = layout
-  const [, { x }] = anchorsBeside(box, fontSize)
+  const [, rightOfBox] = anchorsBeside(box, fontSize)
+  const { x } = rightOfBox
   const fits = (text: string) => x + estimateLabelWidth(text, fontSize) < options.width
   const reason = listReasons(layout, repair).find(fits)
-  const progress = isChunked ? [t('{received} of {bytes} bytes', { received, bytes })].find(fits) : undefined
+  const byteCount = t('{received} of {bytes} bytes', { received, bytes })
+  const progress = isChunked && fits(byteCount) ? byteCount : undefined
   const lines = [reason, progress]
     .filter((text) => text !== undefined)
     .slice(0, Math.floor(box.height / (LINE_HEIGHT_EM * fontSize)))
@@ -263,5 +276,6 @@ export function buildSnapshotGap(layout: LogsLayout, server: ServerViewModel): S
     style: 'note',
     opacity,
   })
-  return [expectedShape(box, last, opacity), ...label]
+  const dottedOutline = expectedShape(box, last, opacity)
+  return [dottedOutline, ...label]
 }

@@ -1,7 +1,8 @@
-// Draws a log repair (§5.3) that playback shows in stages. A stage is one rule's share of the repair, with
-// its own caption: the rejection, backing up nextIndex, the match, the deletion, the copying or the applying.
-// Each gets a short note, and most get some shapes. No space opens between the rows for those, so the rows
-// keep their places and their size from the first stage to the last.
+// Draws a log repair (§5.3) that playback shows in *stages*, one rule at a time. For example: S2 rejects a
+// request, the leader backs up nextIndex, the logs match, and S2 deletes, copies and applies entries.
+//
+// Each stage gets a short note, and most get some shapes. These are drawn on and between the rows, which do
+// not move. A stage's `index` is the log index that it concerns.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'
@@ -57,8 +58,8 @@ export function buildStageMarks(layout: LogsLayout): Shape[] {
     // The previous stage gets no note, which would lie where the current stage changes the log.
     const isCurrent = i === 0
     if (!isCurrent) return shapes
-    // The note may use the line below the rows, so it waits for the first half of the fade, in which the
-    // count of copies on that line fades out.
+    // The note may go below the rows, where the picture otherwise counts an entry's copies. That count fades
+    // out while the stage's opacity rises to 1/2, and the note fades in only after that.
     const noteOpacity = Math.max(0, 2 * opacity - 1)
     return [...shapes, ...placeNote(layout, stage, texts, { tone, opacity: noteOpacity })]
   })
@@ -83,8 +84,8 @@ function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
       return { shapes: [], texts: [t('copied from {leader}', { leader: formatServerName(fact.leader) })] }
     default: {
       // In the `apply` stage, the arrow to the state machine makes a note unnecessary.
-      const { machines, last } = layout.columns
-      const hasArrow = machines !== null && stage.index + APPLY_ARROW_COLUMNS <= last
+      const { machines: stateMachines, last: lastVisibleIndex } = layout.columns
+      const hasArrow = stateMachines !== null && stage.index + APPLY_ARROW_COLUMNS <= lastVisibleIndex
       return { shapes: [], texts: hasArrow ? [] : [t('committed and applied')] }
     }
   }
@@ -134,9 +135,12 @@ function buildBackingUp(
   const { columns, timing, fontSize } = layout
   const { below, height: rowHeight } = rowOf(layout, follower)
   // `below` is this row's half of the gap to the next row.
-  const height = Math.min(MARKER.em * fontSize, 2 * below.height + MARKER.maxOverlap * rowHeight)
-  // Where the rows are close, the marker reaches into its own row instead of the next.
-  const y = below.y + Math.min(height / 2, 2 * below.height - height / 2)
+  const rowGap = 2 * below.height
+  const height = Math.min(MARKER.em * fontSize, rowGap + MARKER.maxOverlap * rowHeight)
+  // The marker hangs from its row. If it is taller than the gap, it moves up to stay clear of the next row.
+  const offsetTouchingOwnRow = height / 2
+  const offsetTouchingNextRow = rowGap - height / 2
+  const y = below.y + Math.min(offsetTouchingOwnRow, offsetTouchingNextRow)
   const pointAt = (index: number) => ({
     x: clamp(centerOf(cellBox(layout, below, index)).x, columns.left, columns.right),
     y,
@@ -144,6 +148,7 @@ function buildBackingUp(
   const [start, end] = [pointAt(from), pointAt(lerp(from, to, timing.transitionOf(record)))]
   const shapes = [
     pathShape('arrow', `M${start.x} ${y + height / 2}H${end.x}`, { opacity }),
+    // The `probing` style draws the marker hollow.
     { ...nextIndexMarker(start, height, 'probing'), opacity },
     { ...nextIndexMarker(end, height), opacity },
   ]
@@ -188,9 +193,11 @@ function buildOtherRepair(
     const follower = removal === null ? undefined : layout.frame.servers[removal.server - 1]
     const lastIndex = follower?.lastIndex ?? 0
     // Where a new entry has taken a deleted one's place, only the fading former look is drawn.
-    return buildStruckEntries(layout, change, opacity).filter(
-      ({ index, look }) => index > lastIndex || look === 'stored',
-    )
+    return buildStruckEntries(layout, change, opacity).filter(({ index, look }) => {
+      const isReplaced = index <= lastIndex
+      const isFormerLook = look === 'stored'
+      return !isReplaced || isFormerLook
+    })
   })
   const values = { leader: formatServerName(leader) }
   if (record.fact.kind !== 'EntriesErased') return { shapes, texts: [t('copied from {leader}', values)] }
@@ -215,33 +222,42 @@ function placeNote(
   texts: readonly string[],
   { tone, opacity }: { readonly tone: LabelTone | undefined; readonly opacity: number },
 ): Shape[] {
-  const { frame, columns, options, fontSize, tallyY } = layout
+  const { frame, columns, options, fontSize, tallyY: bottomLineY } = layout
   const build = (text: string, anchor: Anchor) =>
     tone === undefined
       ? textShape(text, anchor, { fontSize, style: kind === 'delete' ? 'loss' : 'strong', opacity })
       : labelShape(text, anchor, { fontSize, tone, opacity })
   const row = rowOf(layout, follower)
+
+  // First choice: in the follower's row, between its entries and its state machine.
   const { lastIndex } = frame.servers[follower - 1] as ServerViewModel
-  const lastUsed = Math.max(lastIndex, index, findRemoval(record)?.entries.at(-1)?.index ?? 0)
-  const [, afterEntries] = anchorsBeside(cellBox(layout, row, lastUsed), fontSize)
+  const lastDeletedIndex = findRemoval(record)?.entries.at(-1)?.index ?? 0
+  const lastDrawnIndex = Math.max(lastIndex, index, lastDeletedIndex)
+  const [, afterEntries] = anchorsBeside(cellBox(layout, row, lastDrawnIndex), fontSize)
+  const isLogScrolledOut = lastIndex !== 0 && lastIndex < columns.first
   // The arrow to the state machine, or the note about a log that has scrolled out, takes the rest of the row.
-  const isRowFree = kind !== 'apply' && (lastIndex === 0 || lastIndex >= columns.first)
+  const isRowFree = kind !== 'apply' && !isLogScrolledOut
+  const maxX = columns.machines?.x ?? options.width
+  const maxHeight = row.height + row.above.height + row.below.height
   const fitsInRow = ({ box }: { box: Box }) =>
-    isRowFree &&
-    box.x >= columns.left &&
-    rightOf(box) <= (columns.machines?.x ?? options.width) &&
-    box.height <= row.height + row.above.height + row.below.height
-  const inRow = texts.map((text) => build(text, afterEntries)).filter(fitsInRow)
+    box.x >= columns.left && rightOf(box) <= maxX && box.height <= maxHeight
+  const inRow = isRowFree ? texts.map((text) => build(text, afterEntries)).filter(fitsInRow) : []
+
+  // Second choice: on the line below the rows, if the pane has one. There, a note should name its server. The
+  // longer wordings for a deletion already do.
   const x = centerOf(cellBox(layout, row, index)).x
-  // Below the rows, a note should name its server. The longer wordings for a deletion already do.
-  const named =
+  const textsWithServer =
     kind === 'delete'
       ? texts
       : texts.map((text) => t('{server}: {text}', { server: formatServerName(follower), text }))
-  const belowRows = (tallyY === null ? [] : named.map((text) => build(text, { x, y: tallyY })))
+  const belowRows = (
+    bottomLineY === null ? [] : textsWithServer.map((text) => build(text, { x, y: bottomLineY }))
+  )
     .filter(({ box }) => box.width < options.width)
     .map((shape) => keepInside(shape, options))
-  // A deletion's shortest wording gives no reason. If nothing else fits in the row, the note goes below the rows.
-  const lacksReason = kind === 'delete' && inRow.length === 1
-  return (lacksReason ? [...belowRows, ...inRow] : [...inRow, ...belowRows]).slice(0, 1)
+
+  // A deletion's shortest wording, “erased”, gives no reason. If only that fits in the row, the order is reversed.
+  const fitsOnlyShortest = inRow.length === 1
+  const prefersBelowRows = kind === 'delete' && fitsOnlyShortest
+  return (prefersBelowRows ? [...belowRows, ...inRow] : [...inRow, ...belowRows]).slice(0, 1)
 }
