@@ -51,8 +51,8 @@ interface OutlinesProps {
 export function MessageOutlines({ messages, names, className }: OutlinesProps) {
   return messages
     .filter(({ flight }) => names.some((name) => isSameMessageId(name, flight.name)))
-    .map(({ flight, box, isShape }) => {
-      const outline = inflate(box, isShape ? OUTLINE_GAP_PX.shape : OUTLINE_GAP_PX.label)
+    .map(({ flight, box, mayBeCovered }) => {
+      const outline = inflate(box, mayBeCovered ? OUTLINE_GAP_PX.shape : OUTLINE_GAP_PX.label)
       const rx = Math.min(MAX_CORNER_RADIUS_PX, outline.height / 2)
       return <rect key={flight.serial} className={className} {...outline} rx={rx} />
     })

@@ -45,7 +45,7 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
   const { layout, servers, messages, regionOpacity } = scene
   const selectedSite = interaction?.selectedSite ?? null
   // A message that is reduced to a dot or a bare symbol passes under the labels. Votes and refusals pass over them.
-  const backMessages = messages.filter(({ isShape, isRaised }) => isShape && !isRaised)
+  const backMessages = messages.filter(({ mayBeCovered, isRaised }) => mayBeCovered && !isRaised)
   return (
     <svg className="ring-svg" width={layout.width} height={layout.height}>
       <title>{t('The servers and the links between them')}</title>

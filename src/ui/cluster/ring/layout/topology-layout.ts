@@ -3,7 +3,8 @@
 // 1. The servers go on a ring, so that no two links overlap, in the order of their sites. Each position on the ring is
 //    a *slot*. In a partition, each side is a ring of its own.
 // 2. Each site takes one arc of its ring. Its outline is the sector of the pane around that arc, like a slice of a pie.
-// 3. The names of the sites, the latencies between them and the clients go in the space that is left.
+// 3. The names of the sites, the latencies between them and the clients go in the space that is left. Each goes to the
+//    point with the lowest *cost*, a penalty in pixels. `FreeSpace.take` finds that point and reserves a box there.
 //
 // A client may have a *place*: a site that it is at, or a server that it is next to.
 
@@ -20,7 +21,7 @@ import { type Box, centerOf, directionTo, distanceBetween, moveBy } from '../../
 import { type Bounds, FreeSpace } from './free-space.ts'
 import { type CenteredBox, getCrownBox, getOuterRadius, MIN_FONT_SIZE_PX } from './glyph-metrics.ts'
 import { layOutPartition } from './partition-layout.ts'
-import { cornerAt, insetPolygon } from './polygon.ts'
+import { cornerAt as getSlotAt, insetPolygon } from './polygon.ts'
 import {
   computeRingLayout,
   findSideOf,
@@ -40,7 +41,7 @@ export interface RingContents {
   readonly sides?: Sides
 }
 
-/** To keep a box off the links, each pixel of its distance from the ring's center lowers its cost by this much. */
+/** How much a point's cost drops per pixel of distance from the ring's center. This pushes boxes off the links. */
 const OUTWARD_WEIGHT = { client: 0.4, siteLabel: 1.6 } as const
 
 /** The distance between a client and the server that it is next to, in ems. */
@@ -53,21 +54,24 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
   const whole = layOutServers(contents, pane)
   const { layout, rings, bounds } = contents.sides?.length ? splitRing(whole.layout, contents, pane) : whole
   if (!hasSites && Object.keys(topology.clients).length === 0) return layout
-  const places = CLIENT_IDS.map((id) => topology.clients[id]).map((place) =>
-    place && reachesSeveralSides(place, contents) ? undefined : place,
+  const configuredPlaces = CLIENT_IDS.map((id) => topology.clients[id] ?? null)
+  // A client that reaches several sides of a partition is drawn as if it had no place.
+  const drawnPlaces = configuredPlaces.map((place) =>
+    place && reachesSeveralSides(place, contents) ? null : place,
   )
   // A client without a place keeps the box that it already has.
-  const unplacedClients = layout.clients.filter((_, i) => places[i] === undefined)
+  const unplacedClients = layout.clients.filter((_, i) => drawnPlaces[i] === null)
   const space = new FreeSpace(bounds, [...listOccupiedBoxes(layout), ...unplacedClients])
-  const parts = hasSites ? rings.map((ring) => layOutSites(topology, ring, space, pane.minFontSize)) : []
-  const sites = parts.flatMap((part) => part.sites)
-  const latencyLabels = parts.flatMap((part) => part.latencyLabels)
-  const clients = places.map((place, i) => {
-    if (place === undefined) return layout.clients[i] as CenteredBox
+  const ringLayouts = hasSites
+    ? rings.map((ring) => layOutSites(topology, ring, space, pane.minFontSize))
+    : []
+  const sites = ringLayouts.flatMap((ring) => ring.sites)
+  const latencyLabels = ringLayouts.flatMap((ring) => ring.latencyLabels)
+  const clients = drawnPlaces.map((place, i) => {
+    if (place === null) return layout.clients[i] as CenteredBox
     return placeClient(place, { ...layout, sites }, space)
   })
-  const clientPlaces = CLIENT_IDS.map((id) => topology.clients[id] ?? null)
-  return { ...layout, sites, latencyLabels, clients, clientPlaces }
+  return { ...layout, sites, latencyLabels, clients, clientPlaces: configuredPlaces }
 }
 
 /**
@@ -77,7 +81,8 @@ export function layOutRing(contents: RingContents, pane: PaneSize): RingLayout {
 function reachesSeveralSides(place: ClientPlace, { topology, sides = [] }: RingContents): boolean {
   if (place.kind === 'server' || sides.length === 0) return false
   const { servers = [] } = topology.sites.find(({ name }) => name === place.site) ?? {}
-  // A site without servers counts as reaching every side, unless some site has been disconnected.
+  // An empty site has no servers to tell its side by. Its client is drawn at the wall if no site is disconnected.
+  // Otherwise, the client is drawn in its site, which `splitRing` puts on the main side.
   if (servers.length === 0) return topology.disconnected.length === 0
   return sides.filter((side) => side.some((id) => servers.includes(id))).length > 1
 }
@@ -122,7 +127,7 @@ interface ServerLayout {
 const EMPTY_SLOT = 0
 
 /** Lists the server ID in each slot, clockwise. */
-const listRingIds = (sites: readonly Site[]): number[] =>
+const listSlotIds = (sites: readonly Site[]): number[] =>
   sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [EMPTY_SLOT]))
 
 /**
@@ -142,9 +147,11 @@ function splitRing(whole: RingLayout, { topology, sides = [] }: RingContents, pa
     })
   const contents = sides.map((servers) => ({
     servers,
-    ring: topology.sites.length > 0 ? listRingIds(listSitesOn(servers)) : servers,
+    ring: topology.sites.length > 0 ? listSlotIds(listSitesOn(servers)) : servers,
   }))
-  const { layout, slots } = layOutPartition(whole, contents, pane.chips ?? null)
+  // The badges in the pane's top right corner, such as "Safe".
+  const badgesSize = pane.chips ?? null
+  const { layout, slots } = layOutPartition(whole, contents, badgesSize)
   const rings = layout.sides.map(({ servers, box }, i) => ({
     sites: listSitesOn(servers),
     slots: slots[i] ?? [],
@@ -161,8 +168,9 @@ const toBounds = ({ x, y, width, height }: Box): Bounds => ({
   bottom: y + height,
 })
 
-/** The space beside a client in the gutter, which is a strip along the pane's left edge. */
-const GUTTER_PADDING_PX = { left: 4, total: 6 } as const
+/** The *gutter* is a strip for clients along the pane's left edge. It is this much wider than a client. */
+const GUTTER_EXTRA_WIDTH_PX = 6
+const GUTTER_LEFT_PADDING_PX = 4
 /** How far the sites reach to the left and right of the outermost servers. */
 const SITE_REACH_EM = 12
 /** The least distance from the sites to the gutter and to the pane's left and right edges. */
@@ -175,13 +183,13 @@ const SITE_MARGIN_PX = 2
 function layOutServers({ servers: count, topology }: RingContents, pane: PaneSize): ServerLayout {
   const hasSites = topology.sites.length > 0
   const ids = range(1, count + 1)
-  const ring = hasSites ? listRingIds(topology.sites) : ids
-  const client = getSmallClientSize(computeRingLayout(ring.length, pane).fontSize)
+  const slotIds = hasSites ? listSlotIds(topology.sites) : ids
+  const client = getSmallClientSize(computeRingLayout(slotIds.length, pane).fontSize)
   const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)
-  const gutter = hasGutter ? client.width + GUTTER_PADDING_PX.total : 0
-  const besideGutter = computeRingLayout(ring.length, { ...pane, width: pane.width - gutter })
+  const gutter = hasGutter ? client.width + GUTTER_EXTRA_WIDTH_PX : 0
+  const besideGutter = computeRingLayout(slotIds.length, { ...pane, width: pane.width - gutter })
   const slots = besideGutter.servers.map(({ x, y }) => ({ x: x + gutter, y }))
-  const servers = ids.map((id) => cornerAt(slots, ring.indexOf(id)))
+  const servers = ids.map((id) => getSlotAt(slots, slotIds.indexOf(id)))
   const xs = slots.map(({ x }) => x)
   const margin = besideGutter.radius + SITE_REACH_EM * besideGutter.fontSize
   const bounds: Bounds = {
@@ -190,30 +198,32 @@ function layOutServers({ servers: count, topology }: RingContents, pane: PaneSiz
     top: 0,
     bottom: pane.height,
   }
+  // There are two clients. C1 goes at the top of the gutter, and C2 at the bottom.
+  const gutterYs = [client.height, pane.height - client.height]
   const clients = hasGutter
-    ? [client.height, pane.height - client.height].map((y) => ({
+    ? gutterYs.map((y) => ({
         ...client,
-        x: GUTTER_PADDING_PX.left + client.width / 2,
+        x: GUTTER_LEFT_PADDING_PX + client.width / 2,
         y,
       }))
     : besideGutter.clients
   return {
-    layout: { ...besideGutter, width: pane.width, servers, ring, clients },
+    layout: { ...besideGutter, width: pane.width, servers, ring: slotIds, clients },
     rings: [{ sites: topology.sites, slots, bounds, labelsBorders: true }],
     bounds,
   }
 }
 
-/** Returns the boxes reserved for the servers, their crowns and labels, the sides' labels, and the status badges. */
+/** Returns the boxes that the sites' labels and the clients should avoid. */
 function listOccupiedBoxes(layout: RingLayout): CenteredBox[] {
   const { servers, radius } = layout
   const diameter = 2 * getOuterRadius(radius)
-  const boxes = [
-    ...servers.map((at) => getCrownBox(at, radius)),
-    ...getStatusHomes(layout),
-    ...listSideLabelBoxes(layout),
-    getChipCorner(layout),
-  ]
+  // Any server may become the leader, which is drawn with a crown above it.
+  const crownBoxes = servers.map((at) => getCrownBox(at, radius))
+  const serverLabelBoxes = getStatusHomes(layout)
+  const sideLabelBoxes = listSideLabelBoxes(layout)
+  const badgeCorner = getChipCorner(layout)
+  const boxes = [...crownBoxes, ...serverLabelBoxes, ...sideLabelBoxes, badgeCorner]
   return [
     ...servers.map((at) => ({ ...at, width: diameter, height: diameter })),
     ...boxes.map((box) => ({ ...box, ...centerOf(box) })),
@@ -235,10 +245,10 @@ function layOutSites(
   const center = centroidOf(slots)
   const slotCounts = sites.map(({ servers }) => Math.max(1, servers.length))
   const countSlotsBefore = (siteIndex: number) => sum(slotCounts.slice(0, siteIndex))
-  // Each site's border with the site before it.
+  // Each site's border with the site before it. Slot indexes wrap around, so the first site borders on the last.
   const borders = sites.map((_, i) => {
     const firstSlot = countSlotsBefore(i)
-    return findBorder(cornerAt(slots, firstSlot - 1), cornerAt(slots, firstSlot), bounds)
+    return findBorder(getSlotAt(slots, firstSlot - 1), getSlotAt(slots, firstSlot), bounds)
   })
   const showsInnerLatency = hasSpaceForInnerLatency(ring, minFontSize)
 

@@ -49,17 +49,17 @@ export function listClients(
   showsFirst = false,
 ): SceneClient[] {
   return frame.clients.flatMap((client, i) => {
-    const spot = layout.clients[i]
+    const centerAndSize = layout.clients[i]
     const place = layout.clientPlaces[i] ?? null
     const activity = chooseActivity(client, facts)
     const isShown = place !== null || activity.shown !== undefined || (showsFirst && i === 0)
-    if (spot === undefined || !isShown) return []
-    const wording = describeActivity(activity, frame)
+    if (centerAndSize === undefined || !isShown) return []
+    const labels = describeActivity(activity, frame)
     return {
       id: client.id,
-      box: boxAround(spot, spot),
+      box: boxAround(centerAndSize, centerAndSize),
       accessibleName: describeForScreenReader(activity, place),
-      ...fitWording(wording, spot, layout),
+      ...chooseLabel(labels, centerAndSize, layout),
       isStale: activity.staleRead !== null,
       tether: placeTether(client.id, findTetheredServer(activity, place, frame), layout),
     }
@@ -86,7 +86,7 @@ function chooseActivity({ id, open, done }: ClientViewModel, facts: readonly Fac
   return { id, pending, staleRead, ...pickShownOperation(pending, finished) }
 }
 
-/** Whether an operation is a command in its own right. An OpenSession only prepares for another command. */
+/** True for every operation but an OpenSession, which only prepares for the client's actual command. */
 export const isOwnCommand = ({ command }: ClientOperation): boolean => command.kind !== 'OpenSession'
 
 /** If a client gave up because its session had expired, restores that result, which the client does not keep. */
@@ -106,14 +106,14 @@ export function pickShownOperation(open: ClientViewModel['open'], done: ClientVi
 /** With more commands pending than this, a client only counts them. */
 const MAX_LISTED_COMMANDS = 3
 
-/** One status in several wordings, from the longest to the shortest. */
+/** One status in several forms, from the longest to the shortest. */
 interface StatusLine {
   readonly texts: readonly string[]
   readonly color?: Label['color']
 }
 
 /** The labels that a client could have. Each list goes from the longest form to the shortest. */
-interface ClientWording {
+interface ClientLabels {
   readonly name: string
   /** The labels to draw in the box, with both the name and the status. */
   readonly inside: readonly Label[]
@@ -121,7 +121,7 @@ interface ClientWording {
   readonly beside: readonly Label[]
 }
 
-function describeActivity(activity: ClientActivity, frame: Frame): ClientWording {
+function describeActivity(activity: ClientActivity, frame: Frame): ClientLabels {
   const { id, pending, shown, others, staleRead } = activity
   const name = formatNodeName(id)
   if (shown === undefined) return { name, inside: [{ rows: [[words(formatTitle(name))]] }], beside: [] }
@@ -165,9 +165,12 @@ function listBoxLabels(
     )
   // A single earlier command is spelled out above the latest. Both need their longest forms, which name the
   // command, or else one command's outcome could be read as the other's.
-  const earlierStatus = describeOperation(markIfStranded(earlier, frame), 1, false)
-  const spelledOut =
-    others.length === 1 ? combine(toParts(earlierStatus).slice(0, 1), latestForms.slice(0, 1)) : []
+  const pendingCount = 1
+  const isStale = false
+  const earlierStatus = describeOperation(markIfStranded(earlier, frame), pendingCount, isStale)
+  const longestOfEarlier = toParts(earlierStatus).slice(0, 1)
+  const longestOfLatest = latestForms.slice(0, 1)
+  const spelledOut = others.length === 1 ? combine(longestOfEarlier, longestOfLatest) : []
   // The shorter labels only count the earlier commands, below one of the two longest forms of the latest.
   const counted = combine(latestForms.slice(0, 2), toParts(countOthers(others, frame)))
   return [...spelledOut, ...counted]
@@ -180,9 +183,10 @@ function listOneLineLabels(
   others: readonly ClientOperation[],
   frame: Frame,
 ): Label[] {
+  // A space as a part of its own widens the usual gap between two parts.
   const gap = words(' ')
-  const othersCount = others.length === 0 ? [] : [gap, ...toParts(countOthers(others, frame)).slice(-1)]
-  return toParts(status).map((part) => ({ rows: [[words(name), gap, part, ...othersCount]] }))
+  const othersSuffix = others.length === 0 ? [] : [gap, ...toParts(countOthers(others, frame)).slice(-1)]
+  return toParts(status).map((part) => ({ rows: [[words(name), gap, part, ...othersSuffix]] }))
 }
 
 /**
@@ -194,10 +198,14 @@ function listOverflowLabels(
   others: readonly ClientOperation[],
   frame: Frame,
 ): Label[] {
-  const othersCount = others.length === 0 ? [] : [toParts(countOthers(others, frame)).slice(-1)]
+  // Either no rows, or one row such as "+2 waiting".
+  const rowsBelow = others.length === 0 ? [] : [toParts(countOthers(others, frame)).slice(-1)]
   const style = color === undefined ? {} : { color }
-  const stacked = texts.map((text) => [[pill(text)], ...othersCount])
-  const inOneLine = othersCount.length === 0 ? [] : stacked.map((rows) => [rows.flat()])
+  const stacked = texts.map((text) => {
+    const statusRow = [pill(text)]
+    return [statusRow, ...rowsBelow]
+  })
+  const inOneLine = rowsBelow.length === 0 ? [] : stacked.map((rows) => [rows.flat()])
   return [...stacked, ...inOneLine].map((rows) => ({ ...style, rows }))
 }
 
@@ -280,8 +288,8 @@ function describeForScreenReader(
 }
 
 /** Picks the longest form that fits in the box. If none does, the status goes beside it. */
-function fitWording(
-  { name, inside, beside }: ClientWording,
+function chooseLabel(
+  { name, inside, beside }: ClientLabels,
   box: Size,
   { fontSize }: RingLayout,
 ): Pick<SceneClient, 'label' | 'overflow'> {
@@ -314,7 +322,9 @@ function findTetheredServer(
 /** Returns the line from a client's edge to a server's edge. It follows the path of the messages between them. */
 function placeTether(client: ClientId, server: number | null, layout: RingLayout): MessagePath | null {
   if (server === null) return null
-  const track = getTrack(layout, { from: client, to: server, crowned: [] }, { width: 0, height: 0 })
+  // Find where a message of no size would leave the client and reach the server, ignoring leaders' crowns.
+  const pointSize = { width: 0, height: 0 }
+  const track = getTrack(layout, { from: client, to: server, crowned: [] }, pointSize)
   return slicePath(track.path, track.first, track.last)
 }
 

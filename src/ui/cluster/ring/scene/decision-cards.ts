@@ -1,5 +1,5 @@
-// Words the cards that appear beside a server to explain a decision, such as granting a vote or stepping
-// down. A card shows what the server compared and the result, for example "last term 2 < 3" above "S1’s log
+// Writes the cards that appear beside a server to explain a decision, such as granting a vote or stepping
+// down. A card shows what the server compared and the outcome, for example "last term 2 < 3" above "S1’s log
 // is behind". Its source is a *fact*, the simulator's record of what happened and why.
 
 import type { ServerId } from '#core/base/ids.ts'
@@ -20,46 +20,46 @@ export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
 
 interface Decision {
   /**
-   * The row that gives the reason, either in a few words or as two values. In an answer to a request, the
-   * sender's value is on the left. When a leader steps down, its own old term is on the left.
+   * The row that gives the reason, either in a few words or as a comparison of two values. In an answer to a
+   * request, the sender's value is on the left. When a leader steps down, its own old term is on the left.
    */
-  readonly comparison: readonly LabelPart[]
+  readonly reasonRow: readonly LabelPart[]
   /** The rows above a comparison of two logs, if there is space for them. The longest form comes first. */
   readonly preambles?: readonly Label['rows'][]
   /** The outcome in words, the longest form first. */
-  readonly results: readonly string[]
+  readonly outcomes: readonly string[]
   /** The card's color. */
   readonly tone: 'granted' | 'refused' | 'warning'
   /** Whether the decision belongs to a PreVote, which changes nothing (Thesis §9.6). */
   readonly isHypothetical?: boolean
 }
 
-/** A reason in words has at most this many parts: a crown and a text. A comparison of values has more. */
+/** A reason in words has at most two parts: an icon and a text. A comparison such as "term 2 < 3" has more. */
 const MAX_PARTS_OF_WORDED_REASON = 2
 
 function listVariants({
-  comparison,
+  reasonRow,
   preambles = [],
-  results,
+  outcomes,
   tone,
   isHypothetical = false,
 }: Decision): Label[] {
   const card = (...rows: (readonly LabelPart[])[]) => ({ rows, isFramed: true, color: tone, isHypothetical })
-  const verdicts = results.map((result) => [strong(result)])
+  const outcomeRows = outcomes.map((outcome) => [strong(outcome)])
   // The shortest card has one row. A comparison of values is clear on its own, but a reason in words is not,
   // so the outcome is shown instead.
-  const comparesValues = comparison.length > MAX_PARTS_OF_WORDED_REASON
-  const onlyRow = comparesValues ? comparison : (verdicts.at(-1) ?? comparison)
+  const comparesValues = reasonRow.length > MAX_PARTS_OF_WORDED_REASON
+  const onlyRow = comparesValues ? reasonRow : (outcomeRows.at(-1) ?? reasonRow)
   return [
-    ...preambles.map((rows) => card(...rows, comparison, ...verdicts.slice(0, 1))),
-    ...verdicts.map((verdict) => card(comparison, verdict)),
+    ...preambles.map((rows) => card(...rows, reasonRow, ...outcomeRows.slice(0, 1))),
+    ...outcomeRows.map((outcomeRow) => card(reasonRow, outcomeRow)),
     card(onlyRow),
   ]
 }
 
 function describeDecision(fact: Fact): Decision | null {
   if (isForcedTimeout(fact))
-    return { comparison: [strong(t('forced to time out'))], results: [], tone: 'warning' }
+    return { reasonRow: [strong(t('forced to time out'))], outcomes: [], tone: 'warning' }
   switch (fact.kind) {
     case 'VoteGranted':
     case 'PreVoteGranted':
@@ -69,16 +69,16 @@ function describeDecision(fact: Fact): Decision | null {
       return { ...describeRefusal(fact), tone: 'refused', isHypothetical: fact.kind === 'PreVoteRefused' }
     case 'TermAdopted':
       if (fact.role !== 'leader') return null
-      return { comparison: compareTerms(fact.was, fact.term), results: [t('steps down')], tone: 'refused' }
+      return { reasonRow: compareTerms(fact.was, fact.term), outcomes: [t('steps down')], tone: 'refused' }
     case 'SteppedDown': {
       const why = fact.why.kind === 'Removed' ? t('not a member') : t('hears no majority')
-      return { comparison: [words(why)], results: [t('steps down')], tone: 'refused' }
+      return { reasonRow: [words(why)], outcomes: [t('steps down')], tone: 'refused' }
     }
     case 'BecameCandidate':
       if (fact.why !== 'PreVotes') return null
       return {
-        comparison: [words(t('a majority would vote'))],
-        results: [t('starts an election')],
+        reasonRow: [words(t('a majority would vote'))],
+        outcomes: [t('starts an election')],
         tone: 'granted',
         isHypothetical: true,
       }
@@ -101,11 +101,13 @@ function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGran
   const areEmpty = logs.theirs.index === 0 && logs.mine.index === 0
   const compared = areEmpty ? describeFreeVote(grant.term, candidate) : compareLogs(logs, candidate)
   const isHypothetical = grant.kind === 'PreVoteGranted'
-  if (grant.broke === undefined) return { ...compared, tone: 'granted', isHypothetical }
+  // `broke` lists the deliberate bugs that the vote depended on.
+  const isCorrect = grant.broke === undefined
+  if (isCorrect) return { ...compared, tone: 'granted', isHypothetical }
   // A deliberate bug granted the vote, either to a log that is behind or in breach of another rule.
   const reason = isBehind(logs)
-    ? { ...compared, results: [t('votes anyway')] }
-    : { comparison: [words(t('voted for {candidate}', { candidate }))], results: [t('breaks a rule')] }
+    ? { ...compared, outcomes: [t('votes anyway')] }
+    : { reasonRow: [words(t('voted for {candidate}', { candidate }))], outcomes: [t('breaks a rule')] }
   return { ...reason, tone: 'warning', isHypothetical }
 }
 
@@ -113,15 +115,15 @@ function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGran
 function describeRead({ way: readMethod }: Extract<Fact, { kind: 'ReadAnswered' }>): Decision | null {
   switch (readMethod.kind) {
     case 'lease':
-      return { comparison: [words(t('lease is valid'))], results: [t('reads at once')], tone: 'granted' }
+      return { reasonRow: [words(t('lease is valid'))], outcomes: [t('reads at once')], tone: 'granted' }
     case 'local':
-      return { comparison: [words(t('asks no one'))], results: [t('reads at once')], tone: 'warning' }
+      return { reasonRow: [words(t('asks no one'))], outcomes: [t('reads at once')], tone: 'warning' }
     default:
       return null
   }
 }
 
-type Reason = Pick<Decision, 'comparison' | 'preambles' | 'results'>
+type Reason = Pick<Decision, 'reasonRow' | 'preambles' | 'outcomes'>
 
 function describeRefusal(refusal: VoteRefusal): Reason {
   const { why, term } = refusal
@@ -131,13 +133,13 @@ function describeRefusal(refusal: VoteRefusal): Reason {
       return compareLogs(why, candidate)
     case 'LogShorter':
       // Only a deliberate bug refuses a vote by the length of the logs alone.
-      return { comparison: compareLengths(why), results: [t('breaks a rule')] }
+      return { reasonRow: compareLengths(why), outcomes: [t('breaks a rule')] }
     case 'StaleTerm':
       return describeStaleTerm(refusal.candidate, term, why.mine)
     case 'AlreadyVoted':
       return {
-        comparison: [words(t('no vote for {candidate}', { candidate }))],
-        results: [
+        reasonRow: [words(t('no vote for {candidate}', { candidate }))],
+        outcomes: [
           why.votedFor === refusal.server
             ? t('I voted for myself')
             : t('I voted for {candidate}', { candidate: formatServerName(why.votedFor) }),
@@ -145,22 +147,22 @@ function describeRefusal(refusal: VoteRefusal): Reason {
       }
     case 'HearsLeader': {
       if (why.leader === refusal.server)
-        return { comparison: [{ kind: 'crown' }, words(t('I am the leader'))], results: [t('refused')] }
+        return { reasonRow: [{ kind: 'crown' }, words(t('I am the leader'))], outcomes: [t('refused')] }
       const leader =
         why.leader === null ? [] : [words(t('hears {leader}', { leader: formatServerName(why.leader) }))]
-      return { comparison: [{ kind: 'crown' }, ...leader], results: [formatRefusalReason(refusal)] }
+      return { reasonRow: [{ kind: 'crown' }, ...leader], outcomes: [formatRefusalReason(refusal)] }
     }
   }
 }
 
 const describeFreeVote = (term: number, candidate: string): Reason => ({
-  comparison: [words(t('no other vote in term {term}', { term: displayTerm(term) }))],
-  results: [t('can vote for {candidate}', { candidate })],
+  reasonRow: [words(t('no other vote in term {term}', { term: displayTerm(term) }))],
+  outcomes: [t('can vote for {candidate}', { candidate })],
 })
 
 const describeStaleTerm = (sender: ServerId, theirs: number, mine: number): Reason => ({
-  comparison: compareTerms(theirs, mine),
-  results: [formatStaleTerm(sender), t('stale term')],
+  reasonRow: compareTerms(theirs, mine),
+  outcomes: [formatStaleTerm(sender), t('stale term')],
 })
 
 /** Whether the candidate's log is less up-to-date than the voter's (§5.4.1). */
@@ -169,14 +171,14 @@ export const isBehind = ({ theirs, mine }: ComparedLogs): boolean =>
 
 /** Compares two logs by their last terms and, only if those are equal, by their lengths (§5.4.1). */
 function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason {
-  const results = isBehind({ theirs, mine })
+  const outcomes = isBehind({ theirs, mine })
     ? [t('{candidate}’s log is behind', { candidate })]
     : [t('{candidate}’s log is up-to-date', { candidate }), t('log is up-to-date')]
   // An empty log has no last term to compare. Use words instead, since a row with only the lengths would
   // suggest that length matters more than the last term.
   if (theirs.index === 0)
-    return { comparison: [words(t('{server}’s log is empty', { server: candidate }))], results }
-  if (mine.index === 0) return { comparison: [words(t('my log is empty'))], results }
+    return { reasonRow: [words(t('{server}’s log is empty', { server: candidate }))], outcomes }
+  if (mine.index === 0) return { reasonRow: [words(t('my log is empty'))], outcomes }
   const heading = [words(t('{candidate}’s log vs. mine', { candidate }))]
   const terms = comparisonRow(
     t('last term'),
@@ -185,9 +187,11 @@ function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason 
     termChip(mine.term),
   )
   const lengths = compareLengths({ theirs, mine })
+  const shortPreamble = [heading]
+  const longPreamble = [heading, terms]
   return theirs.term === mine.term
-    ? { comparison: lengths, preambles: [[heading, terms], [heading]], results }
-    : { comparison: terms, preambles: [[heading]], results }
+    ? { reasonRow: lengths, preambles: [longPreamble, shortPreamble], outcomes }
+    : { reasonRow: terms, preambles: [shortPreamble], outcomes }
 }
 
 const compareLengths = ({ theirs, mine }: ComparedLogs): LabelPart[] =>
@@ -201,6 +205,7 @@ const compareLengths = ({ theirs, mine }: ComparedLogs): LabelPart[] =>
 /** Builds a row such as "length 2 < 3". `difference` is the left value minus the right one. */
 const comparisonRow = (name: string, left: LabelPart, difference: number, right: LabelPart): LabelPart[] => [
   words(name),
+  // A flexible gap, which pushes the values to the right end of the row.
   { kind: 'stretch' },
   left,
   strong(formatOrder(difference)),

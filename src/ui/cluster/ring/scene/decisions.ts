@@ -1,10 +1,7 @@
-// Chooses which decisions, such as a granted vote or a leader stepping down, get a card beside the server
-// that made them, and places those cards. Only a few fit, so decisions that have to do with the *subject*
-// come first. The subject is what a lesson or the current caption wants the user to look at. An *exclusive*
-// subject also hides the cards that have nothing to do with it.
+// A *card* is a small box beside a server that explains what it has just decided, such as "S1’s log is behind"
+// for a refused vote. This file chooses which decisions get a card, and places those cards.
 //
-// Decisions are read from *facts*, the simulator's records of what happened. A recent fact has an age, in
-// milliseconds of playback, and a `transition`, which goes from 0 to 1 while playback animates it.
+// Only a few cards fit, so the *subject* comes first: whatever a lesson or the caption wants the user to look at.
 
 import { dequal } from 'dequal'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
@@ -32,13 +29,12 @@ export interface SceneDecision extends PlacedLabel {
 const AFTER_VICTORY_MS = 1500
 /** A card fades in from this opacity and out to it. A fainter one would be a smudge if playback paused on it. */
 const MIN_OPACITY = 0.3
-/** How fast a new card fades in, as opacity gained per whole animation of its event. */
+/** At a speed of 1, fading in from an opacity of 0 would take the whole animation of the card's event. */
 const FADE_IN_SPEED = 2
 /** The most cards at once, on a large ring and on a small one. */
 const MAX_CARDS = { roomy: 3, cramped: 2 } as const
 
-/** What decides which cards have priority. */
-interface Focus {
+interface CardOptions {
   readonly subject: PictureSubject
   /** Whether playback has stopped at a lesson's step, or after the user pressed ‹ or ›. */
   readonly isAtRest: boolean
@@ -51,40 +47,46 @@ interface Focus {
 
 /** A decision that deserves a card. */
 interface ShownDecision {
+  /** The simulator's record of the decision. */
   readonly fact: ServerFact
   readonly opacity: number
 }
 
 /**
- * Places the cards of the decisions that matter most, and takes their boxes in `space`. Each form of a card
- * gets its spot as if there were no other cards, so that a card never moves aside for another. If that spot
- * is taken, the card uses another form or is left out.
+ * Places the cards of the decisions that matter most, and reserves their boxes in `space`.
+ *
+ * A card comes in several lengths, and each length gets its best spot as if there were no other cards. If an
+ * earlier card is in that spot, another length is tried, or the card is left out. So no card moves aside for another.
+ * @param recent The simulator's records of what has just happened, newest first.
  */
 export function placeDecisions(
   moment: PlaybackMoment,
   recent: readonly RecentFact[],
   space: LabelSpace,
-  focus: Focus,
+  options: CardOptions,
 ): SceneDecision[] {
-  const { subject, spaceOverStatuses } = focus
+  const { subject, spaceOverStatuses } = options
   const maxCards = isRoomy(space.layout) ? MAX_CARDS.roomy : MAX_CARDS.cramped
-  const withoutCards = space.copy()
+  const spaceWithoutCards = space.copy()
   const placed: SceneDecision[] = []
   let hasGrant = false
-  for (const { fact, opacity } of chooseDecisions(moment, recent, focus)) {
+  for (const { fact, opacity } of chooseDecisions(moment, recent, options)) {
     const { server } = fact
     if (placed.length === maxCards) break
     if (placed.some((other) => other.server === server)) continue
     // Granted votes look alike, so one card is enough for all of them.
     if (hasGrant && isGrant(fact)) continue
-    const variants = listCards(fact)
-    const offers = keepReplyClear(withoutCards, fact).find([server], variants, 'note')
-    // For an exclusive subject, prefer the longest form even if its spot is worse, such as across links.
-    if (subject.isExclusive) offers.sort((a, b) => variants.indexOf(a.label) - variants.indexOf(b.label))
-    const mayCoverStatus = placed.length === 0 && (subject.isExclusive || subject.caption !== null)
+    const longestFirst = listCards(fact)
+    const searchSpace = keepReplyClear(spaceWithoutCards, fact)
+    // `LabelSpace.find` proposes a box beside the server for each length that fits, the best spot first.
+    const placements = searchSpace.find([server], longestFirst, 'note')
+    // A subject that a lesson's author chose (`isExclusive`) gets the longest card, even in a worse spot.
+    if (subject.isExclusive)
+      placements.sort((a, b) => longestFirst.indexOf(a.label) - longestFirst.indexOf(b.label))
+    const mayCoverStatus = placed.length === 0 && (subject.isExclusive || isUserStepping(subject))
     const card =
-      offers.find(({ box }) => space.isFree(box)) ??
-      (mayCoverStatus ? spaceOverStatuses.find([server], variants, 'note')[0] : undefined)
+      placements.find(({ box }) => space.isFree(box)) ??
+      (mayCoverStatus ? spaceOverStatuses.find([server], longestFirst, 'note')[0] : undefined)
     if (card === undefined) continue
     space.take(card.box)
     hasGrant ||= isGrant(fact)
@@ -93,23 +95,26 @@ export function placeDecisions(
   return placed
 }
 
+/** A subject has a caption only while the user steps through the run with ‹ and ›. */
+const isUserStepping = ({ caption }: PictureSubject): boolean => caption !== null
+
 /** Lists the decisions to draw, the most important first. A decision may be listed more than once. */
 function chooseDecisions(
   moment: PlaybackMoment,
   recent: readonly RecentFact[],
-  { subject, isAtRest }: Focus,
+  { subject, isAtRest }: CardOptions,
 ): ShownDecision[] {
   const { frame } = moment
-  const { servers, exchange, isExclusive } = subject
+  const { servers, exchange: question, caption: steppingCaption, isExclusive } = subject
 
   // A lesson has asked what a server does with a message. Show only that server's answer.
-  if (exchange !== null) {
+  if (question !== null) {
     const answer = recent.find(({ fact, event }) => event === frame.eventCount - 1 && hasCard(fact))?.fact
-    const isFromAskedServer = answer !== undefined && hasCard(answer) && answer.server === exchange.server
+    const isFromAskedServer = answer !== undefined && hasCard(answer) && answer.server === question.server
     return isFromAskedServer ? [{ fact: answer, opacity: 1 }] : []
   }
 
-  // A lesson says that certain decisions have happened. Show only decisions of those kinds.
+  // A lesson's step asserts that, say, a vote was refused. Show that refusal as evidence, and any others like it.
   const latest = listLatestDecisions(frame, recent, subject)
   const evidence = findEvidence(moment, subject).map((fact) => ({ fact, opacity: 1 }))
   if (evidence.length > 0) {
@@ -121,13 +126,16 @@ function chooseDecisions(
 
   // The user is stepping with ‹ and ›. Show only the decisions of the subject's servers and of the caption.
   const bySubjectServers = latest.filter(({ fact }) => servers.includes(fact.server))
-  if (subject.caption !== null) return [...bySubjectServers, ...listCaptionDecisions(recent, subject.caption)]
+  if (steppingCaption !== null) return [...bySubjectServers, ...listCaptionDecisions(recent, steppingCaption)]
 
-  // Otherwise, the subject's servers come before the others. While playback has stopped, a vote that broke a
-  // rule comes first of all, even with an exclusive subject, unless the subject names particular messages.
+  // Otherwise, show three groups in this order:
+  // 1. Votes that broke a rule, but only if playback has stopped and the subject is not a particular message.
+  // 2. The decisions of the subject's servers.
+  // 3. All other decisions, unless the subject excludes them.
   const showsWrongGrantsFirst = isAtRest && subject.messages.length === 0
   const wrongGrants = showsWrongGrantsFirst ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
-  return [...wrongGrants, ...bySubjectServers, ...(isExclusive ? [] : latest)]
+  const others = isExclusive ? [] : latest
+  return [...wrongGrants, ...bySubjectServers, ...others]
 }
 
 /**
@@ -149,6 +157,7 @@ function listCaptionDecisions(recent: readonly RecentFact[], caption: RestCaptio
     .sort((a, b) => Number(isWrongGrant(b.fact)) - Number(isWrongGrant(a.fact)))
 }
 
+/** Returns a new card's opacity. `transition` goes from 0 to 1 while playback animates the decision. */
 const fadeIn = (transition: number): number => Math.min(1, MIN_OPACITY + FADE_IN_SPEED * transition)
 
 /** For each kind of decision that a lesson says has happened (its `evidence`), finds the latest one so far. */
@@ -191,18 +200,18 @@ function listLatestDecisions(
  */
 function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: PictureSubject) {
   const current: { item: RecentFact; opacity: number }[] = []
-  // Facts from before an election victory fade with the age of that victory. The age stays 0, which fades
-  // nothing, until the loop comes to a victory.
-  let sinceVictoryMs = 0
+  // The loop goes back in time. Once it has passed an election victory, all older cards fade with that victory's
+  // age. Until then the age is 0, for which `fadeOut` returns full opacity.
+  let victoryAgeMs = 0
   for (const item of recent) {
     const { fact, ageMs, transition } = item
     const opacity = Math.min(
       fadeIn(transition),
       isExclusive ? 1 : fadeOut(ageMs, MARK_DURATION_MS.decision),
-      fadeOut(sinceVictoryMs, AFTER_VICTORY_MS),
+      fadeOut(victoryAgeMs, AFTER_VICTORY_MS),
     )
     if (opacity < MIN_OPACITY || clearsEarlierCards(fact)) break
-    if (fact.kind === 'BecameLeader') sinceVictoryMs = ageMs
+    if (fact.kind === 'BecameLeader') victoryAgeMs = ageMs
     current.push({ item, opacity })
   }
   return current
@@ -264,18 +273,21 @@ const isWrongGrant = (fact: Fact): boolean =>
 /** Whether Raft would not have done this by itself, so that every instance deserves a card. */
 const isAbnormal = (fact: Fact): boolean => isWrongGrant(fact) || isForcedTimeout(fact)
 
-/** Whether a fact is the refusal of a stale leader that has stepped down since. */
+/** Whether a server refused an AppendEntries whose sender is no longer a leader. */
 const isRefusalOutdated = (fact: Fact, { servers }: Frame): boolean =>
   fact.kind === 'AppendRefused' && servers[fact.leader - 1]?.role !== 'leader'
+
+/** How long a fact stays in the list of recent facts. A fallen crown is what is drawn the longest. */
+const RECENT_FACT_LIFETIME_MS = MARK_DURATION_MS.crown
 
 /** Whether the latest earlier card with the same contents was shown shortly before, by another server. */
 function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
   // Every leader that steps down for a higher term gets its own card.
   if (item.fact.kind === 'TermAdopted') return false
   const [card] = listCards(item.fact)
-  // A fact stays in `recent` for `MARK_DURATION_MS.crown`, the longest of the durations. Look back only at
-  // facts that will stay there for the whole life of this card, so that the card does not appear belatedly.
-  const maxAgeMs = item.ageMs + MARK_DURATION_MS.crown - MARK_DURATION_MS.decision
+  // Ignore an earlier card that will drop out of `recent` before this one expires. Otherwise, this card would
+  // be hidden as a repeat at first, and then pop up when the earlier one drops out.
+  const maxAgeMs = item.ageMs + RECENT_FACT_LIFETIME_MS - MARK_DURATION_MS.decision
   const earlierFacts = recent.slice(recent.indexOf(item) + 1)
   for (const { fact, ageMs } of earlierFacts) {
     if (ageMs > maxAgeMs || clearsEarlierCards(fact)) return false
@@ -295,8 +307,10 @@ function keepReplyClear(space: LabelSpace, fact: ServerFact): LabelSpace {
   if (to === null) return space
   // Reserve the size of the smallest reply, a check mark or cross without words.
   const size = measureLabel({ text: '', tone: 'granted', fontSize: space.layout.fontSize })
-  const track = getTrack(space.layout, { from: fact.server, to, crowned: [] }, size)
+  // Leaders' crowns are ignored here, so none are listed in `crowned`.
+  const { path, first: startFraction } = getTrack(space.layout, { from: fact.server, to, crowned: [] }, size)
+  const replyStart = pointOnPath(path, startFraction)
   const copy = space.copy()
-  copy.take(boxAround(pointOnPath(track.path, track.first), size))
+  copy.take(boxAround(replyStart, size))
   return copy
 }

@@ -20,11 +20,14 @@ export type LabelPart =
     }
   /** Words in a rounded outline. The tone can add a check mark or a cross. */
   | { readonly kind: 'pill'; readonly text: string; readonly tone: LabelTone }
-  /** A log entry. Without a label, it is a small chip that shows only the term. */
+  /**
+   * A log entry with its term number and its command, such as "x←3", which is in `label`. If that is empty, it is a
+   * small *chip* with only the number. `look` is its style: `stored` for an entry, `command` for one with no term yet.
+   */
   | { readonly kind: 'entry'; readonly term: number; readonly label: string; readonly look: EntryLook }
   /**
-   * A log entry too small for its command. It shows only its term's color, since a number alone could be read
-   * as its index.
+   * A log entry as a blank square in its term's color. Unlike a chip, it has no number, which could be read as
+   * its index.
    */
   | { readonly kind: 'tile'; readonly term: number }
   /** A row of dots, `pitchEm` apart, that counts toward a majority. An upright one fills from the bottom. */
@@ -98,10 +101,14 @@ const TERM_CHIP_EM = { minWidth: 1.6, height: 1.55 } as const
 /** Space for the margins of `EntryGlyph`, which do not grow with the font. */
 const ENTRY_MARGINS_PX = 6
 
-function measureEntry({ term, label, look }: Extract<LabelPart, { kind: 'entry' }>, em: number): Size {
-  const isChip = label === ''
+function measureEntry(
+  { term, label: commandText, look }: Extract<LabelPart, { kind: 'entry' }>,
+  em: number,
+): Size {
+  const isChip = commandText === ''
   const { minWidth, height } = isChip ? TERM_CHIP_EM : ENTRY_EM
-  const textWidth = estimateLabelWidth(isChip ? String(displayTerm(term)) : label, em)
+  const textWidth = estimateLabelWidth(isChip ? String(displayTerm(term)) : commandText, em)
+  // The term goes above the command. A client's command has no term until a leader appends it.
   const hasTwoLines = !isChip && look !== 'command'
   return {
     width: Math.max(minWidth * em, textWidth + ENTRY_EM.padding * em + ENTRY_MARGINS_PX),
@@ -124,20 +131,21 @@ export const layOutLabel = memoizeByObject(({ rows, isFramed }: Label, em: numbe
   const measuredRows = rows.map((row) => row.map((part) => ({ part, ...measurePart(part, em) })))
   // Each sum starts at `-gap` because a row has one gap fewer than it has parts.
   const rowWidths = measuredRows.map((row) => row.reduce((sum, { width }) => sum + width + gap, -gap))
-  const width = Math.ceil(Math.max(...rowWidths) + 2 * padX)
-  let y = padY
+  const labelWidth = Math.ceil(Math.max(...rowWidths) + 2 * padX)
+  // Place the rows from top to bottom, and each row's parts from left to right.
+  let nextRowTop = padY
   const parts = measuredRows.flatMap((row, i) => {
     const rowHeight = Math.max(...row.map(({ height }) => height))
-    const middle = y + rowHeight / 2
-    const spareWidth = width - 2 * padX - (rowWidths[i] ?? 0)
+    const middle = nextRowTop + rowHeight / 2
+    const spareWidth = labelWidth - 2 * padX - (rowWidths[i] ?? 0)
     const hasStretch = row.some(({ part }) => part.kind === 'stretch')
-    let x = padX + (hasStretch ? 0 : spareWidth / 2)
-    y += rowHeight + GAP_EM.rows * em
+    let nextPartLeft = padX + (hasStretch ? 0 : spareWidth / 2)
+    nextRowTop += rowHeight + GAP_EM.rows * em
     return row.map(({ part, width, height }) => {
-      const placed = { part, width, height, x, y: middle - height / 2 }
-      x += (part.kind === 'stretch' ? spareWidth : width) + gap
+      const placed = { part, width, height, x: nextPartLeft, y: middle - height / 2 }
+      nextPartLeft += (part.kind === 'stretch' ? spareWidth : width) + gap
       return placed
     })
   })
-  return { width, height: Math.ceil(y - GAP_EM.rows * em + padY), parts }
+  return { width: labelWidth, height: Math.ceil(nextRowTop - GAP_EM.rows * em + padY), parts }
 })

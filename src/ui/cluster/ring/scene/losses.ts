@@ -42,7 +42,8 @@ export function listLosses(moment: PlaybackMoment, layout: RingLayout): SceneLos
 /** Lists the recent messages that have been lost by now, the last one sent first. */
 function listLostMessages({ frame, messages, now }: PlaybackMoment): MessageRecord[] {
   const sentCount = countLeadingMatches(messages, ({ event }) => event < frame.eventCount)
-  // Several events can share a time, so a loss that is due may not have happened yet.
+  // `now` is the playback clock, and `frame.at` is the time of the cluster state that is drawn. Several events
+  // can share a time, so a loss that is due by the clock may not have happened in that state yet.
   const isStillInFlight = ({ endsAt, serial }: MessageRecord) =>
     endsAt >= frame.at && frame.inFlightMessages.some((flight) => flight.serial === serial)
   return messages
@@ -52,16 +53,20 @@ function listLostMessages({ frame, messages, now }: PlaybackMoment): MessageReco
 }
 
 /**
- * Whether a lost message should look as if it had never been sent, and so gets no mark. This applies only to
- * a message that was lost at the instant of its sending, in two cases: playback has stopped partway through
- * the event that sends it, or it carries entries and its sender crashed at that same instant.
+ * Whether a lost message should look as if it had never been sent, and so gets no cross. That can apply only to
+ * a message that was lost at the instant of its sending, and then in two cases:
+ * - Playback is partway through showing the event that sends it.
+ * - It is an AppendEntries with entries, from a leader that crashed at that same instant.
  */
 function isUnsent(
   { event, from, sentAt, endsAt, entries }: MessageRecord,
   { position, statusChanges }: PlaybackMoment,
 ): boolean {
   if (endsAt > sentAt) return false
-  const isInsideSendingEvent = position.stage !== undefined && event + 1 === position.eventCount
+  // Some events are shown in stages, such as "delete, then append". `stage` is set inside such an event.
+  const isInsideEvent = position.stage !== undefined
+  const currentEvent = position.eventCount - 1
+  const isInsideSendingEvent = isInsideEvent && event === currentEvent
   if (isInsideSendingEvent) return true
   return (
     entries !== undefined &&
@@ -107,26 +112,39 @@ function chooseLatestPerLink(lost: readonly MessageRecord[], moment: PlaybackMom
 const isSameLink = (a: MessageRecord, b: MessageRecord): boolean => a.from === b.from && a.to === b.to
 
 /**
- * Returns how long ago playback reached a loss. An age is looked up by event, and the record does not say in
- * which event the message was lost. That event is estimated from the last *fact* (the simulator's record of
- * something that happened) up to the time of the loss.
+ * Returns how long ago playback reached a loss, in milliseconds on screen.
+ *
+ * Playback pauses at some events while simulated time stands still, so `ageOf` needs an event as well as a time.
+ * The record does not say in which event the message was lost. That event is estimated from the *facts*, the
+ * simulator's timed records of what happened in each event.
  */
-function getLossAgeMs({ event: sentIn, endsAt }: MessageRecord, moment: PlaybackMoment): number {
-  const factsUpToLoss = countLeadingMatches(moment.facts, ({ at }) => at <= endsAt)
-  const lastFact = moment.facts[Math.min(moment.factCount, factsUpToLoss) - 1]
-  if (lastFact?.at === endsAt) return moment.ageOf({ event: lastFact.event, at: endsAt })
-  const lastEventBeforeLoss = Math.max(sentIn, lastFact?.event ?? 0)
-  return moment.ageOf({ event: lastEventBeforeLoss + 1, at: endsAt })
+function getLossAgeMs(
+  { event: sendingEvent, endsAt: lostAt }: MessageRecord,
+  moment: PlaybackMoment,
+): number {
+  const factsUpToLoss = countLeadingMatches(moment.facts, ({ at }) => at <= lostAt)
+  // The facts from `factCount` on have not been played yet.
+  const playedFactsUpToLoss = Math.min(moment.factCount, factsUpToLoss)
+  const lastFact = moment.facts[playedFactsUpToLoss - 1]
+  // If something happened at the very time of the loss, use its event.
+  if (lastFact?.at === lostAt) return moment.ageOf({ event: lastFact.event, at: lostAt })
+  // Otherwise, use the earliest event that it can have been: the one after both the sending and that fact.
+  const earliestLossEvent = Math.max(sendingEvent, lastFact?.event ?? 0) + 1
+  return moment.ageOf({ event: earliestLossEvent, at: lostAt })
 }
 
+/** Positions a cross and its trail. Points on a path are given as fractions, from 0 at the sender to 1. */
 function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout): SceneLoss {
   const em = layout.fontSize
+  // A *track* is the part of a path on which a box of this size covers neither end. The crowns that are drawn
+  // above leaders are ignored here, so none are listed in `crowned`.
   const track = getTrack(layout, { from: record.from, to: record.to, crowned: [] }, { width: em, height: em })
-  const { path } = track
-  const progressWhenLost = record.place / MESSAGE_PROGRESS_AT_ARRIVAL
+  const { path, first: trailStart } = track
+  const distanceTraveled = record.place
+  const progressWhenLost = distanceTraveled / MESSAGE_PROGRESS_AT_ARRIVAL
   const reached = fractionOnTrack(track, progressWhenLost)
   // At a cut, the cross stays one em short of the wall or bar that marks the cut, on the sender's side.
   const setback = em / distanceBetween(path.start, path.end)
   const fraction = record.lost === 'Cut' ? track.cutAt - setback : reached
-  return { record, at: pointOnPath(path, fraction), trail: slicePath(path, track.first, fraction), opacity }
+  return { record, at: pointOnPath(path, fraction), trail: slicePath(path, trailStart, fraction), opacity }
 }

@@ -36,6 +36,22 @@ export interface MessageContext {
   readonly facts: readonly FactRecord[]
 }
 
+type Outcome = 'granted' | 'refused'
+
+/** The term of something that has none, such as a client's command. */
+const NO_TERM = 0
+
+const DOT: LabelPart = { kind: 'dot' }
+const row = (...parts: LabelPart[]): Label => ({ rows: [parts] })
+/** Two labels: words in a pill (a rounded outline) with a check mark or a cross, and the mark alone. */
+const outcomeLabels = (tone: Outcome, text: string): Label[] => [row(pill(text, tone)), row(pill('', tone))]
+/** A dot in a term's color. Each term has a color of its own, so a label's `color` can be a term number. */
+const dot = (term: number): Label => ({ ...row(DOT), color: term })
+/** Rows on a card in a term's color. */
+const card = (term: number, ...rows: LabelPart[][]): Label => ({ rows, isFramed: true, color: term })
+/** Two labels in a term's color: words in a pill, and a dot. */
+const noticeLabels = (text: string, term: number): Label[] => [{ ...row(pill(text)), color: term }, dot(term)]
+
 /**
  * Returns a message's labels from the longest to the shortest, which is a shape without words. Returns none
  * for a routine heartbeat or its reply.
@@ -66,11 +82,11 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
         { rows: [[{ kind: 'crown' }]], color: message.term },
       ]
     case 'ReadIndex':
-      return notice('readIndex?', message.term)
+      return noticeLabels('readIndex?', message.term)
     case 'ReadIndexReply':
       return message.readIndex === null
-        ? reply('refused', t('refused'))
-        : reply('granted', `readIndex ${displayIndex(message.readIndex)}`)
+        ? outcomeLabels('refused', t('refused'))
+        : outcomeLabels('granted', `readIndex ${displayIndex(message.readIndex)}`)
     case 'ClientRequest':
       return [
         row({ kind: 'entry', term: NO_TERM, label: formatCommand(message.command), look: 'command' }),
@@ -78,7 +94,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
       ]
     case 'ClientReply': {
       const { tone, text } = describeReplyToClient(message)
-      return reply(tone, text)
+      return outcomeLabels(tone, text)
     }
     default:
       return unreachable(message)
@@ -88,27 +104,11 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
 /** Returns labels for a routine message, which needs words only when a lesson or caption points it out. */
 export function listRoutineLabels({ message }: InFlightMessage): Label[] {
   const term = 'term' in message ? message.term : NO_TERM
-  return notice(message.kind === 'AppendEntries' ? t('heartbeat') : t('reply'), term)
+  return noticeLabels(message.kind === 'AppendEntries' ? t('heartbeat') : t('reply'), term)
 }
 
-type Outcome = 'granted' | 'refused'
-
-/** The term of something that has none, such as a client's command. */
-const NO_TERM = 0
-
-const DOT: LabelPart = { kind: 'dot' }
-const row = (...parts: LabelPart[]): Label => ({ rows: [parts] })
-/** Two forms: words in a pill with a check mark or a cross, and the mark alone. */
-const reply = (tone: Outcome, text: string): Label[] => [row(pill(text, tone)), row(pill('', tone))]
-/** A dot in a term's color. */
-const dot = (term: number): Label => ({ ...row(DOT), color: term })
-/** Rows on a card in a term's color. */
-const card = (term: number, ...rows: LabelPart[][]): Label => ({ rows, isFramed: true, color: term })
-/** Two forms in a term's color: words in a pill, and a dot. */
-const notice = (text: string, term: number): Label[] => [{ ...row(pill(text)), color: term }, dot(term)]
-
 /**
- * The longest form of a vote request shows the last term in the candidate's log. That form is left out if the
+ * The longest label of a vote request shows the last term in the candidate's log. It is left out if the
  * log is empty, or if there is a rival candidate, since the cards of both would fill the ring.
  */
 function describeVoteRequest(request: RequestVote | PreVote, { servers }: MessageContext): Label[] {
@@ -136,8 +136,8 @@ function describeVoteReply(
 ): Label[] {
   const isHypothetical = kind === 'PreVoteReply'
   const labels = voteGranted
-    ? reply('granted', isHypothetical ? t('would vote') : t('vote'))
-    : reply('refused', refusal === null ? t('refused') : formatRefusalReason(refusal))
+    ? outcomeLabels('granted', isHypothetical ? t('would vote') : t('vote'))
+    : outcomeLabels('refused', refusal === null ? t('refused') : formatRefusalReason(refusal))
   return labels.map((label) => ({ ...label, isHypothetical }))
 }
 
@@ -175,7 +175,7 @@ const MAX_LABELED_ENTRIES = 2
 const MAX_TILES = 4
 
 /**
- * Shows entries with their commands or, in the shorter forms, as tiles that have only their terms' colors.
+ * Shows entries with their commands or, in the shorter labels, as tiles that have only their terms' colors.
  * Five entries, for example, are three tiles and "+2", then one tile and "+4", and finally one tile.
  */
 function describeEntries(entries: readonly LogEntry[]): Label[] {
@@ -190,13 +190,13 @@ function describeEntries(entries: readonly LogEntry[]): Label[] {
       ...entries.slice(0, count).map(({ term }): LabelPart => ({ kind: 'tile', term })),
       ...(entries.length > count ? [pill(`+${entries.length - count}`)] : []),
     )
-  const tileCount = entries.length <= MAX_TILES ? MAX_TILES : MAX_TILES - 1
-  return [
-    ...(entries.length <= MAX_LABELED_ENTRIES ? [row(...entries.map(labeled))] : []),
-    ...(entries.length > 1 ? [tiles(tileCount)] : []),
-    ...(entries.length > 2 ? [tiles(1)] : []),
-    row({ kind: 'tile', term: entries[0]?.term ?? NO_TERM }),
-  ]
+  const labels: Label[] = []
+  if (entries.length <= MAX_LABELED_ENTRIES) labels.push(row(...entries.map(labeled)))
+  if (entries.length > MAX_TILES) labels.push(tiles(MAX_TILES - 1))
+  else if (entries.length > 1) labels.push(tiles(entries.length))
+  if (entries.length > 2) labels.push(tiles(1))
+  labels.push(row({ kind: 'tile', term: entries[0]?.term ?? NO_TERM }))
+  return labels
 }
 
 /** A heartbeat is routine unless it will change its receiver, will be refused, or has to confirm a read. */
@@ -204,10 +204,11 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
   const { term, prevLogIndex, leaderCommit } = message
   const receiver = servers[message.to - 1]
   if (receiver === undefined || receiver.state === 'down') return []
-  // A run recorded from another Raft implementation may not show enough of the receiver's state to judge.
+  // In a run recorded from another Raft implementation, `unknown` lists the receiver's variables that are missing.
+  // Without them, the heartbeat's effect cannot be predicted.
   if (receiver.unknown !== undefined && receiver.unknown.length > 0) return []
   if (isConfirmingRead(servers[message.from - 1], message.to, message.rpcId))
-    return notice(t('Still leader?'), term)
+    return noticeLabels(t('Still leader?'), term)
   if (term !== receiver.currentTerm || receiver.role !== 'follower')
     return [card(term, [{ kind: 'crown' }, strong(t('term {term}', { term: displayTerm(term) }))]), dot(term)]
   if (failsConsistencyCheck(message, receiver)) {
@@ -216,7 +217,9 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
     return [card(term, question, expected), card(term, question), dot(term)]
   }
   const advancesCommitIndex = Math.min(leaderCommit, prevLogIndex) > receiver.commitIndex
-  return advancesCommitIndex ? notice(t('commit #{index}', { index: displayIndex(leaderCommit) }), term) : []
+  return advancesCommitIndex
+    ? noticeLabels(t('commit #{index}', { index: displayIndex(leaderCommit) }), term)
+    : []
 }
 
 /**
@@ -228,21 +231,26 @@ function failsConsistencyCheck(
   receiver: ServerViewModel,
 ): boolean {
   if (prevLogIndex > receiver.lastIndex) return true
-  const entriesAfter = receiver.lastIndex - prevLogIndex
-  const receiverTerm = receiver.tail.at(-1 - entriesAfter)
+  const lastTerms = receiver.tail
+  const distanceFromEnd = receiver.lastIndex - prevLogIndex
+  const receiverTerm = lastTerms.at(-1 - distanceFromEnd)
   return receiverTerm !== undefined && receiverTerm !== prevLogTerm
 }
 
 /**
  * Whether a read at the leader still lacks a peer's confirmation, and the reply to this RPC would give it
- * (§8). A read can be confirmed once it has a readIndex (`index`), and only by RPCs sent `after` it started.
+ * (§8). A read can be confirmed once it has a readIndex, and only by RPCs sent after it started.
  */
 const isConfirmingRead = (leader: ServerViewModel | undefined, peer: ServerId, rpcId: number): boolean =>
   (leader?.leaderState?.reads ?? []).some(
-    ({ index, after, confirmedBy }) => index !== null && rpcId > after && !confirmedBy.includes(peer),
+    ({ index: readIndex, after: lastRpcIdBeforeRead, confirmedBy }) =>
+      readIndex !== null && rpcId > lastRpcIdBeforeRead && !confirmedBy.includes(peer),
   )
 
-/** Whether a heartbeat is in the first round sent to confirm a read. Its loss shows why the read goes unconfirmed. */
+/**
+ * Whether a heartbeat is in the first round that a leader sends to confirm a read. If a cut stops such a heartbeat,
+ * its label shows the user why the read stays unconfirmed.
+ */
 function opensReadRound({ from, rpcId }: AppendEntries, { servers }: MessageContext): boolean {
   const { leaderState, peers = [] } = servers[from - 1] ?? {}
   return (leaderState?.reads ?? []).some((read) => isInFirstReadRound(read, rpcId, peers.length))
@@ -251,9 +259,9 @@ function opensReadRound({ from, rpcId }: AppendEntries, { servers }: MessageCont
 function describeAppendReply(message: AppendEntriesReply, { servers }: MessageContext): Label[] {
   const { lastNewEntryIndex, prevLogIndex, conflict } = message
   if (!message.success) {
-    if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
-    if (conflict === null) return reply('refused', t('refused'))
-    return reply(
+    if (message.term > message.requestTerm) return outcomeLabels('refused', formatStaleTerm(message.to))
+    if (conflict === null) return outcomeLabels('refused', t('refused'))
+    return outcomeLabels(
       'refused',
       conflict.conflictTerm === null
         ? t('lacks #{index}', { index: displayIndex(prevLogIndex) })
@@ -266,28 +274,30 @@ function describeAppendReply(message: AppendEntriesReply, { servers }: MessageCo
   const raisesMatchIndex = peer !== undefined && lastNewEntryIndex > peer.matchIndex
   // This reply gets no check mark, which would suggest that one copy commits the entry.
   if (acknowledgesEntries || raisesMatchIndex)
-    return notice(t('has #{index}', { index: displayIndex(lastNewEntryIndex) }), message.term)
-  return isConfirmingRead(leader, message.from, message.rpcId) ? reply('granted', t('still leader')) : []
+    return noticeLabels(t('has #{index}', { index: displayIndex(lastNewEntryIndex) }), message.term)
+  return isConfirmingRead(leader, message.from, message.rpcId)
+    ? outcomeLabels('granted', t('still leader'))
+    : []
 }
 
 function describeSnapshot(message: InstallSnapshot): Label[] {
-  const { lastIncludedIndex, lastIncludedTerm: color, offset, bytes, snapshot } = message
+  const { lastIncludedIndex, lastIncludedTerm: term, offset, bytes, snapshot } = message
   const icon: LabelPart = { kind: 'snapshot' }
   const range = words(`#${displayIndex(1)}–${displayIndex(lastIncludedIndex)}`)
   const percent = Math.round((100 * (offset + bytes)) / snapshot.bytes)
   const detail = bytes < snapshot.bytes ? [range, words(`${percent}%`)] : [range]
   return [
-    card(color, [icon, strong(t('Snapshot'))], detail),
-    card(color, [icon, range]),
-    { ...row(icon), color },
+    card(term, [icon, strong(t('Snapshot'))], detail),
+    card(term, [icon, range]),
+    { ...row(icon), color: term },
   ]
 }
 
 function describeSnapshotReply(message: InstallSnapshotReply): Label[] {
-  if (message.term > message.requestTerm) return reply('refused', formatStaleTerm(message.to))
+  if (message.term > message.requestTerm) return outcomeLabels('refused', formatStaleTerm(message.to))
   return message.done
-    ? notice(t('has #{index}', { index: displayIndex(message.lastIncludedIndex) }), message.term)
-    : notice(t('has {bytes} bytes', { bytes: message.received }), message.term)
+    ? noticeLabels(t('has #{index}', { index: displayIndex(message.lastIncludedIndex) }), message.term)
+    : noticeLabels(t('has {bytes} bytes', { bytes: message.received }), message.term)
 }
 
 /** Says in a word or two what a server replies to a client. */

@@ -48,13 +48,14 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
   const { frame } = moment
   const flights = listUndelivered(frame)
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
-  // A message's `cause` is the event that sent it.
   const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event))
+  // A message's `cause` is the event that sent it.
   const comesFirst = ({ flight, rank }: RankedMessage) =>
     rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.cause))
   return flights
     .map((flight) => {
-      if (isNamedBy(subject, flight, frame)) return { flight, rank: MESSAGE_RANK.subject, mayHaveLabel: true }
+      if (isSubjectMessage(subject, flight, frame))
+        return { flight, rank: MESSAGE_RANK.subject, mayHaveLabel: true }
       if (distractsFromSubject(subject, flight, frame))
         return { flight, rank: MESSAGE_RANK.routine, mayHaveLabel: false }
       const rank = rankMessage(flight, frame)
@@ -73,20 +74,24 @@ function distractsFromCaption(
   moment: PlaybackMoment,
   { caption }: PictureSubject,
 ): boolean {
+  // The stage whose caption is on screen, if any.
   const stage = moment.stages.find(isStageCurrent)
   // While the caption describes a commit, hide the label of the reply just sent to the client. The next
   // caption describes that reply.
   if (stage?.kind === 'commit' && message.kind === 'ClientReply') return sentAt === moment.now
-  // While playback has stopped partway through an event to show a change of role, only vote requests keep
-  // their labels.
-  if (moment.position.stage === 'roleChange') return message.kind !== 'RequestVote'
+  // Playback can also stop partway through one event. If it has just shown a server's change of role there, only
+  // vote requests keep their labels.
+  const stageInsideEvent = moment.position.stage
+  if (stageInsideEvent === 'roleChange') return message.kind !== 'RequestVote'
 
+  // The records of what the caption describes. Outside a stage, they are known only while the user is stepping.
   const captionFacts = stage?.facts ?? caption?.facts
   if (captionFacts === undefined) return false
   const wasSentByCaptionEvent = captionFacts.some(({ event }) => event === cause)
   if (wasSentByCaptionEvent) return false
 
-  // Outside a log repair, the only other message that distracts is the refusal of an AppendEntries.
+  // The message comes from some other event. Outside a log repair, it keeps its label unless it is a refusal of
+  // an AppendEntries.
   const isAboutRepair = stage !== undefined && isRepairStage(stage.kind)
   if (!isAboutRepair) return message.kind === 'AppendEntriesReply' && !message.success
   // In a repair, everything distracts but the next AppendEntries to the server that the caption describes.
@@ -101,13 +106,18 @@ export const wasJustSent = ({ cause }: InFlightMessage, frame: Frame): boolean =
   cause === frame.eventCount - 1
 
 /**
- * Whether the subject names this message. A subject that is one server's handling of a request (`exchange`)
- * also names the reply that the server has just sent.
+ * Whether a message is itself the subject. The subject may list its ID. Or the subject may be an `exchange`, in
+ * which `server` handles a request from `sender`, and this message is the reply.
  */
-function isNamedBy({ messages, exchange }: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
-  const { name } = flight
-  const isReply = name.from === exchange?.server && name.to === exchange.sender && wasJustSent(flight, frame)
-  return isReply || messages.some((id) => isSameMessageId(id, name))
+function isSubjectMessage(
+  { messages, exchange }: PictureSubject,
+  flight: InFlightMessage,
+  frame: Frame,
+): boolean {
+  const messageId = flight.name
+  const isReply =
+    messageId.from === exchange?.server && messageId.to === exchange.sender && wasJustSent(flight, frame)
+  return isReply || messages.some((id) => isSameMessageId(id, messageId))
 }
 
 /** Whether a message answers the AppendEntries of a server that no longer leads. */
@@ -116,7 +126,8 @@ const isReplyToFormerLeader = ({ message }: InFlightMessage, { servers }: Frame)
 
 /** Whether a message should be drawn as routine, so that it does not compete with a lesson's subject. */
 function distractsFromSubject(subject: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
-  // When the subject is the outcome of a lesson's goal, these messages come too late to be part of it.
+  // A lesson can set the user a goal, such as getting S3 elected, and then show the result (`isOutcome`). That
+  // picture plays down the messages that have only just been sent, and the replies to a former leader.
   if (subject.isOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame))) return true
   // A subject that a lesson's author chose is exclusive: unrelated messages get no labels.
   return subject.isExclusive && !isPartOf(subject, flight)
@@ -124,7 +135,7 @@ function distractsFromSubject(subject: PictureSubject, flight: InFlightMessage, 
 
 /**
  * Whether a message has to do with the subject's servers, links or entries. Any reply to a client counts as
- * having to do with the entries. Always false for a subject that names its messages (see `isNamedBy`).
+ * having to do with the entries. Always false for a subject that lists its messages (see `isSubjectMessage`).
  */
 function isPartOf(subject: PictureSubject, flight: InFlightMessage): boolean {
   const { servers, entries, links, messages, exchange } = subject

@@ -1,13 +1,9 @@
-// Places the messages in flight on the ring (the diagram of the cluster). Taken in order of importance, each
-// message gets the first of these that applies:
-// - the longest of its labels that covers nothing placed before it
-// - its *plain shape*, the label without words, which may pass under other things and fades there
-// - a dot, if it has no labels
+// Places the messages in flight on the ring (the diagram of the cluster). A message has several labels, from the
+// longest down to its *plain shape*, which has no words: "Vote for S1?", "Vote?", and a colored circle.
 //
-// The ring is *at rest* when playback has stopped at a lesson's step or after ‹ or ›. A plain shape must then
-// cover nothing either, or it becomes a dot.
-//
-// The *subject* is what a lesson or the current caption wants the user to look at.
+// The most important message goes first, and each gets the longest label that covers nothing placed before it.
+// If no words fit, it gets its plain shape, which may pass under other things and fades there. A message without
+// any labels is a small dot.
 
 import { least } from 'd3-array'
 import { isServer } from '#core/base/ids.ts'
@@ -53,9 +49,9 @@ export interface SceneMessage {
   readonly box: Box
   /** What it shows, or `null` if it is only a dot. */
   readonly label: Label | null
-  /** Whether it may pass under other things. That is true of a dot and, unless at rest, of a plain shape. */
-  readonly isShape: boolean
-  /** Whether it is the plain shape of a vote or a refusal, which passes over the labels of other messages. */
+  /** True if no space was reserved for it, so that it may pass under other things. */
+  readonly mayBeCovered: boolean
+  /** Whether it is the plain shape of an answer to a vote request, which is drawn over other messages' words. */
   readonly isRaised: boolean
   /** Whether it is drawn faintly, because it changes nothing or would distract from the subject. */
   readonly isRoutine: boolean
@@ -71,7 +67,9 @@ interface Options {
   readonly space: LabelSpace
   /** The servers that wear a crown, which a message must not cover. */
   readonly crowned: readonly number[]
+  /** What a lesson or the current caption wants the user to look at. */
   readonly subject: PictureSubject
+  /** Whether playback has stopped at a lesson's step, or after ‹ or ›. */
   readonly isAtRest: boolean
   /** The selected server. */
   readonly selected: number | null
@@ -90,7 +88,10 @@ const STILL_PROGRESS = 0.35
 const HEAD_START = 0.22
 const BROADCAST_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVote', 'PreVote', 'AppendEntries'])
 const VOTE_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVoteReply', 'PreVoteReply'])
-/** On a cut link, the trail ahead ends this fraction of the link before the wall or bar that marks the cut. */
+/**
+ * A cut is drawn as a *wall* between the sides of a partition, or as a short bar across a single link. The trail
+ * ahead of a message ends this fraction of the link before it.
+ */
 const CUT_SETBACK = 0.02
 /**
  * A flight is divided into this many stretches. A label must fit along its whole current stretch, so that it
@@ -103,7 +104,7 @@ const SHIFTS = [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5]
 const MIN_PROMINENCE = 0.15
 /** A plain shape is faintest once it is this deep under something else, as a share of its height. */
 const FULL_FADE_DEPTH = 0.4
-/** The opacity at which a new message starts, and how much it gains per whole animation of its event. */
+/** A new message's opacity starts at `from`, and rises `speed` times as fast as its event's animation advances. */
 const FADE_IN = { from: 0.2, speed: 1.5 } as const
 /** The most messages with labels at once, on a large ring and on a small one. */
 const MAX_LABELS = { roomy: 6, cramped: 4 } as const
@@ -123,6 +124,9 @@ interface LabeledMessage extends Pick<RankedMessage, 'flight' | 'rank'> {
   readonly labels: readonly Label[]
   readonly isRoutine: boolean
 }
+
+/** Drops the labels that have words. The plain shape is always the last label. */
+const onlyPlainShape = (labels: readonly Label[]): readonly Label[] => labels.slice(-1)
 
 /** Lists what each message could say. The subject has words even if it is only a heartbeat. */
 function labelMessages(
@@ -151,13 +155,14 @@ const getLabels = memoizeByObject<
 
 /**
  * While the picture of the logs shows the repair of one follower's log, shrinks the messages that are not to
- * or from that follower to plain shapes. Those that rank as high as a client's, such as votes, keep their words.
+ * or from that follower to plain shapes. Client messages and more important ones, such as votes, keep their words.
  */
 function focusOnRepair(
   messages: readonly LabeledMessage[],
   moment: PlaybackMoment,
   { reducedMotion, selected, subject: { caption } }: Options,
 ): readonly LabeledMessage[] {
+  // A greater rank means a less important message.
   const canShrink = ({ rank, labels }: LabeledMessage) => rank > MESSAGE_RANK.client && labels.length > 1
   // Searching for repairs is skipped if nothing could shrink, as in most animation frames.
   if (!messages.some(canShrink)) return messages
@@ -167,7 +172,9 @@ function focusOnRepair(
   return messages.map((message) => {
     const { from, to } = message.flight.message
     const isElsewhere = from !== repair.server && to !== repair.server
-    return isElsewhere && canShrink(message) ? { ...message, labels: message.labels.slice(-1) } : message
+    return isElsewhere && canShrink(message)
+      ? { ...message, labels: onlyPlainShape(message.labels) }
+      : message
   })
 }
 
@@ -177,29 +184,30 @@ function placeInOrder(
   moment: PlaybackMoment,
   options: Options,
 ): SceneMessage[] {
-  const traffic = new Traffic(moment, options)
+  const placer = new MessagePlacer(moment, options)
+  // `transition` goes from 0 to 1 while the latest event is animated.
   const newOpacity = Math.min(1, FADE_IN.from + FADE_IN.speed * moment.transition)
   return messages.map(({ flight, rank, labels, isRoutine }) => {
-    const { box, label, isShape, trail } = options.isAtRest
-      ? traffic.addAtRest(flight, labels, rank === MESSAGE_RANK.subject)
-      : traffic.add(flight, labels)
-    const isRaised = isShape && label !== null && VOTE_KINDS.has(flight.message.kind)
+    const { box, label, mayBeCovered, trail } = options.isAtRest
+      ? placer.addAtRest(flight, labels, rank === MESSAGE_RANK.subject)
+      : placer.add(flight, labels)
+    const isRaised = mayBeCovered && label !== null && VOTE_KINDS.has(flight.message.kind)
     const opacity = wasJustSent(flight, moment.frame) ? newOpacity : 1
-    return { flight, box, label, isShape, isRaised, isRoutine, opacity, prominence: 1, trail }
+    return { flight, box, label, mayBeCovered, isRaised, isRoutine, opacity, prominence: 1, trail }
   })
 }
 
-/**
- * Fades each plain shape that lies under something else: a box taken in `space`, such as a server's label, the
- * shape of a more important message or, unless the shape is raised, another message's label.
- */
+/** Fades each plain shape that lies under another message, or under a box taken in `space`, such as a status. */
 function fadeCoveredShapes(messages: readonly SceneMessage[], space: LabelSpace): SceneMessage[] {
   return messages.map((message, index) => {
-    if (!message.isShape || message.label === null) return message
+    if (!message.mayBeCovered || message.label === null) return message
     const covering = messages
       .filter((other, otherIndex) => {
         if (other.label === null) return false
-        return other.isShape ? otherIndex < index : !message.isRaised
+        // Of two plain shapes, the less important one fades.
+        if (other.mayBeCovered) return otherIndex < index
+        // The other message has its space reserved. Only a raised shape is drawn over it.
+        return !message.isRaised
       })
       .map(({ box }) => box)
       .concat(space.listTaken())
@@ -218,10 +226,13 @@ function getProminence(box: Box, covering: readonly Box[]): number {
   return lerp(1, MIN_PROMINENCE, smoothstep((depth - LABEL_GAP_PX) / (FULL_FADE_DEPTH * box.height)))
 }
 
-type Placement = Pick<SceneMessage, 'box' | 'label' | 'isShape' | 'trail'>
+const MAY_BE_COVERED = true
+const STAYS_UNCOVERED = false
 
-/** A message with the label that it is drawn with, or `null` for a dot. */
-interface Mover {
+type Placement = Pick<SceneMessage, 'box' | 'label' | 'mayBeCovered' | 'trail'>
+
+/** A message as a box that moves along a path. Its `label` is `null` for a dot. */
+interface Sprite {
   readonly flight: InFlightMessage
   readonly label: Label | null
   readonly size: Size
@@ -232,10 +243,10 @@ interface Mover {
 }
 
 /** Gives each message the longest label that stays clear of everything placed before it. */
-class Traffic {
+class MessagePlacer {
   private readonly moment: PlaybackMoment
   private readonly options: Options
-  private readonly labeled: Mover[] = []
+  private readonly labeled: Sprite[] = []
 
   constructor(moment: PlaybackMoment, options: Options) {
     this.moment = moment
@@ -251,11 +262,12 @@ class Traffic {
     const { now } = this.moment
     const labelsWithWords = this.isFull() ? [] : labels.slice(0, -1)
     for (const label of labelsWithWords) {
-      const mover = this.createMover(flight, label)
+      const sprite = this.createSprite(flight, label)
       const times = [now, ...listStretchTimes(flight, now)]
-      if (times.every((time) => this.fits(mover, time))) return this.placeLabel(mover)
+      if (times.every((time) => this.fits(sprite, time))) return this.placeLabel(sprite)
     }
-    return this.place(this.createMover(flight, labels.at(-1) ?? null), true)
+    const plainShape = labels.at(-1) ?? null
+    return this.place(this.createSprite(flight, plainShape), MAY_BE_COVERED)
   }
 
   /**
@@ -264,59 +276,61 @@ class Traffic {
    */
   addAtRest(flight: InFlightMessage, labels: readonly Label[], mayShift: boolean): Placement {
     const shifts = mayShift ? SHIFTS : [0]
-    const allowedLabels = this.isFull() ? labels.slice(-1) : labels
+    const allowedLabels = this.isFull() ? onlyPlainShape(labels) : labels
     for (const label of allowedLabels)
       for (const shift of shifts) {
-        const mover = { ...this.createMover(flight, label), shift }
-        if (this.fits(mover, this.moment.now)) return this.placeLabel(mover)
+        const sprite = { ...this.createSprite(flight, label), shift }
+        if (this.fits(sprite, this.moment.now)) return this.placeLabel(sprite)
       }
-    return this.place(this.createMover(flight, null), true)
+    return this.place(this.createSprite(flight, null), MAY_BE_COVERED)
   }
 
   private isFull(): boolean {
     return this.labeled.length >= (isRoomy(this.options.space.layout) ? MAX_LABELS.roomy : MAX_LABELS.cramped)
   }
 
-  private placeLabel(mover: Mover): Placement {
-    this.labeled.push(mover)
-    return this.place(mover, false)
+  private placeLabel(sprite: Sprite): Placement {
+    this.labeled.push(sprite)
+    return this.place(sprite, STAYS_UNCOVERED)
   }
 
-  private place(mover: Mover, isShape: boolean): Placement {
-    const trail = mover.label && this.getTrail(mover)
-    return { box: this.boxAt(mover, this.moment.now), label: mover.label, isShape, trail }
+  private place(sprite: Sprite, mayBeCovered: boolean): Placement {
+    const trail = sprite.label && this.getTrail(sprite)
+    return { box: this.boxAt(sprite, this.moment.now), label: sprite.label, mayBeCovered, trail }
   }
 
   /** Whether a message's label covers nothing at a simulated time, in µs. */
-  private fits(mover: Mover, time: number): boolean {
-    const isTooLargeForLink = mover.track.first > mover.track.last
+  private fits(sprite: Sprite, time: number): boolean {
+    const isTooLargeForLink = sprite.track.first > sprite.track.last
     if (isTooLargeForLink) return false
-    const box = this.boxAt(mover, time)
+    const box = this.boxAt(sprite, time)
     const padded = inflate(box, LABEL_GAP_PX)
-    const isInTheWay = (other: Mover) => {
-      const isOnRing = time === this.moment.now || (other.flight.sentAt <= time && time <= other.flight.at)
+    const isInTheWay = (other: Sprite) => {
+      const { sentAt, at: endsAt } = other.flight
+      const isOnRing = time === this.moment.now || (sentAt <= time && time <= endsAt)
       return isOnRing && boxesOverlap(padded, this.boxAt(other, time))
     }
     const { space } = this.options
-    const coversWall = this.isOnCutLink(mover.flight) && countCrossings(space.layout.walls, box) > 0
+    const coversWall = this.isOnCutLink(sprite.flight) && countCrossings(space.layout.walls, box) > 0
     return space.isFree(box) && !coversWall && !this.labeled.some(isInTheWay)
   }
 
-  private createMover(flight: InFlightMessage, label: Label | null): Mover {
+  private createSprite(flight: InFlightMessage, label: Label | null): Sprite {
     const { crowned, space } = this.options
     const { fontSize } = space.layout
     const { width, height } =
       label === null
         ? { width: DOT_SIZE_EM * fontSize, height: DOT_SIZE_EM * fontSize }
         : layOutLabel(label, fontSize)
+    // `name` is the message's ID, which includes its sender and recipient.
     const { from, to } = flight.name
     const size = { width, height }
     return { flight, label, size, shift: 0, track: getTrack(space.layout, { from, to, crowned }, size) }
   }
 
   /** Returns the fraction of its path, from 0 to 1, at which a message is drawn at a simulated time. */
-  private fractionAt(mover: Mover, time: number): number {
-    const { flight, label, track, shift } = mover
+  private fractionAt(sprite: Sprite, time: number): number {
+    const { flight, label, track, shift } = sprite
     const isQueued = this.moment.frame.servers[flight.name.to - 1]?.waiting.includes(flight) === true
     if (isQueued) return fractionOnTrack(track, 1)
     const trueProgress = messageProgressFraction(flight, time)
@@ -328,7 +342,7 @@ class Traffic {
     // A cut stops a message halfway through its flight. One that was past halfway when its link was cut still
     // arrives, so it is drawn beyond the cut.
     const isBeforeCut = flight.lost === 'Cut' || trueProgress < 0.5
-    return isBeforeCut ? fractionBeforeCut(mover, drawnProgress) : fractionBeyondCut(mover, drawnProgress)
+    return isBeforeCut ? fractionBeforeCut(sprite, drawnProgress) : fractionBeyondCut(sprite, drawnProgress)
   }
 
   /**
@@ -340,18 +354,26 @@ class Traffic {
     return this.moment.frame.cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
   }
 
-  private boxAt(mover: Mover, time: number): Box {
-    return boxAround(pointOnPath(mover.track.path, this.fractionAt(mover, time)), mover.size)
+  private boxAt(sprite: Sprite, time: number): Box {
+    return boxAround(pointOnPath(sprite.track.path, this.fractionAt(sprite, time)), sprite.size)
   }
 
-  private getTrail(mover: Mover): SceneMessage['trail'] {
+  private getTrail(sprite: Sprite): SceneMessage['trail'] {
     // Use the track of a dot, so that the ends of the trail do not depend on the size of the label.
-    const { path, first, last, crossings, cutAt } = this.createMover(mover.flight, null).track
-    const fraction = this.fractionAt(mover, this.moment.now)
-    const end = mover.flight.lost === 'Cut' ? Math.max(fraction, cutAt - CUT_SETBACK) : last
+    const {
+      path,
+      first,
+      last,
+      crossings: wallFractions,
+      cutAt,
+    } = this.createSprite(sprite.flight, null).track
+    const fraction = this.fractionAt(sprite, this.moment.now)
+    const end = sprite.flight.lost === 'Cut' ? Math.max(fraction, cutAt - CUT_SETBACK) : last
     // The trail behind starts at the last wall that the message has passed. A trail through the wall would
     // make the link look open.
-    const passedWall = this.isOnCutLink(mover.flight) ? crossings.findLast((at) => at < fraction) : undefined
+    const passedWall = this.isOnCutLink(sprite.flight)
+      ? wallFractions.findLast((at) => at < fraction)
+      : undefined
     return { behind: slicePath(path, passedWall ?? first, fraction), ahead: slicePath(path, fraction, end) }
   }
 }
@@ -364,17 +386,17 @@ const addHeadStart = (progress: number, headStart: number): number =>
   progress + headStart * (1 - progress) * (1 - 2 * progress)
 
 /** Maps the first half of a flight onto the path from the sender to just before the cut. */
-function fractionBeforeCut(mover: Mover, progress: number): number {
-  const { first, cutAt } = mover.track
-  const stop = Math.max(first, cutAt - getCutClearance(mover))
+function fractionBeforeCut(sprite: Sprite, progress: number): number {
+  const { first, cutAt } = sprite.track
+  const stop = Math.max(first, cutAt - getCutClearance(sprite))
   return lerp(first, stop, Math.min(1, 2 * progress))
 }
 
 /** Maps the second half of a flight onto the path from just beyond the cut to the receiver. */
-function fractionBeyondCut(mover: Mover, progress: number): number {
-  const { last, crossings, cutAt } = mover.track
-  const cutEndsAt = crossings.at(-1) ?? cutAt
-  const start = Math.min(last, cutEndsAt + getCutClearance(mover))
+function fractionBeyondCut(sprite: Sprite, progress: number): number {
+  const { last, crossings: wallFractions, cutAt } = sprite.track
+  const cutEndsAt = wallFractions.at(-1) ?? cutAt
+  const start = Math.min(last, cutEndsAt + getCutClearance(sprite))
   return lerp(start, last, Math.max(0, 2 * progress - 1))
 }
 
@@ -382,7 +404,7 @@ function fractionBeyondCut(mover: Mover, progress: number): number {
  * Returns how far a message's center stays from a cut, as a fraction of its path: half its diagonal. If it
  * covered the wall or bar that marks the cut, it would seem to get through.
  */
-const getCutClearance = ({ size, track: { path } }: Mover): number =>
+const getCutClearance = ({ size, track: { path } }: Sprite): number =>
   Math.hypot(size.width, size.height) / 2 / distanceBetween(path.start, path.end)
 
 /**
@@ -396,10 +418,10 @@ function listStretchTimes({ legAt, at }: InFlightMessage, now: number): number[]
   return [0, 0.5, 1].map((part) => lerp(legAt, at, (stretch + part) / STRETCHES))
 }
 
-/** Lists the messages that are drawn over the labels that stand still, the topmost first. */
+/** Lists the messages that are drawn over the servers' statuses and decision cards, the topmost first. */
 export const listFrontMessages = (messages: readonly SceneMessage[]): SceneMessage[] => [
   ...messages.filter(({ isRaised }) => isRaised),
-  ...messages.filter(({ isShape }) => !isShape),
+  ...messages.filter(({ mayBeCovered }) => !mayBeCovered),
 ]
 
 /** Returns the message drawn at a point, or else the nearest one whose center is within `hitRadius` CSS pixels. */

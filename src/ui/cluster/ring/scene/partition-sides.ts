@@ -1,6 +1,8 @@
-// Labels each side of a network partition with its *share* of the voters, such as "Majority: 3 of 5". A side
-// whose share is `disputed` (not clear, or deliberately hidden) is labeled only with its size, such as "2
-// servers".
+// Labels each side of a network partition with its *share* of the voters, such as "Majority: 3 of 5". Only
+// running voters count toward a share, which is one of these:
+// - `majority` or `minority`: more or fewer than half of all voters
+// - `neither`: exactly half, or the two configurations of a joint consensus disagree
+// - `disputed`: no answer is given, and the label has only the side's size, such as "2 servers"
 
 import { listPartitionSides, type PartitionSide } from '#analysis/queries/partition.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -42,10 +44,10 @@ export function placePartitionSides(frame: Frame, space: LabelSpace, hidesMajori
  * @param hidesMajority Gives only the side's size, so as not to reveal the answer to a lesson's question.
  */
 export function labelSide(frame: Frame, servers: readonly ServerId[], hidesMajority: boolean) {
-  const countedSides = hidesMajority ? [] : listPartitionSides(frame)
-  // A side that has enough voters but cut links between them is not among the counted ones, since it may
-  // still have no quorum. Sides do not overlap, so the first server identifies a side.
-  const side: PartitionSide = countedSides.find((counted) => counted.servers[0] === servers[0]) ?? {
+  const sidesWithShares = hidesMajority ? [] : listPartitionSides(frame)
+  // `listPartitionSides` omits a majority that has a broken link between two of its voters, since it may have no
+  // quorum. An omitted side gets no answer. Sides do not overlap, so the first server identifies a side.
+  const side: PartitionSide = sidesWithShares.find((other) => other.servers[0] === servers[0]) ?? {
     servers,
     share: 'disputed',
     voters: null,
@@ -56,7 +58,7 @@ export function labelSide(frame: Frame, servers: readonly ServerId[], hidesMajor
 }
 
 /** Returns what a screen reader says about a side, and the text of its label from the longest form to the shortest. */
-function describeSide({ servers, share, voters }: PartitionSide, frame: Frame) {
+function describeSide({ servers, share, voters: voterCounts }: PartitionSide, frame: Frame) {
   const names = servers.map(formatServerName).join(', ')
   if (share === 'disputed')
     return {
@@ -64,22 +66,23 @@ function describeSide({ servers, share, voters }: PartitionSide, frame: Frame) {
       texts: [t('{count, plural, one {# server} other {# servers}}', { count: servers.length })],
     }
   const name = SHARE_LABELS[share]
-  const counted = voters === null ? name : t('{share}: {running} of {total}', { share: name, ...voters })
-  const accessibleName = t('{servers}. {share}', { servers: names, share: counted })
+  const nameWithCounts =
+    voterCounts === null ? name : t('{share}: {running} of {total}', { share: name, ...voterCounts })
+  const accessibleName = t('{servers}. {share}', { servers: names, share: nameWithCounts })
   const areAllRunning = servers.every((id) => frame.servers[id - 1]?.state === 'up')
-  // If some of a minority's servers are crashed or paused, the short form says "No majority". Without the
-  // count of running servers, "Minority" would seem wrong for a large side.
+  // A side with 4 of 5 servers is a minority if two of them are down. The bare word "Minority" would look wrong
+  // there, so a side with crashed or paused servers says "No majority" in its short form.
   const short = areAllRunning || share === 'majority' ? name : SHARE_LABELS.neither
-  if (voters === null || voters.running === 0) return { accessibleName, texts: [short] }
+  if (voterCounts === null || voterCounts.running === 0) return { accessibleName, texts: [short] }
   const long = areAllRunning
-    ? counted
-    : t('{share}: {running} running of {total}', { share: name, ...voters })
+    ? nameWithCounts
+    : t('{share}: {running} running of {total}', { share: name, ...voterCounts })
   return { accessibleName, texts: [long, short] }
 }
 
 /**
- * Centers the longest variant that fits on the lower edge of a side's shaded `box`. The shortest variant may
- * be wider than that box, up to the side's `bounds` at the walls. Returns `null` if none fits.
+ * Centers the longest variant that fits on the lower edge of a side's shaded area, its `box`. The shortest variant
+ * may use the width of `bounds`, which reach to the lines that divide the sides. Returns `null` if none fits.
  */
 function placeSideLabel(side: SideRegion, variants: readonly Label[], space: LabelSpace): PlacedLabel | null {
   for (const label of variants) {

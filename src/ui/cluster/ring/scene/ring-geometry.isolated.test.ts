@@ -57,7 +57,12 @@ function findDefects(scene: RingScene): string[] {
     ...sides.map((side) => side.placed),
     ...linkLabels,
   ]
-  const labels = [...placed, ...decisions, ...messages.filter(({ isShape }) => !isShape), ...clients]
+  const labels = [
+    ...placed,
+    ...decisions,
+    ...messages.filter(({ mayBeCovered }) => !mayBeCovered),
+    ...clients,
+  ]
   const boxes = labels.flatMap((item) =>
     item === null ? [] : { name: JSON.stringify(item.label), ...item.box },
   )
@@ -197,7 +202,7 @@ test('a click on a label picks its message, or a mark that is drawn over it', ()
   const scenes = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP).messages)
   const clicks = scenes.flatMap((messages) =>
     messages
-      .filter(({ isShape }) => !isShape)
+      .filter(({ mayBeCovered }) => !mayBeCovered)
       .map((labeled) => {
         const point = { ...centerOf(labeled.box), x: labeled.box.x + 1 }
         const mark = messages.find(({ isRaised, box }) => isRaised && distanceToBox(point, box) === 0)
@@ -240,7 +245,7 @@ test('of two messages that cover each other, one is a shape and fades, unless a 
     messages.flatMap((a) =>
       messages
         .filter((b) => b !== a && distanceToBox(centerOf(a.box), b.box) === 0)
-        .filter((b) => !(a.isRaised && !b.isShape) && !(b.isRaised && !a.isShape))
+        .filter((b) => !(a.isRaised && !b.mayBeCovered) && !(b.isRaised && !a.mayBeCovered))
         .map((b) => Math.min(a.prominence, b.prominence)),
     ),
   )
@@ -257,7 +262,7 @@ test('the label of another message does not hide a vote', () => {
       for (const vote of messages.filter(({ flight }) => flight.message.kind === 'RequestVoteReply')) {
         const center = centerOf(vote.box)
         const card = messages.find(
-          (one) => one !== vote && !one.isShape && distanceToBox(center, one.box) === 0,
+          (one) => one !== vote && !one.mayBeCovered && distanceToBox(center, one.box) === 0,
         )
         if (card === undefined) continue
         expect(front.slice(0, front.indexOf(card))).toContain(vote)

@@ -1,7 +1,5 @@
 // Builds the *scene* of the ring: all the shapes and labels of the diagram of the cluster, as plain data that
-// `RingDrawing` draws. It is a pure function of a *moment*, which is the cluster's state (its `frame`), the
-// records of what has happened (its `facts`), and how far the latest event has been animated (its
-// `transition`, from 0 to 1).
+// `RingDrawing` draws. The scene is a pure function of a *moment*, which is one instant of playback.
 
 import { dequal } from 'dequal'
 import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
@@ -57,11 +55,14 @@ export interface RingOptions extends Size {
   readonly hidesMajority?: boolean
   /** The selected server. If its log is being repaired, that repair's messages keep their labels. */
   readonly selected?: number | null
-  /** The size of the status chips, which lie over the top right corner. Servers and labels keep out from under them. */
+  /** The size of the badges in the top right corner, such as "Safe". Servers and labels keep out from under them. */
   readonly chips?: Size | null
 }
 
-/** Builds the ring for a moment. */
+/**
+ * Builds the ring for a moment. The moment's `frame` is the cluster's state, and its `transition` goes from 0 to 1
+ * while the latest event is animated.
+ */
 export function buildRingScene(actualMoment: PlaybackMoment, options: RingOptions): RingScene {
   const { width, height, minFontSize = MIN_FONT_SIZE_PX, chips = null } = options
   const pane = { width, height, minFontSize, chips }
@@ -94,34 +95,33 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
 }
 
 /**
- * Builds the scene in a given layout. Labels get space in this order: the sides of a partition, the *statuses*
- * (the labels beside servers and clients), the cards that explain servers' decisions, and messages. Among the
- * statuses, those with a *tally*, a row of dots that counts toward a majority, come first.
+ * Builds the scene in a given layout. Labels must not overlap, so they get space in this order:
+ * 1. the labels of a partition's sides, such as "Majority: 3 of 5"
+ * 2. the *status* beside each server or client, such as "Leader"
+ * 3. the explanations of servers' decisions, such as "S1’s log is behind"
+ * 4. the messages
  */
 function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: RingOptions): RingScene {
-  const {
-    subject: requestedSubject = NO_SUBJECT,
-    isAtRest = false,
-    selected = null,
-    reducedMotion = false,
-  } = options
+  const { subject = NO_SUBJECT, isAtRest = false, selected = null, reducedMotion = false } = options
   const { showsLogs = false, showsClient = false, hidesMajority = false, chips = null } = options
-  // A lesson's *evidence* is a decision that it says has happened. Once there is any, the subject becomes
-  // exclusive, which leaves out the labels that have nothing to do with it.
-  const hasEvidence = findEvidence(moment, requestedSubject).length > 0
-  const subject = hasEvidence ? { ...requestedSubject, isExclusive: true } : requestedSubject
+  // A lesson's step may assert that, say, a vote was refused. Once that refusal has happened, the labels of
+  // decisions and messages treat the subject as exclusive: unrelated ones are left out.
+  const hasAssertedDecision = findEvidence(moment, subject).length > 0
+  const labelSubject = hasAssertedDecision ? { ...subject, isExclusive: true } : subject
 
   // Work out what each server shows. The arrays are indexed by server ID − 1.
   const { frame, now } = moment
-  const recent = listMarkedFacts(moment, options.isScriptedTimeout, requestedSubject.caption?.start)
+  // The simulator's records of recent happenings that still show on the ring, such as a vote or a crash.
+  const recent = listMarkedFacts(moment, options.isScriptedTimeout, subject.caption?.start)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
   const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
-  const countedFacts = listFactsToCount(recent, requestedSubject, frame)
+  // A *count* is a row of dots in a server's status, for the votes or read confirmations that it has collected.
+  const countedFacts = listFactsToCount(recent, subject, frame)
   const counts = frame.servers.map((server) => getShownCount(server, frame.settings, countedFacts))
 
-  // Hand out the space, first to what stands still, then to the cards and last to the messages.
-  const still = placeStillParts(frame, {
+  // Hand out the space.
+  const stationary = placeStationaryParts(frame, {
     layout,
     chips,
     crowned,
@@ -133,30 +133,33 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     facts: moment.facts,
     factCount: moment.factCount,
   })
-  const space = still.space.copy()
+  const space = stationary.space.copy()
   const decisions = placeDecisions(moment, recent, space, {
-    subject,
+    subject: labelSubject,
     isAtRest,
-    spaceOverStatuses: still.spaceOverStatuses,
+    spaceOverStatuses: stationary.spaceOverStatuses,
   })
   const unlessCovered = (status: PlacedLabel | null) =>
     status && decisions.some(({ box }) => boxesOverlap(box, status.box)) ? null : status
   const messages = placeMessages(moment, {
     space,
     crowned,
-    subject,
+    subject: labelSubject,
     isAtRest,
     selected,
     reducedMotion,
   })
-  const losses = hasEvidence || isOnlyAboutMessages(requestedSubject) ? [] : listLosses(moment, layout)
+  // The crosses that mark lost messages are left out if the picture is about one decision or certain messages.
+  const hidesLosses = hasAssertedDecision || isOnlyAboutMessages(subject)
+  const losses = hidesLosses ? [] : listLosses(moment, layout)
 
-  const labelBoxes = [...decisions, ...messages.filter(({ isShape }) => !isShape)].map(({ box }) => box)
+  const uncoveredMessages = messages.filter(({ mayBeCovered }) => !mayBeCovered)
+  const labelBoxes = [...decisions, ...uncoveredMessages].map(({ box }) => box)
   const scene: RingScene = {
     layout,
     cuts: frame.cuts,
-    linkLabels: fadeCoveredLinkLabels(still.linkLabels, labelBoxes),
-    servers: still.servers.map(({ disc, status }, i) => ({
+    linkLabels: fadeCoveredLinkLabels(stationary.linkLabels, labelBoxes),
+    servers: stationary.servers.map(({ disc, status }, i) => ({
       disc,
       status: unlessCovered(status),
       statusOpacity: (counts[i]?.opacity ?? 1) * getServerOpacity(disc.id, moment),
@@ -164,11 +167,12 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
       timers: timers[i] ?? [],
       crown: crowns[i] ?? null,
     })),
-    clients: still.clients.map((client) => {
+    clients: stationary.clients.map((client) => {
       const opacity = showsClient ? 1 : getClientOpacity(client.id, moment)
       return opacity === 1 ? client : { ...client, opacity }
     }),
-    sides: still.sides,
+    sides: stationary.sides,
+    // The regions of sides and sites fade only while servers glide, in `interpolateRingScenes`.
     regionOpacity: 1,
     decisions,
     messages,
@@ -182,7 +186,7 @@ const isOnlyAboutMessages = ({ isExclusive, messages }: PictureSubject): boolean
   isExclusive && messages.length > 0
 
 /**
- * Returns the facts that the tallies are drawn from. When the picture is about a message or a caption, older
+ * Returns the facts that the counts are drawn from. When the picture is about a message or a caption, older
  * facts are dropped: an election or read that was won earlier would be mistaken for the one under discussion.
  */
 function listFactsToCount(
@@ -194,9 +198,9 @@ function listFactsToCount(
   return firstEvent === undefined ? recent : recent.filter(({ event }) => event >= firstEvent)
 }
 
-/** Makes the labels and marks that are fading in or out opaque. A crown that has faded out completely is removed. */
+/** Makes everything that is fading in or out opaque. A crown that has faded out completely is removed. */
 function removeFades(scene: RingScene): RingScene {
-  const opaque = <Mark>(mark: Mark): Mark => ({ ...mark, opacity: 1 })
+  const opaque = <Part>(part: Part): Part => ({ ...part, opacity: 1 })
   return {
     ...scene,
     servers: scene.servers.map((server) => ({
@@ -210,14 +214,14 @@ function removeFades(scene: RingScene): RingScene {
   }
 }
 
-interface StillInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
+interface StationaryInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
   readonly layout: RingLayout
   readonly chips: Size | null
   readonly crowned: readonly number[]
   readonly showsLogs: boolean
   readonly showsClient: boolean
   readonly hidesMajority: boolean
-  /** Each server's tallies and whether it holds a lease, indexed by ID − 1. */
+  /** Each server's count and whether it holds a lease, indexed by ID − 1. */
   readonly counts: readonly (ServerCount | null)[]
   readonly leases: readonly boolean[]
 }
@@ -226,11 +230,13 @@ interface StillInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
 const MAX_UNCROWDED_SERVERS = 5
 
 /**
- * Places the parts that stay in place between events: clients, sides, servers and link labels. Also returns
- * the `space` that is left, and `spaceOverStatuses`, in which the servers' statuses count as free unless they
- * hold a tally.
+ * Places the parts that do not move between events: clients, sides, servers and link labels. Also returns two
+ * maps of the free space:
+ * - `space` is what is left.
+ * - `spaceOverStatuses` also includes the area of the servers' statuses, except those with a count. It is the
+ *   fallback for an important decision that fits nowhere else, and which then replaces a status.
  */
-const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
+const placeStationaryParts = memoizeByObject((frame: Frame, inputs: StationaryInputs) => {
   const { layout, chips, crowned, counts, leases } = inputs
   const clients = listClients(frame, inputs.facts, layout, inputs.showsClient)
   const space = new LabelSpace(layout, [
@@ -241,32 +247,34 @@ const placeStillParts = memoizeByObject((frame: Frame, inputs: StillInputs) => {
   const sides = placePartitionSides(frame, space, inputs.hidesMajority)
   const spaceOverStatuses = space.copy()
   const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > MAX_UNCROWDED_SERVERS }
-  const servers = listServerLabelSources(frame)
-    .map((source, i) => ({
-      ...source,
-      ...shared,
-      openVote: findOpenVote(source, frame),
-      count: counts[i] ?? null,
-      hasLease: leases[i] === true,
-    }))
-    // Servers with a tally choose their spots first.
-    .sort((a, b) => Number(a.count === null) - Number(b.count === null))
-    .map((source) => ({
-      disc: describeDisc(source, frame, layout),
-      status: space.place(
-        [source.server.id],
-        listStatusLabels(source),
-        source.count === null ? 'status' : 'tally',
-      ),
-    }))
-    .sort((a, b) => a.disc.id - b.disc.id)
+  // Gather what each server's status is written from, such as its role and membership.
+  const statusSources = listServerLabelSources(frame).map((source, i) => ({
+    ...source,
+    ...shared,
+    // The candidate that it voted for, until it learns the outcome.
+    openVote: findOpenVote(source, frame),
+    count: counts[i] ?? null,
+    hasLease: leases[i] === true,
+  }))
+  // `space.place` reserves the spot that it returns, so the order matters. Servers with a count choose first.
+  const inPlacingOrder = statusSources.sort((a, b) => Number(a.count === null) - Number(b.count === null))
+  const servers = inPlacingOrder.map((source) => ({
+    disc: describeDisc(source, frame, layout),
+    status: space.place(
+      [source.server.id],
+      listStatusLabels(source),
+      source.count === null ? 'status' : 'tally',
+    ),
+  }))
+  servers.sort((a, b) => a.disc.id - b.disc.id)
+  // A client's status goes beside it only if it overflows the client's own box.
   const placedClients = clients.map((client) => ({
     ...client,
     status: space.place([client.id], client.overflow, 'note'),
   }))
 
-  const serversWithTallies = servers.filter((_, i) => counts[i] !== null)
-  for (const { status } of [...placedClients, ...serversWithTallies])
+  const serversWithCounts = servers.filter((_, i) => counts[i] !== null)
+  for (const { status } of [...placedClients, ...serversWithCounts])
     if (status) spaceOverStatuses.take(status.box)
   const linkLabels = placeLinkLabels(frame, layout).filter(({ box }) => space.isFree(box))
   return { servers, clients: placedClients, sides, linkLabels, space, spaceOverStatuses }

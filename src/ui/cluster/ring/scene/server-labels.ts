@@ -1,6 +1,8 @@
 // Puts a server's state into words, for the label beside it on the ring (the diagram of the cluster) and for
-// screen readers. A server's `unknown` lists the state that a run recorded from another Raft implementation
-// does not show.
+// screen readers.
+//
+// A run may have been recorded from another Raft implementation. Parts of a server's state, such as its term, can
+// then be missing. The server's `unknown` field lists those parts.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
@@ -71,33 +73,42 @@ interface RoleDescription {
   readonly notes: readonly string[]
 }
 
-function describeRole({ server, membership, countedBy, round }: ServerLabelSource): RoleDescription {
-  const { id, role, state, unknown } = server
+function describeRole({
+  server,
+  membership,
+  countedBy: recognizedBy,
+  round,
+}: ServerLabelSource): RoleDescription {
+  const { id, role, state } = server
   const notes = [...(state === 'paused' ? [t('paused')] : []), ...listServerBacklogLabels(server)]
-  const byRole = (...extraNotes: string[]): RoleDescription => ({
-    ...(unknown?.includes('role')
-      ? { title: t('Role unknown'), phrase: t('role unknown') }
-      : { title: ROLE_TITLES[role], phrase: ROLE_NAMES[role] }),
-    notes: [...extraNotes, ...notes],
-  })
-  // Membership replaces the role of a follower. Any other role matters more, so membership becomes a note.
-  const byMembership = (title: string, phrase: string): RoleDescription =>
-    role === 'follower' ? { title, phrase, notes } : byRole(phrase)
-  if (membership === 'learner') return byMembership(t('Learner'), t('learner'))
-  if (membership === 'outside') return byMembership(t('Not a member'), t('not a member'))
+  // A follower's membership takes the place of its role. Any other role matters more, so membership becomes a note.
+  const withMembership = (title: string, phrase: string): RoleDescription =>
+    role === 'follower' ? { title, phrase, notes } : describeRaftRole(server, [phrase, ...notes])
+  // A `learner` is a permanent non-voter, whereas a `joining` server is catching up before it gets a vote.
+  if (membership === 'learner') return withMembership(t('Learner'), t('learner'))
+  if (membership === 'outside') return withMembership(t('Not a member'), t('not a member'))
   if (membership === 'joining')
     return {
       title: t('Learner, round {round}', { round }),
       phrase: t('learner, round {round}', { round }),
       notes,
     }
-  if (countedBy.length === 0) return byRole()
-  // The servers disagree on whether this one is a member, so say according to whom it is.
-  const source = describeMembershipSource(id, countedBy)
+  if (recognizedBy.length === 0) return describeRaftRole(server, notes)
+  // The servers disagree on whether this one is a member, so say according to whom it is: "Member per S3".
+  const accordingTo = describeMembershipSource(id, recognizedBy)
   return role === 'follower'
-    ? byMembership(t('Member per {source}', { source }), t('member per {source}', { source }))
-    : byRole(t('per {source}', { source }))
+    ? withMembership(
+        t('Member per {source}', { source: accordingTo }),
+        t('member per {source}', { source: accordingTo }),
+      )
+    : describeRaftRole(server, [t('per {source}', { source: accordingTo }), ...notes])
 }
+
+/** Describes a server as a follower, candidate or leader, whatever its membership. */
+const describeRaftRole = ({ role, unknown }: ServerViewModel, notes: readonly string[]): RoleDescription =>
+  unknown?.includes('role')
+    ? { title: t('Role unknown'), phrase: t('role unknown'), notes }
+    : { title: ROLE_TITLES[role], phrase: ROLE_NAMES[role], notes }
 
 const formatWaitingReads = (count: number): string =>
   t('{count, plural, one {# read} other {# reads}} pending', { count })
@@ -115,15 +126,18 @@ export function listServerBacklogLabels({
 >): string[] {
   const pending = stalledUntil === null ? [] : [t('disk stalled')]
   if (leaderState !== null) {
-    const { transfer, reads, batchDue, batchFrom } = leaderState
+    const { transfer, reads, batchDue: batchSendTime, batchFrom: firstBatchIndex } = leaderState
     if (transfer !== null) pending.push(t('commands held'))
     if (reads.length > 0) pending.push(formatWaitingReads(reads.length))
-    const isCollectingBatch = batchDue < Infinity
-    if (isCollectingBatch) pending.push(t('batch of {count}', { count: lastIndex - batchFrom + 1 }))
+    // Without a batch of commands to send, the time is Infinity.
+    const isCollectingBatch = batchSendTime < Infinity
+    if (isCollectingBatch) pending.push(t('batch of {count}', { count: lastIndex - firstBatchIndex + 1 }))
   } else if (followerReads.length > 0) pending.push(formatWaitingReads(followerReads.length))
-  if (writing !== null && writing.held > 0) {
+  // Outgoing messages are held until the disk write in progress has finished.
+  const heldMessages = writing?.held ?? 0
+  if (heldMessages > 0) {
     if (stalledUntil === null) pending.push(t('writing to disk'))
-    pending.push(t('{count, plural, one {# message waits} other {# messages wait}}', { count: writing.held }))
+    pending.push(t('{count, plural, one {# message waits} other {# messages wait}}', { count: heldMessages }))
   }
   return pending
 }

@@ -35,6 +35,7 @@ export const listServerLabelSources = ({ servers }: Frame): ServerLabelSource[] 
   servers.map((server) => ({
     server,
     ...getMembershipStatus(servers, server),
+    // The leader brings new servers up to date in numbered rounds (Thesis §4.2.1). 0 if there is no such change.
     round: findServerWithCurrentMembership(servers)?.leaderState?.change?.round ?? 0,
     vote: findVoteInUndecidedElection(server, servers),
   }))
@@ -50,16 +51,19 @@ function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['ser
   const candidate = servers[votedFor - 1]
   const isCampaigning =
     candidate?.role === 'candidate' && candidate.state !== 'down' && candidate.currentTerm === currentTerm
-  // A run recorded from another Raft implementation, where `unknown` is set, does not show who knows of a
-  // leader. A term whose leader is gone would seem undecided there, so only `isCampaigning` applies.
-  const isUndecided =
-    voter.unknown === undefined && !servers.some((server) => knowsOfLeader(server, currentTerm))
+  // `unknown` is set only in a run recorded from another Raft implementation. Such a run does not show who knows
+  // of a leader, so a term whose leader is gone would wrongly seem undecided.
+  const isSimulated = voter.unknown === undefined
+  const isUndecided = isSimulated && !servers.some((server) => knowsOfLeader(server, currentTerm))
   return isCampaigning || isUndecided ? votedFor : null
 }
 
 /** Whether a server leads a term, follows its leader, or has a recent entry from it. */
-const knowsOfLeader = ({ role, leaderId, currentTerm, tail }: ServerViewModel, term: Term): boolean =>
-  (currentTerm === term && (role === 'leader' || leaderId !== null)) || tail.includes(term)
+const knowsOfLeader = (
+  { role, leaderId, currentTerm, tail: termsOfLastEntries }: ServerViewModel,
+  term: Term,
+): boolean =>
+  (currentTerm === term && (role === 'leader' || leaderId !== null)) || termsOfLastEntries.includes(term)
 
 type DiscSize = Pick<RingLayout, 'radius' | 'minFontSize'>
 
@@ -110,13 +114,15 @@ export interface SceneTimer {
   readonly remaining: number
 }
 
-const MICROS_PER_MS = 1000
+/** A server's `clockRate` is in thousandths, so this is a clock that runs neither fast nor slow. */
+const NORMAL_CLOCK_RATE = 1000
 
 /** Lists a server's running timers at a simulated time in µs: election timeout, lease, CheckQuorum and disk write. */
 export function listTimers(server: ServerViewModel, settings: Settings, now: number): SceneTimer[] {
   const { electionSetAt, electionDue, clockRate, leaderState, writing } = server
   if (server.state === 'down') return []
-  const minElectionTimeout = (settings.electionTimeoutMin * MICROS_PER_MS) / clockRate
+  // In µs of simulated time. On a fast clock, the timeout passes sooner.
+  const minElectionTimeout = (settings.electionTimeoutMin * NORMAL_CLOCK_RATE) / clockRate
   /** Returns a list with the timer if it is running, and otherwise an empty list. */
   const timer = (
     kind: SceneTimer['kind'],
@@ -162,8 +168,9 @@ const CROWN_FADE_IN = { from: 0.2, speed: 2 } as const
 
 function findWornCrown(server: ServerViewModel, recent: readonly RecentFact[]): SceneCrown | null {
   if (server.role !== 'leader' || server.state === 'down') return null
-  const won = recent.find(({ fact }) => fact.kind === 'BecameLeader' && fact.server === server.id)
-  const progress = smoothstep(won?.transition ?? 1)
+  const victory = recent.find(({ fact }) => fact.kind === 'BecameLeader' && fact.server === server.id)
+  // `transition` goes from 0 to 1 while playback animates the victory. After an old one, the crown is in place.
+  const progress = smoothstep(victory?.transition ?? 1)
   const opacity = Math.min(1, CROWN_FADE_IN.from + CROWN_FADE_IN.speed * progress)
   return { kind: 'worn', term: server.currentTerm, progress, opacity }
 }
@@ -190,10 +197,12 @@ function findFallenCrown({ id }: ServerViewModel, recent: readonly RecentFact[])
 function getFallenCrownTerm(fact: Fact): number | null {
   switch (fact.kind) {
     case 'TermAdopted':
+      // `was` is the term that the server has just left.
       return fact.role === 'leader' ? fact.was : null
     case 'SteppedDown':
       return fact.term
     case 'VariableEdited':
+      // `wasLeader` is set only if the user edited currentTerm, so the old value (`before`) is a term.
       return fact.wasLeader ? fact.before : null
     case 'ServerCrashed':
       return fact.wasLeader ? GRAY_TERM : null

@@ -1,9 +1,8 @@
-// Chooses which count of votes or read confirmations is drawn beside a server, and fades it in and out. One
-// count fades out before the next fades in, so that two are never seen at once. `counts.ts` does the
-// counting.
+// A candidate counts its votes, and a leader counts the confirmations of a read. The *count* is drawn as a row
+// of dots in the label beside the server. A count that has reached a majority stays for a few seconds.
 //
-// The fades follow recent *facts*, the simulator's records of what happened. A fact's `transition` goes from
-// 0 to 1 while playback animates its change.
+// This file chooses which count a server shows, and fades it in and out. One count fades out before the next
+// fades in, so that two are never seen at once. `counts.ts` does the counting.
 
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -12,35 +11,40 @@ import {
   type Answers,
   collectVotes,
   countAnswers,
-  findWonCount,
-  hidesWonCount,
+  findWonCount as findLatestMajority,
+  hidesWonCount as hidesLatestMajority,
   type ServerCount,
 } from './counts.ts'
 import { MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
 
-/** The count in a server's status, which is the label beside the server. */
+/** The count in the label beside a server. */
 interface ShownCount {
   /** `null` if there is nothing to count, or if a run recorded elsewhere does not show the answers. */
   readonly count: ServerCount | null
-  /** The opacity of the whole status. It is below 1 while a count appears or disappears. */
+  /** The opacity of the whole label. It is below 1 while a count appears or disappears. */
   readonly opacity: number
 }
 
+/** Like `ShownCount`, but before counting. */
 interface ShownAnswers {
+  /** Which servers have granted their vote or confirmed the read. */
   readonly answers: Answers | null
   readonly opacity: number
 }
 
 const NO_ANSWERS: ShownAnswers = { answers: null, opacity: 1 }
 
-/** How long an expiring count takes to fade out, and the status without it to fade in, in ms of playback. */
+/** When a count expires, the label fades out and then returns without it. Each fade takes this long. */
 const EXPIRY_FADE_MS = 200
 /** A candidate's count fades in during this first part of the transition that starts its election. */
 const VOTES_FADE_IN_SHARE = 0.5
+/** The `transition` of a fact whose animation is over. */
+const FULLY_ANIMATED = 1
 
 /**
- * Returns the count to draw beside a server, and the opacity of its status.
- * @param recent The recent facts of the whole cluster, newest first.
+ * Returns the count to draw beside a server, and the opacity of the label that contains it.
+ * @param recent The simulator's records (*facts*) of what has just happened in the cluster, newest first. Each has
+ *   a `transition`, which goes from 0 to 1 while playback animates it.
  */
 export function getShownCount(
   server: ServerViewModel,
@@ -48,10 +52,10 @@ export function getShownCount(
   recent: readonly RecentFact[],
 ): ShownCount {
   if (server.state === 'down' || server.role === 'follower') return { count: null, opacity: 1 }
-  // Keep the partitions and this server's own facts. Only the facts that a server reports have a `rule`.
-  const relevantFacts = recent.filter(
-    ({ fact }) => fact.kind === 'Partitioned' || ('rule' in fact && fact.server === server.id),
-  )
+  // Only a fact that a server reports itself cites a `rule` of Raft.
+  const isOwnFact = ({ fact }: RecentFact) => 'rule' in fact && fact.server === server.id
+  // A partition matters too, because it hides a past majority: those votes would seem to come from this side.
+  const relevantFacts = recent.filter((item) => item.fact.kind === 'Partitioned' || isOwnFact(item))
   const { answers, opacity } =
     server.role === 'leader'
       ? showLeaderCount(server, relevantFacts)
@@ -60,6 +64,7 @@ export function getShownCount(
 }
 
 function showCandidateCount(candidate: ServerViewModel, facts: readonly RecentFact[]): ShownAnswers {
+  // `unknown` is set only in a run recorded from another Raft implementation, which does not show the votes.
   const isRecordedElsewhere = candidate.unknown !== undefined
   if (isRecordedElsewhere) return NO_ANSWERS
   const start = facts.find(({ fact }) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
@@ -67,33 +72,36 @@ function showCandidateCount(candidate: ServerViewModel, facts: readonly RecentFa
   return { answers: collectVotes(candidate), opacity }
 }
 
-/** A leader shows the confirmations of its oldest pending read or, without one, the count that it last won. */
+/** A leader shows the confirmations of its oldest pending read or, without one, its latest majority. */
 function showLeaderCount({ id, leaderState }: ServerViewModel, facts: readonly RecentFact[]): ShownAnswers {
   // A read collects confirmations only once it has a readIndex.
   const reads = leaderState?.reads.filter(({ index }) => index !== null) ?? []
   const [oldestRead] = reads
   const current: ShownAnswers =
     oldestRead === undefined
-      ? showWonCount(facts)
+      ? showLatestMajority(facts)
       : { answers: { of: 'confirmations', granted: [id, ...oldestRead.confirmedBy] }, opacity: 1 }
 
-  // If playback is animating a fact that replaces the won count, fade from that count to the current one. A
-  // read that starts behind another one replaces nothing, since the older read is still shown.
-  const replacesCount = ({ fact }: RecentFact) =>
-    oldestRead === undefined ? hidesWonCount(fact) : fact.kind === 'ReadStarted' && reads.length === 1
-  const change = facts.find((item) => item.transition < 1 && replacesCount(item))
+  // While playback animates a fact that replaces the latest majority, fade from that majority to `current`.
+  const replacesMajority = ({ fact }: RecentFact) => {
+    if (oldestRead === undefined) return hidesLatestMajority(fact)
+    // With several reads pending, a new one changes nothing on screen, since the oldest is still shown.
+    return fact.kind === 'ReadStarted' && reads.length === 1
+  }
+  const change = facts.find((item) => item.transition < FULLY_ANIMATED && replacesMajority(item))
   if (change === undefined) return current
-  const factsBeforeChange = facts.filter(({ transition }) => transition === 1)
-  const previous = showWonCount(factsBeforeChange)
+  const factsBeforeChange = facts.filter(({ transition }) => transition === FULLY_ANIMATED)
+  const previous = showLatestMajority(factsBeforeChange)
   return fadeBetween(previous, current, change)
 }
 
-/** Shows the count that a leader last won, until it expires. It then fades out, and the plain status fades in. */
-function showWonCount(facts: readonly RecentFact[]): ShownAnswers {
-  const won = findWonCount(facts)
-  if (won === null) return NO_ANSWERS
-  const remainingMs = MARK_DURATION_MS.tally - won.ageMs
-  if (remainingMs > 0) return { answers: won.answers, opacity: smoothstep(remainingMs / EXPIRY_FADE_MS) }
+/** Shows the majority that elected a leader or confirmed its latest read, until that count expires. */
+function showLatestMajority(facts: readonly RecentFact[]): ShownAnswers {
+  const majority = findLatestMajority(facts)
+  if (majority === null) return NO_ANSWERS
+  const lifetimeMs = MARK_DURATION_MS.tally
+  const remainingMs = lifetimeMs - majority.ageMs
+  if (remainingMs > 0) return { answers: majority.answers, opacity: smoothstep(remainingMs / EXPIRY_FADE_MS) }
   const expiredForMs = -remainingMs
   return { answers: null, opacity: smoothstep(expiredForMs / EXPIRY_FADE_MS) }
 }
@@ -103,7 +111,7 @@ function fadeBetween(previous: ShownAnswers, current: ShownAnswers, change: Rece
   if (previous.answers === null && current.answers === null) return current
   const { fact, transition } = change
   // After a membership change, hide the old count at once: fading it would show old votes against the new
-  // majority. With nothing to fade out, the new status has the whole transition to fade in.
+  // majority. With nothing to fade out, the new label has the whole transition to fade in.
   if (previous.answers === null || fact.kind === 'ConfigurationAppended')
     return { ...current, opacity: smoothstep(transition) }
   if (transition < 0.5) return { ...previous, opacity: previous.opacity * smoothstep(1 - 2 * transition) }
