@@ -93,7 +93,7 @@ interface Props {
   readonly endAction: LessonEndAction | null
   /** The answers submitted so far. They are shown at their steps, and scored in the summary. */
   readonly answers?: LessonAnswers
-  /** Called when a graded question that is not in `answers` is answered. Options are in authored order. */
+  /** Called when a graded question that is not in `answers` is answered. `chosen` ignores any shuffling. */
   readonly onAnswer?: (questionId: string, chosen: readonly number[]) => void
   /** A sentence to show when the lesson opens, along with those of `describeLessonLinkChanges`. */
   readonly notice?: string
@@ -132,8 +132,8 @@ export function LessonPage(props: Props) {
 
 /** Returns the 1-based step to start at: the requested one or, if homework still locks that, the last unlocked one. */
 function findFirstStep({ lesson, mode, answers, initialStep }: Props): number {
-  const { lastOpenIndex } = getPermissions(mode, { lesson, index: 0 }, answers)
-  return Math.min(initialStep, lastOpenIndex + 1)
+  const { lastOpenIndex: lastUnlockedIndex } = getPermissions(mode, { lesson, index: 0 }, answers)
+  return Math.min(initialStep, lastUnlockedIndex + 1)
 }
 
 /** Enforces the permissions, reports steps and answers to the caller, and shows the view for the display mode. */
@@ -155,8 +155,13 @@ function ActiveLesson(props: ActiveLessonProps) {
     return () => endComparison()
   }, [])
   const permissions = useEnforcedPermissions(props.mode, props.answers)
-  // Do not report a detour's steps, or a locked step from which the lesson is about to be sent back.
-  const shouldReportStep = index >= 0 && index <= permissions.lastAllowedIndex && !isDetour
+  const hasLessonStarted = index >= 0
+  // `lastOpenIndex` limits jumps. Next may lead one step further, to `lastAllowedIndex`. From any later step, the
+  // lesson is about to be sent back.
+  const isStepAllowed = index <= permissions.lastAllowedIndex
+  const shouldReportStep = hasLessonStarted && isStepAllowed && !isDetour
+  // Only homework forbids present mode.
+  const isHomework = !permissions.canPresent
   useFocusRecovery()
   useLessonAnswers(props.answers, props.onAnswer)
   useEffect(() => {
@@ -164,11 +169,7 @@ function ActiveLesson(props: ActiveLessonProps) {
   }, [onStepChange, index, stepCount, address, shouldReportStep])
   return (
     <WithServerNames>
-      <DisplayModeRouter
-        endAction={endAction}
-        onExplore={props.onExplore}
-        isHomework={!permissions.canPresent}
-      >
+      <DisplayModeRouter endAction={endAction} onExplore={props.onExplore} isHomework={isHomework}>
         <LessonView {...props} endAction={endAction} permissions={permissions} />
       </DisplayModeRouter>
     </WithServerNames>
@@ -288,7 +289,8 @@ function LessonTools({ permissions, onExplore }: Pick<LessonViewProps, 'permissi
 function useOpenAction(onExplore: (scenario: Scenario) => void): OpenAction | null {
   const run = useRun()
   const step = useCurrentStep()
-  if (step?.scene !== null)
+  const showsCluster = step === undefined || step.scene !== null
+  if (showsCluster)
     return {
       label: t('Open in simulator'),
       onSelect: () => onExplore({ ...getScenarioForExport(run), steps: [] }),
@@ -301,13 +303,14 @@ function useOpenAction(onExplore: (scenario: Scenario) => void): OpenAction | nu
 /** The step's picture, with `children` beside it. */
 function PictureLayout({ canUseTools, children }: { canUseTools: boolean; children: ReactNode }) {
   const step = useCurrentStep()
+  const showsCluster = step === undefined || step.scene !== null
   return (
     <main className="lesson-main">
       <LessonLayout
         isLesson
         footer={step?.shows.includes('timeline') && <LessonTimeline canSeek={canUseTools} />}
       >
-        {step?.scene !== null && canUseTools && <DebuggerPane />}
+        {showsCluster && canUseTools && <DebuggerPane />}
         {children}
       </LessonLayout>
       <LazyScreenReaderAnnouncer />
@@ -344,7 +347,7 @@ function ExperimentLayout({ source, children }: { source: string; children: Reac
 function ShareDialogIfOpen({ lesson }: { lesson: Lesson }) {
   const isOpen = useUiState(({ dialog }) => dialog === 'shareLesson')
   // During a detour, share the step of the lesson from which the detour started.
-  const index = useLessonState((state) => (state.detourFrom ?? state).index)
+  const index = useLessonState((state) => state.detourFrom?.index ?? state.index)
   if (!isOpen) return null
   return (
     <ToastErrorBoundary onError={closeDialog}>
@@ -357,8 +360,8 @@ function ShareDialogIfOpen({ lesson }: { lesson: Lesson }) {
 function useLessonRun(lesson: Lesson, initialStep: number, mayOpenTitleSlide: boolean): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   useEffect(() => {
-    // Pass a copy, because `startLesson` would treat the scene itself as already open. With a copy, it opens the
-    // scene at the step's position, so the first state that the worker sends is that of the step, not of time zero.
+    // `startLesson` skips opening a scene if the run already holds that very object, so give the run a copy. The scene
+    // is then opened at the step's position, and the worker's first state is that of the step, not of time zero.
     const lessonRun = new Run({ ...(listScenes(lesson)[0] ?? DEFAULT_SCENARIO) })
     pausePlayback(lessonRun)
     void startLesson(lessonRun, lesson, initialStep - 1)
@@ -366,6 +369,7 @@ function useLessonRun(lesson: Lesson, initialStep: number, mayOpenTitleSlide: bo
     getLessonStore(lessonRun).setState({
       isAtTitle: mayOpenTitleSlide && initialStep === 1 && (isPresenting() || hasCredits(lesson)),
     })
+    // Start the animation loop, which stays paused, and then the simulation's worker.
     lessonRun.player.start()
     lessonRun.start()
     setRun(lessonRun)

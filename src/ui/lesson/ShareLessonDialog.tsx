@@ -46,20 +46,23 @@ import { SpeakerNotesWarning } from '../sharing/LocalLinkNotice.tsx'
 import { PageAddressField } from '../sharing/PageAddressField.tsx'
 import { WebPageSection } from '../sharing/WebPageSection.tsx'
 
+/**
+ * The lesson's ID in an app link, which opens it in any browser. It is `null` if the lesson is too long for a link,
+ * and `undefined` while the lesson is still being encoded.
+ */
+type LinkId = string | null | undefined
+
 interface Props {
   readonly title: string
-  /**
-   * The ID that opens the lesson in any browser, without its images. It is `null` if the lesson is too long for a
-   * link, and undefined until that is known.
-   */
-  readonly link: string | null | undefined
+  /** The ID for an app link to the lesson without its images. */
+  readonly linkId: LinkId
   /** Returns the ID that opens the lesson in this browser, with its speaker notes. */
   readonly getLocalId: () => string
   /** Whether the lesson is the user's own, so that `getLocalId` returns the ID of a saved lesson. */
   readonly isOwn: boolean
-  /** The IDs by which to look up the lesson's hosted page. A lesson that has not been saved has no `savedId`. */
-  readonly ids: Parameters<typeof findHostedPage>[0]
-  /** The step (page of the lesson) that is shown, if it is not the first. The link can start there. */
+  /** What `findHostedPage` looks up: the lesson's ID and, if it is saved in this browser, its ID there. */
+  readonly hostedPageKey: { readonly id: string; readonly savedId?: string | undefined }
+  /** The lesson's step that is shown, if it is not the first. The link can start there. */
   readonly position?: LessonPosition | undefined
   /** Whether "Start at this step" is checked at first for a page link. For an app link, it never is. */
   readonly prefersStep?: boolean
@@ -72,12 +75,12 @@ interface Props {
 /** Offers a lesson as a link, as a web page, as slides, as an embed and, unless it is built in, as a file. */
 export function ShareLessonDialog(props: Props) {
   const { text, mistake } = props
-  // Close the dialog when the user navigates, because the next page may not render it.
+  // Close the dialog when the user navigates, because the next view may not render it.
   useEffect(() => onNavigation(closeDialog), [])
   const appLink = useAppLink(props)
   // Render again whenever the result of `findHostedPage` may have changed.
   useStore(hostedPagesStore)
-  const page = findHostedPage(props.ids)
+  const page = findHostedPage(props.hostedPageKey)
   const linkDescription = page === null ? describeAppLink(appLink) : describePageLink(page)
   const fileNotice = hasNotes(text)
     ? t(/* id: lessonFileHasNotes */ '“Save to file” includes your speaker notes.')
@@ -107,7 +110,7 @@ const describePageLink = (page: HostedPage): string =>
       )
     : t(/* id: linkOpensHostedPage */ 'The link opens this lesson’s web page.')
 
-/** Whether the user typed in the hosted page's address. Otherwise, the hosted page is the one that is running. */
+/** Whether the user typed in the hosted page's address. If not, this browser tab is itself showing the hosted page. */
 const hasEnteredAddress = (page: HostedPage): boolean => page.address !== location.href
 
 function WaysToShare(props: Props & { readonly appLink: AppLink; readonly page: HostedPage | null }) {
@@ -115,8 +118,10 @@ function WaysToShare(props: Props & { readonly appLink: AppLink; readonly page: 
   const { url, lacksImages } = appLink
   // Saving a web page is the main button if the app link cannot hold the lesson, or the hosted page may be outdated.
   const shouldSavePage = page === null ? url === null || lacksImages : page.warning !== ''
-  const isLocal = useLinkReach().kind === 'local'
-  const canEmbedAppLink = url !== null && !lacksImages && !isLocal && hasCompactPlayer()
+  const isAppLinkComplete = url !== null && !lacksImages
+  const worksOnlyOnThisComputer = useLinkReach().kind === 'local'
+  // The compact player is `embed.html`, which a single-file copy of the app lacks.
+  const embedsAppLinkWell = isAppLinkComplete && !worksOnlyOnThisComputer && hasCompactPlayer()
   const copyVariant = shouldSavePage ? 'plain' : 'primary'
   const saveButton = <SaveButton text={text} variant="plain" />
 
@@ -129,14 +134,15 @@ function WaysToShare(props: Props & { readonly appLink: AppLink; readonly page: 
       )
     if (url === null) return <div className="button-row">{saveButton}</div>
     return (
-      <AppLinkField link={appLink} position={position} copyVariant={copyVariant}>
+      <AppLinkField appLink={appLink} position={position} copyVariant={copyVariant}>
         {saveButton}
       </AppLinkField>
     )
   }
 
+  /** Embeds the app link, unless that works poorly and there is a hosted page to embed instead. */
   function renderEmbedSection(): ReactNode {
-    if (page !== null && !canEmbedAppLink)
+    if (page !== null && !embedsAppLinkWell)
       return <EmbedSection source={{ pageUrl: buildPageUrl(page, null) }} title={title} />
     if (!appLink.id) return null
     return <EmbedSection source={{ fragment: lessonUrlFragment(appLink.id), lacksImages }} title={title} />
@@ -164,19 +170,19 @@ interface LinkFieldProps extends Pick<Props, 'position'> {
 
 /** The link that opens a lesson in the app. */
 function AppLinkField({
-  link,
+  appLink,
   position,
   copyVariant,
   children,
-}: LinkFieldProps & { readonly link: AppLink }) {
+}: LinkFieldProps & { readonly appLink: AppLink }) {
   const [startsAtStep, setStartsAtStep] = useState(false)
   const step = position && startsAtStep ? getStepAddress(position.lesson, position.index) : undefined
-  const url = link.id ? buildPublicUrl(lessonUrlFragment(link.id, step)) : undefined
+  const url = appLink.id ? buildPublicUrl(lessonUrlFragment(appLink.id, step)) : undefined
   const stepChoice = position && <StepChoice isChecked={startsAtStep} onChange={setStartsAtStep} />
   return (
     <LinkField url={url} detail={stepChoice}>
       <Button variant={copyVariant} disabled={url === undefined} onClick={() => void copyLink(url ?? '')}>
-        <Link aria-hidden="true" /> {link.lacksImages ? t('Copy link without images') : t('Copy link')}
+        <Link aria-hidden="true" /> {appLink.lacksImages ? t('Copy link without images') : t('Copy link')}
       </Button>
       {children}
     </LinkField>
@@ -207,6 +213,8 @@ function PageLinkField({ page, position, prefersStep, copyVariant, children }: P
   const step = position === undefined ? null : findPageStep(page, position.lesson, position.index)
   const url = buildPageUrl(page, startsAtStep ? step : null)
   const stepChoice = step !== null && <StepChoice isChecked={startsAtStep} onChange={setStartsAtStep} />
+  // Some file hosts do not serve an HTML file as a working web page.
+  const needsHostAdvice = hasEnteredAddress(page) && mayNotRunPage(page.address)
   const notices = (
     <>
       {page.warning !== '' && (
@@ -214,7 +222,7 @@ function PageLinkField({ page, position, prefersStep, copyVariant, children }: P
           {page.warning}
         </p>
       )}
-      {hasEnteredAddress(page) && mayNotRunPage(page.address) && (
+      {needsHostAdvice && (
         <p className="notice" role="status">
           {FILE_HOST_ADVICE}
         </p>
@@ -242,11 +250,11 @@ function LessonWebPageSection({
   title,
   getLocalId,
   isOwn,
-  ids,
+  hostedPageKey,
   text,
   isPreferred,
 }: Props & { readonly isPreferred: boolean }) {
-  const address = ids.savedId === undefined ? '' : loadPageAddress(ids.savedId)
+  const address = hostedPageKey.savedId === undefined ? '' : loadPageAddress(hostedPageKey.savedId)
   // After the user saves a new page, the hosted one stays as it was, with any speaker notes, until they upload it.
   const [needsUpload, setNeedsUpload] = useState(false)
   const [replacesNotes, setReplacesNotes] = useState(false)
@@ -258,7 +266,7 @@ function LessonWebPageSection({
   const recordPage = async ({ includesNotes }: { includesNotes: boolean }) => {
     if (!isOwn || text === undefined) return
     setNeedsUpload(address !== '')
-    if (findHostedPage(ids)?.hasNotes) setReplacesNotes(true)
+    if (findHostedPage(hostedPageKey)?.hasNotes) setReplacesNotes(true)
     const savedId = getLocalId()
     const lesson = await loadLesson(savedId)
     // A string is an error message.
@@ -319,10 +327,10 @@ export function ShareLoadedLessonDialog({
   return (
     <ShareLessonDialog
       title={title}
-      link={hasLink(lesson) ? id : null}
+      linkId={hasLink(lesson) ? id : null}
       getLocalId={() => savedId ?? id}
       isOwn={savedId !== undefined}
-      ids={lesson}
+      hostedPageKey={lesson}
       position={index > 0 ? { lesson, index } : undefined}
       prefersStep
       text={savedId === undefined ? linkedText : findSavedLesson(savedId)?.text}
@@ -331,27 +339,24 @@ export function ShareLoadedLessonDialog({
 }
 
 /** Returns the Markdown in a lesson's link, once it has been decoded. Shows a toast if the decoder fails to load. */
-function useLinkedText(link: string | null): string | undefined {
+function useLinkedText(linkId: string | null): string | undefined {
   const [text, setText] = useState<string>()
   useEffect(() => {
-    if (link === null) return
+    if (linkId === null) return
     const loading = import('#services/lessons/lesson-links.ts').then(({ loadLessonText }) =>
-      loadLessonText(link),
+      loadLessonText(linkId),
     )
     void trackWork(loading).then(
       (lessonOrError) => typeof lessonOrError !== 'string' && setText(lessonOrError.text),
       notifyChunkLoadError,
     )
-  }, [link])
+  }, [linkId])
   return text
 }
 
 interface AppLink {
-  /**
-   * The lesson's ID in the link. Like `url`, it is `null` if the lesson is too long, and undefined until that is
-   * known.
-   */
-  readonly id: string | null | undefined
+  readonly id: LinkId
+  /** `null` or `undefined` whenever `id` is. */
   readonly url: string | null | undefined
   /** Whether the lesson has images that do not fit in the link. */
   readonly lacksImages: boolean
@@ -360,14 +365,15 @@ interface AppLink {
 }
 
 /** Returns the link to offer, which has the lesson's images if they fit. */
-function useAppLink({ link, text = '' }: Props): AppLink {
+function useAppLink({ linkId: idWithoutImages, text = '' }: Props): AppLink {
   const reach = useLinkReach()
-  const linkWithImages = useLinkWithImages(text)
-  const id = linkWithImages === null ? link : linkWithImages
+  const idWithImages = useLinkIdWithImages(text)
+  const id = idWithImages === null ? idWithoutImages : idWithImages
   return {
     id,
     url: id && buildPublicUrl(lessonUrlFragment(id)),
-    lacksImages: linkWithImages === null && listImageIds(text).length > 0,
+    lacksImages: idWithImages === null && listImageIds(text).length > 0,
+    // A link never contains notes, but it may lead to an uploaded copy of the app that does.
     omitsNotes: hasNotes(text) && !linkRevealsNotes(reach),
   }
 }
@@ -376,19 +382,19 @@ function useAppLink({ link, text = '' }: Props): AppLink {
  * Returns the ID that holds a lesson with its images. It is `null` if the lesson has none or they do not fit, and
  * undefined until that is known.
  */
-function useLinkWithImages(text: string): string | null | undefined {
+function useLinkIdWithImages(text: string): string | null | undefined {
   const hasImages = listImageIds(text).length > 0
-  const [encoded, setEncoded] = useState<{ readonly text: string; readonly link: string | null }>()
+  const [encoded, setEncoded] = useState<{ readonly text: string; readonly id: string | null }>()
   useEffect(() => {
     if (!hasImages) return
     const encode = async () => {
       const { encodeLessonLink } = await import('#services/lessons/lesson-links.ts')
       return encodeLessonLink(await embedStoredImages(removeSpeakerNotes(text)))
     }
-    void trackWork(encode().catch(() => null)).then((link) => setEncoded({ text, link }))
+    void trackWork(encode().catch(() => null)).then((id) => setEncoded({ text, id }))
   }, [text, hasImages])
   if (!hasImages) return null
-  return encoded?.text === text ? encoded.link : undefined
+  return encoded?.text === text ? encoded.id : undefined
 }
 
 function describeAppLink({ url, lacksImages, omitsNotes }: AppLink): string {

@@ -1,5 +1,5 @@
 // Homework restricts what a student may do in a lesson. Hiding buttons is not enough for that, so this file also
-// leaves present mode, closes dialogs and returns from locked steps (pages).
+// leaves present mode, closes dialogs and sends the student back from a step (page) that is still locked.
 
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
@@ -10,8 +10,11 @@ import { useIsDetour, useLessonState } from '../hooks/use-lesson-state.ts'
 import { getPermissions, type LessonMode, type LessonPermissions } from './lesson-mode.ts'
 
 /**
- * Returns what the user may do at the current step, and ends whatever they may not. During a detour (a side trip
- * through another scenario's steps), the permissions of the step that it left apply, but no step is locked.
+ * Returns what the user may do at the current step, and enforces it. Two limits lock steps: the user can jump as far as
+ * `lastOpenIndex`, and Next can lead to `lastAllowedIndex`, which may be one step further.
+ *
+ * A *detour* is a side trip through another scenario's steps. It has the permissions of the step where it began, but
+ * none of its own steps is locked.
  */
 export function useEnforcedPermissions(
   mode: LessonMode,
@@ -30,7 +33,7 @@ export function useEnforcedPermissions(
     if (mustStopPresenting) stopPresenting()
   }, [mustStopPresenting])
   useLayoutEffect(() => {
-    // A tool's dialog, such as Ask, would otherwise stay open from an earlier step that allowed it.
+    // Tools let the user inspect the run. A tool's dialog must not stay open from an earlier step that allowed it.
     if (!canUseTools) closeDialog()
   }, [canUseTools])
   useStepLimit(canSkipQuestions || isDetour ? null : lastAllowedIndex)
@@ -38,8 +41,8 @@ export function useEnforcedPermissions(
 }
 
 /**
- * Sends the lesson back if it has passed the last allowed step, or has been finished before its last step. That can
- * happen because Next and Finish continue from wherever playback is in the simulation.
+ * Sends the lesson back if it has passed the last allowed step, or has been finished before its last step. Next and
+ * Finish continue from playback's position in the simulation, which may already be past the steps in between.
  * @param lastAllowedIndex It is `null` if there is no limit.
  */
 function useStepLimit(lastAllowedIndex: number | null): void {

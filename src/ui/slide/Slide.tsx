@@ -9,7 +9,7 @@ import { useShallow } from 'zustand/react/shallow'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getStepSources, isPredictionStep } from '#services/lesson-player/current-step.ts'
-import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
+import { getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { chooseAnswer, hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { useCloseUp } from '../close-up/use-close-up.ts'
 import { getSlideFontSize } from '../cluster/ring/layout/ring-layout.ts'
@@ -63,7 +63,12 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
   const step = useCurrentStep()
   const { words, possibleWords } = useSlideText()
   const isAsking = useLessonState(hasUnrevealedAnswer)
-  const isPlaying = useLessonState(({ isAnimating, attempt }) => isAnimating || attempt?.phase === 'showing')
+  const isSimulationPlaying = useLessonState(({ isAnimating: isPlayingToStep, attempt }) => {
+    const isPlayingSolution = attempt?.phase === 'showing'
+    return isPlayingToStep || isPlayingSolution
+  })
+  // Which panes the picture has, such as `ring` for only the diagram of the cluster.
+  const panes = usePictureSubject({ isSlide: true })
   const reportClick = ({ target }: PointerEvent) => {
     if (pictureBox.current?.contains(target as Node)) return
     onPartClick?.(titleBox.current?.contains(target as Node) ? 'title' : 'text')
@@ -74,7 +79,7 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
       ref={box}
       style={{ '--presentation-font-size': `${fontSize}px` } as CSSProperties}
       data-has-step={step !== undefined || undefined}
-      data-animating={isPlaying || undefined}
+      data-animating={isSimulationPlaying || undefined}
       data-asking={isAsking || undefined}
       data-title-only={(!replacement && step && hasOnlyTitle(step)) || undefined}
       onPointerUp={reportClick}
@@ -96,14 +101,14 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
           </div>
           {replacement ? <Replacement>{replacement.text}</Replacement> : <Caption {...words} />}
         </section>
-        <div className="slide-picture" ref={pictureBox} data-subject={usePictureSubject(true)}>
+        <div className="slide-picture" ref={pictureBox} data-subject={panes}>
           {picture ?? <Picture fontSize={fontSize} onPartClick={onPartClick} />}
           {children}
         </div>
         {/* Invisible captions reserve space for the longest text, so that the picture never moves within a step. */}
-        {possibleWords.map((text, i) => (
+        {possibleWords.map((reservedWords, i) => (
           <div key={i} className="slide-spacer" aria-hidden="true">
-            <Caption {...text} />
+            <Caption {...reservedWords} />
           </div>
         ))}
         {/* Screen readers get the slide's number from the presenter's controls or the editor's list instead. */}
@@ -123,40 +128,52 @@ const hasOnlyTitle = (step: LessonStep): boolean =>
  * that the slide can reserve space for both.
  */
 function useSlideText(): { words: SlideText; possibleWords: readonly SlideText[] } {
-  const { lesson, index, chosenAnswers, electionForecasts, isAnimating, showsExplanation } = useLessonState(
-    useShallow(
-      ({ lesson, index, chosenAnswers, electionForecasts, isAnimating, isAnswerRevealed, attempt }) => ({
-        ...{ lesson, index, chosenAnswers, electionForecasts, isAnimating },
-        // A goal is a question that the user answers by acting on the cluster, in an `attempt`. Its explanation waits
-        // until the goal is reached or the solution has finished playing.
-        showsExplanation:
-          isAnswerRevealed && (attempt === null || ['reached', 'shown'].includes(attempt.phase)),
-      }),
-    ),
-  )
-  const { playing, unanswered, answered } = useMemo(() => {
+  const { lesson, index, chosenAnswers, electionForecasts, isPlayingToStep, showsExplanation } =
+    useLessonState(
+      useShallow((state) => ({
+        lesson: state.lesson,
+        index: state.index,
+        chosenAnswers: state.chosenAnswers,
+        // The simulated results that answer a "Who can win?" question.
+        electionForecasts: state.electionForecasts,
+        isPlayingToStep: state.isAnimating,
+        showsExplanation: shouldShowExplanation(state),
+      })),
+    )
+  const { whilePlaying, unanswered, answered } = useMemo(() => {
     const state = { lesson, index, chosenAnswers, electionForecasts }
     return {
-      playing: getSlideText({ ...state, isAnimating: true }),
+      whilePlaying: getSlideText({ ...state, isAnimating: true }),
       unanswered: getSlideText(state),
       answered: getSlideText({ ...state, isAnswerRevealed: true }),
     }
   }, [lesson, index, chosenAnswers, electionForecasts])
   if (!getCurrentStep({ lesson, index })?.question) return { words: unanswered, possibleWords: [unanswered] }
   const possibleWords = [unanswered, answered]
-  if (isAnimating) return { words: playing, possibleWords }
+  if (isPlayingToStep) return { words: whilePlaying, possibleWords }
   return { words: showsExplanation ? answered : unanswered, possibleWords }
+}
+
+/** Whether to explain the answer. If the question sets a goal for the cluster, wait until the `attempt` is over. */
+function shouldShowExplanation({ isAnswerRevealed, attempt }: LessonState): boolean {
+  if (!isAnswerRevealed) return false
+  if (attempt === null) return true
+  const hasSolutionPlayed = attempt.phase === 'shown'
+  return attempt.phase === 'reached' || hasSolutionPlayed
 }
 
 function Picture({ fontSize, onPartClick }: Pick<Props, 'onPartClick'> & { readonly fontSize: number }) {
   const step = useCurrentStep()
-  // Raft's rules normally go beside the cluster. A close-up, such as a figure of the paper, needs that width.
-  const hasRules = useCloseUp().ring === undefined
+  // A close-up, such as a figure of the paper, can replace the diagram of the cluster (the ring). It then also needs
+  // the space beside the diagram, where Raft's rules normally go.
+  const { ring: closeUpInPlaceOfRing } = useCloseUp()
+  const hasRules = closeUpInPlaceOfRing === undefined
   if (step?.experiment !== undefined)
     return <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
   // A step without a scene has no simulation. Its title is already in the slide's heading.
   if (step?.scene === null)
     return <TextSlide key={step.id} step={{ ...step, title: '' }} onPartClick={onPartClick} />
+  // `isLesson={false}` lets the presenter edit the cluster freely, not only as the step allows.
   return (
     <>
       <StepPicture isLesson={false} minFontSize={fontSize} hasAudience />
@@ -165,7 +182,7 @@ function Picture({ fontSize, onPartClick }: Pick<Props, 'onPartClick'> & { reado
   )
 }
 
-/** Replacement text shrinks to no less than this fraction of its size, which is just above the smallest font size. */
+/** Replacement text shrinks to no less than this fraction of its normal size. */
 const MIN_TEXT_SCALE = 0.85
 
 function Replacement({ children }: { readonly children: ReactNode }) {
@@ -221,6 +238,7 @@ function Option({ text, isCorrect, answer }: SlideOption) {
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
   const canBeWrong = useLessonState((state) => {
     const question = getCurrentStep(state)?.question
+    // A prediction is an ungraded guess, so it is never marked as wrong.
     const hasNoRightAnswer = question?.kind === 'choice' && question.right === null
     return !isPredictionStep(state) && !hasNoRightAnswer
   })

@@ -1,6 +1,9 @@
 // Decides which words go where when a step (one page of a lesson) is shown as a slide. A step with a question goes
 // through three states, each with its own words: the simulation plays up to the question, the question is open, and the
 // answer is revealed.
+//
+// Besides multiple `choice`, a question can ask the user to pick `servers`, to say which servers can win an election
+// (`winners`), to `decide` in a server's place, or to steer the cluster to a `goal`.
 
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import { findNextDecision } from '#analysis/decisions/next-decision.ts'
@@ -61,7 +64,9 @@ export function getSlideText(state: SlideState): SlideText {
   if (step === undefined) return NO_TEXT
   const { lesson, index, isAnswerRevealed = false } = state
   const { question } = step
-  const [body, text] = isTextStep(step) ? [step.text, ''] : ['', step.text]
+  // The step's text goes either in place of the picture (`body`) or below it (`text`).
+  const body = isTextStep(step) ? step.text : ''
+  const text = isTextStep(step) ? '' : step.text
   const position = formatPosition(lesson, step, index)
   if (question === null) {
     const [title, remainder] = step.title === '' ? splitOffTitle(text) : [step.title, text]
@@ -107,16 +112,18 @@ function revealOptions(
 
 /**
  * Splits an explanation into the title of the answer's slide and the text below. The title is normally the first
- * sentence. But a step that is included from another lesson (its `origin`) can be given a new title, which is then
- * used. In that case, the first sentence stays in the text, unless it only repeats the original title.
+ * sentence. But if the step is included from another lesson (its `origin`) under a new title, that title is used.
  */
 function splitExplanation(
   explanation: string,
   { title, origin }: LessonStep,
 ): [title: string, remainder: string] {
-  const [first, remainder] = splitOffTitle(explanation)
-  if (origin === undefined || title === '' || title === origin.step.title) return [first, remainder]
-  return [title, first === origin.step.title ? remainder : explanation]
+  const [firstSentence, remainder] = splitOffTitle(explanation)
+  const originalTitle = origin?.step.title
+  const isRetitled = origin !== undefined && title !== '' && title !== originalTitle
+  if (!isRetitled) return [firstSentence, remainder]
+  const repeatsOriginalTitle = firstSentence === originalTitle
+  return [title, repeatsOriginalTitle ? remainder : explanation]
 }
 
 /** Lists the options of an open question. A `decide` question has none here, because its picture offers them. */

@@ -43,7 +43,7 @@ import './workbench.css'
 interface Props {
   readonly className?: string
   readonly header: ReactNode
-  /** A strip of text between the header and the picture. */
+  /** A strip of text between the header and the ring. */
   readonly note?: ReactNode
   readonly ring: ReactNode
   /** The bar of actions below the logs. */
@@ -76,17 +76,19 @@ export function Workbench(props: Props) {
   const { className = '', header, note, sideTabs, prompt } = props
   const isSmallScreen = useIsSmallScreen()
   const run = useRun()
-  const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
+  const isDebuggerRequested = useStore(debuggerVisibilityStore, (visibility) =>
+    isDebuggerOpen(run, visibility),
+  )
   const hasSideDialog = useHasSideDialog()
   const hasCauses = useHasCauses()
   const isSideInUse = !isSmallScreen && (hasSideDialog || hasCauses)
-  const layout = hasDebugger || isSideInUse ? undefined : props.layout
-  const { hasLogs, hasTimeline } = useOpenPanes(hasDebugger, layout?.bindings)
+  const layout = isDebuggerRequested || isSideInUse ? undefined : props.layout
+  const { hasLogs, hasTimeline } = usePanesAndShortcuts(isDebuggerRequested, layout?.bindings)
   useOpenDebuggerAtBreakpoint()
-  const debuggerState = useDebuggerState(hasDebugger)
-  const showsDebugger = debuggerState.kind === 'shown'
+  const debuggerState = useDebuggerState(isDebuggerRequested)
+  const isDebuggerReady = debuggerState.kind === 'shown'
   const sizes = useSizeVariables()
-  const showsPromptBesideCaption = !isSmallScreen && !hasDebugger && !hasSideDialog
+  const showsPromptBesideCaption = !isSmallScreen && !isDebuggerRequested && !hasSideDialog
   const parts: WorkbenchParts = {
     ring: <div className="app-ring">{props.ring}</div>,
     logs: (hasLogs || isSmallScreen) && <Logs />,
@@ -97,23 +99,23 @@ export function Workbench(props: Props) {
         {showsPromptBesideCaption && prompt}
       </div>
     ),
-    // The editable clock waits for the debugger to load, because the new layout remounts the bar, which would cancel an
-    // edit in progress.
+    // With the debugger, the playback bar has a clock into which a time can be typed. Show it only once the debugger
+    // has loaded, because switching to the debugger's layout remounts the bar and would cancel the typing.
     playback: (
-      <Playback hasClock={showsDebugger}>
-        {(hasDebugger || hasTimeline) && <TimelineToggle isOpen={hasTimeline} />}
+      <Playback hasClock={isDebuggerReady}>
+        {(isDebuggerRequested || hasTimeline) && <TimelineToggle isOpen={hasTimeline} />}
       </Playback>
     ),
     timeline: hasTimeline && <div className="workbench-timeline">{props.timeline}</div>,
   }
   return (
-    <DebuggerOpenContext value={hasDebugger}>
+    <DebuggerOpenContext value={isDebuggerRequested}>
       <div
         className={`workbench ${className}`}
         style={sizes}
-        data-debugger={hasDebugger || undefined}
+        data-debugger={isDebuggerRequested || undefined}
         data-timeline={hasTimeline || undefined}
-        aria-busy={hasDebugger && !showsDebugger}
+        aria-busy={isDebuggerRequested && !isDebuggerReady}
       >
         {header}
         {!isSmallScreen && <div>{note}</div>}
@@ -168,7 +170,7 @@ function renderPanes({ parts, layout, debuggerState, sideTabs }: MainAreaProps):
   if (debuggerState.kind === 'shown')
     return <debuggerState.module.DebuggerPanes parts={parts} sideTabs={sideTabs} />
   if (debuggerState.kind === 'restoring') return null
-  if (layout === undefined) return <PictureLayout parts={parts} />
+  if (layout === undefined) return <DefaultLayout parts={parts} />
   return (
     <div className="workbench-center">
       {layout.render(parts)}
@@ -178,7 +180,7 @@ function renderPanes({ parts, layout, debuggerState, sideTabs }: MainAreaProps):
 }
 
 /** The layout of a large screen while the debugger is closed. */
-function PictureLayout({ parts }: { parts: WorkbenchParts }) {
+function DefaultLayout({ parts }: { parts: WorkbenchParts }) {
   const { ring, logs, actions, caption, playback, timeline } = parts
   const hasCauses = useHasCauses()
   const hasSideDialog = useHasSideDialog()
@@ -214,6 +216,7 @@ function FirstScreen({ parts, prompt }: { parts: WorkbenchParts; prompt: ReactNo
   )
 }
 
+/** The servers' logs or, while the user is asked to decide in a server's place, the board for that decision. */
 const Logs = () => (
   <div className="workbench-logs">
     <PanelErrorBoundary name={t('The log view')}>
@@ -263,18 +266,25 @@ function useSizeVariables(): CSSProperties {
  * Returns which panes are open, and installs the page's keyboard shortcuts, including those that toggle the panes.
  * @param layoutBindings The command handlers of a custom layout, which take precedence.
  */
-function useOpenPanes(hasDebugger: boolean, layoutBindings: readonly ViewCommandHandler[] = []) {
+function usePanesAndShortcuts(
+  isDebuggerRequested: boolean,
+  layoutBindings: readonly ViewCommandHandler[] = [],
+) {
   const run = useRun()
   const isSmallScreen = useIsSmallScreen()
+  // The ID of the logs' pane is `state`, and that of the debugger's pane is `side`.
   const hasLogs = useStore(paneStore, ({ state }) => state.isOpen ?? true)
   const hasTimeline = useStore(paneStore, ({ timeline }) => timeline.isOpen ?? false)
   const toggleLogs = { id: 'pane.state', run: () => updatePane('state', { isOpen: !hasLogs }) } as const
   useKeyboardCommands({
     bindings: [
       ...layoutBindings,
-      ...(hasDebugger ? SINGLE_EVENT_BINDINGS : []),
+      ...(isDebuggerRequested ? SINGLE_EVENT_BINDINGS : []),
       ...(isSmallScreen ? [] : [toggleLogs]),
-      { id: 'pane.side', run: () => (hasDebugger ? setDebuggerOpen(run, false) : openAndScrollToDebugger()) },
+      {
+        id: 'pane.side',
+        run: () => (isDebuggerRequested ? setDebuggerOpen(run, false) : openAndScrollToDebugger()),
+      },
       { id: 'pane.timeline', run: () => updatePane('timeline', { isOpen: !hasTimeline }) },
       {
         id: 'time.goTo',
@@ -293,6 +303,7 @@ function useOpenPanes(hasDebugger: boolean, layoutBindings: readonly ViewCommand
 /** Opens the debugger's Algorithm tab whenever playback stops at a breakpoint on one of Raft's rules. */
 function useOpenDebuggerAtBreakpoint(): void {
   const run = useRun()
+  // `ruleStop` is set while playback is stopped at a rule.
   const breakpointHit = useRunState(({ ruleStop }) => (ruleStop?.isBreakpoint ? ruleStop : null))
   useLayoutEffect(() => {
     if (breakpointHit === null) return

@@ -13,12 +13,18 @@ import { FeatureSlot } from '../extensions/registry.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { PageWithSafety, type SidePanelTabs } from './SidePanel.tsx'
 
-/** The side panel's tabs in a simulation. */
+/**
+ * The side panel's tabs in a simulation. The UI state's `panel` holds the ID of either a tab or one of its sections
+ * (`parts`). Selecting a section opens its tab.
+ */
 export const SIMULATION_TABS: SidePanelTabs = [
   { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
   { id: 'events', label: t('Events'), Body: EventListPanel },
   { id: 'details', label: t('Inspect'), Body: InspectTab, parts: ['messages', 'ask', 'safety'] },
 ]
+
+/** The values of `panel` for the Inspect tab's views. The view of the selection shares the tab's own ID. */
+const INSPECT_VIEW = { selection: 'details', messages: 'messages', cluster: 'ask' } as const
 
 /**
  * A row of buttons that choose what to inspect, above the details of that choice: one server, one message, all messages
@@ -28,16 +34,20 @@ function InspectTab() {
   const run = useRun()
   const serverCount = useRunState(({ frame }) => frame?.servers.length ?? 0)
   const selection = useRunState((state) => state.selection)
-  // The section of this tab to show: `details` for the selection, `messages`, or `ask` or `safety` for the cluster.
   const panel = useUiState((state) => state.panel)
   // The selected server may not exist at the displayed position, for example before it joins the cluster.
   const isSelectionGone = selection?.kind === 'server' && selection.server > serverCount
-  const inspected = panel === 'details' && !isSelectionGone ? selection : null
-  const showsCluster = inspected === null && panel !== 'messages'
+  const inspected = panel === INSPECT_VIEW.selection && !isSelectionGone ? selection : null
+  const showsCluster = inspected === null && panel !== INSPECT_VIEW.messages
   return (
     <div className="inspect-tab">
       <fieldset className="inspect-subjects" aria-label={t('What to inspect')}>
-        <Button small variant="quiet" aria-pressed={showsCluster} onClick={() => selectSidePanelTab('ask')}>
+        <Button
+          small
+          variant="quiet"
+          aria-pressed={showsCluster}
+          onClick={() => selectSidePanelTab(INSPECT_VIEW.cluster)}
+        >
           {t('Cluster')}
         </Button>
         {Array.from({ length: serverCount }, (_, i) => serverId(i + 1)).map((server) => (
@@ -54,16 +64,17 @@ function InspectTab() {
         <Button
           small
           variant="quiet"
-          aria-pressed={panel === 'messages' || inspected?.kind === 'message'}
-          onClick={() => selectSidePanelTab('messages')}
+          aria-pressed={panel === INSPECT_VIEW.messages || inspected?.kind === 'message'}
+          onClick={() => selectSidePanelTab(INSPECT_VIEW.messages)}
         >
           {t('Messages')}
         </Button>
       </fieldset>
-      {panel === 'messages' && <MessageList />}
+      {panel === INSPECT_VIEW.messages && <MessageList />}
       {inspected?.kind === 'server' && <ServerPanel />}
       {inspected?.kind === 'message' && <MessagePanel />}
       {showsCluster && (
+        // One scrolling page, with the questions above the safety properties.
         <PageWithSafety safety={<SafetyPanel />}>
           <FeatureSlot name="clusterQuestions" />
         </PageWithSafety>

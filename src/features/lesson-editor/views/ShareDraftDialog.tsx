@@ -35,10 +35,10 @@ export function ShareDraftDialog() {
   return (
     <ShareLessonDialog
       title={peekLessonTitle(text)}
-      link={link}
+      linkId={link}
       getLocalId={saveWithPosition}
       isOwn
-      ids={{ id: link ?? '', savedId }}
+      hostedPageKey={{ id: link ?? '', savedId }}
       position={isPastFirstStep ? draft : undefined}
       text={text}
       mistake={

@@ -42,14 +42,16 @@ export function ViolationBanner() {
       </Button>
     </div>
   )
-  if (frame === null || (frame.end === null && frame.violation === null)) return mismatchBanner
-  if (!shouldShowViolation(frame, lessonState)) return mismatchBanner
-  // A violation that the settings allow, such as a stale read, does not stop playback. Its banner borrows the milder
-  // style of the replay mismatch warning.
+  if (frame === null) return mismatchBanner
+  const hasHalted = frame.end !== null
+  // Do not flash the banner while playback moves past a violation, as it does after the user chooses Continue.
+  const isPausedAtViolation = frame.violation !== null && !playing
+  const showsBanner = (hasHalted || isPausedAtViolation) && shouldShowViolation(frame, lessonState)
+  if (!showsBanner) return mismatchBanner
+  // Playback stops only for a property that Raft guarantees under the current settings. A violation that they allow,
+  // such as a stale read, borrows the milder style of the replay mismatch warning.
   const stopsPlayback = isHaltOrGuaranteeViolation(frame)
-  // Do not flash the banner while playback moves past a violation. That happens if the settings allow the violation,
-  // if the user has chosen to continue, or if a worse violation follows.
-  if (frame.end === null && playing) return mismatchBanner
+  const eventCountBeforeLastEvent = frame.eventCount - 1
   return (
     <div
       className={stopsPlayback ? 'run-end' : 'run-end replay-mismatch'}
@@ -58,7 +60,7 @@ export function ViolationBanner() {
       <p>
         {stopsPlayback && (
           <b>
-            {frame.end === null
+            {!hasHalted
               ? t(/* id: playbackStops */ 'Playback stops here.')
               : t(/* id: runStops */ 'The run stops here.')}
           </b>
@@ -66,7 +68,7 @@ export function ViolationBanner() {
         {joinSentences(...listBannerSentences(run, frame), replayMismatch ?? '')}
       </p>
       <div className="button-row failure-actions">
-        <Button small onClick={() => seekToEvent(run, frame.eventCount - 1)}>
+        <Button small onClick={() => seekToEvent(run, eventCountBeforeLastEvent)}>
           {t('Previous event')}
         </Button>
         {canUndo && (
@@ -74,7 +76,7 @@ export function ViolationBanner() {
             {t('Undo the last intervention')}
           </Button>
         )}
-        {frame.end === null && (
+        {!hasHalted && (
           <Button small onClick={() => resumePlayback(run)}>
             {t('Continue')}
           </Button>
@@ -98,8 +100,9 @@ function listBannerSentences(run: Run, frame: Frame): readonly string[] {
     const [summary, explanation] = describeSafetyViolation(violation)
     return [summary, cause ?? explanation]
   }
+  // `end.fact` records what halted the run. It is `null` if a failed safety check ended the run instead.
   if (end === null || end.fact === null) return []
-  // `end.fact` records what halted the run. It is 'Impossible' if one of the Raft code's own assertions failed.
+  // The fact is 'Impossible' if one of the Raft code's own assertions failed.
   // Passing `rule: null` leaves out the citation of the paper.
   const halt = formatEventSentenceAsText({ ...describeFact(end.fact), rule: null })
   return end.fact.kind === 'Impossible' && cause !== null ? [halt, cause] : [halt]

@@ -1,6 +1,6 @@
 // Draws one log entry in SVG: a rounded rectangle in its term's color, with its term and its command. The
-// text adapts to the size. The command goes below the term or, in a flat entry, beside it. If there is no
-// space for the command, only the term is shown.
+// text adapts to the size. The command goes below the term or, in a *flat* entry (one too low for two lines),
+// beside it. If there is no space for the command, only the term is shown.
 
 import { memo } from 'react'
 import { formatEntryTerm, termColor } from '../../components/format.ts'
@@ -15,7 +15,8 @@ import './scene.css'
  * - `committed`: known to be committed (solid)
  * - `skipped`: committed, but the state machine did not carry it out (solid, with its command struck through)
  * - `unknown`: its commit status could not be worked out (hollow, with a solid outline)
- * - `possible`: committed in some of the runs that lead to these logs (tinted, with a solid corner)
+ * - `possible`: may or may not be committed, because only the logs are known, and not the run that led to them
+ *   (tinted, with a solid corner)
  * - `unwritten`: only in memory, waiting for the disk (hollow and dotted)
  * - `probe`: the prevLogTerm that an AppendEntries asks about (dashed, with a question mark, or its label if
  *   that fits)
@@ -52,13 +53,14 @@ const CORNER_RADIUS = { ofHeight: 0.2, maxPx: 7 } as const
 /** The size of a `possible` entry's solid corner, as a share of its shorter side. */
 const SOLID_CORNER_SHARE = 0.45
 /** The strike through a flat entry is thin, so that the text under it can be read. */
-const STRIKE = { insetPx: 3, maxWidthPx: 2, widthOfHeight: 0.07 } as const
+const STRIKE = { insetPx: 3, maxWidthPx: 2, widthShareOfHeight: 0.07 } as const
 
 /** Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export. */
 export const EntryGlyph = memo(function EntryGlyph(props: Props) {
   const { look, term, width, height } = props
   if (width < 0 || height < 0) return null
   const rx = Math.min(CORNER_RADIUS.maxPx, CORNER_RADIUS.ofHeight * height)
+  // An opaque base keeps the background from showing through a tinted face. A committed entry's face is solid.
   return (
     <g className={`scene-entry ${look}`} style={look === 'command' ? undefined : { color: termColor(term) }}>
       {look !== 'committed' && <rect className="entry-base" width={width} height={height} rx={rx} />}
@@ -73,7 +75,7 @@ export const EntryGlyph = memo(function EntryGlyph(props: Props) {
         <path
           className="entry-strike"
           d={strikePath(props, STRIKE.insetPx)}
-          strokeWidth={Math.min(STRIKE.maxWidthPx, STRIKE.widthOfHeight * height)}
+          strokeWidth={Math.min(STRIKE.maxWidthPx, STRIKE.widthShareOfHeight * height)}
         />
       )}
       <EntryText {...props} />
@@ -134,7 +136,7 @@ function drawProbe(props: Props) {
   const margin = MARGIN_PX.probeLabel
   if (label !== '' && estimateLabelWidth(label, minFontSize) <= width - 2 * margin)
     return <CenteredText {...props} text={label} margin={margin} />
-  // Term 0 is formatted as a question mark already.
+  // `formatEntryTerm` takes 0 to mean an unknown term and returns "?", so do not add a second question mark.
   return <CenteredText {...props} text={term > 0 ? `${formatEntryTerm(term)}?` : formatEntryTerm(term)} />
 }
 
@@ -152,7 +154,9 @@ function drawTermAndLabel(props: Props) {
   // Fonts follow the shorter side, so that the text of a narrow entry is no larger than that of a square one.
   const termSize = Math.max(minFontSize, FONT_SHARE.term * Math.min(width, height))
   const area = findLabelArea(props, termSize)
-  const neededWidthEm = Math.min(estimateLabelWidth(label, 1), area.minWidthEm)
+  // A long command can be shortened to `minWidthEm`. A command that is shorter than that needs only its own width.
+  const fullWidthEm = estimateLabelWidth(label, 1)
+  const neededWidthEm = Math.min(fullWidthEm, area.minWidthEm)
   if (area.width < neededWidthEm * minFontSize) return null
 
   const { firstLine, secondLine, fontSize } = fitLabel(props, area, termSize)
@@ -208,8 +212,9 @@ function findLabelArea({ term, width, height, minFontSize }: Props, termSize: nu
 
 /** Wraps and shortens the command until it fits at the smallest font size, and then enlarges it to fill its area. */
 function fitLabel({ label, height, minFontSize }: Props, area: LabelArea, termSize: number) {
-  const maxTwoLineSize =
-    (LOWER_BASELINE_SHARE * height - termSize - TERM_SPACING.topPx) / (2 * LINE_HEIGHT_EM)
+  // Two lines must fit between the term's baseline and the baseline of the lower line.
+  const heightForLines = LOWER_BASELINE_SHARE * height - termSize - TERM_SPACING.topPx
+  const maxTwoLineSize = heightForLines / (2 * LINE_HEIGHT_EM)
   const lines = maxTwoLineSize >= minFontSize ? wrapLabel(label, minFontSize, area.width) : [label]
   const [firstLine = '', secondLine] = lines.map((line) => truncateLabel(line, minFontSize, area.width))
   const widthEm = Math.max(estimateLabelWidth(firstLine, 1), estimateLabelWidth(secondLine ?? '', 1))

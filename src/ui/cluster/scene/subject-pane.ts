@@ -34,8 +34,10 @@ const NETWORK_CHANGES: readonly FactKind[] = [
 
 /**
  * Returns the pane that best shows the run at a position: the logs after a command or a log repair, and the
- * ring after an election or a change of the network. Background load and repeated elections are *routine*.
- * They can alternate with anything, so they switch the pane only after several captions in a row.
+ * ring after an election or a change of the network.
+ *
+ * Commands that the user did not send and repeated elections are *routine*. Their captions can come between any
+ * others, so they switch the pane only after several in a row.
  * @param since Ignores what happened before this simulated time, in µs.
  * @returns `null` if nothing has called for either pane yet.
  */
@@ -61,17 +63,21 @@ export function findSubjectPane(
 
 /** Returns the pane that shows a group of key events, or `null` if either will do, as for a client's reply. */
 function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: boolean } | null {
-  const { topic, kind, stage } = group
-  // Only the group's first event counts, because the others depend on how far the run has been simulated.
+  // `topic` is what the group is about, such as 'commit'. `kind` is a type of fact, such as 'LinkCut'.
+  const { topic, kind, stage, event: firstEvent } = group
+  // A group gains events as the run is simulated further. Look only at its first, so that the result does not change.
   const firstEventHas = (matches: (fact: Fact) => boolean) =>
-    group.facts.some(({ event, fact }) => event === group.event && matches(fact))
+    group.facts.some(({ event, fact }) => event === firstEvent && matches(fact))
   if (NETWORK_CHANGES.includes(kind) || firstEventHas(changesLeadership)) return { pane: 'ring' }
   if (ELECTION_TOPICS.includes(topic)) return { pane: 'ring', isRoutine: true }
   // A group has a `stage` if it shows one part of a command or a log repair, such as the commit.
   const isRepair = REPAIR_TOPICS.includes(topic) || (stage !== undefined && isRepairStage(stage))
   if (isRepair || firstEventHas((fact) => LOG_CHANGES.includes(fact.kind))) return { pane: 'logs' }
-  if (stage !== undefined || COMMAND_TOPICS.includes(topic))
-    return { pane: 'logs', isRoutine: !firstEventHas(isUserCommandMilestone) }
+  if (stage !== undefined || COMMAND_TOPICS.includes(topic)) {
+    // A milestone is a point in a command's progress, such as being appended or committed.
+    const isAboutUserCommand = firstEventHas(isUserCommandMilestone)
+    return { pane: 'logs', isRoutine: !isAboutUserCommand }
+  }
   return null
 }
 

@@ -16,17 +16,14 @@ export interface PictureSubject {
   readonly entries: readonly { readonly server: ServerId | null; readonly index: LogIndex }[]
   readonly messages: readonly MessageId[]
   readonly links: readonly { readonly from: ServerId; readonly to: ServerId }[]
-  /** What `server` has just decided about a message from `sender`, and its reply. */
+  /** A request and its reply, such as a vote that `sender` asked for and `server` has just refused. */
   readonly exchange: Pick<DecisionQuestion, 'server' | 'sender'> | null
   /**
    * The kinds of occurrence that a lesson's step says have happened, such as a refused vote. The latest
    * decision of each kind is shown, however long ago it was made.
    */
   readonly evidence: readonly RunOccurrence[]
-  /**
-   * Set while the user steps through the run with ‹ and ›. The pictures then show the decisions, tallies and
-   * repairs that this caption describes.
-   */
+  /** What the caption describes while the user steps through the run with ‹ and ›. Otherwise `null`. */
   readonly caption: RestCaption | null
   /**
    * Whether a lesson's author chose the subject. Labels about anything else are then left out, and the
@@ -34,20 +31,22 @@ export interface PictureSubject {
    */
   readonly isExclusive: boolean
   /**
-   * Whether the subject is the outcome of a goal that a lesson set. Messages that are only sent as the goal
-   * is reached are then not part of it.
+   * Set once a lesson's goal, such as "make S3 the leader", is over and the picture shows the result.
+   * Messages that have only just been sent are then played down, because they come too late to be part of it.
    */
   readonly isOutcome?: true
 }
 
 /**
- * What the caption describes at a *rest*, a position at which ‹ and › stop. A rest shows one group of similar
- * events. A *fact* is the simulator's record of something that happened in an event.
+ * What the caption describes at a *rest*, a position at which the ‹ and › buttons stop.
+ *
+ * Each rest shows one *group* of similar events, such as four servers granting their votes. The simulator records what
+ * happens in those events as *facts*, and the caption puts some of the facts into words.
  */
 export interface RestCaption {
   /** The facts that the caption describes, in order. */
   readonly facts: readonly FactRecord[]
-  /** The fact with which the group begins. From there on, the marks that earlier events left are hidden. */
+  /** The fact with which the group begins. The pictures hide their annotations of anything earlier. */
   readonly start: FactRecord
   /** The facts of the previous group. Empty if there is none. */
   readonly before: readonly FactRecord[]
@@ -55,15 +54,22 @@ export interface RestCaption {
 
 /** Finds the group that a caption's facts belong to, and the group before it. Returns `null` without any facts. */
 export function toRestCaption(facts: readonly FactRecord[], schedule: PlaybackSchedule): RestCaption | null {
-  const [first] = facts
-  if (first === undefined) return null
-  const group = schedule.findKeyEventGroup({ at: first.at, eventCount: first.event + 1 })
-  const groupStart = group?.facts[0] ?? first
-  const previousGroup = schedule.findKeyEventGroup({ at: groupStart.at, eventCount: groupStart.event })
-  // If the caption's first fact belongs to the group's first event, start at that fact itself.
-  const start = groupStart.event === first.event ? first : groupStart
+  const [firstCaptionFact] = facts
+  if (firstCaptionFact === undefined) return null
+  // `findKeyEventGroup` returns the latest group that has started at a position.
+  const group = schedule.findKeyEventGroup(positionAfter(firstCaptionFact))
+  const firstGroupFact = group?.facts[0] ?? firstCaptionFact
+  const previousGroup = schedule.findKeyEventGroup(positionBefore(firstGroupFact))
+  // One event can record several facts. Skip those of the group's first event that precede the caption's own.
+  const start = firstGroupFact.event === firstCaptionFact.event ? firstCaptionFact : firstGroupFact
   return { facts, start, before: previousGroup?.facts ?? [] }
 }
+
+/** The position just before a fact's event. `event` is a 0-based index, so that many events have run by then. */
+const positionBefore = ({ at, event }: FactRecord) => ({ at, eventCount: event })
+
+/** The position just after a fact's event. */
+const positionAfter = ({ at, event }: FactRecord) => ({ at, eventCount: event + 1 })
 
 /** Returns the subject that consists of some highlighted things. */
 export const toSubject = (targets: readonly HighlightTarget[]): PictureSubject => ({
@@ -89,8 +95,8 @@ export function getStepSubject(
   evidence: readonly RunOccurrence[] = [],
 ): PictureSubject {
   const subject = toSubject(targets)
-  // When the user must predict a server's decision, leave out the servers and the evidence. The cards of
-  // their earlier decisions would suggest an answer.
+  // When the user must predict a server's decision, leave out the servers and the evidence. The picture would
+  // otherwise show those servers' earlier decisions, which suggest an answer.
   return makeExclusive(question?.kind === 'decide' ? { ...subject, servers: [] } : { ...subject, evidence })
 }
 

@@ -1,7 +1,5 @@
 // Hooks that find the current *subject*: the servers, log entries and messages that the pictures emphasize.
-//
-// A *step* is a page of a lesson. *Stepping* is moving through a run with the ‹ and › buttons, and a *rest*
-// is a position at which that stops. A *fact* is the simulator's record of something that happened.
+// A lesson's current step (page) chooses the subject. Elsewhere in a run, the subject follows the caption.
 
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
@@ -11,7 +9,9 @@ import { listRuleEntries } from '#content/algorithm/rule-highlights.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { highlightServers } from '#core/scenario/step.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isStageCurrent } from '#engine/client/run/moment.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
@@ -40,61 +40,88 @@ export function usePointedSubject(): PictureSubject | null {
 }
 
 /**
- * Returns the subject of the current run's pictures. At a lesson's step, it is the step's subject. While the
- * user is stepping, it is what the caption describes. Otherwise, it is the event at which playback is paused.
- * Outside a step, it also has the log entries compared by the rule of Raft that decided the last event.
+ * Returns the subject of the current run's pictures:
+ * - At a lesson's step, it is what the step highlights, or the outcome of its question.
+ * - While the user moves through the run with the ‹ and › buttons, it is what the caption describes.
+ * - After an ordinary pause, it is the last event.
+ *
+ * The last two also include any log entries that Raft compared in the last event, as in a consistency check.
  */
 export function useSubject(): PictureSubject {
-  const run = useRun()
-  const step = useCurrentStep()
-  // What the lesson asserts to have happened by this step.
+  const lessonStep = useCurrentStep()
+  // What the lesson asserts to have happened by this step, such as a refused vote. The pictures point that out.
   const evidence = useLessonState((state) => getCurrentStep(state)?.claims.happened)
-  const questionPhase = useLessonState(({ attempt, isAnswerRevealed }) => {
-    if (attempt?.phase === 'trying' || attempt?.phase === 'showing') return 'attempt'
-    return isAnswerRevealed ? 'outcome' : 'question'
-  })
-  const isAtStep = useIsAtStep()
-
-  // A *stage* is one part of a command or log repair, such as the deletion, and one event can have several.
-  // When paused at a stage, do not highlight the whole event, which would show more than that part.
-  const isAtStage = useRunState(
-    ({ playing, stage }) =>
-      !playing && (stage !== undefined || run.player.getMoment()?.stages.some(isStageCurrent) === true),
-  )
-  // After an ordinary pause, this is the fact that the caption describes, if it belongs to the last event.
-  const pausedAtFact = useRunState(({ frame, playing, stepping }) => {
-    if (playing || stepping !== null || frame === null || isAtStep || isAtStage) return null
-    const captionFact = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
-    return captionFact?.event === frame.eventCount - 1 ? captionFact : null
-  })
-
+  const questionPhase = useQuestionPhase()
+  const isAtLessonStep = useIsAtStep()
+  const isPausedAtStage = useIsPausedAtStage()
+  const pausedAtFact = usePausedAtFact({ isEnabled: !isAtLessonStep && !isPausedAtStage })
   const caption = useRestCaption()
-  const rule = useDecidingRule()
-  // The rule belongs to the last event, so its entries would mislead if the caption described any other
-  // event.
+  // The rule of Raft that decided the last event. Its entries would mislead beside a caption about another event.
+  const lastEventRule = useDecidingRule()
   const isCaptionAboutLastEvent = useRunState(
-    ({ frame }) => caption?.facts.every(({ event }) => event + 1 === frame?.eventCount) ?? true,
+    ({ frame }) => caption === null || caption.facts.every((fact) => isFromLastEvent(fact, frame)),
   )
-  const shownRule = isCaptionAboutLastEvent && !isAtStage ? rule : null
+  const shownRule = isCaptionAboutLastEvent && !isPausedAtStage ? lastEventRule : null
 
   return useMemo(() => {
-    if (isAtStep && step !== undefined) {
-      if (questionPhase === 'attempt') return NO_SUBJECT
-      const outcome = questionPhase === 'outcome' ? getOutcomeSubject(step) : null
-      return outcome ?? getStepSubject(step, evidence)
+    if (isAtLessonStep && lessonStep !== undefined) {
+      if (questionPhase === 'pursuing-goal') return NO_SUBJECT
+      const outcome = questionPhase === 'answered' ? getOutcomeSubject(lessonStep) : null
+      return outcome ?? getStepSubject(lessonStep, evidence)
     }
     const targets = [
       ...(pausedAtFact === null ? [] : findHighlightTargetsForFact(pausedAtFact.fact)),
       ...(shownRule === null ? [] : listRuleEntries(shownRule)),
     ]
     return { ...toSubject(targets), caption }
-  }, [isAtStep, step, evidence, questionPhase, pausedAtFact, shownRule, caption])
+  }, [isAtLessonStep, lessonStep, evidence, questionPhase, pausedAtFact, shownRule, caption])
+}
+
+/** Returns how far the user is with the step's question. A *goal* is a question that is answered by acting. */
+function useQuestionPhase(): 'unanswered' | 'pursuing-goal' | 'answered' {
+  return useLessonState(({ attempt: goalAttempt, isAnswerRevealed }) => {
+    const isUserActing = goalAttempt?.phase === 'trying'
+    const isSolutionPlaying = goalAttempt?.phase === 'showing'
+    if (isUserActing || isSolutionPlaying) return 'pursuing-goal'
+    return isAnswerRevealed ? 'answered' : 'unanswered'
+  })
 }
 
 /**
- * Returns what the caption describes while the user is stepping. It is already set while playback moves toward
- * the rest, so that the picture does not change on arrival. Returns `null` if the user is not stepping, or if
- * the rest shows only heartbeats.
+ * Whether playback is paused at a *stage*: one part of an event, such as the deletion in a log repair. Highlighting
+ * the whole event would then show more than that part.
+ */
+function useIsPausedAtStage(): boolean {
+  const { player } = useRun()
+  return useRunState(({ playing, stage }) => {
+    if (playing) return false
+    const isEventPartlyShown = stage !== undefined
+    if (isEventPartlyShown) return true
+    // Even if the event has been shown in full, the caption of one of its stages may still be on screen.
+    return player.getMoment()?.stages.some(isStageCurrent) === true
+  })
+}
+
+/**
+ * After an ordinary pause, returns the *fact* (the simulator's record of what happened) that the caption describes.
+ * Returns `null` at other times, or if that fact is older than the last event.
+ */
+function usePausedAtFact({ isEnabled }: { readonly isEnabled: boolean }): FactRecord | null {
+  const run = useRun()
+  return useRunState(({ frame, playing, stepping }) => {
+    if (!isEnabled || playing || stepping !== null || frame === null) return null
+    const captionFact = findCaptionFact(run.records.facts, run.records.factsUpTo(frame.eventCount))
+    return captionFact?.event === frame.eventCount - 1 ? captionFact : null
+  })
+}
+
+const isFromLastEvent = ({ event }: FactRecord, frame: Frame | null): boolean =>
+  frame !== null && event === frame.eventCount - 1
+
+/**
+ * Returns what the caption describes while the user is *stepping* with ‹ and ›. Each press leads to a stop, or *rest*.
+ * The result is already set on the way there, so that the picture does not change on arrival.
+ * Returns `null` if the user is not stepping, or if the rest shows only heartbeats.
  */
 function useRestCaption(): RestCaption | null {
   const { player } = useRun()
@@ -114,7 +141,10 @@ function useRestCaption(): RestCaption | null {
   return useMemo(() => toRestCaption(describedFacts, player.currentSchedule), [describedFacts, player])
 }
 
-/** Whether playback is paused after stepping, at a lesson's step, or in an attempt at that step's goal. */
+/**
+ * Whether playback is paused at a rest or at a lesson's step. `useIsAtStep` stays true while the user pursues the
+ * step's goal, so any pause during that counts too.
+ */
 export function useIsAtRest(): boolean {
   const isPaused = useRunState(({ playing }) => !playing)
   const isStepping = useRunState(({ stepping }) => stepping !== null)

@@ -1,6 +1,7 @@
 // Works out which servers are members of the cluster, and formats configurations for display. Each server
 // uses the latest configuration in its own log (§6), so during a membership change the servers can disagree.
 // The views then mainly use the configuration of the leader, or else of the most up-to-date server.
+// `findServerWithCurrentMembership` picks that server, which this file calls the *authority*.
 
 import {
   clusterConfiguration,
@@ -30,10 +31,11 @@ type ServerView = Pick<
 
 /** Returns the status of server `id` according to another server's configuration. */
 function statusSeenBy({ members, leaderState }: ServerView, id: ServerId): MembershipStatus {
-  const { voters, next } = members
+  // `members` is the server's configuration. It has `next` only during joint consensus.
+  const { voters, next: newVoters } = members
   const isOld = voters.includes(id)
-  const isNew = next?.includes(id) === true
-  if (isOld && next === null) return 'voter'
+  const isNew = newVoters?.includes(id) === true
+  if (isOld && newVoters === null) return 'voter'
   if (isOld && isNew) return 'both'
   if (isOld) return 'old'
   if (isNew) return 'new'
@@ -43,30 +45,32 @@ function statusSeenBy({ members, leaderState }: ServerView, id: ServerId): Membe
 
 /**
  * Returns whether a server is a voter, a learner or outside the cluster. If the servers disagree, `countedBy`
- * lists those that consider it a member.
+ * lists those that consider it a member. If they agree, whether on a member or a non-member, it is empty.
  */
 export function getMembershipStatus(
   servers: readonly ServerView[],
   server: ServerView,
 ): { membership: MembershipStatus; countedBy: readonly ServerId[] } {
   const leaders = listLeaders(servers)
-  const source = findServerWithCurrentMembership(servers)
-  if (source === null) return { membership: 'voter', countedBy: [] }
-  // First ask the server with the current membership, and any rival leaders.
-  const observers = [source, ...leaders.filter((leader) => leader !== source)]
-  const countingObservers = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
-  const [first] = countingObservers
+  const authority = findServerWithCurrentMembership(servers)
+  if (authority === null) return { membership: 'voter', countedBy: [] }
+  // First ask the authority and any rival leaders.
+  const observers = [authority, ...leaders.filter((leader) => leader !== authority)]
+  const acceptingObservers = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
+  const [first] = acceptingObservers
   if (first !== undefined) {
-    const isDisputed = countingObservers.length < observers.length
+    const isDisputed = acceptingObservers.length < observers.length
     return {
       membership: statusSeenBy(first, server.id),
-      countedBy: isDisputed ? countingObservers.map(({ id }) => id) : [],
+      countedBy: isDisputed ? acceptingObservers.map(({ id }) => id) : [],
     }
   }
-  // None of them counts the server as a member. Use the configuration in its own log instead, unless one at
-  // a later log index has been committed.
-  const { index } = server.members
-  const isRemoved = observers.some(({ members }) => members.committed && members.index > index)
+  // None of them considers the server a member. If one of them has committed a newer configuration than the
+  // server's own, the server has been removed. Otherwise, use the configuration in its own log.
+  const ownConfigurationIndex = server.members.index
+  const isRemoved = observers.some(
+    ({ members }) => members.committed && members.index > ownConfigurationIndex,
+  )
   const membership = isRemoved ? 'outside' : statusSeenBy(server, server.id)
   return { membership, countedBy: membership === 'outside' ? [] : [server.id] }
 }
@@ -80,14 +84,14 @@ export const describeMembershipSource = (server: ServerId, countedBy: readonly S
  * each. Empty if membership has never changed and every server votes.
  */
 export function describeRequiredMajority(servers: readonly ServerView[]): string {
-  const source = findServerWithCurrentMembership(servers)
-  if (source === null) return ''
+  const authority = findServerWithCurrentMembership(servers)
+  if (authority === null) return ''
   const rivals = listLeaders(servers).filter(
-    (leader) => leader !== source && formatQuorum(leader.members) !== formatQuorum(source.members),
+    (leader) => leader !== authority && formatQuorum(leader.members) !== formatQuorum(authority.members),
   )
   if (rivals.length > 0)
     return joinPhrases(
-      ...[source, ...rivals].map(({ id, members }) =>
+      ...[authority, ...rivals].map(({ id, members }) =>
         t(/* id: quorumOfLeader */ '{leader}: {quorum}', {
           leader: formatServerName(id),
           quorum: formatQuorum(members),
@@ -95,8 +99,8 @@ export function describeRequiredMajority(servers: readonly ServerView[]): string
       ),
     )
   const isInitial =
-    source.members.index === 0 && servers.every(({ id }) => statusSeenBy(source, id) === 'voter')
-  return isInitial ? '' : formatQuorum(source.members)
+    authority.members.index === 0 && servers.every(({ id }) => statusSeenBy(authority, id) === 'voter')
+  return isInitial ? '' : formatQuorum(authority.members)
 }
 
 const formatQuorum = ({ voters, next }: MembershipViewModel): string =>

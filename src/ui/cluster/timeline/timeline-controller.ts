@@ -47,7 +47,7 @@ export interface TimelineElements {
 
 /** The distance from the timeline's edge within which dragging the playhead scrolls the view. */
 const AUTO_PAN_MARGIN_PX = 28
-/** Sets the speed of that scrolling: in this time, the view moves as far as the pointer is into the margin. */
+/** Sets the speed of that scrolling. With the pointer 10 px into the margin, the view moves 10 px in this time. */
 const AUTO_PAN_PERIOD_MS = 40
 
 /**
@@ -113,6 +113,11 @@ export class TimelineController {
     timelineCamera.isScrubbing = false
   }
 
+  /** How far the run has been simulated, in µs. */
+  private get simulatedUntil(): number {
+    return this.run.records.knownTo
+  }
+
   private measure(): void {
     const { clientWidth, clientHeight } = this.elements.plot
     this.height = clientHeight
@@ -140,15 +145,16 @@ export class TimelineController {
       dragEnd: () => {
         this.dragX = null
         timelineCamera.isScrubbing = false
-        timelineCamera.follow(true)
+        followPlayhead()
         if (this.wasPlayingBeforeDrag) resumePlayback(this.run)
       },
-      pan: (pixels: number) => timelineCamera.pan(pixels, this.run.records.knownTo),
+      pan: (pixels: number) => timelineCamera.pan(pixels, this.simulatedUntil),
       zoom: (factor: number, x: number) => timelineCamera.zoom(factor, x),
     }
   }
 
   private startScrubbing(): void {
+    // Only continuous playback resumes after the drag. `isPlayingOn` is false during a move by the › button.
     this.wasPlayingBeforeDrag = isPlayingOn(this.run)
     timelineCamera.isScrubbing = true
     pausePlayback(this.run)
@@ -160,7 +166,7 @@ export class TimelineController {
     const mark = this.markAt(x, y)
     const serial = mark === null ? this.messageNear(x, y) : null
     if (serial !== null) return this.activateMessage(serial)
-    timelineCamera.follow(true)
+    followPlayhead()
     seekToTime(this.run, mark?.at ?? timelineCamera.timeAt(x))
   }
 
@@ -179,6 +185,7 @@ export class TimelineController {
 
   /** Returns the serial number of the message whose line is at a point, or `null` if there is none. */
   private messageNear(x: number, y: number): number | null {
+    // The band that shows the Raft terms lies below the lanes.
     const isBelowLanes = y > this.layout.bandTop
     if (isBelowLanes) return null
     return findMessageLineAt(
@@ -198,9 +205,11 @@ export class TimelineController {
     const mayThrottle = this.run.state.getState().playing && this.pointer === null
     if (mayThrottle && this.throttle.shouldSkip(Number(document.timeline.currentTime))) return
     this.canvas.update()
-    const servers = Math.max(frame.servers.length, this.canvas.statuses.servers)
-    if (servers !== this.layout.servers) this.onLaneCountChange(servers)
-    this.layout = computeTimelineLayout(this.height, servers, isPresenting())
+    // Servers that join after the playhead get a lane too.
+    const highestRecordedServerId = this.canvas.statuses.servers
+    const laneCount = Math.max(frame.servers.length, highestRecordedServerId)
+    if (laneCount !== this.layout.servers) this.onLaneCountChange(laneCount)
+    this.layout = computeTimelineLayout(this.height, laneCount, isPresenting())
     this.updateMarks()
     this.updateHighlights(frame)
     this.show(now, wallClockMs)
@@ -212,7 +221,7 @@ export class TimelineController {
     if (this.dragX !== null) this.panIfDraggingNearEdge(this.dragX, elapsedMs)
     const { start } = timelineCamera
     timelineCamera.advance(now, elapsedMs, this.run.state.getState().playing, this.reducedMotion.matches)
-    // Elements that were placed over the timeline earlier in this animation frame are out of place, so draw again.
+    // If the view has scrolled, draw again: whatever was positioned earlier in this animation frame used the old view.
     if (timelineCamera.start !== start) requestRedraw()
   }
 
@@ -223,7 +232,9 @@ export class TimelineController {
     const depthInMargin = x - clamp(x, AUTO_PAN_MARGIN_PX, width - AUTO_PAN_MARGIN_PX)
     if (depthInMargin === 0) return
     const pixelsPerMs = clamp(depthInMargin, -AUTO_PAN_MARGIN_PX, AUTO_PAN_MARGIN_PX) / AUTO_PAN_PERIOD_MS
-    timelineCamera.pan(pixelsPerMs * elapsedMs, this.run.records.knownTo + span)
+    // A drag may scroll one view's width further than an ordinary pan.
+    const panLimit = this.simulatedUntil + span
+    timelineCamera.pan(pixelsPerMs * elapsedMs, panLimit)
     seekToTime(this.run, timelineCamera.timeAt(clamp(x, 0, width)))
   }
 
@@ -257,7 +268,7 @@ export class TimelineController {
   }
 
   private show(now: number, wallClockMs: number): void {
-    const simulatedUntil = Math.max(this.run.records.knownTo, now)
+    const simulatedUntil = Math.max(this.simulatedUntil, now)
     const { canvas, palette, layout, height, marks, hovered, selected } = this
 
     canvas.show(
@@ -290,6 +301,9 @@ export class TimelineController {
   }
 }
 
+/** Makes the view scroll along with the playhead again. */
+const followPlayhead = (): void => timelineCamera.follow(true)
+
 /** The gap between animation frames above which a frame counts as late. */
 const LATE_FRAME_MS = 25
 /** To allow for slow displays, a late frame's gap must also exceed the shortest gap so far by this factor. */
@@ -316,7 +330,8 @@ export class TimelineFrameRateLimiter {
   shouldSkip(time: number): boolean {
     const { previousFrameAt } = this
     const gapMs = time - previousFrameAt
-    if (gapMs === 0) return false
+    const isSameFrame = gapMs === 0
+    if (isSameFrame) return false
     this.previousFrameAt = time
     this.shortestGapMs = Math.min(this.shortestGapMs, gapMs)
     const isLate = gapMs > Math.max(LATE_FRAME_MS, LATE_FRAME_FACTOR * this.shortestGapMs)

@@ -21,42 +21,44 @@ import { ServerHeader, StateTable, useTableSource, ValueCell, VariableHeader } f
  * The table marks the values that the last event changed, and those that the deciding rule (the rule of Figure 2 that
  * determined the event's outcome) compared or wrote. Its size follows the surrounding font size.
  *
- * While the run is paused, the simulator and present mode let the values be edited. The editable values share one tab
+ * While the run is paused, the values can be edited in the simulator and in a slide presentation. They share one tab
  * stop, and the arrow keys move between them.
  */
 export function VariablesTable() {
-  const { isRecorded } = useRun()
-  const isInWorkbench = useIsInWorkbench()
+  // A trace is a run that was recorded from another Raft implementation.
+  const { isRecorded: isTrace } = useRun()
+  const isInSimulatorOrTraceViewer = useIsInWorkbench()
   const presenting = useUiState(isPresenting)
   const canEdit = useCanEditState()
   const [focused, setFocused] = useState(FIRST_CELL)
-  const source = useTableSource()
+  const clusterState = useTableSource()
   const decidingRule = useDecidingRule()
-  if (source === null) return null
+  if (clusterState === null) return null
 
-  const { servers, settings } = source
-  const groups = listVariableGroups(source, isRecorded)
+  const { servers, settings } = clusterState
+  const groups = listVariableGroups(clusterState, isTrace)
   const hasSeveralLeaders = groups.filter(({ leader }) => leader !== null).length > 1
   const columns = groups.flatMap(({ names, leader }) => names.map((name): Column => ({ name, leader })))
   const ruleVariables = decidingRule === null ? [] : listRuleVariables(decidingRule)
   const isUsedByRule = (rowServer: ServerId, column: number) =>
     ruleVariables.some((variable) => isInCell(variable, rowServer, columns[column]))
 
-  const isEditable = canEdit && (isInWorkbench || presenting)
-  const editableByRow = isEditable
+  const isEditable = canEdit && (isInSimulatorOrTraceViewer || presenting)
+  const editableGrid = isEditable
     ? servers.map((server) => columns.map((column) => findEditableVariable(server, column)))
     : []
-  const tabStop = editableByRow[focused.row]?.[focused.column] ?? editableByRow[0]?.[0]
-  const findEditable = (row: number, column: number) => {
-    const variable = editableByRow[row]?.[column]
-    return variable && { variable, isTabStop: variable === tabStop }
+  // Tab leads to the cell that last had the focus or, if that is not editable, to the first cell.
+  const tabStopVariable = editableGrid[focused.row]?.[focused.column] ?? editableGrid[0]?.[0]
+  const getCellEditProps = (row: number, column: number) => {
+    const variable = editableGrid[row]?.[column]
+    return variable && { variable, isTabStop: variable === tabStopVariable }
   }
 
   // The legend depends on the disks, not on the values, so that it does not come and go during playback.
   const hasSlowDisk = servers.some(
     ({ diskLatency, writing }) => (diskLatency ?? settings.diskLatency) > 0 || writing !== null,
   )
-  const legend = isRecorded
+  const legend = isTrace
     ? t('? marks a value that the trace does not record.')
     : hasSlowDisk && t('* marks a value that is not yet on disk, so a crash would lose it.')
   return (
@@ -86,12 +88,12 @@ export function VariablesTable() {
         {servers.map((server, row) => (
           <tr key={server.id} data-state={server.state}>
             <ServerHeader server={server} />
-            {buildVariableCells(source, groups, server, isRecorded).map((cell, i) => (
+            {buildVariableCells(clusterState, groups, server, isTrace).map((cell, i) => (
               <ValueCell
                 key={i}
                 {...cell}
                 isUsedByRule={isUsedByRule(server.id, i)}
-                editable={findEditable(row, i)}
+                editable={getCellEditProps(row, i)}
               />
             ))}
           </tr>
@@ -123,6 +125,7 @@ function isInCell(
 
 /** Returns the variable in a server's row and the given column, unless it has no value there. */
 function findEditableVariable(server: ServerViewModel, { name, leader }: Column): ServerVariable | undefined {
+  // A server that is down right now has lost its volatile variables.
   if (name !== 'nextIndex' && name !== 'matchIndex')
     return isLostInCrash(server, name) ? undefined : { server, name }
   return leader?.peers.some(({ id }) => id === server.id)
@@ -133,6 +136,7 @@ function findEditableVariable(server: ServerViewModel, { name, leader }: Column)
 /** Returns the heading above a group of columns. A group of one column gets a shorter heading. */
 function describeGroup({ durability, names, leader }: VariableGroup, hasSeveralLeaders: boolean): string {
   if (durability === 'persistent') return names.length > 1 ? t('Survives a crash') : t('Survives')
+  // These variables should be persistent, but a deliberate bug loses them.
   if (durability === 'forgotten') return names.length > 1 ? t('Bug: lost on restart') : t('Bug: lost')
   if (!names.includes('nextIndex')) return t('Lost in a crash')
   if (leader === null) return t('No leader')

@@ -19,7 +19,7 @@ import './goal.css'
 
 interface Props {
   readonly question: GoalQuestion
-  /** Renders a paragraph of feedback. It is passed in, because importing it would create a cycle between folders. */
+  /** Renders a hint or the reply. It is passed in, because importing it would create a cycle between folders. */
   readonly Reply: ComponentType<{ readonly text: string }>
 }
 
@@ -27,7 +27,7 @@ interface Props {
  * Shows the hints while the user tries, and the reply afterward. A user who did not reach the goal also sees the
  * solution's moves. Success is reported to `GoalReachedContext`. On a small screen, `GoalBar` has the Hint button.
  */
-export function GoalTask({ question, Reply }: Props) {
+export function GoalTask({ question, Reply: Paragraph }: Props) {
   const run = useRun()
   const attempt = useLessonState((state) => state.attempt)
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
@@ -45,22 +45,27 @@ export function GoalTask({ question, Reply }: Props) {
     return (
       <>
         {hints.slice(0, attempt.hintCount).map((hint) => (
-          <Reply key={hint} text={hint} />
+          <Paragraph key={hint} text={hint} />
         ))}
         {!isSmallScreen && <HintButton hints={hints} />}
       </>
     )
   }
+  const isSolutionPlaying = attempt?.phase === 'showing'
+  // Some goals are impossible on purpose. Their `solution` is an attempt that fails.
+  const solutionLabel = isImpossible ? t('An attempt') : t('A solution')
+  // Cutting or restoring a link takes one click but two moves, one for each direction. List only the first.
+  const listedMoves = groupMovesByClick(solution).map(({ acts }) => acts[0])
   return (
     <>
       {!isReached && solution.length > 0 && (
-        <ol className="goal-solution" aria-label={isImpossible ? t('An attempt') : t('A solution')}>
-          {groupMovesByClick(solution).map(({ acts: [act] }, i) => (
-            <li key={i}>{formatMove(act)}</li>
+        <ol className="goal-solution" aria-label={solutionLabel}>
+          {listedMoves.map((move, i) => (
+            <li key={i}>{formatMove(move)}</li>
           ))}
         </ol>
       )}
-      {attempt?.phase !== 'showing' && reply !== '' && <Reply text={reply} />}
+      {!isSolutionPlaying && reply !== '' && <Paragraph text={reply} />}
       {continuesDifferently && (
         <p className="question-hint">{t('You found another way. The next step continues from ours.')}</p>
       )}

@@ -2,7 +2,7 @@
 // state. A goal permits actions in two ways. Its `allow` lists *controls*, such as `crash`, which apply to any
 // server, link or message that the user selects. Its `buttons` are specific actions, such as "Crash S1".
 //
-// An action on the cluster is an `Intervention`, or a *move* for short. A `Frame` is the cluster's displayed state.
+// A *move* (type `Intervention`) is a change to the cluster. An `Action` is the button or menu item that makes one.
 
 import { allowsKind, MESSAGE_CONTROLS } from '#analysis/goals/controls.ts'
 import { describeIntervention } from '#content/narration/interventions.ts'
@@ -56,7 +56,7 @@ export const hasServerControls = (question: GoalQuestion): boolean => listServer
 export const hasMessageControls = ({ allow }: GoalQuestion): boolean =>
   allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
-/** Tells the user how to act on the picture. Returns no sentence if there are only buttons. */
+/** Tells the user what to select in the diagram of the cluster. Returns no sentence if there are only buttons. */
 export function listGoalInstructions(question: GoalQuestion): string[] {
   return [
     getServerInstruction(question),
@@ -111,8 +111,8 @@ export function listGoalServerActions(
   // Without controls for servers, offer those of the goal's enabled buttons that act on this server.
   if (!hasServerControls(question))
     return question.buttons
-      .filter((act) => 'server' in act && act.server === server.id)
-      .map((act) => createGoalButton(run, frame, act))
+      .filter((move) => 'server' in move && move.server === server.id)
+      .map((move) => createGoalButton(run, frame, move))
       .filter(({ disabledReason }) => disabledReason === null)
   return [
     ...listFaultActions(run, question, frame, server),
@@ -123,6 +123,7 @@ export function listGoalServerActions(
 /** Lists those of the simulator's actions on a server, such as Crash and Pause, that the goal allows. */
 function listFaultActions(run: Run, question: GoalQuestion, frame: Frame, server: ServerViewModel): Action[] {
   const { allow } = question
+  // The keys are the `kind`s of `listServerActions`, which are spelled differently from a goal's controls.
   const isAllowedByKind: Readonly<Record<string, boolean>> = {
     // The same action restarts a server that is down.
     crash: allowsKind(question, server.state === 'down' ? 'Restart' : 'Crash'),
@@ -143,6 +144,7 @@ function listCommandActions(
   frame: Frame,
   server: ServerViewModel,
 ): Action[] {
+  // Both use `GOAL_KEY`, a fixed key in the replicated key-value store.
   const writes = allow.includes('write')
     ? [{ ...suggestCommand(run.state.getState().scenario), key: GOAL_KEY }]
     : []
@@ -155,99 +157,104 @@ function listCommandActions(
 }
 
 /** Returns the label and handler of the button that makes one specific move. */
-export const createGoalButton = (run: Run, frame: Frame, act: Intervention): Action => ({
-  label: formatMove(act),
-  disabledReason: frame.end === null ? whyMoveHasNoEffect(frame, act) : t('The run has ended.'),
-  onSelect: () => addIntervention(run, act),
+export const createGoalButton = (run: Run, frame: Frame, move: Intervention): Action => ({
+  label: formatMove(move),
+  disabledReason: frame.end === null ? whyMoveHasNoEffect(frame, move) : t('The run has ended.'),
+  onSelect: () => addIntervention(run, move),
 })
 
 /** Returns the reason to disable a move's button, or `null` if there is none. */
-function whyMoveHasNoEffect({ servers, cuts }: Frame, act: Intervention): string | null {
-  if (act.kind === 'Heal') return cuts.length === 0 ? t('No link is cut.') : null
-  const target = 'server' in act && act.server !== null ? servers[act.server - 1] : undefined
+function whyMoveHasNoEffect({ servers, cuts }: Frame, move: Intervention): string | null {
+  if (move.kind === 'Heal') return cuts.length === 0 ? t('No link is cut.') : null
+  const target = 'server' in move && move.server !== null ? servers[move.server - 1] : undefined
   if (target === undefined) return null
   const server = formatNodeName(target.id)
-  if (act.kind === 'TimeOut') return whyCannotTriggerElectionTimeout(target)
-  if (act.kind === 'Crash' && target.state === 'down') return t('{server} is down.', { server })
-  return act.kind === 'Restart' && target.state !== 'down' ? t('{server} is not down.', { server }) : null
+  if (move.kind === 'TimeOut') return whyCannotTriggerElectionTimeout(target)
+  if (move.kind === 'Crash' && target.state === 'down') return t('{server} is down.', { server })
+  return move.kind === 'Restart' && target.state !== 'down' ? t('{server} is not down.', { server }) : null
 }
 
 /** Whether the user has only buttons, and each of them needs a server that is down. */
 export const hasNoMoveLeft = ({ allow, buttons }: GoalQuestion, frame: Frame): boolean =>
-  allow.length === 0 && buttons.every((act) => isBlockedByCrash(frame, act))
+  allow.length === 0 && buttons.every((move) => isBlockedByCrash(frame, move))
 
 /** Whether a move acts on a server that is down, and does not restart it. */
-function isBlockedByCrash({ servers }: Frame, act: Intervention): boolean {
-  if (!('server' in act) || act.server === null || canHaveEffect(act, 'restart')) return false
-  return servers[act.server - 1]?.state === 'down'
+function isBlockedByCrash({ servers }: Frame, move: Intervention): boolean {
+  if (!('server' in move) || move.server === null) return false
+  const isRestart = canHaveEffect(move, 'restart')
+  if (isRestart) return false
+  return servers[move.server - 1]?.state === 'down'
 }
 
-/** Formats a goal's solution on one line, one move after another. It is empty if the goal is impossible. */
+/**
+ * Formats a goal's solution on one line, one move after another. It is empty if the goal is impossible.
+ * Cutting or restoring a link takes one click but two moves, one for each direction. Only the first is listed.
+ */
 export const formatSolution = ({ solution, isImpossible }: GoalQuestion): string =>
   isImpossible
     ? ''
     : groupMovesByClick(solution)
-        .map(({ acts: [act] }) => formatMove(act))
+        .map(({ acts: [move] }) => formatMove(move))
         .join(' → ')
 
 /** Formats a move as an instruction, such as "Crash S1". Rare kinds of move fall back on `describeIntervention`. */
-export function formatMove(act: Intervention): string {
-  switch (act.kind) {
+export function formatMove(move: Intervention): string {
+  switch (move.kind) {
     case 'Heal':
       return t('Heal the network')
     case 'Cut':
-      return t('Cut {link}', { link: formatLink(act) })
+      return t('Cut {link}', { link: formatLink(move) })
     case 'Mend':
-      return t('Restore {link}', { link: formatLink(act) })
+      return t('Restore {link}', { link: formatLink(move) })
     case 'Partition': {
       // The last of several groups is the remainder of the cluster, which needs no mention.
-      const splitGroups = act.groups.length > 1 ? act.groups.slice(0, -1) : act.groups
+      const splitGroups = move.groups.length > 1 ? move.groups.slice(0, -1) : move.groups
       return t('Split off {servers}', { servers: formatPartitionGroups(splitGroups) })
     }
     case 'Command':
-      return formatCommandMove(act)
+      return formatCommandMove(move)
     case 'Change':
-      return t('Try {settings}', { settings: describeSettingsChange(act.settings) })
+      return t('Try {settings}', { settings: describeSettingsChange(move.settings) })
     case 'ChangeMembers':
-      return act.remove.length === 0
-        ? t('Add {server}', { server: formatNodeList(act.add) })
-        : describeIntervention(act)
+      return move.remove.length === 0
+        ? t('Add {server}', { server: formatNodeList(move.add) })
+        : describeIntervention(move)
     case 'CrashSite':
-      return t('Crash {site}', { site: translateStoredName(act.site) })
+      return t('Crash {site}', { site: translateStoredName(move.site) })
     case 'DisconnectSite':
-      return t('Disconnect {site}', { site: translateStoredName(act.site) })
+      return t('Disconnect {site}', { site: translateStoredName(move.site) })
     default:
-      return formatServerMove(act) ?? describeIntervention(act)
+      return formatServerMove(move) ?? describeIntervention(move)
   }
 }
 
 const formatLink = ({ from, to }: Extract<Intervention, { kind: 'Cut' | 'Mend' }>): string =>
   `${formatNodeName(from)}→${formatNodeName(to)}`
 
-function formatCommandMove(act: Extract<Intervention, { kind: 'Command' }>): string {
-  const server = act.server === null ? null : formatNodeName(act.server)
-  if (act.command.kind === 'Get') {
-    const { key } = act.command
+function formatCommandMove(move: Extract<Intervention, { kind: 'Command' }>): string {
+  const server = move.server === null ? null : formatNodeName(move.server)
+  if (move.command.kind === 'Get') {
+    const { key } = move.command
     return server === null ? t('Read {key}', { key }) : t('Read {key} from {server}', { key, server })
   }
-  const command = formatCommandAsInLog(act.command)
+  const command = formatCommandAsInLog(move.command)
   return server === null
     ? t('Send {command}', { command })
     : t('Send {command} to {server}', { command, server })
 }
 
-function formatServerMove(act: Intervention): string | null {
-  if (!('server' in act) || act.server === null) return null
-  const server = formatNodeName(act.server)
-  if (act.kind === 'Crash') return t('Crash {server}', { server })
-  if (act.kind === 'Restart') return t('Restart {server}', { server })
-  if (act.kind === 'RestartWithoutTail')
+function formatServerMove(move: Intervention): string | null {
+  if (!('server' in move) || move.server === null) return null
+  const server = formatNodeName(move.server)
+  if (move.kind === 'Crash') return t('Crash {server}', { server })
+  if (move.kind === 'Restart') return t('Restart {server}', { server })
+  if (move.kind === 'RestartWithoutTail')
     return t('Restart {server} without its last {count, plural, one {entry} other {# entries}}', {
       server,
-      count: act.count,
+      count: move.count,
     })
-  if (act.kind === 'Pause') return t('Pause {server}', { server })
-  if (act.kind === 'Resume') return t('Resume {server}', { server })
-  if (act.kind === 'TimeOut') return t('Time out {server}', { server })
-  return act.kind === 'Isolate' ? t('Isolate {server}', { server }) : null
+  if (move.kind === 'Pause') return t('Pause {server}', { server })
+  if (move.kind === 'Resume') return t('Resume {server}', { server })
+  if (move.kind === 'TimeOut') return t('Time out {server}', { server })
+  return move.kind === 'Isolate' ? t('Isolate {server}', { server }) : null
 }

@@ -21,9 +21,10 @@ import './lesson-layout.css'
  * - `ring` or `only-logs`: that pane alone.
  * - `both`: the ring and the logs. This is also the result if there is no step.
  * - `logs`: both panes too, but with more space for the logs.
- * @param isSlide Whether the picture is on a slide. There, a decision board hides the ring unless all logs are empty.
+ *
+ * On a slide (`isSlide`), a decision board hides the ring unless all logs are empty.
  */
-export function usePictureSubject(isSlide = false): 'ring' | 'logs' | 'both' | 'only-logs' {
+export function usePictureSubject({ isSlide = false } = {}): 'ring' | 'logs' | 'both' | 'only-logs' {
   const { needsLogsPane, isRingOmitted } = useCloseUp()
   const shows = useCurrentStep()?.shows ?? ['ring', 'logs']
   const showsBoard = useShowsDecisionBoard()
@@ -32,15 +33,18 @@ export function usePictureSubject(isSlide = false): 'ring' | 'logs' | 'both' | '
     ({ frame, tool }) => tool === 'select' && frame?.servers.some(({ lastIndex }) => lastIndex > 0) === true,
   )
   // A fault that a presenter injects, such as a crash, can start an election, which only the ring shows.
-  const hasFault = useHasImprovisedFault()
-  if (hasFault && (needsLogsPane || shows.includes('logs'))) return 'both'
+  const hasPresenterFault = useHasImprovisedFault()
+  if (hasPresenterFault && (needsLogsPane || shows.includes('logs'))) return 'both'
   if (isRingOmitted || (isSlide && showsBoard && canBoardFillSlide)) return 'only-logs'
   if (needsLogsPane) return 'logs'
   if (!shows.includes('logs')) return 'ring'
   return shows.includes('ring') ? 'both' : 'logs'
 }
 
-/** The details that are needed to follow an election. After a presenter injects a fault, no step omits them. */
+/**
+ * The details that are needed to follow an election. The crown marks the leader. After a presenter injects a fault, no
+ * step omits them.
+ */
 const ELECTION_DETAILS: readonly OmittableDetail[] = ['crown', 'terms', 'timers']
 
 interface Props {
@@ -59,11 +63,13 @@ interface Props {
 export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Props) {
   const step = useCurrentStep()
   const closeUp = useCloseUp()
-  const subject = usePictureSubject(hasAudience)
-  const hasFault = useHasImprovisedFault()
+  const panes = usePictureSubject({ isSlide: hasAudience })
+  const hasRingPane = panes !== 'only-logs'
+  const hasLogsPane = panes !== 'ring'
+  const hasPresenterFault = useHasImprovisedFault()
   // A step can omit details that the lesson has not explained yet. omitted-details.css hides them.
   const omitted = useLessonState(getOmittedDetails).filter(
-    (detail) => !(hasFault && ELECTION_DETAILS.includes(detail)),
+    (detail) => !(hasPresenterFault && ELECTION_DETAILS.includes(detail)),
   )
 
   function renderRingPane() {
@@ -74,7 +80,8 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
       <RingPane
         isLesson={isLesson}
         listAllowedMenuItems={listGoalMenuItems}
-        showsLogs={subject === 'ring'}
+        // Without a pane for the logs, the ring draws the end of each log beside its server.
+        showsLogs={!hasLogsPane}
         minFontSize={minFontSize}
       />
     )
@@ -82,8 +89,8 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
 
   return (
     <div className="step-picture" data-omits={omitted.join(' ') || undefined}>
-      {subject !== 'only-logs' && <div className="lesson-ring">{renderRingPane()}</div>}
-      {subject !== 'ring' && (
+      {hasRingPane && <div className="lesson-ring">{renderRingPane()}</div>}
+      {hasLogsPane && (
         <div className="lesson-logs">
           <PanelErrorBoundary name={t('The log view')}>
             {closeUp.logs ? (

@@ -46,9 +46,9 @@ export interface StepNavigationProps {
   readonly hasSummary?: boolean
   /** Whether a solution is shown only after the user has entered an answer. */
   readonly requiresAnswer?: boolean
-  /** The index of the last step that the progress bar leads to. By default, it leads to all. */
+  /** The index of the last unlocked step, which the progress bar can jump to. By default, all are unlocked. */
   readonly lastOpenIndex?: number | undefined
-  /** Replaces Back and the progress bar, for an exercise. */
+  /** In a series of one-step exercises, the buttons for that series. They replace Back and the progress bar. */
   readonly seriesButtons?: ReactNode
   /** The shortcut to show for the forward button. */
   readonly hotkey?: string | undefined
@@ -78,6 +78,7 @@ function BackButton({ hasTitleSlide }: { readonly hasTitleSlide: boolean }) {
   const run = useRun()
   const stepIndex = useStepIndex()
   const isAtStep = useIsAtStep()
+  // The index is that of the last step that the playhead has reached, or -1 if it is earlier in the run than all.
   const isBeforeFirstStep = stepIndex < 0
   const isAtFirstStep = stepIndex === 0 && isAtStep
   const isAtStart = isBeforeFirstStep || (isAtFirstStep && !hasTitleSlide)
@@ -136,6 +137,7 @@ function ForwardButton({
       variant="primary"
       className={className}
       disabled={endAction === null}
+      // Ignore the second click of a double-click.
       singleClick
       onClick={endAction?.onSelect}
     >
@@ -166,12 +168,14 @@ const hasTaskInPicture = (state: LessonState): boolean =>
 export function getNextLabel(state: LessonState, isAtStep: boolean): string {
   const { isAnimating, isAnswerRevealed, chosenAnswers } = state
   const question = getCurrentStep(state)?.question ?? null
-  if (isAnimating || state.attempt?.phase === 'showing') return t('Skip ahead')
+  const isGoalSolutionPlaying = state.attempt?.phase === 'showing'
+  if (isAnimating || isGoalSolutionPlaying) return t('Skip ahead')
   if (!isAtStep || question === null) return t('Next')
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')
   if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')
   if (question.kind === 'majorities') return t('Pick for me')
+  // A prediction's answer is shown, not checked, unless the user decides in a server's place (`decide`).
   const isUngradedGuess = isPredictionStep(state) && question.kind !== 'decide'
   return chosenAnswers.length === 0 || isUngradedGuess ? t('Show answer') : t('Check answer')
 }

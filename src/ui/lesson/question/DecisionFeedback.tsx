@@ -31,13 +31,16 @@ export function DecisionFeedback({ question }: { readonly question: DecisionQues
   const run = useRun()
   const decision = useDecision()
   const chosen = useLessonState((state) => state.chosenAnswers[0])
-  const isGradedRetry = useLessonState((state) => state.isRetry && !isPredictionStep(state))
+  // After a retry, say that only the first answer is scored. A prediction is not scored at all.
+  const showsScoreNotice = useLessonState((state) => state.isRetry && !isPredictionStep(state))
   if (decision === null) return <Feedback question={question} />
-  const reply = joinSentences(explainDecision(decision), question.reply)
+  const explanation = joinSentences(explainDecision(decision), question.reply)
+  // The right answer is whatever the real server decided.
+  const answeredQuestion = { ...question, right: decision.answer, reply: explanation }
   return (
     <>
-      <Feedback question={{ ...question, right: decision.answer, reply }} />
-      {isGradedRetry && (
+      <Feedback question={answeredQuestion} />
+      {showsScoreNotice && (
         <p className="question-hint">{t(/* id: firstAnswerCounts */ 'Only your first answer is scored.')}</p>
       )}
       {chosen !== undefined && chosen !== decision.answer && (
@@ -59,14 +62,14 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
   const scene = useCurrentStep()?.scene
   // A step that still hides the names of Figure 2's variables is for beginners. Show them the harm in the step's own
   // scenario (its scene), instead of in the bug's standard demonstration.
-  const isForBeginners = useLessonState(getOmittedDetails).includes('names')
+  const hidesVariableNames = useLessonState(getOmittedDetails).includes('names')
   const harmScenario = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null
     const bugId = findBug(decision, chosen)
     const bug = BUGS.find(({ key }) => key === bugId)
     if (bug === undefined) return null
-    return isForBeginners ? buildWrongAnswerScenario(scene, decision, bug) : buildHarmScenario(bug)
-  }, [decision, chosen, scene, isForBeginners])
+    return hidesVariableNames ? buildWrongAnswerScenario(scene, decision, bug) : buildHarmScenario(bug)
+  }, [decision, chosen, scene, hidesVariableNames])
   if (harmScenario === null) return null
   return (
     <Button onClick={() => onSelect(harmScenario)}>
@@ -79,6 +82,6 @@ const scrollIntoView = (element: Element | null): void => element?.scrollIntoVie
 
 /** Returns the bug's standard demonstration, with the logs shown at every step. */
 function buildHarmScenario(bug: Bug): Scenario {
-  const scenario = explainDemonstration(bug)
-  return { ...scenario, steps: scenario.steps.map((step) => ({ ...step, shows: ['logs'] })) }
+  const demonstration: Scenario = explainDemonstration(bug)
+  return { ...demonstration, steps: demonstration.steps.map((step) => ({ ...step, shows: ['logs'] })) }
 }

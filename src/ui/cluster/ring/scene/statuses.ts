@@ -1,7 +1,6 @@
 // A server's *status* is the label beside it on the ring (the diagram of the cluster): its role, what it is
-// waiting for, and its *tally*, a row of dots that counts votes or read confirmations toward a majority.
-//
-// A server's `unknown` field is set in a *trace*, a run recorded from another Raft implementation.
+// waiting for, and any *count* of votes or read confirmations that it is collecting. A count is drawn as one *tally*
+// (a row of dots) for each set of voters that must reach a majority.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
@@ -16,7 +15,7 @@ import { listServerStatusLabels, type ServerLabelSource } from './server-labels.
 interface StatusSource extends ServerLabelSource {
   readonly count: ServerCount | null
   readonly hasLease: boolean
-  /** The result of `findOpenVote`. */
+  /** The candidate to name in a "voted for S2" heading, or `null` to show the role instead. */
   readonly openVote: ServerId | null
   /** Whether to show the end of the log, because no other view does. */
   readonly showsLog: boolean
@@ -25,41 +24,63 @@ interface StatusSource extends ServerLabelSource {
 }
 
 /**
- * Returns the vote to show in a server's status, or `null`. A vote is shown while its election is undecided
- * (that is `vote`), and then until the voter hears from the winner. A trace does not show when that happens.
+ * Returns the candidate for a server's "voted for S2" heading, or `null`. A vote is shown while its election is
+ * undecided. If the candidate wins, the vote stays until the voter hears from the new leader.
  */
-export function findOpenVote({ server, vote }: ServerLabelSource, { servers }: Frame): ServerId | null {
-  const { role, votedFor, leaderId, currentTerm, unknown } = server
-  const hasYetToHearFromLeader = role === 'follower' && leaderId === null && unknown === undefined
-  if (!hasYetToHearFromLeader || votedFor === null) return vote
+export function findOpenVote(source: ServerLabelSource, { servers }: Frame): ServerId | null {
+  const { server, vote: undecidedVote } = source
+  const { role, votedFor, leaderId, currentTerm } = server
+  // A trace does not show when a follower hears from its leader.
+  const hasYetToHearFromLeader = role === 'follower' && leaderId === null && !isFromTrace(server)
+  if (!hasYetToHearFromLeader || votedFor === null) return undecidedVote
   const candidate = servers[votedFor - 1]
   const hasCandidateWon = candidate?.role === 'leader' && candidate.currentTerm === currentTerm
-  return hasCandidateWon ? votedFor : vote
+  return hasCandidateWon ? votedFor : undecidedVote
 }
+
+/**
+ * Whether a server is from a *trace*, a run recorded from another Raft implementation. Only such a server has
+ * `unknown`, which lists the parts of its state that were not recorded, such as `'log'`.
+ */
+const isFromTrace = (server: ServerViewModel): boolean => server.unknown !== undefined
+
+/** One line of a label. */
+type Row = LabelPart[]
+
+/** One way to draw a status: its rows, from the top. */
+type Form = Row[]
 
 /** The most rows below the heading, each with a note such as "paused". */
 const MAX_NOTES = 2
 
 /** Returns a server's status from its longest form to its shortest. */
 export function listStatusLabels(source: StatusSource): Label[] {
-  const { server, count } = source
+  const { server } = source
+  // A number as a label's color stands for the color of that term.
   const style = { color: server.currentTerm, isHypothetical: server.role === 'pre-candidate' }
-  const log = source.showsLog ? describeLogTail(server) : []
-  const [title, ...notes] = server.state === 'down' ? describeCrashed(server) : describeRunning(source)
-  const heading = title === undefined ? [] : [[title]]
-  const noteRows = notes.slice(0, MAX_NOTES).map((note) => [note])
-  const firstNote = noteRows.slice(0, 1)
-  const variants =
-    count === null
-      ? [[...log, ...heading, ...noteRows], [...heading, ...firstNote], heading]
-      : listCountVariants(server, count, {
-          heading,
-          details: [...(count.of === 'votes' ? firstNote : []), ...log],
-        })
-  return variants.filter((rows) => rows.length > 0).map((rows) => ({ ...style, rows }))
+  return listForms(source)
+    .filter((rows) => rows.length > 0)
+    .map((rows) => ({ ...style, rows }))
 }
 
-type Rows = LabelPart[][]
+function listForms(source: StatusSource): Form[] {
+  const { server, count } = source
+  const log = source.showsLog ? describeLogTail(server) : []
+  const [title, ...notes] = server.state === 'down' ? describeCrashed(server) : describeRunning(source)
+  const heading = title === undefined ? [] : [toRow(title)]
+  const noteRows = notes.slice(0, MAX_NOTES).map(toRow)
+  const firstNote = noteRows.slice(0, 1)
+  if (count === null) {
+    const fullForm = [...log, ...heading, ...noteRows]
+    const briefForm = [...heading, ...firstNote]
+    return [fullForm, briefForm, heading]
+  }
+  // Read confirmations have their own caption, "confirming a read", and are shown without notes.
+  const details = count.of === 'votes' ? [...firstNote, ...log] : log
+  return listFormsWithCount(server, count, { heading, details })
+}
+
+const toRow = (part: LabelPart): Row => [part]
 
 /** The distance between the dots of a tally, for each of its forms, in ems. */
 const PITCH_EM = { large: 1.45, small: 1.05, upright: 0.8, tiny: 0.75 } as const
@@ -68,11 +89,11 @@ const MAX_SHORT_TALLY_VOTERS = 5
 const LONG_TALLY_SCALE = 0.75
 
 /** Returns the forms of a status that has a tally, from the largest to the smallest. Only the largest has `details`. */
-function listCountVariants(
+function listFormsWithCount(
   server: ServerViewModel,
   count: ServerCount,
-  { heading, details }: { heading: Rows; details: Rows },
-): Rows[] {
+  { heading, details }: { heading: Row[]; details: Row[] },
+): Form[] {
   const large = listTallyRows(count, PITCH_EM.large)
   const small = listTallyRows(count, PITCH_EM.small)
   const caption = describeCount(server, count) ?? heading
@@ -86,7 +107,7 @@ function listCountVariants(
 }
 
 /** Returns a row for each tally. In joint consensus there are two, for the old and the new voters (§6). */
-function listTallyRows({ tallies }: ServerCount, pitchEm: number): Rows {
+function listTallyRows({ tallies }: ServerCount, pitchEm: number): Row[] {
   const names = [tInContext('voter set', 'old'), tInContext('voter set', 'new')]
   return tallies.map((tally, i) => [
     ...(tallies.length > 1 ? [words(names[i] ?? '')] : []),
@@ -102,40 +123,43 @@ function listTallyRows({ tallies }: ServerCount, pitchEm: number): Rows {
  * Returns an upright form if the count is a single long tally. That form can fit between its server and the
  * edge of the ring's pane, where a horizontal one would lie across links.
  */
-function listUprightTally({ tallies: [tally, secondTally] }: ServerCount): Rows[] {
+function listUprightTally({ tallies: [tally, secondTally] }: ServerCount): Form[] {
   if (tally === undefined || tally.voters <= MAX_SHORT_TALLY_VOTERS || secondTally !== undefined) return []
-  return [[[{ kind: 'tally', tally, pitchEm: PITCH_EM.upright, isUpright: true }]]]
+  const uprightForm: Form = [toRow({ kind: 'tally', tally, pitchEm: PITCH_EM.upright, isUpright: true })]
+  return [uprightForm]
 }
 
 /** Says what a leader's tally counts. Returns `null` to show the role instead, which explains a candidate's tally. */
-function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount): Rows | null {
+function describeCount({ role }: ServerViewModel, { of, tallies }: ServerCount): Row[] | null {
   const [tally] = tallies
   if (of === 'confirmations') {
     const isConfirmed = tallies.every(({ granted, needed }) => granted >= needed)
-    return [[strong(isConfirmed ? t('read confirmed') : t('confirming a read'))]]
+    return [toRow(strong(isConfirmed ? t('read confirmed') : t('confirming a read')))]
   }
   if (role !== 'leader' || tally === undefined || tallies.length > 1) return null
   // A faulty Raft implementation can become leader without a majority. Do not call that a win.
   if (tally.granted < tally.needed) return null
-  // The words give the number of votes needed, so they do not change as later votes arrive. They are no wider
-  // than a tally of five, so the label does not grow and move when the candidate wins.
-  return [[strong(t('{count, plural, one {# vote wins} other {# votes win}}', { count: tally.needed }))]]
+  // "3 votes win" gives the votes needed, not those received, so later votes do not change it.
+  // Keep this text no wider than five dots, or the label would grow and move when the candidate wins.
+  return [toRow(strong(t('{count, plural, one {# vote wins} other {# votes win}}', { count: tally.needed })))]
 }
 
 /** Returns the heading of a running server's status, unless it is an obvious "Follower", and then its notes. */
 function describeRunning(source: StatusSource): LabelPart[] {
   const { server, membership, hasLease } = source
-  const { role, writing } = server
+  const { role } = server
   const [title = '', ...notes] = listServerStatusLabels(source)
   const roleHeading = role === 'follower' ? words(title) : strong(title)
   const heading = source.openVote === null ? roleHeading : pill(formatVote(source.openVote))
   const isObvious = source.isCrowded && source.openVote === null && title === ROLE_TITLES.follower
+  // Mention a disk write only if there is no note such as "paused" or "2 reads pending".
+  const showsDiskWrite = server.writing !== null && notes.length === 0
   return [
     ...(isObvious ? [] : [heading]),
     ...[
       ...notes,
       ...(server.waitingCount > 0 ? [t('{count} queued', { count: server.waitingCount })] : []),
-      ...(writing !== null && notes.length === 0 ? [t('writing to disk')] : []),
+      ...(showsDiskWrite ? [t('writing to disk')] : []),
       ...(hasLease ? [t('holds a lease')] : []),
       ...(membership === 'old' ? [t('old config')] : []),
       ...(membership === 'new' ? [t('new config')] : []),
@@ -145,8 +169,9 @@ function describeRunning(source: StatusSource): LabelPart[] {
 }
 
 /** Shows what a crashed server will restart with (Figure 2, "Persistent state"). A trace does not show its disk. */
-function describeCrashed({ currentTerm: term, votedFor, unknown }: ServerViewModel): LabelPart[] {
-  if (unknown !== undefined) return []
+function describeCrashed(server: ServerViewModel): LabelPart[] {
+  if (isFromTrace(server)) return []
+  const { currentTerm: term, votedFor } = server
   return [
     words(t('disk: term {term}', { term: displayTerm(term) })),
     ...(votedFor === null ? [] : [words(formatVote(votedFor))]),
@@ -159,7 +184,7 @@ const formatVote = (candidate: ServerId): string =>
 const MAX_TAIL_ENTRIES = 6
 
 /** Returns a row with the last entries of a server's log, after an ellipsis if there are earlier ones. */
-function describeLogTail({ tail, lastIndex, commitIndex, unknown }: ServerViewModel): Rows {
+function describeLogTail({ tail, lastIndex, commitIndex, unknown }: ServerViewModel): Row[] {
   if (tail.length === 0 || unknown?.includes('log')) return []
   const terms = tail.slice(-MAX_TAIL_ENTRIES)
   const hiddenCount = lastIndex - terms.length
