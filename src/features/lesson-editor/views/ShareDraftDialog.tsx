@@ -43,10 +43,10 @@ export function ShareDraftDialog() {
   return (
     <ShareLessonDialog
       title={peekLessonTitle(text)}
-      link={link}
+      linkId={link}
       getLocalId={saveAndGetId}
       isOwn
-      ids={ids}
+      hostedPageKey={ids}
       position={startPosition}
       text={text}
       mistake={
