@@ -1,6 +1,6 @@
 // Decides whether a close-up is on screen, and in which pane. A close-up is a picture, such as one message or a figure
 // of the paper, that a step (one page of a lesson) shows instead of the ring of servers or the logs. The ring comes
-// back when the user does something that only the ring can show, such as cutting a link.
+// back when the presenter does something that only the ring can show, such as cutting a link.
 
 import { dequal } from 'dequal'
 import { useMemo } from 'react'
@@ -23,11 +23,11 @@ export const findCloseUp = ({ shows }: Pick<ScenarioStep, 'shows'>): CloseUpId |
 interface CloseUpPlacement {
   /** The close-up that replaces the ring. */
   readonly ring?: CloseUpId
-  /** The close-up that replaces the logs, if the ring is on screen too. */
+  /** The close-up that replaces the logs. The ring then stays in its own pane. */
   readonly logs?: CloseUpId
   /** Whether the pane of the logs is needed even if the step does not show them. */
   readonly needsLogsPane: boolean
-  /** Whether the pane of the logs fills the whole picture, because the step omits the ring. */
+  /** Whether the ring's pane is hidden right now, so that the pane of the logs takes all the space. */
   readonly isRingOmitted: boolean
 }
 
@@ -44,20 +44,29 @@ export function useCloseUp(): CloseUpPlacement {
   const state = useLessonState((state) => state)
   const step = getCurrentStep(state)
   const id = step && findCloseUp(step)
-  const omitsRing = step?.omits?.includes('ring') === true
+  const stepAsksToOmitRing = step?.omits?.includes('ring') === true
   const hasFault = useHasImprovisedFault()
-  // Whether the step's close-up, or its omission of the ring, applies right now.
-  const usesStepLayout = useRunState(({ frame, tool }) => {
-    if (id !== undefined && isFigureId(id)) return true
-    if (id === undefined && !omitsRing) return false
+  // A step has a custom layout if it shows a close-up or omits the ring.
+  const hasCustomLayout = id !== undefined || stepAsksToOmitRing
+  const isFigure = id !== undefined && isFigureId(id)
+  const isMomentary = id !== undefined && MOMENTARY_CLOSE_UPS.includes(id)
+
+  const usesCustomLayout = useRunState(({ frame, tool }) => {
+    if (isFigure) return true
     // Every tool but `select` is used by clicking on the ring.
-    if (tool !== 'select' || hasFault) return false
-    if (frame === null || state.isAnimating || state.isSeeking) return true
-    if (!isLessonSuspended(run, state)) return isAtOrSeekingStep(run, state)
-    // The presenter has edited the run, which suspends the lesson. Only the ring can show cut links.
-    return frame.cuts.length === 0 && (id === undefined || !MOMENTARY_CLOSE_UPS.includes(id))
+    const needsRing = tool !== 'select' || hasFault
+    if (!hasCustomLayout || needsRing) return false
+    // The step's layout already applies while the run is loading or playback is moving to the step.
+    const isOnWayToStep = state.isAnimating || state.isSeeking
+    if (frame === null || isOnWayToStep) return true
+    // The presenter's edits of the run suspend the lesson. Only the ring can show cut links.
+    if (isLessonSuspended(run, state)) return frame.cuts.length === 0 && !isMomentary
+    return isAtOrSeekingStep(run, state)
   })
-  if (!usesStepLayout) return { needsLogsPane: id !== undefined || omitsRing, isRingOmitted: false }
+
+  // When a custom layout stops applying, the logs come back along with the ring.
+  if (!usesCustomLayout) return { needsLogsPane: hasCustomLayout, isRingOmitted: false }
+  // A custom layout without a close-up only omits the ring.
   if (id === undefined) return { needsLogsPane: true, isRingOmitted: true }
   return step?.shows.includes('ring') || hasFault
     ? { logs: id, needsLogsPane: true, isRingOmitted: false }
@@ -65,8 +74,8 @@ export function useCloseUp(): CloseUpPlacement {
 }
 
 /**
- * Whether the presenter has done more to a step's cluster than send it commands. That can lead to an election, whose
- * timers and votes only the ring shows.
+ * Whether the presenter has added an action other than a command, such as a crash, to the lesson's script. That can
+ * lead to an election, whose timers and votes only the ring shows.
  */
 export function useHasImprovisedFault(): boolean {
   const scenario = useRunState((state) => state.scenario)
@@ -81,6 +90,9 @@ export function useHasImprovisedFault(): boolean {
   )
 }
 
-/** Whether an action only sends a command. During a pause, sending one also adds a `Deliver` of its request. */
+/**
+ * Whether an action only sends a command. A command that is sent while playback is paused adds two actions to the
+ * script: the `Command`, and a `Deliver` of its request.
+ */
 const isPartOfCommand = (act: Intervention): boolean =>
   act.kind === 'Command' || (act.kind === 'Deliver' && act.message.from === MANUAL_CLIENT_ID)

@@ -25,6 +25,11 @@ const ROW_EM = 3.2
 const GAP_EM = 2.4
 /** The height of the index numbers above the log, and that of the title below the card. */
 const LABELS_EM = 1.6
+/** Added to the height of the parts when the font size is chosen. */
+const SPARE_HEIGHT_EM = 1
+const TOTAL_HEIGHT_EM = 2 * LABELS_EM + ROW_EM + GAP_EM + FIELD_HEIGHT_EM + SPARE_HEIGHT_EM
+/** How far the center of the index numbers is above the log. */
+const INDEX_OFFSET_EM = 0.85
 
 /**
  * Builds the log and the snapshot of the first highlighted server that has a snapshot at the lesson's current step.
@@ -33,35 +38,38 @@ const LABELS_EM = 1.6
 export function buildSnapshotScene(options: CloseUpOptions): CloseUpScene {
   const highlighted = listHighlightedServers(options)
   const server = highlighted.find(({ id }) => options.serversAtStep[id - 1]?.snapshot) ?? highlighted[0]
+  // Without a server, the scene has no parts and is empty.
   if (server === undefined) return combineScenes()
   const { snapshot } = server
+  // On a narrow screen, the fields' names are split into lines.
   const fields = fitHeadings(options, snapshot === null ? [] : listSnapshotFields(snapshot))
-  // The row has only the log, without the server's variables.
-  const contents = { ...listHighlightedVariables(options), before: [], after: [], pointerLines: [] }
+  // The row shows the highlighted log indexes, but no variables before or after the log, and no pointers into it.
+  const { indexes } = listHighlightedVariables(options)
+  const logOnly = { indexes, before: [], after: [], pointerLines: [] }
 
-  const heightEm = 2 * LABELS_EM + ROW_EM + GAP_EM + FIELD_HEIGHT_EM + 1
-  const fontSize = fitFontSize(
-    options,
-    Math.max(measureCard(fields), measureRows(options, contents)),
-    heightEm,
-  )
-  const middle = (options.height + (ROW_EM + GAP_EM) * fontSize) / 2
-  const card = layOutCard(fields, { width: options.width, middle, fontSize })
-  const { grid, nameX } = layOutRowColumns(options, contents, fontSize)
-  const band = { y: card.box.y - (GAP_EM + ROW_EM) * fontSize, height: ROW_EM * fontSize }
+  const widthEm = Math.max(measureCard(fields), measureRows(options, logOnly))
+  const fontSize = fitFontSize(options, widthEm, TOTAL_HEIGHT_EM)
+  // The log and the card are centered together, so the card is below the center by half of what is above it.
+  const heightAboveCard = (ROW_EM + GAP_EM) * fontSize
+  const cardCenterY = (options.height + heightAboveCard) / 2
+  const card = layOutCard(fields, { width: options.width, middle: cardCenterY, fontSize })
+  // `logColumns` places the log's entries horizontally, and `logRow` vertically.
+  const { grid: logColumns, nameX } = layOutRowColumns(options, logOnly, fontSize)
+  const logRow = { y: card.box.y - heightAboveCard, height: ROW_EM * fontSize }
 
   const lastIncluded = snapshot?.lastIncludedIndex ?? 0
   const highlightsLastEntry =
     isHighlighted(options, 'lastIncludedIndex') || isHighlighted(options, 'lastIncludedTerm')
   const highlightedIndexes = highlightsLastEntry && lastIncluded > 0 ? [lastIncluded] : []
-  const row = combineScenes(buildName(server, nameX, band, fontSize), {
+  const row = combineScenes(buildName(server, nameX, logRow, fontSize), {
     shapes: [
-      ...buildLog(server, grid, band, options),
-      ...buildIndexLabels(grid, band.y - 0.85 * fontSize, highlightedIndexes),
+      ...buildLog(server, logColumns, logRow, options),
+      ...buildIndexLabels(logColumns, logRow.y - INDEX_OFFSET_EM * fontSize, highlightedIndexes),
     ],
   })
   if (snapshot === null) return row
 
+  const snapshotBox = spanBox(logColumns, logRow, logColumns.first, lastIncluded)
   const title = t('Inside {server}’s snapshot', { server: formatServerName(server.id) })
   const anchor = { x: options.width / 2, y: card.box.y + card.box.height + fontSize }
   return combineScenes(
@@ -69,8 +77,8 @@ export function buildSnapshotScene(options: CloseUpOptions): CloseUpScene {
     { shapes: [textShape(title, anchor, { fontSize, style: 'title' })], description: [title] },
     buildCard(options, card, {
       term: snapshot.lastIncludedTerm,
-      // Every field refers to the part of the log that the snapshot covers.
-      findReferents: () => [spanBox(grid, band, grid.first, lastIncluded)],
+      // A highlighted field gets a curve to the part of the log that the snapshot covers.
+      findReferents: () => [snapshotBox],
     }),
   )
 }

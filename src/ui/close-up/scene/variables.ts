@@ -141,10 +141,14 @@ export interface RowColumns {
   readonly boxes: readonly (VariableColumn & { readonly x: number; readonly width: number })[]
   /** Whether every other heading is raised, because the boxes are narrower than their headings. */
   readonly isStaggered: boolean
+  /** The x coordinate of the rows' right edge. */
   readonly right: number
 }
 
-/** The distance between two log entries. The font size is chosen for `wanted`, or for `inLongLog`. */
+/**
+ * The distance between two log entries, which ends up between `min` and `max`. The font shrinks to allow at least
+ * `wanted` in a short log, and `inLongLog` in a long one.
+ */
 const PITCH_EM = { min: 1.6, inLongLog: 2.2, wanted: 3.2, max: 4.6 } as const
 /** A log with more columns than this counts as long. */
 const MAX_SHORT_LOG_COLUMNS = 6
@@ -155,12 +159,22 @@ const MIN_LOG_COLUMNS = 2
 const ROUNDING_TOLERANCE = 0.01
 /** The minimum total width of the boxes after the log, so that the title “In memory” fits above them. */
 const MIN_AFTER_EM = 6.6
-/** The least width of a box under a staggered heading, as a share of that heading's. */
+/** When the headings are staggered, a box needs only this fraction of its heading's width. */
 const STAGGERED_HEADING_SHARE = 0.65
 /** How far every other heading moves away from its row when the headings are staggered. */
 export const STAGGER_EM = 1.15
 const BOX_GAP_EM = 0.6
 const MAX_BOX_WIDTH_EM = 12
+const MAX_BOX_HEIGHT_EM = 2.2
+/** The gap between the log and the first box after it. */
+const GAP_AFTER_LOG_EM = 1.5 * BOX_GAP_EM
+/** The space left and right of a box's value, taken together. It can shrink to `MIN_BOX_PADDING_PX`. */
+const BOX_PADDING_EM = 0.8
+const MIN_BOX_PADDING_PX = 4
+/** The space left and right of an entry's command, taken together. */
+const COMMAND_PADDING_EM = 0.3
+/** With no more boxes than this, the headings are never staggered. */
+const MAX_UNSTAGGERED_BOXES = 2
 /** How far a pointer's label can reach beyond the last column. */
 const POINTER_OVERHANG_EM = 8
 /** The height of a line of pointers. */
@@ -174,6 +188,7 @@ interface ColumnWidths {
   readonly after: number[]
   /** The whole space left of the log, including the server's name. */
   readonly left: number
+  /** The whole space right of the log. */
   readonly right: number
   /** How many log indexes there are to show. */
   readonly indexCount: number
@@ -186,7 +201,9 @@ interface ColumnWidths {
 function measureColumns(options: CloseUpOptions, contents: RowContents, headingShare: number): ColumnWidths {
   const servers = [...options.servers, ...options.serversAtStep]
   const measure = (column: VariableColumn) => {
-    const values = servers.map((server) => estimateLabelWidth(formatValue(options, server, column), 1) + 0.8)
+    const values = servers.map(
+      (server) => estimateLabelWidth(formatValue(options, server, column), 1) + BOX_PADDING_EM,
+    )
     const heading = headingShare * estimateLabelWidth(formatHeading(column.name), 1)
     return Math.min(MAX_BOX_WIDTH_EM, Math.max(heading, ...values))
   }
@@ -222,7 +239,11 @@ export function measureRows(options: CloseUpOptions, contents: RowContents): num
   const commandWidths = options.serversAtStep.flatMap(({ entries }) =>
     entries.map(({ command }) => estimateLabelWidth(formatEntryLabel(command), 1)),
   )
-  const pitchForCommands = clamp(Math.max(...commandWidths) + 0.3, PITCH_EM.wanted, PITCH_EM.max)
+  const pitchForCommands = clamp(
+    Math.max(...commandWidths) + COMMAND_PADDING_EM,
+    PITCH_EM.wanted,
+    PITCH_EM.max,
+  )
   const pitch = indexCount > MAX_SHORT_LOG_COLUMNS ? PITCH_EM.inLongLog : pitchForCommands
   return left + right + Math.min(indexCount, MAX_FITTED_COLUMNS) * pitch
 }
@@ -238,7 +259,7 @@ export function layOutRowColumns(
 ): RowColumns {
   const availableEm = options.width / fontSize - 2 * MARGIN_EM
   const isTooWide = measureRows(options, contents) > availableEm + ROUNDING_TOLERANCE
-  const isStaggered = isTooWide && contents.before.length + contents.after.length > 2
+  const isStaggered = isTooWide && contents.before.length + contents.after.length > MAX_UNSTAGGERED_BOXES
   const { before, after, left, right, indexCount } = measureColumns(
     options,
     contents,
@@ -270,7 +291,7 @@ export function layOutRowColumns(
     },
     boxes: [
       ...place(contents.before, before, start + NAME_WIDTH_EM),
-      ...place(contents.after, after, logEnd + 1.5 * BOX_GAP_EM),
+      ...place(contents.after, after, logEnd + GAP_AFTER_LOG_EM),
     ],
     isStaggered,
     right: (logEnd + right) * fontSize,
@@ -294,7 +315,8 @@ export function buildHeadings(
   return columns.boxes.map(({ name, x, width }, i) => {
     const offset = columns.isStaggered && i % 2 === 1 ? away * STAGGER_EM * fontSize : 0
     const style = isHighlighted(options, name) ? 'focus' : 'note'
-    // A heading that is wider than its box stays on its side of the log, which may have a frame around it.
+    // A heading can be wider than its box. One before the log may reach over the log, but not past its end. One
+    // after the log stays clear of the log, which may have a frame around it.
     const [from, to] =
       x < grid.x ? [nameX + NAME_WIDTH_EM * fontSize, logEnd] : [logEnd + gap, right - gap / 2]
     const half = estimateLabelWidth(formatHeading(name), fontSize) / 2
@@ -305,7 +327,7 @@ export function buildHeadings(
 
 /** Returns the box of a variable in a row. */
 export function variableBox({ x, width }: RowColumns['boxes'][number], band: Band, fontSize: number): Box {
-  const height = Math.min(band.height, 2.2 * fontSize)
+  const height = Math.min(band.height, MAX_BOX_HEIGHT_EM * fontSize)
   return { x, width, y: band.y + (band.height - height) / 2, height }
 }
 
@@ -321,11 +343,12 @@ export function buildBoxes(
       const box = variableBox(column, band, fontSize)
       const value = isBlank(options, column.name) ? BLANK_TEXT : formatValue(options, server, column)
       const isLost = column.source === 'memory' && server.state === 'down'
-      const text = textShape(truncateLabel(value, fontSize, box.width - 4), centerOf(box), {
+      const text = textShape(truncateLabel(value, fontSize, box.width - MIN_BOX_PADDING_PX), centerOf(box), {
         fontSize,
         style: isLost ? 'note' : 'strong',
       })
       return {
+        // A lost value borrows the style of data that is not on disk.
         shapes: [rectShape(isLost ? 'unwritten' : 'value', box), text],
         description: [`${formatFieldName(column.name)} = ${value}`],
       }

@@ -3,8 +3,10 @@
 //   [Send a command] [Crash the leader] [Split the network] [More]
 //
 // After an *intervention* (an outside action on the cluster, such as a crash), the bar offers the natural next action.
-// Retry and Restart appear beside Send, with the CSS class `sequel`. Split turns into Heal, and then into "Replay the
-// repair". An action that needs a leader waits until there is one, and its button says so meanwhile.
+// Retry and Restart appear beside Send. Split turns into Heal, and then into "Replay the repair".
+//
+// An action that needs a leader waits until there is one, and its button says so meanwhile. Heal waits for the user's
+// writes to finish, so that the logs on the two sides can diverge first.
 
 import { dequal } from 'dequal'
 import { ChevronDown } from 'lucide-react'
@@ -36,6 +38,9 @@ import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { useFrameAtLastIntervention, useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 
+/** The CSS class of Retry and Restart, which follow up on an intervention and share a column with Send. */
+const FOLLOW_UP_CLASS = 'sequel'
+
 /**
  * Renders the row of one-click actions. Retry and Restart share a column with Send, so that the other buttons do not
  * move when they appear.
@@ -46,6 +51,8 @@ export function QuickActions() {
   const sendButtons = buttons.filter(isSendButton)
   const firstColumnButtonCount =
     sendButtons.length + (interruptedCommand === null ? 0 : 1) + (restartButton === undefined ? 0 : 1)
+  // `interruptedCommand` was fixed at the last intervention, and decides whether there is a Retry button.
+  // `retryableCommand` follows playback, and decides whether that button is enabled.
   const retryableCommand = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(frame)))
   return (
     <div className="action-row quick-actions" role="toolbar" aria-label={t('Actions')}>
@@ -141,7 +148,7 @@ function RetryButton({
   )
   return (
     <ActionButton
-      className="sequel"
+      className={FOLLOW_UP_CLASS}
       style={isUnanswered ? undefined : { visibility: 'hidden' }}
       button={{ kind: 'retry', command }}
       disabledReason={canRetryNow ? null : t('There is nothing to retry right now.')}
@@ -162,9 +169,9 @@ function RestartButton({
 }: { readonly button: BarButton | undefined } & Pick<BarLayout, 'downServers'>) {
   const run = useRun()
   const justRestarted = useThrottledRunState(({ frame, scenario, edited }) => {
-    // The script lists the interventions, and `scriptDone` counts those that have been applied.
-    const lastIntervention = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
-    // Unless the user has edited the scenario, the restart came with it and was not a click on this button.
+    const appliedInterventionCount = frame?.scriptDone ?? 0
+    const lastIntervention = scenario.script[appliedInterventionCount - 1]?.act
+    // In an unedited scenario, every restart was scripted by its author, so the user has not clicked this button.
     return edited && lastIntervention?.kind === 'Restart' ? lastIntervention.server : null
   })
   const leftoverButton: BarButton | null =
@@ -178,7 +185,7 @@ function RestartButton({
   const hasMenu = choices.length > 1
   const trigger = (
     <ActionButton
-      className="sequel"
+      className={FOLLOW_UP_CLASS}
       button={shownButton}
       disabledReason={button ? null : t('No server is down.')}
     >
@@ -215,6 +222,7 @@ function NetworkButton({ isCut, hasReplay }: { readonly isCut: boolean; readonly
       frame !== null && hasReplay ? findRepairToReplay(frame, scenario, listEpisodes(run)) : null,
     ),
   )
+  const finishedRepair = repair === 'under way' ? null : repair
   // While a split is waiting for a leader, keep showing its button, so that the user can cancel it.
   const isSplitWaiting = useWaitingActions('split').length > 0
   if (isCut && !isSplitWaiting) return <ActionButton button={{ kind: 'heal' }} />
@@ -224,7 +232,7 @@ function NetworkButton({ isCut, hasReplay }: { readonly isCut: boolean; readonly
         // Replay is not a kind of `BarButton`, so it takes Split's and overrides both the label and the action.
         button={{ kind: 'split' }}
         disabledReason={whyCannotReplay(repair)}
-        onClick={() => repair !== null && repair !== 'under way' && replayEpisode(run, repair)}
+        onClick={() => finishedRepair !== null && replayEpisode(run, finishedRepair)}
       >
         {t('Replay the repair')}
       </ActionButton>

@@ -27,10 +27,10 @@ interface RuleListProps {
 }
 
 /**
- * Whether the user has opened or closed a section. Opening lasts, but closing applies only to the `results`
- * that were shown at the time.
+ * How the user last left a section. A section that was opened stays open. One that was closed remembers the
+ * `results` on screen at the time, so that it can open again if it comes first for later results.
  */
-type SectionChoice =
+type SectionToggle =
   { readonly isOpen: true } | { readonly isOpen: false; readonly results: RuleListProps['results'] }
 
 /**
@@ -49,15 +49,16 @@ export function RuleList({
   const bugs = useThrottledRunState(useShallow(selectActiveBugs))
   const formatBugsIn = (id: RuleId) =>
     formatList(bugs.filter((bug) => affectsRule(bug, id)).map(({ label }) => label))
-  const [choices, setChoices] = useState<Readonly<Record<string, SectionChoice>>>({})
+  const isBroken = (id: RuleId) => bugs.some((bug) => affectsRule(bug, id))
+  const [toggleByTitle, setToggleByTitle] = useState<Readonly<Record<string, SectionToggle>>>({})
   const [expanded, setExpanded] = useState<RuleId | null>(null)
 
-  // The sections are ordered by the current event. If that event has no deciding rule, as when the user has
-  // just turned on a bug, keep the old order, so that the row that the user has expanded does not move.
-  const [ordering, setOrdering] = useState({ deciding, results })
-  const isOrderingOutdated = ordering.results !== results || ordering.deciding !== deciding
-  const mayReorder = deciding !== null || expanded === null
-  if (isOrderingOutdated && mayReorder) setOrdering({ deciding, results })
+  // The sections are ordered by `orderedFor`, a copy of the props that normally follows them. It is frozen while a
+  // row is expanded and no rule is deciding, as just after the user turns on a bug, so that the row does not move.
+  const [orderedFor, setOrderedFor] = useState({ deciding, results })
+  const isOrderOutdated = orderedFor.results !== results || orderedFor.deciding !== deciding
+  const isOrderFrozen = expanded !== null && deciding === null
+  if (isOrderOutdated && !isOrderFrozen) setOrderedFor({ deciding, results })
 
   const scroller = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
@@ -89,23 +90,21 @@ export function RuleList({
       </div>
     )
 
-  const evaluatedRules = ordering.deciding === null ? [] : [ordering.deciding, ...ordering.results.keys()]
+  const evaluatedRules =
+    orderedFor.deciding === null ? [] : [orderedFor.deciding, ...orderedFor.results.keys()]
   const sections = groupRulesIntoSections(rules, [...evaluatedRules, ...marked])
   const isShownWhenCollapsed = (id: RuleId) =>
-    id === expanded ||
-    results.has(id) ||
-    marked.includes(id) ||
-    breakpoints.includes(id) ||
-    formatBugsIn(id) !== ''
+    id === expanded || results.has(id) || marked.includes(id) || breakpoints.includes(id) || isBroken(id)
   return (
     <div className="algorithm-rules" ref={scroller}>
       {sections.map(({ title, rules: sectionRules }, i) => {
-        const choice = choices[title]
-        // The first section is open by default, unless the user has closed it while these results were shown.
-        const isOpen = choice?.isOpen || (i === 0 && choice?.results !== results)
+        const toggle = toggleByTitle[title]
+        const wasClosedForTheseResults = toggle?.isOpen === false && toggle.results === results
+        const isOpenByDefault = i === 0 && !wasClosedForTheseResults
+        const isOpen = toggle?.isOpen || isOpenByDefault
         const visibleRules = isOpen ? sectionRules : sectionRules.filter(isShownWhenCollapsed)
-        const open = () => setChoices({ ...choices, [title]: { isOpen: true } })
-        const close = () => setChoices({ ...choices, [title]: { isOpen: false, results } })
+        const open = () => setToggleByTitle({ ...toggleByTitle, [title]: { isOpen: true } })
+        const close = () => setToggleByTitle({ ...toggleByTitle, [title]: { isOpen: false, results } })
         return (
           <div key={title} className="algorithm-section">
             <h3>

@@ -32,7 +32,7 @@ const LONG_CAPTION_EM = 52
 interface Props {
   /** Replaces the button that lists the causes in a popup. */
   readonly whyButton?: ReactNode
-  /** Whether to add the line that has the event's time and Raft terms. By default, only if the debugger is open. */
+  /** Whether to add the technical line, in the paper's vocabulary. By default, only if the debugger is open. */
   readonly isDetailed?: boolean
   /**
    * Whether the view has controls for acting on the cluster. If so, the caption of an idle cluster suggests
@@ -53,6 +53,7 @@ export function EventCaption({ whyButton = <WhyButton />, isDetailed, ...props }
   return (
     <>
       <CaptionLines isDetailed={isDetailed ?? isDebuggerOpen} {...props} />
+      {/* `data-grouped` keeps the buttons together. `presenter-only` hides them while a presenter is idle. */}
       <span className="caption-actions presenter-only" data-grouped={hasLostQuorum}>
         {hasLostQuorum && <FeatureSlot name="quorumLossActions" />}
         {whyButton}
@@ -67,8 +68,8 @@ export const useEventHeadline = (): string => useCaptionOrOpening()?.headline ??
 function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }: Props) {
   const text = useCaptionOrOpening()
   if (text === null) return <div className="live-caption-text" aria-busy="true" />
-  const { headline, event, rule } = text
-  const detail = (invitesAction && text.invitation) || text.detail
+  const { headline, event: technicalLine, rule: paperSection } = text
+  const detail = invitesAction && text.invitation ? text.invitation : text.detail
   return (
     <div
       className="live-caption-text"
@@ -83,13 +84,13 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
           </>
         )}
       </p>
-      {isDetailed && event !== null && (
+      {isDetailed && technicalLine !== null && (
         <p className="live-caption-technical">
-          <span>{event}</span>
-          {rule !== null && (
+          <span>{technicalLine}</span>
+          {paperSection !== null && (
             <span>
               {' '}
-              <PaperSectionLink rule={rule} />
+              <PaperSectionLink rule={paperSection} />
             </span>
           )}
         </p>
@@ -103,15 +104,15 @@ type CaptionOrOpening = Omit<CaptionText, 'event'> & { readonly event: string | 
 
 /** Returns the caption's text or, before anything has happened, the opening. Returns `null` while loading. */
 function useCaptionOrOpening(): CaptionOrOpening | null {
-  const { record, text, isLoading } = useCaption()
-  const { isRecorded } = useRun()
+  const { record: captionedEvent, text, isLoading } = useCaption()
+  const { isRecorded: isImportedTrace } = useRun()
   const isAtStart = useRunState(({ frame, scenario }) => (frame?.time ?? scenario.view.at) === 0)
   const serverCount = useRunState(({ scenario }) => scenario.servers)
   const leader = useRunState(({ frame }) => currentLeader(frame?.servers ?? [])?.id)
   // Past the start, a caption that is still loading probably has an event, so the opening must not flash up.
-  const mayHaveEvent = record !== null || (!isAtStart && isLoading)
+  const mayHaveEvent = captionedEvent !== null || (!isAtStart && isLoading)
   if (mayHaveEvent) return text
-  const headline = isRecorded
+  const headline = isImportedTrace
     ? t('Play or step through your trace.')
     : formatOpening(chooseOpening(serverCount, leader))
   return { headline, detail: '', event: null, rule: null }

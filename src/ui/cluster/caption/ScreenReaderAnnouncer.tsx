@@ -16,8 +16,8 @@ import { SelectionAnnouncer } from './SelectionAnnouncer.tsx'
 import { getCaptionStore } from './use-caption.ts'
 
 /**
- * Roughly the time that a screen reader needs for one sentence. The default speed leaves more than this
- * between captions.
+ * Roughly the time that a screen reader needs for one sentence. At the default playback speed, captions are
+ * further apart than this.
  */
 const MIN_INTERVAL_MS = 1500
 
@@ -43,7 +43,7 @@ export function ScreenReaderAnnouncer() {
 interface CaptionIdentity {
   /** The index of the first of the events that share the caption. */
   readonly firstEvent: number | null
-  /** An event that is shown one rule at a time has a caption for each of these stages. */
+  /** An event can be shown in stages, such as "delete" and then "copy". Each stage has its own caption. */
   readonly stage?: Stage | undefined
   /** The index of the event in the headline. */
   readonly event?: number | undefined
@@ -61,18 +61,21 @@ function announceDuringPlayback(run: Run, announce: (text: string) => void): () 
   let spokenAt = -Infinity
   const update = () => {
     const { firstEvent, stage, record, text } = captions.getState()
-    // Wait until the code that words captions has been downloaded.
-    if (record !== null && text === null) return
+    // `record` is what the headline is about. It has no text until the code that writes captions is downloaded.
+    const isTextLoading = record !== null && text === null
+    if (isTextLoading) return
     const { playing, stepping, frame } = run.state.getState()
-    const followsEdit = frame?.epoch !== seen.epoch && record?.event !== seen.event
-    if (firstEvent === seen.firstEvent && stage === seen.stage && !followsEdit) return
+    const wasScenarioEdited = frame?.epoch !== seen.epoch
+    const hasNewHeadlineEvent = record?.event !== seen.event
+    const isNewCaptionAfterEdit = wasScenarioEdited && hasNewHeadlineEvent
+    if (firstEvent === seen.firstEvent && stage === seen.stage && !isNewCaptionAfterEdit) return
     seen = { firstEvent, stage, event: record?.event, epoch: frame?.epoch }
 
     // Seeking, stepping and the status have their own subscriptions.
     if (!playing || stepping !== null || text === null || text.isStatus) return
     const now = performance.now()
     const isStillSpeaking = now - spokenAt < MIN_INTERVAL_MS
-    if (isStillSpeaking && !followsEdit) return
+    if (isStillSpeaking && !isNewCaptionAfterEdit) return
     spokenAt = now
     announce(formatCaption(text))
   }
@@ -98,6 +101,7 @@ function announceClusterStatus(run: Run, announce: (text: string) => void): () =
 /** Announces the caption at which playback stops after the user presses ‹ or ›. */
 function announceAfterStepping(run: Run, announce: (text: string) => void): () => void {
   const captions = getCaptionStore(run)
+  // `live` is a copy of the run's state that gets every frame, except under heavy load or in a long seek.
   return getThrottledRunStores(run).live.subscribe(({ playing, stepping }) => {
     const { text } = captions.getState()
     if (!playing && stepping !== null && text !== null) announce(formatCaption(text))
@@ -109,6 +113,7 @@ const formatCaption = ({ headline, detail }: CaptionText): string =>
 
 /** Announces the single event that a seek arrives at while paused. */
 function announceAfterSeeking(run: Run, announce: (text: string) => void): () => void {
+  // `throttled` is the copy of the run's state that is meant for text. It gets about ten frames per second.
   const { throttled } = getThrottledRunStores(run)
   let seenEventCount: number | null = null
   const update = () => {

@@ -1,11 +1,7 @@
 // Chooses the *subject* of the caption below the cluster diagram: the events that it describes.
 //
-// Each simulated event records *facts*, such as "S2 voted for S1". *Key events* are those that playback slows
-// down for, and similar ones form a *group* with one caption, such as a round of votes. The subject is
-// normally the latest group. When a topic repeats too often, its events are no longer key events but
-// *routine*, and the caption only samples them.
-//
-// A *moment* is one instant of playback. Ages are in *viewing time*: milliseconds at the default speed.
+// Playback gathers similar important events into *groups*, such as one round of votes, and the subject is
+// normally the latest group. An event is described by its *facts*, records such as "S2 voted for S1".
 
 import { listServersWithQuorum } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
@@ -35,7 +31,7 @@ export interface CaptionSubject {
   readonly record: FactRecord | DisplayedEvent
   /** The facts of all the events that share the caption, as far as they have happened. */
   readonly neighbors: readonly FactRecord[]
-  /** Set if `record` is routine: for how much viewing time such routine events have been going on. */
+  /** Set if events like `record` have repeated so often that they are routine: how long ago that began. */
   readonly routineMs?: number
   /**
    * Set if the user paused at these events or stepped to them with ‹ or ›. The caption must then describe the
@@ -50,6 +46,9 @@ export interface CaptionSubject {
   readonly stage?: Stage
 }
 
+// Events that repeat too often are *routine*: they get no group, and the caption only shows samples of them.
+// These durations, and all ages in this file, are in milliseconds of playback at the default speed.
+
 /** How often the caption samples a new event while only routine events happen. */
 const ROUTINE_INTERVAL_MS = 3000
 
@@ -57,6 +56,9 @@ const ROUTINE_INTERVAL_MS = 3000
 const ROUTINE_DELAY_MS = 6000
 /** An event this soon after a group counts as the group's consequence, and is not sampled as routine. */
 const AFTERMATH_MS = 3000
+
+/** A moment's `transition`, the progress of the last event's animation, runs from 0 to this value. */
+const TRANSITION_FINISHED = 1
 
 const COMMAND_OUTCOMES: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
 
@@ -75,18 +77,20 @@ const SERVER_FAULTS: readonly FactKind[] = [
 
 interface SubjectOptions {
   readonly schedule: PlaybackSchedule
-  /**
-   * Playback can be paused exactly at an event that it would pass without a caption. That event is then the
-   * subject.
-   */
+  /** Whether playback is paused. If so, even a minor event such as a heartbeat can be the subject. */
   readonly isPaused: boolean
-  /** What the ‹ or › button leads to, or `null` if the user is not stepping. */
+  /**
+   * While the user steps with ‹ or ›, the kind of stop that playback is at or is moving to. Otherwise `null`.
+   * - `keyEvents`: a group of important events.
+   * - `stuck`: a problem that will not go away by itself, such as the lack of a majority.
+   * - `heartbeats`: a round of heartbeats, when nothing else will happen.
+   */
   readonly stepping?: RestKind | null
 }
 
 /**
- * Returns the subject of the caption at a moment: the single event at which playback is paused, or else the
- * latest group of key events. Returns `null` if nothing worth a caption has happened yet.
+ * Returns the subject at one instant of playback (`moment`): the single event at which playback is paused, or
+ * else the latest group. Returns `null` if nothing worth a caption has happened yet.
  */
 export function findCaptionSubject(
   moment: PlaybackMoment,
@@ -94,23 +98,38 @@ export function findCaptionSubject(
 ): CaptionSubject | null {
   const group = schedule.findKeyEventGroup(moment.position)
   const pausedEvent = isPaused ? findEventJustShown(moment) : null
-
-  // The user has not singled out any event, either by pausing at it or by stepping to it.
-  if (pausedEvent === null && (stepping === null || stepping === 'heartbeats')) {
-    const latest = findLatestSubject(moment, schedule) ?? findSubjectWithoutKeyEvent(moment)
-    return latest && stepping === 'heartbeats' ? { ...latest, hasNothingAhead: true } : latest
+  const isSteppingToEvents = stepping !== null && stepping !== 'heartbeats'
+  if (pausedEvent !== null || isSteppingToEvents) {
+    const chosen = findSubjectChosenByUser(moment, { group, pausedEvent, stepping, isPaused })
+    return chosen && { ...chosen, isPausedHere: true }
   }
+  const latest = findLatestSubject(moment, schedule) ?? findSubjectBeforeFirstGroup(moment)
+  return latest && stepping === 'heartbeats' ? { ...latest, hasNothingAhead: true } : latest
+}
 
+/** Where the user has paused or is stepping to. */
+interface UserStop {
+  /** The latest group at that position. */
+  readonly group: KeyEventGroup | null
+  /** The event that has just been shown, if playback is paused exactly there. */
+  readonly pausedEvent: DisplayedEvent | null
+  readonly stepping: RestKind | null
+  readonly isPaused: boolean
+}
+
+/** Returns the subject that the user has singled out: the latest group, unless paused at an event outside it. */
+function findSubjectChosenByUser(
+  moment: PlaybackMoment,
+  { group, pausedEvent, stepping, isPaused }: UserStop,
+): CaptionSubject | null {
   const groupSubject = group && findSubjectOfGroup(group, moment)
-  if (groupSubject !== null && stepping === 'stuck' && isPaused)
-    return { ...groupSubject, isPausedHere: true, isStuck: true }
+  const hasStoppedAtProblem = stepping === 'stuck' && isPaused
+  if (groupSubject !== null && hasStoppedAtProblem) return { ...groupSubject, isStuck: true }
+  if (pausedEvent === null) return groupSubject
 
-  const isPausedOutsideGroup =
-    pausedEvent !== null &&
-    groupSubject?.record.event !== pausedEvent.event &&
-    !keepsCaptionWhilePaused(group, moment, stepping)
-  if (isPausedOutsideGroup) return { ...findSubjectOfEvent(pausedEvent, moment), isPausedHere: true }
-  return groupSubject && { ...groupSubject, isPausedHere: true }
+  const isPausedAtHeadline = groupSubject?.record.event === pausedEvent.event
+  if (isPausedAtHeadline || keepsCaptionWhilePaused(group, moment, stepping)) return groupSubject
+  return findSubjectOfEvent(pausedEvent, moment)
 }
 
 /**
@@ -136,6 +155,7 @@ export function listDescribedFacts({
   neighbors,
   stage,
 }: Pick<CaptionSubject, 'record' | 'neighbors' | 'stage'>): FactRecord[] {
+  // The subject may be an event without recorded facts, such as a heartbeat.
   if (!('fact' in record)) return []
   if (stage !== undefined) return [...neighbors]
   const all = neighbors.includes(record) ? neighbors : [record, ...neighbors]
@@ -170,9 +190,9 @@ function findLatestSubject(moment: PlaybackMoment, schedule: PlaybackSchedule): 
 }
 
 /**
- * A request or a fault takes over the caption at once, even while playback is showing the outcome of an
- * earlier command. For such a group, returns the outcomes that came just before it at the same instant, so
- * that the new caption can repeat them.
+ * A request or a fault takes over the caption at once, and can cut short the caption of a command's outcome.
+ * For example, "x←3 is committed" is showing when the user crashes S1, and no simulated time passes in between.
+ * Given the group of that request or fault, returns such outcomes, so that the new caption can repeat them.
  */
 function listInterruptedOutcomes(
   { topic, event, at }: KeyEventGroup,
@@ -187,8 +207,9 @@ function listInterruptedOutcomes(
 }
 
 /**
- * If the latest groups are all futile elections, held by servers that cannot reach a quorum, returns the
- * first group of the second such election.
+ * An election is futile if its servers cannot reach a quorum. If the latest groups are all futile elections,
+ * returns the group at which they began to repeat. For futile elections in terms 4, 5 and 6, that is the first
+ * group of term 5.
  */
 function findFirstFutileRepeat(
   { frame, position }: PlaybackMoment,
@@ -210,10 +231,10 @@ function findFirstFutileRepeat(
 
 /** Returns the last event if its animation has finished and no simulated time has passed since. */
 const findEventJustShown = ({ frame, now, transition }: PlaybackMoment): DisplayedEvent | null =>
-  transition === 1 && now === frame.at ? frame.lastEvent : null
+  transition === TRANSITION_FINISHED && now === frame.at ? frame.lastEvent : null
 
-/** Before the first key event, the subject is the latest notable fact. */
-function findSubjectWithoutKeyEvent({ facts, factCount }: PlaybackMoment): CaptionSubject | null {
+/** Until there is a group, the subject is the latest fact whose importance is `notable`. */
+function findSubjectBeforeFirstGroup({ facts, factCount }: PlaybackMoment): CaptionSubject | null {
   const record = findCaptionFact(facts, factCount)
   // Facts at time 0 only set the scenario up, so they do not replace the sentence that introduces the
   // cluster.
@@ -223,9 +244,9 @@ function findSubjectWithoutKeyEvent({ facts, factCount }: PlaybackMoment): Capti
 /** Returns the subject that consists of the last event alone. */
 function findSubjectOfEvent(lastEvent: DisplayedEvent, { facts, factCount }: PlaybackMoment): CaptionSubject {
   const first = countLeadingMatches(facts, ({ event }) => event < lastEvent.event)
-  const neighbors = facts.slice(first, factCount)
-  const record = pickHeadlineRecord(neighbors, facts, factCount) ?? lastEvent
-  return { firstEvent: lastEvent.event, record, neighbors }
+  const eventFacts = facts.slice(first, factCount)
+  const record = pickHeadlineRecord(eventFacts, facts, factCount) ?? lastEvent
+  return { firstEvent: lastEvent.event, record, neighbors: eventFacts }
 }
 
 /**
@@ -237,10 +258,13 @@ function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): Capti
   const { frame, facts, factCount } = moment
   const groupAgeMs = moment.ageOf(group.facts.findLast(({ event }) => event < frame.eventCount) ?? group)
   if (groupAgeMs < ROUTINE_DELAY_MS) return null
-  const sampleAgeMs = groupAgeMs % ROUTINE_INTERVAL_MS
-  const factCountAtSample = countLeadingMatches(facts, (record) => moment.ageOf(record) > sampleAgeMs)
+  const msSinceSample = groupAgeMs % ROUTINE_INTERVAL_MS
+  const happenedBeforeSample = (record: FactRecord) => moment.ageOf(record) > msSinceSample
+  const factCountAtSample = countLeadingMatches(facts, happenedBeforeSample)
   const record = findCaptionFact(facts, Math.min(factCountAtSample, factCount))
-  if (record === null || groupAgeMs - moment.ageOf(record) < AFTERMATH_MS) return null
+  if (record === null) return null
+  const msFromGroupToRecord = groupAgeMs - moment.ageOf(record)
+  if (msFromGroupToRecord < AFTERMATH_MS) return null
   return {
     firstEvent: group.event,
     record,

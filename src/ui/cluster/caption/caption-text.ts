@@ -1,8 +1,6 @@
-// Puts the caption below the cluster diagram into words. A caption describes its *subject*, a few related
-// events, while they are new. After that, it shows the cluster's *status*: who leads, or what is wrong.
-//
-// A *fact* is the record of one thing that happened in an event. Each sentence is chosen as a *claim*, an ID
-// with values, and translated last. Ages are in milliseconds of playback at the default speed.
+// Puts the caption below the cluster diagram into words. While the latest events (the caption's *subject*) are
+// new, it describes them: "S1 becomes the leader." Later, it switches to the cluster's *status*: who leads, or
+// what is wrong. `chooseCaption` picks the sentences as data (`Claim`), and `buildCaptionText` translates them.
 
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {
@@ -56,7 +54,7 @@ export interface ChosenCaption extends Caption {
   readonly isStatus?: true
 }
 
-/** Where a run comes from, which limits what can be said about it. */
+/** Where a run and its events come from, which limits what can be said about them. */
 interface RunSource {
   /**
    * Whether the run is an imported trace. It may lack some servers' roles, so playback does not switch to the
@@ -65,11 +63,17 @@ interface RunSource {
   readonly isTrace?: boolean
   /** Whether the servers run the user's own program. As for a trace, Raft's guarantees are then not promised. */
   readonly hasProgram?: boolean
-  /** Whether the subject has a timeout that a lesson scripted. The caption does not call that timeout forced. */
+  /**
+   * Whether a lesson made a server's timer run out early in these events. That stands for a natural timeout, so
+   * the caption leaves out "It was forced to time out."
+   */
   readonly isScripted?: boolean
 }
 
-/** The age at which a caption about events expires and is replaced by the status. */
+/**
+ * The age at which a caption about events expires and is replaced by the status. Ages are in milliseconds of
+ * playback at the default speed.
+ */
 const LIFETIME_MS = MAX_READING_MS
 /**
  * The longer lifetime while an election is due, because the election would replace the status before it could
@@ -127,6 +131,8 @@ export function chooseCaption(
   moment: PlaybackMoment,
   source: RunSource = {},
 ): ChosenCaption {
+  // `record` is what the headline is about: a *fact*, which is one thing that happened in an event, or else an
+  // event without recorded facts. `neighbors` are the facts of all the events that share the caption.
   const { record, neighbors } = subject
   if (!('fact' in record)) {
     const claims = [describeRoutineEvent(record).statement, findNoQuorumWarning(moment.frame)]
@@ -143,22 +149,26 @@ export function chooseCaption(
 }
 
 /**
- * Describes a problem at which stepping has stopped. If the subject is a stage of a command that cannot be
- * committed, says why. Otherwise, returns the first status caption that is not about the steady workload.
+ * Describes a lasting problem, such as the lack of a majority, at which the ‹ or › button has stopped playback.
+ * If a command is being shown in stages and cannot be committed, says why. Otherwise, returns the first status
+ * caption other than "S1 leads, and C1 keeps sending commands" (`workload`).
  */
 function describeStuckState(
   { fact }: FactRecord,
   { stage }: CaptionSubject,
   { frame }: PlaybackMoment,
 ): Caption | undefined {
-  const leader = findLeaderOfStage(fact)
-  const claims = stage !== undefined && leader !== null ? describeStuckWrite(leader, frame) : null
+  const possibleLeader = findPossibleLeader(fact)
+  // `describeStuckWrite` returns `null` unless the server is a leader that cannot commit its last entry.
+  const claims =
+    stage !== undefined && possibleLeader !== null ? describeStuckWrite(possibleLeader, frame) : null
+  // With `isCutOff`, the "Why?" button explains the missing quorum instead of an event.
   if (claims !== null) return { claims, isCutOff: true }
   return describeClusterStatus(frame).find((status) => status.claims[0]?.id !== 'workload')
 }
 
-/** Returns the sender of appended entries, or else the fact's own server, which the caller must check is a leader. */
-function findLeaderOfStage(fact: Fact): ServerId | null {
+/** Returns the sender of appended entries, or else the fact's own server, if it has one. */
+function findPossibleLeader(fact: Fact): ServerId | null {
   if (fact.kind === 'EntriesAppended') return fact.leader
   return 'server' in fact ? fact.server : null
 }
@@ -202,18 +212,20 @@ function listStatusCaptions(moment: PlaybackMoment, source: RunSource): Caption[
 }
 
 /** Returns how many milliseconds ago the subject's caption expired, or at most 0 if it has not expired yet. */
-function measureTimeSinceExpiry(
-  record: FactRecord,
-  { neighbors, routineMs, hasNothingAhead }: CaptionSubject,
-  moment: PlaybackMoment,
-): number {
-  // A caption about a repeating topic expires as soon as the repetition has become routine.
+function measureTimeSinceExpiry(record: FactRecord, subject: CaptionSubject, moment: PlaybackMoment): number {
+  const { neighbors, routineMs } = subject
+  // A caption about a repeating topic expires as soon as the repetition has become routine, `routineMs` ago.
   if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventCategory([record])?.topic))
     return routineMs
   const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
+  return ageMs - chooseLifetimeMs(subject, moment)
+}
+
+/** Returns the age at which the subject's caption expires. */
+function chooseLifetimeMs({ hasNothingAhead }: CaptionSubject, { frame }: PlaybackMoment): number {
   // If only heartbeats are left to step through, the caption expires at once.
-  if (hasNothingAhead) return ageMs
-  return ageMs - (isElectionDue(moment.frame) ? LIFETIME_BEFORE_ELECTION_MS : LIFETIME_MS)
+  if (hasNothingAhead) return 0
+  return isElectionDue(frame) ? LIFETIME_BEFORE_ELECTION_MS : LIFETIME_MS
 }
 
 /**
@@ -229,15 +241,20 @@ function describeEvents(
 ): Caption {
   const { statements, detail } = describeSubject(record, neighbors, moment)
   // A trace or the user's own program may choose its timeouts in any way.
-  const mayCreditChance = detail !== undefined && !source.isTrace && !source.hasProgram
-  const chance = mayCreditChance
-    ? explainByRandomTimeouts(
-        neighbors.filter((other) => canShareSentence(other, record)),
-        moment,
-      )
-    : null
+  const areTimeoutsRandom = !source.isTrace && !source.hasProgram
+  // The sentence about random timeouts only ever replaces a second sentence, and is never added to the others.
+  const randomTimeoutsNote =
+    areTimeoutsRandom && detail !== undefined
+      ? explainByRandomTimeouts(
+          neighbors.filter((other) => canShareSentence(other, record)),
+          moment,
+        )
+      : null
   const explanation =
-    findNoQuorumWarning(moment.frame) ?? findElectionCause(record, neighbors, moment) ?? chance ?? detail
+    findNoQuorumWarning(moment.frame) ??
+    findElectionCause(record, neighbors, moment) ??
+    randomTimeoutsNote ??
+    detail
   return {
     claims: explanation && appliesToSource(explanation, source) ? [...statements, explanation] : statements,
     ...(statements.some(({ id }) => id === 'committedAgain') && { lesson: 'carried-out-twice' }),
@@ -250,25 +267,26 @@ function describeEvents(
  * to another caption.
  */
 function findElectionCause(
-  { fact, cause }: FactRecord,
+  { fact, cause: timerSetEvent }: FactRecord,
   neighbors: readonly FactRecord[],
   { frame: { diagnosis }, facts, factCount }: PlaybackMoment,
 ): Claim | null {
   if (fact.kind !== 'BecameCandidate' && fact.kind !== 'PreVoteStarted') return null
   if (!diagnosis?.obstacle || diagnosis.term !== fact.term) return null
-  // Rounds of pre-votes can share a term, so search only after `cause`, the event that set this server's timer.
+  // Several rounds of pre-votes can share a term. Look only at this round, which began when the timer was set.
   const firstCandidacy = facts
     .slice(Math.max(0, factCount - MAX_LOOKBACK), factCount)
     .find(
       (other) =>
-        other.event > cause && other.fact.kind === 'BecameCandidate' && other.fact.term === fact.term,
+        other.event > timerSetEvent && other.fact.kind === 'BecameCandidate' && other.fact.term === fact.term,
     )
-  const isDiagnosed = firstCandidacy === undefined || neighbors.includes(firstCandidacy)
-  return isDiagnosed ? describeObstacle(diagnosis.obstacle) : null
+  const isInOtherCaption = firstCandidacy !== undefined && !neighbors.includes(firstCandidacy)
+  return isInOtherCaption ? null : describeObstacle(diagnosis.obstacle)
 }
 
 /** Whether a sentence may be shown for a run from this source. `RunSource` gives the reasons. */
 function appliesToSource({ id }: Claim, { isTrace, hasProgram, isScripted }: RunSource): boolean {
+  // "Raft guarantees it will never be lost."
   if (id === 'neverLost') return !isTrace && !hasProgram
   return !(id === 'wasForcedToTimeOut' && isScripted)
 }

@@ -1,7 +1,7 @@
-// Keeps a caption accurate while it stays on screen. A *fact*, the record of something that happened, has a
-// summary of one or two sentences (*claims*) in the present tense. This file updates the second sentence to
-// fit the *frame*, the cluster's current state. After a leader appends an entry, for example, that sentence
-// may go from saying that the entry can be lost to saying that it is on a majority.
+// Keeps a caption accurate while it stays on screen. A *fact*, the record of something that happened, is summed
+// up by a headline and perhaps a *detail* sentence. This file rewrites them to fit `frame`, the cluster's current
+// state. After a commit, for example, the detail says whether Raft's guarantee applies to this run. Usually
+// only the detail changes. A `Claim` is one sentence, not yet translated.
 
 import {
   canServerReachQuorum,
@@ -16,7 +16,7 @@ import {
 } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
-import { type LogIndex, logIndex, type ServerId, type Term } from '#core/base/ids.ts'
+import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
@@ -27,7 +27,7 @@ import { getLastIndexOnDisk } from '../selectors/storage.ts'
 import { findServer, isSummaryStillTrue } from './still-true.ts'
 
 /**
- * Returns the headline and the second sentence, if any, that a caption states in the present tense. Empty if
+ * Returns the headline and the detail, if any, that a caption states in the present tense. Empty if
  * the fact has no summary, or if the summary may no longer be true in `frame`.
  */
 export function listCurrentClaims(record: FactRecord, frame: Frame): readonly Claim[] {
@@ -35,27 +35,30 @@ export function listCurrentClaims(record: FactRecord, frame: Frame): readonly Cl
   const { summary = [] } = listFactClaims(fact)
   const [headline] = summary
   if (headline === undefined || !isSummaryStillTrue(record, frame)) return []
-  const update = findUpdatedDetail(fact, frame)
-  if (update === null) return summary
-  if (fact.kind !== 'CommandAppended' || !isBeingCopied(fact.server, update, frame)) return [headline, update]
-  return [describeCopying(fact.server, fact.command), CAPTION_UPDATES.entryNeedsMajority]
+  const detail = findUpdatedDetail(fact, frame)
+  if (detail === null) return summary
+  // While a command is replicated in the ordinary way, the caption stays the same however far along it is: the
+  // headline says that the leader is copying it, and the detail is "Committing it takes a majority."
+  if (fact.kind === 'CommandAppended' && isBeingCopied(fact.server, detail, frame))
+    return [describeCopying(fact.server, fact.command), CAPTION_UPDATES.entryNeedsMajority]
+  return [headline, detail]
 }
 
 /**
  * Whether a leader's new entry is being replicated in the ordinary way: it needs one plain majority, which
  * includes other servers and which the leader can reach.
- * @param progress What `describeReplication` says about the entry.
+ * @param detail What `describeReplication` says about the entry.
  */
-function isBeingCopied(id: ServerId, progress: Claim, frame: Frame): boolean {
+function isBeingCopied(id: ServerId, detail: Claim, frame: Frame): boolean {
   const { entryCanBeLost, entryIsUncommitted, entryIsOnMajority } = CAPTION_UPDATES
   const leader = findServer(frame, id)
-  if (![entryCanBeLost, entryIsUncommitted, entryIsOnMajority].includes(progress)) return false
+  if (![entryCanBeLost, entryIsUncommitted, entryIsOnMajority].includes(detail)) return false
   if (leader === undefined || isBugEffectActive(frame.settings, 'shrinksQuorum')) return false
   const isInJointConsensus = leader.members.next !== null
   return !isInJointConsensus && leader.members.voters.length > 1 && canServerReachQuorum(frame, leader)
 }
 
-/** Returns an updated second sentence for the caption of a past event, or `null` if the original still fits `frame`. */
+/** Returns an updated detail for the caption of a past event, or `null` if the original still fits `frame`. */
 function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
   switch (fact.kind) {
     case 'CommandAppended':
@@ -64,12 +67,15 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
       // state.
       if (frame.safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
       return describeReplication(fact, frame)
-    case 'CommitHeld':
-      return fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
-        ? CAPTION_UPDATES.nobodyKnowsCommit
-        : null
+    case 'CommitHeld': {
+      // The leader cannot commit an entry from an earlier term yet (§5.4.2). The entry may in fact be committed
+      // already, although no running server's commitIndex has reached it.
+      const isCommittedUnnoticed =
+        fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
+      return isCommittedUnnoticed ? CAPTION_UPDATES.nobodyKnowsCommit : null
+    }
     case 'Committed':
-      // If the summary already has a second sentence, it says what was wrong with the commit, and must stay.
+      // If the summary already has a detail, it says what was wrong with the commit, and must stay.
       return listFactClaims(fact).summary?.length === 1 ? describeGuarantee(fact, frame) : null
     case 'ServerCrashed':
       // If the crash itself may have cost entries (`unwritten`), keep the original sentence.
@@ -96,16 +102,19 @@ function describeEntryLeftBehind(id: ServerId, { servers, inFlightMessages }: Fr
 
 /** Promises that the committed entries are safe (§5.4), or says which of Raft's assumptions the run has broken. */
 function describeGuarantee(
-  { first, last, committedBefore = logIndex(first - 1) }: FactOfKind<'Committed'>,
+  { first, last, committedBefore }: FactOfKind<'Committed'>,
   { safety, settings, servers }: Frame,
 ): Claim {
   if (safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
   if (safety.brokenAssumption === 'ForcedConfiguration') return CAPTION_UPDATES.guaranteeExcludesForcing
-  if (settings.replyBeforeFsync || servers.some(({ cache }) => cache !== null))
-    return CAPTION_UPDATES.guaranteeAssumesFsync
+  // A server has a `cache` while some of its writes are only in the page cache, and not yet on disk.
+  const hasUnsyncedWrites = servers.some(({ cache }) => cache !== null)
+  if (settings.replyBeforeFsync || hasUnsyncedWrites) return CAPTION_UPDATES.guaranteeAssumesFsync
   if (safety.hasHadUnsafeSetting) return CAPTION_UPDATES.guaranteeExcludesUnsafeSettings
   if (safety.serversWithDataLoss.length > 0) return CAPTION_UPDATES.guaranteeAssumesDisks
-  return last - committedBefore === 1 ? CAPTION_UPDATES.entryIsNeverLost : CAPTION_UPDATES.entriesAreNeverLost
+  // `committedBefore` is set if the entries up to it were committed already, without this leader knowing.
+  const newlyCommittedCount = last - (committedBefore ?? first - 1)
+  return newlyCommittedCount === 1 ? CAPTION_UPDATES.entryIsNeverLost : CAPTION_UPDATES.entriesAreNeverLost
 }
 
 /**
@@ -116,7 +125,8 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
   const { index, term } = entry
   const leader = findServer(frame, entry.server) as ServerViewModel
   const { id, members, writing, stalledUntil } = leader
-  // A later leader may have replicated, committed or replaced the entry.
+  // A later leader may have replicated, committed or replaced the entry, so describe the old leader instead.
+  // If it is cut off from a majority, say so. Otherwise, say only that another leader was elected.
   const hasLaterLeader =
     frame.servers.some(({ lastTerm }) => lastTerm > term) ||
     runningLeaders(frame.servers).some(({ currentTerm }) => currentTerm > term)
@@ -128,6 +138,7 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
   const isUnwritten = writing !== null && writing.durableIndex < index
   if (isUnwritten && !frame.settings.parallelWrite)
     return stalledUntil === null ? CAPTION_UPDATES.entryAwaitsDisk : CAPTION_UPDATES.entryAwaitsStalledDisk
+  // Counting the copies below relies on Log Matching. If that is violated, say only that the entry is uncommitted.
   if (frame.violation?.kind === 'LogMatching') return CAPTION_UPDATES.entryIsUncommitted
   // By Log Matching (§5.3), a log that ends in this term at or after the index contains the entry.
   const holders = frame.servers.filter(({ lastTerm, lastIndex }) => lastTerm === term && lastIndex >= index)

@@ -2,8 +2,12 @@
 // words the caption of each stage, as a list of *claims*: sentences that are kept as an ID and values.
 //
 // A command's stages are append, send, store, commit and learn (of the commit). A repair's are reject,
-// backUp, match, delete, copy and apply. A caption is built from the stage's *facts*, the records of what
-// happened in it, and from the *frame*, the cluster's current state.
+// backUp, match, delete, copy and apply. If several followers are repaired at once, only one goes through
+// these stages, and the events of the others have the stage otherRepair.
+//
+// A caption is built from the stage's *facts*, the records of what happened in it, and from the *frame*, the
+// cluster's current state. Among a sentence's values, `count` is a number of servers and `length` a number of
+// entries. They select the singular or the plural.
 
 import { greatest } from 'd3-array'
 import { dequal } from 'dequal'
@@ -46,8 +50,7 @@ export function describeStage(
   const servers = listServersWith(fact.kind, records)
   switch (fact.kind) {
     case 'CommandAppended':
-      // Copying is a later stage, so go back to the sentences that describe only the append.
-      return ordinary[0]?.id === 'isCopyingCommand' ? (listFactClaims(fact).summary ?? ordinary) : ordinary
+      return describeAppend(fact, ordinary)
     case 'Committed':
       return describeCommit(fact, frame, ordinary)
     case 'AppendRefused':
@@ -74,15 +77,23 @@ export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
   const leader = runningLeaders(frame.servers).find((server) => server.id === id)
   if (leader === undefined || !hasStuckWrite(frame, leader)) return null
   const { lastIndex: last, members, peers } = leader
+  const isOnLeadersDisk = leader.writing === null || leader.writing.durableIndex >= last
   const hasCopy = (voter: number) =>
-    voter === id
-      ? (leader.writing?.durableIndex ?? last) >= last
-      : peers.some((peer) => peer.id === voter && peer.matchIndex >= last)
+    voter === id ? isOnLeadersDisk : peers.some((peer) => peer.id === voter && peer.matchIndex >= last)
   const { count: copyCount, needed } = countVotersTowardQuorum(members, frame.settings, hasCopy)
   if (copyCount >= needed) return null
   const values = { leader: id, ...nameEntries({ server: id, first: last, last }, frame), copyCount, needed }
   const headline = stageClaim('writeIsStuck', values)
   return isInJointConsensus(members) ? [headline] : [headline, stageClaim('tooFewCopies', values)]
+}
+
+/**
+ * Says that the leader appends a command. The ordinary caption may already say that the leader is copying the
+ * command to its followers. That is a later stage, so this uses the fact's own summary instead.
+ */
+function describeAppend(fact: FactOfKind<'CommandAppended'>, ordinary: readonly Claim[]): readonly Claim[] {
+  const mentionsCopying = ordinary[0]?.id === 'isCopyingCommand'
+  return mentionsCopying ? (listFactClaims(fact).summary ?? ordinary) : ordinary
 }
 
 /**
@@ -121,9 +132,10 @@ function describeStoring(
   const entries = nameEntries(fact, frame)
   const values = { servers, count: servers.length, leader: fact.leader, ...entries }
   const isWriting = followers.some(({ writing }) => writing !== null && writing.durableIndex < fact.last)
-  // A late request may already say that its entries are committed. Playback is then inside the event, and the
-  // next fact is that the follower learns of the commit.
-  const nextFact = moment.position.stage && moment.facts[moment.factCount]?.fact
+  // A late request may already say that its entries are committed. One event then has two stages: the follower
+  // stores the entries, and then learns of the commit. Between the two, do not say that it cannot apply them.
+  const isBetweenStages = moment.position.stage !== undefined
+  const nextFact = isBetweenStages ? moment.facts[moment.factCount]?.fact : undefined
   const isAboutToApply = nextFact?.kind === 'CommitLearned' && nextFact.last >= fact.first
   const isUnapplied = !isAboutToApply && followers.every(({ lastApplied }) => lastApplied < fact.first)
   return [
@@ -145,7 +157,8 @@ function describeCommit(
   const [headline, ...others] = ordinary
   const { members } = frame.servers[fact.server - 1] as ServerViewModel
   const isAboutCommands = headline?.id === 'commandIsCommitted' || headline?.id === 'commandsAreCommitted'
-  const hasSameVoters = !isInJointConsensus(members) && members.index < fact.first
+  const { index: configurationIndex } = members
+  const hasSameVoters = !isInJointConsensus(members) && configurationIndex < fact.first
   if (!isAboutCommands || !hasSameVoters || members.voters.length === 1 || !doGuaranteesHold(frame))
     return ordinary
   const commands = listCommandsIn(headline)
@@ -153,8 +166,8 @@ function describeCommit(
   const copyCount = fact.storedOn.filter((id) => members.voters.includes(id)).length
   const counted = { ...values, commands, index: fact.last, copyCount, total: members.voters.length }
   const applying = stageClaim('serversApply', { ...values, servers: [fact.server], count: 1 })
-  const isAllFromCurrentTerm = fact.earlier === 0
-  if (isAllFromCurrentTerm) return [stageClaim('committedByCount', counted), applying, ...others]
+  const { earlier: entriesFromEarlierTerms } = fact
+  if (entriesFromEarlierTerms === 0) return [stageClaim('committedByCount', counted), applying, ...others]
   // An entry from an earlier term is not committed by counting its copies (§5.4.2), so give the count for the
   // leader's own entry.
   return [
@@ -213,8 +226,10 @@ function describeBackingUp(fact: FactOfKind<'NextBackedUp'>, frame: Frame): Clai
   const claims = [stageClaim('lowersNextIndex', values)]
   if (to === from - 1 || !doGuaranteesHold(frame)) return claims
   if (why === 'LogEnds') claims.push(stageClaim('skipsToLogEnd', { ...values, index: to }))
-  if ((why === 'PastTerm' || why === 'ToOwnTerm') && term !== null)
-    claims.push(stageClaim('skipsConflictingTerm', { ...values, term }))
+  // The leader backs up to the follower's first entry of the conflicting term (`PastTerm`), or to just after its
+  // own last entry of that term (`ToOwnTerm`).
+  const skipsTerm = why === 'PastTerm' || why === 'ToOwnTerm'
+  if (skipsTerm && term !== null) claims.push(stageClaim('skipsConflictingTerm', { ...values, term }))
   return claims
 }
 
@@ -251,7 +266,9 @@ function describeDeletion(
     frame.committed >= first && frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)
   const losses = ordinary.filter(({ id }) => id === 'commandWasLost' || id === 'commandsWereLost')
   if (mayBeCommitted || !doGuaranteesHold(frame)) return [headline, ...losses]
-  return [headline, describeErasedMajority(record) ?? stageClaim('neverCommitted', values), ...losses]
+  // If the entry was on a majority (Figure 8), say that it was uncommitted all the same.
+  const wasUncommitted = describeErasedMajority(record) ?? stageClaim('neverCommitted', values)
+  return [headline, wasUncommitted, ...losses]
 }
 
 /** Says that a follower under repair stores the leader's entries, and whether it has now caught up. */
@@ -275,9 +292,11 @@ function describeOtherRepair(
   frame: Frame,
   ordinary: readonly Claim[],
 ): readonly Claim[] {
-  const [copy, ...more] = records.flatMap(({ fact }) => (fact.kind === 'EntriesAppended' ? fact : []))
-  if (copy === undefined || copy.catchUp === 'complete' || more.length > 0) return ordinary
-  return [...ordinary.filter(({ id }) => id !== 'entryConflicted'), ...describeCopy(copy, frame)]
+  const appends = records.flatMap(({ fact }) => (fact.kind === 'EntriesAppended' ? fact : []))
+  const onlyAppend = appends.length === 1 ? appends[0] : undefined
+  if (onlyAppend === undefined || onlyAppend.catchUp === 'complete') return ordinary
+  // The new sentence takes the place of "The leader’s log differs there."
+  return [...ordinary.filter(({ id }) => id !== 'entryConflicted'), ...describeCopy(onlyAppend, frame)]
 }
 
 /** Lists the servers that report a fact of one kind, in order of ID. */

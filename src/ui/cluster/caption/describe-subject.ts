@@ -1,8 +1,8 @@
-// Words a caption about one or more related events. A single message can depose a leader, erase its entry and
-// lose a command, and the caption reports all of that in causal order.
+// Chooses the sentences for a caption's *subject*, the related events that it describes. A single message can
+// depose a leader, erase its entry and lose a command, and the caption reports all of that in causal order.
 //
-// 1. Choose the *facts*, or records of what happened, that must be described.
-// 2. Group similar facts, such as votes for one candidate, so that each group gets one sentence (a *claim*).
+// 1. Choose the *facts* that must be described. A fact is one thing that happened, such as a vote.
+// 2. Group similar facts, such as votes for one candidate, so that each group gets one sentence (a `Claim`).
 // 3. Drop the sentences that others already imply.
 
 import { dequal } from 'dequal'
@@ -11,7 +11,7 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { FactKind } from '#core/simulation/model/facts.ts'
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { listDescribedFacts } from './caption-subject.ts'
 import { listCurrentClaims } from './describe-caption.ts'
@@ -26,23 +26,29 @@ interface SubjectSentences {
   readonly detail: Claim | undefined
 }
 
+/**
+ * Similar facts that share a sentence: all their `records`, the `fact` that represents them, and the `servers`
+ * and `commands` that they are about.
+ */
 type Group = ReturnType<typeof groupSimilarFacts>
 
-/** The facts that would be puzzling without their second sentence. */
+/** The facts that would be puzzling without their second sentence. `Impossible` reports a violated invariant. */
 const NEEDS_DETAIL: readonly FactKind[] = ['BugTriggered', 'Impossible', 'CommandDuplicated', 'VoteSplit']
 
 /**
  * Describes a caption's main fact and the essential facts that came with it, such as a change of role, as
  * they are true at a moment of playback.
- * @param neighbors The facts of the events that share the caption, in order.
+ * @param captionFacts The facts of the events that share the caption, in order.
  */
 export function describeSubject(
   record: FactRecord,
-  neighbors: readonly FactRecord[],
+  captionFacts: readonly FactRecord[],
   moment: PlaybackMoment,
 ): SubjectSentences {
-  const groups = chooseFacts(record, neighbors).map((chosen) =>
-    groupSimilarFacts(chosen, neighbors, moment.facts),
+  // A group's members come from `captionFacts`. The whole run's facts are only used to look up commands.
+  const { facts: runFacts } = moment
+  const groups = chooseFacts(record, captionFacts).map((chosen) =>
+    groupSimilarFacts(chosen, captionFacts, runFacts),
   )
   const descriptions = groups
     .filter((group) => !isImplied(group, groups))
@@ -61,10 +67,12 @@ const removeEarlierDuplicates = (claims: readonly Claim[]): Claim[] =>
  * Chooses one fact to represent each sentence, in the order in which they first happened. That is the first
  * of the similar facts, except that the main fact, `record`, represents its own sentence.
  */
-function chooseFacts(record: FactRecord, neighbors: readonly FactRecord[]): FactRecord[] {
-  const described = listDescribedFacts({ record, neighbors })
+function chooseFacts(record: FactRecord, captionFacts: readonly FactRecord[]): FactRecord[] {
+  const described = listDescribedFacts({ record, neighbors: captionFacts })
+  const isFirstOfItsGroup = (candidate: FactRecord) =>
+    candidate === described.find((other) => canShareSentence(other, candidate))
   return described
-    .filter((candidate) => candidate === described.find((other) => canShareSentence(other, candidate)))
+    .filter(isFirstOfItsGroup)
     .map((first) => (canShareSentence(first, record) ? record : first))
 }
 
@@ -79,7 +87,8 @@ function isImplied({ fact, servers, commands }: Group, groups: readonly Group[])
     )
   switch (fact.kind) {
     case 'EntriesAppended':
-      // The sentence about erasing entries also says that the same servers have caught up.
+      // `hasCaughtUp` marks a group of servers that erased entries and caught up through the same message. That
+      // group's sentence reports both, so their append needs no sentence.
       return groups.some((other) => other.hasCaughtUp && dequal(other.servers, servers))
     case 'Committed':
       // Saying that a command is committed twice implies that it is committed.
@@ -93,18 +102,18 @@ function isImplied({ fact, servers, commands }: Group, groups: readonly Group[])
 }
 
 /**
- * Words one group. The headline is the first of these that exists: a sentence about all of the group's
- * servers and commands, the present-tense summary of the fact that represents the group, or that fact's
- * past-tense statement.
+ * Returns the sentences about one group. The headline covers all of the group's servers and commands if there
+ * is such a sentence. Otherwise, it is about the fact that represents the group: in the present tense while
+ * that is still true, and in the past tense after that.
  */
 function describeGroup(group: Group, { frame }: PlaybackMoment): SubjectSentences {
   const { fact, records } = group
   const [groupHeadline, groupDetail] = summarizeFactGroup(group)
-  const [factHeadline, factDetail] = listCurrentClaims(
+  const [presentTenseHeadline, factDetail] = listCurrentClaims(
     records.find((record) => record.fact === fact) as FactRecord,
     frame,
   )
-  const headline = groupHeadline ?? factHeadline ?? listFactClaims(fact).statement
+  const headline = groupHeadline ?? presentTenseHeadline ?? describeInPastTense(fact)
   // If an erased entry was on a majority (Figure 8), the caption must say so.
   const erasedMajority = records.map(describeErasedMajority).find((claim) => claim !== null)
   if (erasedMajority) return { statements: [headline, erasedMajority], detail: undefined }
@@ -114,12 +123,15 @@ function describeGroup(group: Group, { frame }: PlaybackMoment): SubjectSentence
     : { statements: [headline], detail }
 }
 
+const describeInPastTense = (fact: Fact): Claim => listFactClaims(fact).statement
+
 /**
  * Adapts one fact's second sentence to a headline that names the whole group's commands. The promise that
  * entries are never lost becomes singular or plural to match. A sentence about just one of several commands
  * is dropped.
  */
 function adaptDetail(detail: Claim, { fact, commands }: Group): Claim | undefined {
+  // "Raft guarantees it will never be lost", and the same with "they". The two share an ID.
   const { entryIsNeverLost, entriesAreNeverLost } = CAPTION_UPDATES
   if (commands.length > 0 && detail.id === entryIsNeverLost.id)
     return commands.length === 1 ? entryIsNeverLost : entriesAreNeverLost

@@ -16,7 +16,7 @@ const MAX_LOOKBACK = 2000
 
 /**
  * Finds the servers that did the same as in `record`, and the commands that it was about.
- * @param neighbors The records that share a caption with `record`, including itself.
+ * @param neighbors The records that share a caption with `record`. It is added if it is not among them.
  * @param facts All the records of the run.
  */
 export function groupSimilarFacts(
@@ -28,6 +28,7 @@ export function groupSimilarFacts(
   const servers = new Set(records.flatMap(({ fact }) => ('server' in fact ? fact.server : [])))
   const commandLists = records.map((member) => listCommands(member, facts))
   const isErasure = record.fact.kind === 'EntriesErased'
+  // A follower catches up when it receives the last of the entries that it had missed.
   const catchesUpInSameEvent = ({ event }: FactRecord) =>
     neighbors.some((other) => other.event === event && isCatchUp(other.fact))
   return {
@@ -48,6 +49,7 @@ const findCommonList = ([first = [], ...others]: readonly FactGroup['commands'][
 function listCommands(record: FactRecord, facts: readonly FactRecord[]): FactGroup['commands'] {
   const { fact } = record
   if ('command' in fact) return [fact.command]
+  // A plain commit is one that no lost entry, unsafe edit or differing log puts in doubt.
   if (fact.kind === 'Committed' && fact.commands && isPlainCommit(fact)) return fact.commands
   if (fact.kind === 'EntriesErased') {
     const clientCommands = (fact.removed ?? []).flatMap(({ command, request }) =>
@@ -56,19 +58,21 @@ function listCommands(record: FactRecord, facts: readonly FactRecord[]): FactGro
     const erasedCount = fact.last - fact.first + 1
     if (clientCommands.length === erasedCount) return clientCommands
   }
+  // The fact itself does not give all its commands. If it is about one entry, look up that entry's append.
   const command = findCommand(record, facts)
   return command === null ? [] : [command]
 }
 
 /**
- * If a fact concerns a single entry, returns its command, which is only text in an imported trace. Returns
- * `null` if the leader's append is not on record.
+ * If a fact concerns a single entry, returns its command, or `null` if the leader's append is not on record.
+ * An imported trace has no structured commands, so for a trace this returns the entry's text.
  */
 function findCommand(record: FactRecord, facts: readonly FactRecord[]): ClientCommand | string | null {
   const entry = identifyOnlyEntry(record.fact)
   if (entry === null) return null
   const append = findAppend(entry, record.event, facts)
   if (append === null) return null
+  // `EntryAdded` is a trace's counterpart of `CommandAppended`.
   if (append.kind === 'EntryAdded') return append.text || null
   const { command } = append
   if (!isKeyValueCommand(command)) return null
@@ -90,6 +94,7 @@ function identifyOnlyEntry(fact: Fact): EntryQuery | null {
   const index = fact.last
   // `mine` is the term of the erased entry.
   if (fact.kind === 'EntriesErased') return { index, term: fact.mine }
+  // `committedBefore` is set if the entry was committed already, without this leader knowing.
   const isFirstCommit = fact.kind === 'Committed' && isPlainCommit(fact) && fact.committedBefore === undefined
   return isFirstCommit ? { index, leader: fact.server } : null
 }

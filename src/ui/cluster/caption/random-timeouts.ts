@@ -16,27 +16,30 @@ const MAX_EVENTS_BEFORE_FIRST_ELECTION = 1000
 /**
  * Returns the sentence that credits random timeouts with a candidacy or a victory, or `null` if the caption
  * is at neither of the two places.
- * @param records The similar facts that share the caption's headline, in order.
+ * @param headlineFacts The facts that the headline sums up, in order, such as the candidacies of one term.
  */
 export function explainByRandomTimeouts(
-  records: readonly FactRecord[],
+  headlineFacts: readonly FactRecord[],
   { facts, frame }: Pick<PlaybackMoment, 'facts' | 'frame'>,
 ): Claim | null {
-  const [first] = records
+  const [first] = headlineFacts
   if (first === undefined || !doesChanceDecide(frame)) return null
   if (first.fact.kind === 'BecameLeader')
     return findFirstWinAfterSplit(facts)?.event === first.event
       ? CAPTION_UPDATES.randomTimeoutsEndedSplit
       : null
-  const servers = records.flatMap(({ fact }) =>
-    isCampaign(fact) && isFirstNaturalTimeout(fact) ? fact.server : [],
+  const servers = headlineFacts.flatMap(({ fact }) =>
+    isCampaign(fact) && isNaturalTimeoutWithoutRetry(fact) ? fact.server : [],
   )
+  const didAllTimeOutNaturally = servers.length === headlineFacts.length
   // Chance has picked nobody if all the running servers timed out together.
+  const didOnlySomeTimeOut = servers.length < frame.servers.filter(({ state }) => state === 'up').length
+  const { event: eventIndex } = first
   const isFirstRace =
-    servers.length === records.length &&
-    servers.length < frame.servers.filter(({ state }) => state === 'up').length &&
-    first.event < MAX_EVENTS_BEFORE_FIRST_ELECTION &&
-    findFirstRace(facts)?.event === first.event
+    didAllTimeOutNaturally &&
+    didOnlySomeTimeOut &&
+    eventIndex < MAX_EVENTS_BEFORE_FIRST_ELECTION &&
+    findFirstRace(facts)?.event === eventIndex
   return isFirstRace ? describeFirstTimeouts(servers) : null
 }
 
@@ -49,7 +52,7 @@ const doesChanceDecide = ({ settings, servers }: Frame): boolean =>
 const isCampaign = (fact: Fact) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted'
 
 /** Whether a campaign began because a timer ran out by itself, and is not the retry of a failed campaign. */
-function isFirstNaturalTimeout(fact: FactOfKind<'BecameCandidate' | 'PreVoteStarted'>): boolean {
+function isNaturalTimeoutWithoutRetry(fact: FactOfKind<'BecameCandidate' | 'PreVoteStarted'>): boolean {
   if (fact.again) return false
   return fact.kind === 'BecameCandidate' ? fact.why === 'TimedOut' : !fact.forced
 }
@@ -65,9 +68,9 @@ function isInterference(record: FactRecord): boolean {
 }
 
 /**
- * Finds the first candidacy that chance decided. That is the run's first one, unless a server was forced to
- * time out. In that case, it is the first one after that server crashes as the leader. Returns `undefined` if
- * anything else interferes before then.
+ * Finds the first candidacy that chance decided, which is usually the run's first. If S1 was forced to time out
+ * instead, chance had no part in that election, and this finds the first candidacy after S1 crashes as the
+ * leader. Returns `undefined` if another server campaigns before that crash, or anything else interferes.
  */
 function findFirstRace(facts: readonly FactRecord[]): FactRecord | undefined {
   let forcedServer: number | null = null

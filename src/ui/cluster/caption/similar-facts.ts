@@ -7,6 +7,9 @@ import { MANUAL_CLIENT_ID } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 
+/** A key that is the same for all the facts of a kind, so that they all share a sentence. */
+const SHARED_BY_ALL: readonly unknown[] = []
+
 /** Whether two records can share a sentence, such as two votes for the same candidate. */
 export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
   if (a === b) return true
@@ -15,11 +18,12 @@ export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
 }
 
 /**
- * Returns the values that facts of one kind must have in common to share a sentence. An empty key groups them
- * all. `null` means that this fact needs its own sentence, usually because it is a special case.
+ * Returns the values that facts of one kind must have in common to share a sentence. Returns `null` if this
+ * fact needs its own sentence, usually because it is a special case.
  */
 function getGroupingKey(fact: Fact): readonly unknown[] | null {
-  // A retry or a repeated vote that makes up for a dropped message.
+  // `afterDrop` marks a retry or a repeated vote that makes up for a dropped message. Such votes are grouped by
+  // their candidate, and such retries by the server that retries.
   if ('afterDrop' in fact) return ['afterDrop', fact.kind === 'VoteGranted' ? fact.candidate : fact.server]
   switch (fact.kind) {
     case 'BecameCandidate':
@@ -40,11 +44,12 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
     case 'EntriesAppended':
       return isCatchUp(fact) ? [fact.leader] : null
     case 'TermAdopted':
+      // `role` is the server's role before it adopted the term. Only former candidates share a sentence.
       return fact.role === 'candidate' ? [fact.term] : null
     case 'YieldedToLeader':
       return [fact.leader, fact.term, fact.rule]
     case 'MessageLost':
-      return fact.why === 'Dropped' ? [] : null
+      return fact.why === 'Dropped' ? SHARED_BY_ALL : null
     default:
       return getCommandGroupingKey(fact)
   }
@@ -56,6 +61,7 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
  * changing the sentence.
  */
 function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
+  // A commit has `commands` only if it includes commands that the user sent.
   if (fact.kind === 'Committed') return fact.commands && isPlainCommit(fact) ? [fact.server] : null
   const isUserCommand =
     'command' in fact && fact.client === MANUAL_CLIENT_ID && isKeyValueCommand(fact.command)
@@ -66,11 +72,11 @@ function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
     case 'CommandAppended':
       return [fact.server]
     case 'ClientAnswered':
-      return fact.result.kind === 'Done' ? [] : null
+      return fact.result.kind === 'Done' ? SHARED_BY_ALL : null
     case 'ClientGaveUp':
-      return []
+      return SHARED_BY_ALL
     case 'CommandLost':
-      return fact.hasOtherAttempt ? null : []
+      return fact.hasOtherAttempt ? null : SHARED_BY_ALL
     default:
       return null
   }

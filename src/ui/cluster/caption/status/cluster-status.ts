@@ -3,6 +3,7 @@
 // there is none, it says who leads.
 //
 // A *frame* is the cluster's state at one instant. A *claim* is a sentence, kept as an ID and values.
+// `stateClaim` makes one about this cluster's state, and `remark` one that asserts nothing, such as an invitation.
 
 import { greatest, range } from 'd3-array'
 import {
@@ -25,7 +26,10 @@ import { completeRemedy } from './remedies.ts'
 import { listProblemsUnderLeader } from './replication.ts'
 import { listToleratedFaults } from './tolerated-faults.ts'
 
-/** The sentences of one caption. */
+/**
+ * The sentences of one caption. With `isCutOff`, its "Why?" button explains a missing quorum. With `lesson`, it
+ * links to that lesson.
+ */
 export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
   /** The first is the headline. */
   readonly claims: readonly Claim[]
@@ -54,7 +58,9 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
   const cluster: Cluster = {
     frame,
     members: servers.filter(({ id }) => memberIds.includes(id)),
+    // The server against whose log the others are compared.
     reference: leader ?? (greatest(servers, compareLogRecency) as ServerViewModel),
+    // Whether the sentences may rely on Raft's invariants.
     isSound: !hasProgram && doGuaranteesHold(frame),
   }
   const problems = addMissingReplies(
@@ -68,19 +74,20 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
 
 /** Returns the one caption that stays for as long as elections keep repeating, or `null` if they do not. */
 export function describeRepeatedElections(frame: Frame): Caption | null {
+  // The standing cause is what makes elections repeat, such as a cut link.
   const cause = frame.diagnosis?.standingCause
   if (!cause || frame.safety.hasHadUnsafeSetting || frame.safety.hasUnsafeEdit) return null
   const problem = describeStandingCause(cause, frame)
   return problem && (splitIntoCaptions(problem, frame)[0] ?? null)
 }
 
-/** Whether no bug, edit or lost disk may have broken Raft's invariants so far. */
+/** Whether Raft's invariants are sure to hold: there has been no unsafe setting and no broken assumption. */
 export const doGuaranteesHold = ({ safety }: Frame): boolean =>
   !safety.hasHadUnsafeSetting && safety.brokenAssumption === null
 
 /**
- * Whether some leader's future is uncertain: it is paused and the others can elect a new one, or it reaches a
- * quorum but has not been found unchallenged. Only leaders with a later term than `unchallenged` count.
+ * Whether some leader may be about to be replaced: it is paused and the others can elect a new one, or it reaches
+ * a quorum but a later term threatens it. If there is an `unchallenged` leader, only those of later terms count.
  */
 function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undefined): boolean {
   const isUncertain = (leader: ServerViewModel) =>
@@ -146,7 +153,10 @@ function splitIntoCaptions(problem: Problem, frame: Frame): Caption[] {
   // A problem without details still gets one caption, for its headline.
   const captionStarts = range(0, Math.max(1, details.length), DETAILS_PER_CAPTION)
   return captionStarts.map((start) => {
-    const distinctClaims = [...new Set([headline, ...details.slice(start), ...advice])]
-    return { claims: distinctClaims.slice(0, 1 + DETAILS_PER_CAPTION), isCutOff, ...(lesson && { lesson }) }
+    const remainingDetails = details.slice(start)
+    // The advice comes last to fill any free space. The set drops it if it is among the details already.
+    const candidates = [...new Set([headline, ...remainingDetails, ...advice])]
+    const claims = candidates.slice(0, 1 + DETAILS_PER_CAPTION)
+    return { claims, isCutOff, ...(lesson && { lesson }) }
   })
 }

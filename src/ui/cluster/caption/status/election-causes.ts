@@ -11,7 +11,10 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Problem } from './problem.ts'
 import { areSplitVotesMereChance, chooseTimeouts } from './timing.ts'
 
-/** The sentence for each obstacle, by the kind of message that was missed. */
+/**
+ * The sentence for each obstacle, by the kind of message that was missed. `Paused` is about the sender, and
+ * `RecipientPaused` about the receiver. With `Removed`, a server gets no heartbeats because it is no longer a member.
+ */
 const OBSTACLE_CLAIMS: Record<
   ElectionObstacle['missed'],
   Partial<Record<ElectionObstacle['kind'], StateClaimId>>
@@ -55,35 +58,38 @@ export function describeObstacle({ kind, missed, server, to }: ElectionObstacle)
 
 /**
  * Says that elections keep repeating, why, and what would end them. Returns `null` if the cause has passed or
- * is temporary.
+ * is temporary. The sentences whose IDs end in `ToSettle` are remedies, such as "Turn on PreVote to end this."
  */
 export function describeStandingCause(cause: StandingCause, frame: Frame): Problem | null {
-  const { server, from, to, link } = cause
+  // Messages from `from` to `to` were missed. `server` is the leader or the candidate, or else the server that was
+  // removed or whose clock drifts.
+  const { server, from, to, link: linkSettings } = cause
   const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
   const needsLongerTimeouts = (finding: Claim): Problem => ({
     ...describeRepetition(finding, suggestTimeouts(frame)),
     lesson: 'timeout-too-short',
   })
-  // If timers can run out between two heartbeats, report that whatever the diagnosis: no other remedy would
-  // work.
+  // If timers can run out between two heartbeats, no other remedy would work. That overrides the diagnosed cause.
   const kind = heartbeatInterval >= timeout ? 'RareHeartbeats' : cause.kind
   switch (kind) {
     case 'Cut':
       return describeCutLink(cause, frame)
     case 'Loss': {
-      const values = { sender: from, recipient: to, percent: link.loss / PPM_PER_PERCENT }
-      const finding = stateClaim(link.loss === loss ? 'networkLoses' : 'linkLoses', values)
-      return link.loss === 0 ? null : describeRepetition(finding, stateClaim('stopLossToSettle'))
+      const values = { sender: from, recipient: to, percent: linkSettings.loss / PPM_PER_PERCENT }
+      const finding = stateClaim(linkSettings.loss === loss ? 'networkLoses' : 'linkLoses', values)
+      const hasLossStopped = linkSettings.loss === 0
+      return hasLossStopped ? null : describeRepetition(finding, stateClaim('stopLossToSettle'))
     }
     case 'InFlight':
       return needsLongerTimeouts(
-        stateClaim('latencyNearTimeout', { delay: getLongestLatency(link), timeout }),
+        stateClaim('latencyNearTimeout', { delay: getLongestLatency(linkSettings), timeout }),
       )
     case 'RareHeartbeats':
       return needsLongerTimeouts(stateClaim('intervalNearTimeout', { delay: heartbeatInterval, timeout }))
     case 'Disk': {
       const delay = frame.servers[from - 1]?.diskLatency ?? diskLatency
       const isStalled = frame.servers.some(({ stalledUntil }) => stalledUntil !== null)
+      // A stall is temporary, and a disk without latency is no longer the cause.
       if (isStalled || delay === 0) return null
       return needsLongerTimeouts(stateClaim('diskNearTimeout', { server: from, delay, timeout }))
     }
@@ -124,13 +130,17 @@ const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
  * Explains elections that repeat because messages from `from` do not reach `to`. Two servers that cannot hear
  * each other and keep winning get their own headline. Returns `null` if `to` hears everyone again.
  */
-function describeCutLink({ from, to, winners }: StandingCause, { cuts }: Frame): Problem | null {
+function describeCutLink(
+  { from, to, winners: recentWinners }: StandingCause,
+  { cuts }: Frame,
+): Problem | null {
   const unheardServers = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
   if (unheardServers.length === 0) return null
   const pair = { servers: [from, to].sort((a, b) => a - b) }
   const isOnlyCutLink = cuts.flat().every((id) => pair.servers.includes(id))
   const isCutBothWays = cuts.some(([sender, recipient]) => sender === to && recipient === from)
-  const doBothKeepWinning = new Set(winners).size === 2 && winners.every((id) => pair.servers.includes(id))
+  const doBothKeepWinning =
+    new Set(recentWinners).size === 2 && recentWinners.every((id) => pair.servers.includes(id))
   const remedy = isOnlyCutLink ? stateClaim('restoreLinkToSettle', pair) : stateClaim('healToSettle')
   const problem =
     isCutBothWays && doBothKeepWinning

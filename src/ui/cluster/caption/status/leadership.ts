@@ -1,6 +1,8 @@
-// The sentences of the status caption that say who leads or, if no leader can commit, why not and what would
-// restore a majority. They describe a *frame*, the cluster's state at one instant. Each is a *claim*, a
-// sentence kept as an ID and values. A *remark* is a general statement that asserts nothing about this run.
+// Chooses the caption's sentences that say who leads or, if no leader can commit, why not and what would restore
+// a majority. They describe `frame`, the cluster's state at one instant.
+//
+// A `Claim` is a sentence that has not been translated yet. `stateClaim` looks up a sentence about the cluster's
+// state by its ID: `stateClaim('noLeader')` is "There is no leader."
 
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
@@ -31,6 +33,7 @@ export function describeLeadership(frame: Frame): Claim {
     return stateClaim(isPartitioned ? 'noLeaderAndNoMajority' : 'noLeader')
   }
   const hasMajority = leaders.some((server) => canServerReachQuorum(frame, server))
+  // For example, "S1 and S3 each think they are the leader."
   if (leaders.length > 1)
     return stateClaim(hasMajority ? 'rivals' : 'rivalsWithoutMajority', nameServers(leaders))
   const values = { server: leader.id }
@@ -40,13 +43,16 @@ export function describeLeadership(frame: Frame): Claim {
 
 /** Explains a cluster in which no leader can commit, so that every unanswered command has to wait. */
 export function describeLackOfLeader(cluster: Cluster): Problem {
-  const { frame, members, reference } = cluster
-  const logs = describeLogs(members, cluster, Math.min(frame.committed, reference.lastIndex))
+  const { frame, members, reference: mostUpToDateServer } = cluster
+  // Say which members lack committed entries, and which have entries beyond them.
+  const committedLength = Math.min(frame.committed, mostUpToDateServer.lastIndex)
+  const logs = describeLogs(members, cluster, committedLength)
   return {
     headline: describeLeadership(frame),
     findings: [...explainLackOfMajority(frame), ...describeFutileElections(cluster), ...logs.findings],
     commands: listCommands(listUnansweredCommands(frame.clients)),
     remedy: suggestRestoringMajority(frame),
+    // If set, the "Why?" button explains the missing quorum instead of an event.
     isCutOff: listOneWayLinks(frame).length > 0 || listLeadersWithoutQuorum(frame).length > 0,
   }
 }
@@ -60,8 +66,9 @@ function explainLackOfMajority(frame: Frame): Claim[] {
   if (shortage === null)
     return [...listOneWayLinks(frame).flatMap(describeOneWayLinks), ...describeLoss(frame)]
   const { count, size: total, needed } = shortage
-  const members = { ...shortage, serverCount: frame.servers.length }
-  return [stateClaim('tooFewUp', { members, count, total, needed })]
+  // `memberCounts` is printed as the sentence's subject. `count` and `total` select "is" or "are".
+  const memberCounts = { ...shortage, serverCount: frame.servers.length }
+  return [stateClaim('tooFewUp', { members: memberCounts, count, total, needed })]
 }
 
 /** Returns a sentence for the peers that a server reaches but does not hear, and one for the reverse, if any. */
@@ -76,12 +83,15 @@ export const describeOneWayLinks = ({ server, ...peers }: OneWayLinks): Claim[] 
 function suggestRestoringMajority(frame: Frame): Claim | null {
   const shortage = findRunningVoterShortage(frame)
   if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
-  // If healing every cut link would not give anyone a quorum, message loss must be the cause.
+  // If healing every cut link would not give anyone a quorum, message loss must be the cause:
+  // "Set the loss to 0% to end this."
   if (listServersWithQuorum({ ...frame, cuts: [] }).length === 0) return stateClaim('stopLossToSettle')
   if (frame.cuts.length > 0 && listServersWithQuorum(frame).length === 0) return suggestHealing(frame)
-  const stranded = listLeadersWithoutQuorum(frame)
-  if (frame.cuts.length > 0 && stranded.length > 0) return stateClaim('healToRejoin', nameServers(stranded))
-  // The remarks below may be false after a deliberate bug, which can let a leader do without a majority.
+  const cutOffLeaders = listLeadersWithoutQuorum(frame)
+  if (frame.cuts.length > 0 && cutOffLeaders.length > 0)
+    return stateClaim('healToRejoin', nameServers(cutOffLeaders))
+  // A `remark` is a general statement about Raft. These may be false after a deliberate bug, which can let a
+  // leader do without a majority.
   if (frame.safety.hasHadUnsafeSetting) return null
   return runningLeaders(frame.servers).length > 0
     ? remark('A leader needs a majority to commit a command.')
@@ -89,6 +99,7 @@ function suggestRestoringMajority(frame: Frame): Claim | null {
 }
 
 function suggestRestarting(count: number, { servers, cuts }: Frame): Claim {
+  // "Resume or restart servers to restore the majority."
   if (servers.some(({ state }) => state === 'paused')) return stateClaim('bringBackForMajority')
   return stateClaim(cuts.length === 0 ? 'restartForMajority' : 'restartAndHeal', { count })
 }
@@ -109,10 +120,10 @@ export function describeFutileElections({ frame }: Cluster): Claim[] {
   const areCandidatesRefused =
     (checkQuorum || preVote) &&
     runningLeaders(frame.servers).some((leader) => canServerReachQuorum(frame, leader))
-  const stranded = listVotersWithoutLeader(frame).filter(
+  const votersTimingOut = listVotersWithoutLeader(frame).filter(
     (server) => areCandidatesRefused || !canServerReachQuorum(frame, server),
   )
-  return stranded.every(({ role }) => role === 'follower')
+  return votersTimingOut.every(({ role }) => role === 'follower')
     ? []
-    : [stateClaim('keepTimingOut', nameServers(stranded))]
+    : [stateClaim('keepTimingOut', nameServers(votersTimingOut))]
 }
