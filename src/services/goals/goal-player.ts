@@ -2,7 +2,7 @@
 // the step's *scene* (its scenario). Each action, or *move*, is an ordinary edit of that copy, and the moves
 // so far are the user's *attempt*.
 //
-// The simulation is deterministic, so after each move the player computes whether waiting would reach the
+// The simulation is deterministic, so after each move `GoalPlayer` computes whether waiting would reach the
 // goal. If so, it plays straight to the goal. Otherwise it plays to the next point at which the user may want
 // to act. A step can also define a *dead end*: conditions after which the goal can no longer be reached.
 
@@ -41,7 +41,7 @@ const MAX_PLAY_MS = 12_000
 /** The longest that a whole solution takes to play, in milliseconds. */
 const MAX_SOLUTION_PLAY_MS = 2 * MAX_PLAY_MS
 
-/** Returns the player of a run's goal steps. From the first call on, it takes over whenever the lesson reaches one. */
+/** Returns a run's `GoalPlayer`. From the first call on, it takes over whenever the lesson reaches a goal. */
 export const getGoalPlayer = memoizePerRun((run) => new GoalPlayer(run))
 
 interface GoalStep {
@@ -50,16 +50,19 @@ interface GoalStep {
   readonly question: GoalQuestion
 }
 
-/** Watches the lesson and its run, and controls playback during a goal step. It updates the lesson's `attempt`. */
+/**
+ * Watches the lesson and its run during a goal step, and updates the lesson's `attempt`. It tells `run.player`,
+ * the run's playback clock, how far to play.
+ */
 class GoalPlayer {
   private readonly run: Run
-  /** The scenario that `outcome` is for. */
+  /** The scenario that the two forecasts below are for. `null` until the first attempt begins. */
   private scenario: Scenario | null = null
-  /** Whether and when `scenario` reaches the goal if the user makes no further move. */
-  private outcome: GoalOutcome = { kind: 'missed' }
-  /** Whether and when `scenario` runs into the step's dead end. `null` until it is first needed. */
-  private deadEndOutcome: GoalOutcome | null = null
-  /** The playback that this player has started and that has not ended. */
+  /** Whether and when `scenario` will reach the goal if the user makes no further move. */
+  private goalForecast: GoalOutcome = { kind: 'missed' }
+  /** The same for the step's dead end: `reached` means that it will be hit. `null` until it is first needed. */
+  private deadEndForecast: GoalOutcome | null = null
+  /** The playback that this object has started and that has not ended. */
   private playback: Promise<void> | null = null
   /** Whether the user has pressed Pause, after which their moves do not start the clock. */
   private isPausedByUser = false
@@ -91,7 +94,7 @@ class GoalPlayer {
     const current = this.getGoalStep()
     if (current === null) return
     getLessonStore(this.run).setState({ isAnswerRevealed: false, isFinished: false })
-    this.open(current, 'ready', [])
+    this.openWithMoves(current, 'ready', [])
   }
 
   showHint(): void {
@@ -104,7 +107,7 @@ class GoalPlayer {
     if (current === null) return
     const state = getLessonStore(this.run).getState()
     const { attempt, isSeeking } = state
-    if (attempt === null && isAtStep(this.run, state) && !isSeeking) this.start(current)
+    if (attempt === null && isAtStep(this.run, state) && !isSeeking) this.beginAttempt(current)
     else if (attempt?.phase === 'ready' || attempt?.phase === 'trying') this.continueAttempt(current)
   }
 
@@ -129,7 +132,7 @@ class GoalPlayer {
     const isChoosing = selection !== null || selectedLink !== null || tool !== 'select'
     if (playing && isChoosing) return this.pauseForChoice()
     if (this.isPausedForChoice && !isChoosing) return this.resumeAfterChoice()
-    if (!playing) return this.updateOutcome(current, eventCount)
+    if (!playing) return this.checkGoalAndDeadEnd(current, eventCount)
     // A presenter can also start playback with a key. Take that over, so that it stops at the goal or next
     // pause.
     if (this.playback === null) this.play()
@@ -145,8 +148,8 @@ class GoalPlayer {
     setPlaying(this.run, true)
   }
 
-  private updateOutcome(current: GoalStep, eventCount: number): void {
-    if (isReachedWithin(this.outcome, eventCount)) this.onGoalReached(current)
+  private checkGoalAndDeadEnd(current: GoalStep, eventCount: number): void {
+    if (isReachedWithin(this.goalForecast, eventCount)) this.onGoalReached(current)
     else this.checkDeadEnd(current, eventCount)
   }
 
@@ -160,36 +163,37 @@ class GoalPlayer {
   private checkDeadEnd({ scene, step }: GoalStep, eventCount: number): void {
     const state = getLessonStore(this.run).getState()
     const { attempt } = state
-    if (attempt?.phase !== 'trying' || attempt.isAtDeadEnd || this.outcome.kind === 'reached') return
+    if (attempt?.phase !== 'trying' || attempt.isAtDeadEnd || this.goalForecast.kind === 'reached') return
     const deadEnd = getCurrentStep(state)?.deadEnd
     if (deadEnd === undefined || this.scenario === null) return
-    this.deadEndOutcome ??= findGoalOutcome(this.scenario, deadEnd, findAttemptStart(scene, step))
-    if (isReachedWithin(this.deadEndOutcome, eventCount))
+    this.deadEndForecast ??= findGoalOutcome(this.scenario, deadEnd, findAttemptStart(scene, step))
+    if (isReachedWithin(this.deadEndForecast, eventCount))
       this.setAttempt({ isAtDeadEnd: true, hintCount: Math.max(1, attempt.hintCount) })
   }
 
   /**
-   * Begins an attempt. If the answer is already revealed, it shows the end of the solution instead. This
-   * player's first attempt continues one that was saved before a reload, if there is one.
+   * Begins an attempt. If the answer is already revealed, it shows the end of the solution instead. The
+   * run's first attempt continues one that was saved before a reload, if there is one.
    */
-  private start(current: GoalStep): void {
+  private beginAttempt(current: GoalStep): void {
     const { scene, step, question } = current
     if (getLessonStore(this.run).getState().isAnswerRevealed && question.solution.length > 0) {
       const solved = withGoalMoves(scene, step, question.solution)
-      return void this.openAt(solved, findSolutionEnd(scene, step, question), 'shown')
+      return void this.openCopyAt(solved, findSolutionEnd(scene, step, question), 'shown')
     }
-    const script = this.scenario === null ? this.loadScript(scene) : []
+    const isFirstAttempt = this.scenario === null
+    const script = isFirstAttempt ? this.loadScript(scene) : []
     const lastMove = script.at(-1)
-    if (lastMove === undefined) return void this.open(current, 'ready', [])
-    const scenario = this.openAt({ ...scene, script }, afterEventsAt(lastMove.at), 'trying')
-    this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
+    if (lastMove === undefined) return void this.openWithMoves(current, 'ready', [])
+    const scenario = this.openCopyAt({ ...scene, script }, afterEventsAt(lastMove.at), 'trying')
+    this.goalForecast = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
   }
 
   private onMove({ scene, step, question }: GoalStep): void {
     const { scenario } = this.run.state.getState()
     this.scenario = scenario
-    this.deadEndOutcome = null
-    this.outcome = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
+    this.deadEndForecast = null
+    this.goalForecast = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
     this.saveScript(scenario.script)
     this.playToGoalOrPause('move')
   }
@@ -200,7 +204,7 @@ class GoalPlayer {
    * @param cause Whether the user has just made a move or has pressed Play.
    */
   private playToGoalOrPause(cause: 'move' | 'play'): void {
-    const { run, outcome } = this
+    const { run, goalForecast } = this
     const question = this.getGoalStep()?.question
     if (question === undefined) return
     this.isPausedForChoice = false
@@ -209,12 +213,13 @@ class GoalPlayer {
     this.setAttempt({ phase: 'trying', isAtDeadEnd: false })
     const { scenario, positionAfterEdit } = run.state.getState()
     const now = cause === 'move' ? positionAfterEdit.at : micros(Math.floor(run.player.now))
-    // After the user has pressed Pause, treat the goal as one whose time stands still until Play is pressed.
-    const pace = this.isPausedByUser ? ({ ...question, time: 'manual' } as const) : question
+    // A goal's `time` says whether the cluster reacts after each move (`auto`) or waits for Play (`manual`).
+    // Once the user has pressed Pause, every goal waits.
+    const pauseRules = this.isPausedByUser ? ({ ...question, time: 'manual' } as const) : question
     const playback = run.player.playTo(
-      outcome.kind === 'reached'
-        ? { kind: 'events', eventCount: outcome.eventCount }
-        : { kind: 'time', at: findNextPause(scenario, now, pace, cause) },
+      goalForecast.kind === 'reached'
+        ? { kind: 'events', eventCount: goalForecast.eventCount }
+        : { kind: 'time', at: findNextPause(scenario, now, pauseRules, cause) },
       { maxMs: MAX_PLAY_MS },
     )
     this.playback = playback
@@ -230,27 +235,32 @@ class GoalPlayer {
       pausePlayback(this.run)
       return this.setAttempt({ phase: 'shown' })
     }
-    const scenario = this.open(current, 'showing', question.solution)
+    const scenario = this.openWithMoves(current, 'showing', question.solution)
     const end = findSolutionEnd(scene, step, question)
     await this.run.player.playTo(toRunPosition(end), { maxMs: MAX_SOLUTION_PLAY_MS })
     if (this.scenario === scenario) this.setAttempt({ phase: 'shown' })
   }
 
   /** Opens the scene at the step, with `moves` in place of its later interventions. Forgets any saved attempt. */
-  private open({ scene, step }: GoalStep, phase: GoalAttempt['phase'], moves: readonly GoalMove[]): Scenario {
+  private openWithMoves(
+    { scene, step }: GoalStep,
+    phase: GoalAttempt['phase'],
+    moves: readonly GoalMove[],
+  ): Scenario {
     this.saveScript(null)
-    return this.openAt(withGoalMoves(scene, step, moves), step, phase)
+    return this.openCopyAt(withGoalMoves(scene, step, moves), step, phase)
   }
 
   /** Opens a copy of `scene`, paused at a position, and starts a new attempt in `phase`. Returns the copy. */
-  private openAt(scene: Scenario, { at, skip }: StoredPosition, phase: GoalAttempt['phase']): Scenario {
+  private openCopyAt(scene: Scenario, { at, skip }: StoredPosition, phase: GoalAttempt['phase']): Scenario {
     const scenario = { ...scene, steps: [], view: { ...scene.view, at, skip, selection: null } }
     this.scenario = scenario
-    this.deadEndOutcome = null
-    this.outcome = { kind: 'missed' }
+    this.deadEndForecast = null
+    this.goalForecast = { kind: 'missed' }
     this.isPausedByUser = false
     this.isPausedForChoice = false
     getLessonStore(this.run).setState({
+      // `scene: null` tells the lesson that the run holds an attempt, and not the step's own scene.
       opened: { scene: null, scenario },
       attempt: { phase, hintCount: this.getAttempt()?.hintCount ?? 0, isAtDeadEnd: false, resumeAt: null },
     })

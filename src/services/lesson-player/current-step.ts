@@ -24,11 +24,12 @@ export const getStepSources = (state: LessonState): readonly LessonSource[] | un
   getCurrentStep(state)?.origin?.sources ?? state.lesson.sources
 
 /**
- * Lists the details, such as terms or timers, that the picture leaves out at the current step. During a
- * detour (an extra run) that follows up on a revealed answer, the list of the step that asked the question
- * still applies. The same array is returned for as long as the step is the same.
+ * Lists the details, such as terms or timers, that the picture leaves out at the current step. The same array
+ * is returned for as long as the step is the same.
  */
 export function getOmittedDetails(state: LessonState): readonly OmittableDetail[] {
+  // A *detour* leaves the lesson to show another scenario, and `detourFrom` is the step that it left. If the
+  // answer was revealed at that step, the detour leaves out the same details as the step.
   const { detourFrom } = state
   const position = detourFrom?.answer?.isAnswerRevealed ? detourFrom : state
   return getCurrentStep(position)?.omits ?? NO_DETAILS
@@ -37,13 +38,16 @@ export function getOmittedDetails(state: LessonState): readonly OmittableDetail[
 const NO_DETAILS: readonly OmittableDetail[] = []
 
 /**
- * Whether a record of the run describes an election timeout that the lesson's author forced. Such a timeout
- * stands for a timer that ran out by itself. That is not so for a timeout that the user forces, one in a
- * goal's solution, or one in a user's scenario that the lesson merely explains.
+ * Whether a record of the run describes an election timeout that the lesson's author put in the scene's script.
+ * Such a timeout stands for a timer that ran out by itself, unlike one that the user forces.
  */
 export function isScriptedTimeout(state: LessonState, { fact, at }: FactRecord): boolean {
   const step = getCurrentStep(state)
-  if (!isForcedTimeout(fact) || !step?.scene || explainsScenario(state.lesson)) return false
+  if (!isForcedTimeout(fact) || !step?.scene) return false
+  // Some lessons only add text to the scenario that the user has open. Their author did not write its script.
+  if (explainsScenario(state.lesson)) return false
+  // A step can set a goal that the user attempts to reach by acting on the cluster. From the step's time
+  // (`step.at`) on, a forced timeout is then the user's move, or one of the solution's.
   const isDuringGoalAttempt = state.attempt !== null && at >= step.at
   if (isDuringGoalAttempt) return false
   return step.scene.script.some(
@@ -60,7 +64,7 @@ export function getSlideHeading(state: LessonState): string {
   const step = getCurrentStep(state)
   // A step with a question gets no heading, because its title may give away the answer.
   if (!step?.scene || step.question) return ''
-  // A step that is included from another lesson follows that lesson, its `origin`.
-  const { isDeck } = step.origin ?? state.lesson
-  return isDeck ? step.title : ''
+  // A step may be included from another lesson, its `origin`. What counts is the lesson it was written for.
+  const { isDeck: isWrittenAsSlides } = step.origin ?? state.lesson
+  return isWrittenAsSlides ? step.title : ''
 }

@@ -7,12 +7,14 @@ import { type StoredPosition, toRunPosition } from '#core/simulation/history/pos
 import { Run } from '#engine/client/run/run.ts'
 import { attachStep, type LessonPosition } from './lesson-state.ts'
 
-/** A frozen run's frame includes this many of the newest log entries. */
-export const FROZEN_LOG_WINDOW = { first: 'head', columns: 64 } as const
+const LOG_ENTRY_COUNT = 64
+/** The part of each log that a frozen run's frame includes. `'head'` asks for the newest entries. */
+export const FROZEN_LOG_WINDOW = { first: 'head', columns: LOG_ENTRY_COUNT } as const
 
 /** Starts the live run in which to simulate the positions to freeze. Close it when done. */
 export function startRunToFreeze(): Run {
   const run = new Run(DEFAULT_SCENARIO)
+  // Adding an action such as a crash normally discards the actions that are scripted after it. Keep them.
   run.keepsLaterInterventions = true
   run.player.setLogWindow(FROZEN_LOG_WINDOW)
   run.start()
@@ -37,14 +39,25 @@ export async function seekInScenario(
  */
 export async function freezeRun(run: Run, step: LessonPosition | null): Promise<Run> {
   const { state, player, records } = run
-  const { frame: displayed, scenario } = state.getState()
+  const { frame: displayedFrame, scenario } = state.getState()
+  const position = displayedFrame && toRunPosition(player.currentPosition(displayedFrame))
   // Request the frame again, because a seek resolves before all the records up to that frame have arrived.
-  const frame =
-    displayed && (await run.frameAt(toRunPosition(player.currentPosition(displayed)), FROZEN_LOG_WINDOW))
+  const frame = position && (await run.frameAt(position, FROZEN_LOG_WINDOW))
+  // Either nothing is displayed, or the request has failed.
   if (frame === null) throw new Error('the simulation has failed')
+
+  // A run plays the steps that its scenario carries as a lesson. The frozen run gets only `step`, below.
   const frozenRun = new Run({ ...scenario, steps: [] })
+  // A run normally gets its records from its worker, in updates called deltas. Give it all of them in one.
   const { facts, messages, statusChanges } = records
-  frozenRun.records.applyDelta({ ...frame.recordDelta, from: 0, changed: [], facts, messages, statusChanges })
+  frozenRun.records.applyDelta({
+    ...frame.recordDelta,
+    from: 0, // The update starts at the first event.
+    changed: [], // There are no messages from earlier updates to correct.
+    facts,
+    messages,
+    statusChanges,
+  })
   frozenRun.state.setState({ frame, playing: false })
   frozenRun.player.now = player.now
   // Draw the last event as complete, rather than at one of the stages in which playback explains it.

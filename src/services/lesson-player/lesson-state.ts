@@ -1,8 +1,8 @@
 // Plays a lesson in a run: keeps track of the current step, and moves between steps.
 //
-// A lesson is a list of *steps* (pages). Most show a position in a *scene*, which is a scenario to simulate.
-// Going forward plays the simulation up to the next step, and going back jumps. Three things can interrupt
-// that:
+// A lesson is a list of *steps* (pages), which present mode shows as slides. Most show a position in a
+// *scene*, which is a scenario to simulate. Going forward plays the simulation up to the next step, and going
+// back jumps. Three things can interrupt that:
 // - At a step with a *goal*, the user edits a copy of the scene to reach the goal. That is an *attempt*.
 // - Any other edit by a presenter *suspends* the lesson. Returning to the step undoes the edit.
 // - A *detour* shows another scenario's steps, and then returns to the step that it left.
@@ -37,18 +37,20 @@ import { findTransitionStart, getTransitionLimits } from './scene-transition.ts'
 export interface LessonState {
   /** A blank lesson without steps if the run plays no lesson. */
   readonly lesson: Lesson
-  /**
-   * The scene that the lesson last opened, and the copy of it that the run got. Comparing that with the run's
-   * scenario reveals the user's edits. `scene` is `null` while the run holds an attempt at a goal.
-   */
-  readonly opened: { readonly scene: Scenario | null; readonly scenario: Scenario } | null
+  /** What the lesson last opened in the run, or `null` if it has not opened anything yet. */
+  readonly opened: {
+    /** The step's scene, or `null` if the run holds an attempt at a goal instead. */
+    readonly scene: Scenario | null
+    /** The copy that the run got. If the run now holds another scenario, the user has edited it. */
+    readonly scenario: Scenario
+  } | null
   /** The index of the step that is shown or that playback is moving toward; −1 without a lesson. */
   readonly index: number
   /** Whether playback is still moving toward the current step. */
   readonly isAnimating: boolean
   /** Whether the lesson has jumped to a step whose frame is not displayed yet. */
   readonly isSeeking: boolean
-  /** Whether playback may go on past the step, which stays current meanwhile. See `startIdling`. */
+  /** Whether the step *idles*: its cluster keeps playing, with only heartbeats, while the step stays current. */
   readonly isIdling: boolean
   /** The user's answer at this step: server ids, an option index or a number. */
   readonly chosenAnswers: readonly number[]
@@ -153,8 +155,9 @@ function onScenarioChange(run: Run, state: RunState, before: RunState): void {
   const wasOpenedByLesson = scenario !== before.scenario && scenario === opened?.scenario
   if (wasOpenedByLesson) return
   if (isEdit(state, before)) {
-    // In present mode, the goal player decides whether the edit is a move toward the goal.
+    // A learner's edit during an attempt is part of that attempt.
     if (attempt !== null && !isPresenting()) return acceptAsAttempt(run, scenario)
+    // A presenter's edit suspends the lesson. If it is a move that the goal allows, goal-player.ts resumes it.
     if (opened !== null && isPresenting()) return onPresenterEdit(run, before.scenario)
   }
   store.setState(createStateAfterChange(store.getState(), state, before.scenario), true)
@@ -205,8 +208,12 @@ function createStateAfterChange(
   const isNewlyOpened = operations.length === 0
   if (isNewlyOpened) return createScenarioState(scenario)
   // If the scenario had no steps before, an undo may just have brought them back.
-  const playsOwnSteps = stepsBefore.length === 0 || lesson.steps[0]?.scene?.steps === stepsBefore
-  return playsOwnSteps ? createScenarioState(scenario, index, positionAfterEdit) : NO_LESSON
+  const hadNoSteps = stepsBefore.length === 0
+  // A lesson that was made from a scenario's own steps has that scenario as its scene.
+  const wasPlayingOwnSteps = lesson.steps[0]?.scene?.steps === stepsBefore
+  return hadNoSteps || wasPlayingOwnSteps
+    ? createScenarioState(scenario, index, positionAfterEdit)
+    : NO_LESSON
 }
 
 /**
@@ -311,15 +318,20 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   const { now } = run.player
   const step = getCurrentStep(state)
   if (isLessonSuspended(run, state)) return false
-  if (state.attempt !== null || state.isIdling || step?.scene === null) return true
+  const isPositionIrrelevant = state.attempt !== null || state.isIdling || step?.scene === null
+  if (isPositionIrrelevant) return true
   if (frame === null || state.isAnimating || step === undefined) return false
+
   const { at, skip, question } = step
-  // In a `decide` question, the user takes a server's place. Its answer plays on until the real server has
-  // decided, and all of that stretch belongs to the step.
+  // A `decide` question asks what a server will do with a message. Revealing the answer plays the run from
+  // `at` to `until`, where the server has done it. Any time in between counts as being at the step.
   if (question?.kind === 'decide' && state.isAnswerRevealed) return now >= at && now <= question.until.at
-  if (playing || stepping !== null) return false
-  // A step past the end of the run counts as reached at the end.
-  if (frame.end !== null && at > frame.end.at) return true
+
+  // Otherwise playback must be paused at the step's position, or at the end of a run that stops short of it.
+  const isMoving = playing || stepping !== null
+  if (isMoving) return false
+  const hasRunEndedBeforeStep = frame.end !== null && at > frame.end.at
+  if (hasRunEndedBeforeStep) return true
   if (now !== at) return false
   // Several events can share the step's time. `skip`, if set, says how many of them must have run.
   const displayed = getWorldPosition({ now: frame.at, eventCountNow: frame.eventCountNow }, at)
@@ -379,20 +391,22 @@ function goForward(run: Run, state: LessonState): boolean {
 function goBack(run: Run, state: LessonState): boolean {
   const current = getReachedStepIndex(run, state)
   const isBetweenSteps = !state.isAnimating && !isAtOrSeekingStep(run, state)
-  const index = isBetweenSteps || state.isFinished ? current : current - 1
+  // If the user is past the current step, between two steps or after the last, going back returns to it.
+  const isPastCurrentStep = isBetweenSteps || state.isFinished
+  const index = isPastCurrentStep ? current : current - 1
   if (state.lesson.steps[index] === undefined) return endDetour(run)
   void jumpToStep(run, index)
   return true
 }
 
-/**
- * Whether to play the simulation up to a step, rather than jump there. Within the open scene, playback can
- * only go forward. A step in another scene is played to as well, unless it is the first step of an included
- * lesson.
- */
+/** Whether to play the simulation up to a step, rather than jump there. */
 function canPlayTo(run: Run, step: LessonStep): boolean {
   if (step.scene === null) return false
-  return isSceneOpen(run, step) ? step.at >= Math.floor(run.player.now) : step.origin?.stepNumber !== 1
+  // Within the open scene, playback can only go forward.
+  if (isSceneOpen(run, step)) return step.at >= Math.floor(run.player.now)
+  // A lesson can include the steps of another lesson. `origin` then says where a step came from.
+  const startsIncludedLesson = step.origin?.stepNumber === 1
+  return !startsIncludedLesson
 }
 
 /**
@@ -404,14 +418,15 @@ export async function jumpToStep(run: Run, index: number, answer?: Partial<StepA
   const { lesson } = store.getState()
   const step = lesson.steps[index]
   if (step === undefined) return
-  const stateAtStep = {
+  // This state is never stored. It only serves to ask whether the run already shows the step.
+  const stateAfterJump = {
     ...store.getState(),
     index,
     isAnimating: false,
     isIdling: false,
     isAnswerRevealed: false,
   }
-  const isAlreadyShown = step.scene === null || (isSceneOpen(run, step) && isAtStep(run, stateAtStep))
+  const isAlreadyShown = step.scene === null || (isSceneOpen(run, step) && isAtStep(run, stateAfterJump))
   store.setState({ index, isAnimating: false, isSeeking: !isAlreadyShown, ...INITIAL_STEP_STATE, ...answer })
   await showStep(run, step)
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isSeeking: false })
@@ -443,6 +458,7 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? afterEventsAt(resumeAt) : step)
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
+  // Slides have tighter limits on playback. A *deck* is a lesson that is written as slides.
   const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
   await run.player.playTo(toRunPosition(step), getTransitionLimits(step, isSlide))
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isAnimating: false })

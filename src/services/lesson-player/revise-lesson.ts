@@ -15,11 +15,11 @@ import {
 } from './lesson-state.ts'
 
 /**
- * Replaces the lesson that a run plays with an edited version, and stays at the current step. The picture and
- * the user's answer are kept unless the edit has changed the step's scenario, position or question.
+ * Replaces the lesson that a run plays with an edited version, and stays at the current step (page). The
+ * displayed cluster and the user's answer are kept unless the step's scenario, position or question has changed.
  *
- * If the replacement would interrupt something, such as playback or a presenter's experiment, it waits until
- * that is over. Returns a function that cancels the wait.
+ * If the replacement would interrupt something, such as playback or a presenter's changes to the cluster, it
+ * waits until that is over. Returns a function that cancels the wait.
  */
 export function reviseLesson(run: Run, revision: Lesson): () => void {
   const store = getLessonStore(run)
@@ -43,9 +43,11 @@ export function reviseLesson(run: Run, revision: Lesson): () => void {
 /** Whether the lesson is simply showing its current step, so that replacing it interrupts nothing. */
 function canReplaceLesson(run: Run, state: LessonState): boolean {
   if (!isAtStep(run, state) || state.isSeeking) return false
-  // A step that idles only shows heartbeats, and would never stop playing.
+  // An *idling* step keeps its cluster playing, with nothing but heartbeats. That never ends, so do not wait.
   const isPlaying = run.state.getState().playing && !state.isIdling
+  // A step can set a goal, which the user tries to reach by acting on the cluster.
   const isTryingGoal = state.attempt?.phase === 'trying'
+  // A detour shows another scenario and then returns to the step. A comparison shows two runs side by side.
   const isShowingOtherRun = state.detourFrom !== null || activeComparison() !== null
   return !isPlaying && !isTryingGoal && !isShowingOtherRun
 }
@@ -80,5 +82,6 @@ function findRevisedIndex(position: LessonPosition, { steps }: Lesson): number {
   return matches.find((index) => index !== -1) ?? Math.min(position.index, steps.length - 1)
 }
 
+/** A position is a scenario (`scene`), a time (`at`), and how many events at that time have run (`skip`). */
 const haveSamePositionAndQuestion = (a: LessonStep, b: LessonStep): boolean =>
   dequal([a.scene, a.at, a.skip, a.question], [b.scene, b.at, b.skip, b.question])

@@ -14,42 +14,54 @@ import { getLessonStore, type LessonState } from './lesson-state.ts'
 
 /**
  * Whether the simulation halted at this frame, or violated a safety property that Raft guarantees under the
- * current settings.
+ * current settings. A breakpoint in the user's own code counts too.
  */
-export const isHaltOrGuaranteeViolation = ({ end, safety, eventCount }: Frame): boolean =>
-  end !== null || safety.pauseEvents.includes(eventCount - 1)
+export function isHaltOrGuaranteeViolation({ end, safety, eventCount }: Frame): boolean {
+  const hasHalted = end !== null
+  const lastEventIndex = eventCount - 1
+  // `pauseEvents` lists the events that violated a guarantee or hit a breakpoint. Playback pauses after each.
+  return hasHalted || safety.pauseEvents.includes(lastEventIndex)
+}
 
-/**
- * Whether the UI should report a safety violation or halt in `frame`. During a lesson, a violation that the
- * settings permit, such as a stale read, is shown only from the time of the last step that has a cluster.
- */
+/** Whether the UI should report a safety violation or halt in `frame`. */
 export function shouldShowViolation(frame: Frame, { lesson }: Pick<LessonState, 'lesson'>): boolean {
   if (frame.violation === null && frame.end === null) return false
   if (isHaltOrGuaranteeViolation(frame)) return true
-  // Without a lesson there is no such step, and every violation is shown.
-  const lastStepWithCluster = lesson.steps.findLast(({ scene }) => scene !== null)
-  return frame.time >= (lastStepWithCluster?.at ?? 0)
+  // What remains is a violation that the settings permit, such as a stale read. A lesson hides it until the
+  // time of its last step (page) that shows a simulation, which is called the step's `scene`.
+  const lastStepWithScene = lesson.steps.findLast(({ scene }) => scene !== null)
+  // Outside a lesson, `lesson` is a blank one without steps, so nothing is hidden.
+  const visibleFromMicros = lastStepWithScene?.at ?? 0
+  return frame.time >= visibleFromMicros
 }
 
 /** Finds what to blame for this frame's violation or failed invariant, or returns `null` if nothing is known. */
 export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCause | null {
-  const { violation, end, safety, eventCount, harmlessFaults = NO_HARMLESS_FAULTS } = frame
+  const {
+    violation,
+    end,
+    eventCount,
+    // The violations and inconclusive safety checks so far.
+    safety: { notes: checkerFindings },
+    // The bugs and faults that are not to blame, because the violation also happens without them.
+    harmlessFaults = NO_HARMLESS_FAULTS,
+  } = frame
+  // A *fact* records something that happened. An `Impossible` one reports a state that correct Raft rules out.
   const hasFailedInvariant = end?.fact?.kind === 'Impossible'
   if (violation === null && !hasFailedInvariant) return null
-  return findViolationCause(
-    run.records.facts.slice(0, run.records.factsUpTo(eventCount)),
-    violation,
-    safety.notes,
-    harmlessFaults,
-  )
+  const factsSoFar = run.records.facts.slice(0, run.records.factsUpTo(eventCount))
+  return findViolationCause(factsSoFar, violation, checkerFindings, harmlessFaults)
 }
 
-/** Returns a run's record of the last displayed frame that had a safety violation or ended the run. */
-const getLastViolation = memoizePerRun((run) => {
+/**
+ * Returns an object whose `frame` is the last displayed frame with a safety violation or halt, or `null`.
+ * The first call for a run starts watching it and keeps that object up to date. Later calls return the same one.
+ */
+const trackLastViolation = memoizePerRun((run) => {
   const last: { frame: Frame | null } = { frame: null }
   const update = ({ frame, playing }: RunState) => {
     if (frame === null) return
-    const isRewound = isBefore(frame, last.frame)
+    const isRewound = last.frame !== null && isBefore(frame, last.frame)
     // Forget the violation once the user plays toward it, so that they can watch it happen again.
     if (isRewound && playing) last.frame = null
     else if (!isRewound && shouldShowViolation(frame, getLessonStore(run).getState())) last.frame = frame
@@ -59,19 +71,19 @@ const getLastViolation = memoizePerRun((run) => {
   return last
 })
 
-/** Whether `frame` comes before `last` in the same revision (`epoch`) of the scenario. */
-const isBefore = (frame: Frame, last: Frame | null): last is Frame =>
-  last !== null && last.epoch === frame.epoch && frame.eventCount < last.eventCount
+/** Whether `frame` comes before `other` in the same revision (`epoch`) of the scenario. */
+const isBefore = (frame: Frame, other: Frame): boolean =>
+  other.epoch === frame.epoch && frame.eventCount < other.eventCount
 
 /**
  * Returns up to two frames whose safety violations the UI should show: the given frame, and a later one if
  * the user has rewound from its violation.
  */
 export function listFramesWithVisibleViolations(run: Run, frame: Frame): readonly Frame[] {
-  const { frame: last } = getLastViolation(run)
+  const { frame: last } = trackLastViolation(run)
   const state = getLessonStore(run).getState()
   return [
     ...(shouldShowViolation(frame, state) ? [frame] : []),
-    ...(isBefore(frame, last) && shouldShowViolation(last, state) ? [last] : []),
+    ...(last !== null && isBefore(frame, last) && shouldShowViolation(last, state) ? [last] : []),
   ]
 }

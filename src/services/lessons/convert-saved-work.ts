@@ -1,9 +1,8 @@
-// Copies the work that earlier versions saved into the store of lessons: lectures, the steps that users wrote
-// for their scenarios ("tours"), and lessons in localStorage.
+// Copies the work that earlier releases of the app saved into the store of lessons: lectures, the steps that
+// users wrote for their scenarios ("tours"), and lessons in localStorage.
 //
-// A copy's ID and version are derived from its original. So saving the copy again, after an interruption or
-// in a second tab, changes nothing, even if the user has edited it. Once a copy is committed, a mark in
-// localStorage keeps it from being made again, so that a deleted lesson stays deleted.
+// It is safe to repeat this, after an interruption or in a second tab: see `saveCopy`. Once a copy is stored, a
+// mark in localStorage keeps it from being made again, so that a deleted lesson stays deleted.
 
 import { dequal } from 'dequal'
 import { trackWork } from '#engine/client/pending-work.ts'
@@ -26,13 +25,13 @@ import { lessonRepository } from './lesson-repository.ts'
 
 /** The outcome of `convertSavedWork`. */
 export interface Conversion {
-  /** Whether lessons were added after the call returned, so that a list requested in the meantime may lack them. */
+  /** Whether any lecture or tour needed converting. If so, a list of lessons read meanwhile may lack the copies. */
   readonly hasAdded: boolean
   /** What could not be converted. It stays where it is, and the next visit tries again. */
   readonly unreadable: readonly UnreadableStoredRecord[]
 }
 
-/** Identifies a copy. `revision` grows when a tab that still runs the earlier version saves the original again. */
+/** Identifies a copy. `revision` grows when a tab that still runs an earlier release saves the original again. */
 interface Copy {
   readonly id: string
   readonly savedAt: number
@@ -47,8 +46,8 @@ const lectureRepository = new DocumentRepository(LECTURE_REPOSITORY.name, LECTUR
  */
 export async function convertSavedWork(onLate: () => void): Promise<Conversion> {
   for (const { id, savedAt, text } of listLocalStorageLessons())
-    void save({ id, savedAt, revision: savedAt }, text).then(
-      (isCommitted) => isCommitted && removeLocalStorageLesson(id, text),
+    void saveCopy({ id, savedAt, revision: savedAt }, text).then(
+      (isStored) => isStored && removeLocalStorageLesson(id, text),
     )
   const [lectures, scenarios] = await Promise.all([
     lectureRepository.all(onLate),
@@ -80,24 +79,26 @@ const loadConverter = () => import('../compatibility/convert-lecture.ts')
 async function convertLectureRecord(record: LectureRecord): Promise<void> {
   const converted = (await loadConverter()).convertLectureFile(record.file)
   if (typeof converted === 'string') throw new Error(converted)
-  void save(copyOfLecture(record), converted.text)
+  void saveCopy(copyOfLecture(record), converted.text)
 }
 
 async function convertScenarioRecord(record: SavedScenario): Promise<void> {
+  // The journal holds the scenario as it was opened, followed by each edit.
   const read = parseEditJournal(record.journal, record.view)
   if (!read.ok) throw new Error(read.sentence)
   const { scenario, undoable } = read.edits
   // Only steps that the user has written are worth a copy, not those that the scenario was opened with.
+  // The bottom of the undo stack has the scenario from before the first edit.
   const original = undoable[0]?.scenario ?? scenario
   if (scenario.steps.length > 0 && !dequal(scenario.steps, original.steps))
-    void save(copyOfScenario(record), (await loadConverter()).convertTour(scenario).text)
+    void saveCopy(copyOfScenario(record), (await loadConverter()).convertTour(scenario).text)
 }
 
 const copyOfLecture = ({ id, savedAt }: LectureRecord): Copy => ({ id, savedAt, revision: savedAt })
 
 /**
- * The revision is fixed, because the current version still saves the scenario, which changes `savedAt`, but
- * cannot edit its steps.
+ * A tour's revision is always 1, not `savedAt`. This release still saves scenarios, which changes `savedAt`,
+ * but it cannot edit their steps. The prefix `my-` is the one that the IDs of new lessons get.
  */
 const copyOfScenario = ({ id, savedAt }: SavedScenario): Copy => ({ id: `my-${id}`, savedAt, revision: 1 })
 
@@ -109,11 +110,17 @@ function isConverted({ id, revision }: Copy): boolean {
   return mark !== null && Number(mark) >= revision
 }
 
-/** Saves a copy, unless that has been done. Resolves to whether it is committed. */
-async function save(copy: Copy, text: string): Promise<boolean> {
+/**
+ * Saves a copy, unless that has been done. Resolves to whether it is stored in the database. Callers need not
+ * wait: the repository lists a lesson as soon as its save has started.
+ */
+async function saveCopy(copy: Copy, text: string): Promise<boolean> {
   if (isConverted(copy)) return true
   const { id, savedAt, revision } = copy
+  // `version` is a version vector, in which the conversion counts as a writer named `converted`. A user's edit
+  // adds another writer. The edited lesson is then newer than this copy, so saving the copy again changes nothing.
   const lesson = { id, savedAt, text, version: { converted: revision }, undo: [], redo: [] }
+  // If the copy and its original have both been edited, the new revision is saved as a separate lesson.
   const idOnConflict = `${id}-${revision}`
   const { problem } = await lessonRepository.save(lesson, idOnConflict)
   if (problem === null) safeLocalStorage.set(MARK_PREFIX + id, `${revision}`)

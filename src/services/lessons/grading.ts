@@ -27,9 +27,10 @@ export interface GradedQuestion extends LessonPoint {
 }
 
 /**
- * Submitted answers by question ID. An answer is an option's index in authored order, a list of server IDs or
- * a number. "None of them" is `[NO_SERVER_ANSWER]`. An empty list means that the user asked for the solution
- * instead of answering, which forfeits the point and leaves the question unanswered.
+ * Submitted answers by question ID. Each answer is a list of numbers:
+ * - `[2]` for the third option in the author's order, or for the number 2.
+ * - `[1, 3]` for the servers S1 and S3, and `[NO_SERVER_ANSWER]` for "None of them".
+ * - `[]` if the user asked for the solution. That forfeits the point and leaves the question unanswered.
  */
 export type LessonAnswers = Readonly<Record<string, readonly number[]>>
 
@@ -69,21 +70,22 @@ export const getCompletionPoint = ({ id, steps }: Lesson): LessonPoint => ({
 export const getCompletionId = (lessonId: string): string => `finish-${lessonId}`
 
 /**
- * Lists a lesson's graded questions in step order. Predictions are not graded, and neither are questions
- * without a correct answer, such as goals.
+ * Lists a lesson's graded questions in step order. A prediction, which is asked before its answer has been
+ * taught, is not graded. Neither is a task without a correct answer, such as "get two leaders at once".
  */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
-  // A scene is the scenario that a step shows. Only the lesson's own scenes are numbered: an update can add
-  // or remove scenes that are included from other lessons, and that must not change the IDs of the other
-  // questions.
+  // A step's `scene` is the scenario that it shows. A step has an `origin` if it is included from another
+  // lesson. A new release of the app can add or remove such steps, so their scenes are not numbered.
+  // Otherwise the IDs of the lesson's own questions would change.
   const ownScenes = listScenes({ steps: lesson.steps.filter(({ origin }) => origin === undefined) })
   const keys = new Set<string>()
   return lesson.steps.flatMap((step, stepIndex) => {
-    const { id, scene, origin, at, question, claims, isPrediction } = step
-    const correct = question === null ? null : findCorrectAnswer(question, claims.winners)
+    const { id, scene, origin, at, question, claims: authorAssertions, isPrediction } = step
+    const correct = question === null ? null : findCorrectAnswer(question, authorAssertions.winners)
     if (question === null || correct === null || isPrediction) return []
     const optionCount = question.kind === 'choice' ? question.options.length : 0
     const sceneNumber = scene === null ? null : ownScenes.indexOf(scene)
+    // An included step is identified by where it came from, and any other step by the number of its scene.
     const place = origin ? `${origin.kind}/${origin.id}/${origin.step.id}` : sceneNumber
     const baseKey = [lesson.id, place, at, question.kind, optionCount, ...correct].join()
     // Two questions at the same position can agree in all of that. The step's ID then tells the later one
@@ -100,6 +102,7 @@ export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
  * @param winners The servers that can win an election at the question's step, if they are known.
  */
 export function findCorrectAnswer(question: Question, winners?: readonly number[]): readonly number[] | null {
+  // A question's `right` field holds its right answer.
   switch (question.kind) {
     case 'choice':
     case 'number':

@@ -1,6 +1,6 @@
-// Encodes and loads the lessons that users write. Such a lesson has two kinds of address: the ID under which
-// this browser has saved it, and a link that holds its whole Markdown, as in `#/learn/m1.…`. Only a link
-// works in other browsers. A link leaves out the speaker notes.
+// Encodes and loads *written lessons*: those that users write, as opposed to the built-in ones. Such a lesson
+// has two kinds of address: the ID under which this browser has saved it, and a link that holds its whole
+// Markdown, as in `#/learn/m1.…`. Only a link works in other browsers. A link leaves out the speaker notes.
 
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
@@ -59,30 +59,37 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
     const saved = findSavedLesson(idOrLink)
     return saved === undefined ? describeMissingLesson(idOrLink) : { text: saved.text, saved }
   }
+  // Earlier versions of the app shared lessons in another format, as lectures (`l1.…`).
   if (isLectureLink(idOrLink))
     return (await import('../compatibility/convert-lecture.ts')).convertLectureLink(idOrLink)
+  // Allow more than a link's usual length, because the link may come from a lesson saved as a web page.
   const payload = await decodeUrlFragment(LINK_PREFIX, idOrLink, WEB_PAGE_LIMITS)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
-  const shared = takeImages(new TextDecoder().decode(payload))
+  // `takeImages` moves the data of any images out of the text and into the page's image store.
+  const linkText = takeImages(new TextDecoder().decode(payload))
   await loadSavedLessons()
-  return restoreSpeakerNotes(shared)
+  return restoreSpeakerNotes(linkText)
 }
 
-/** Returns the full text from which a link's `shared` text was made if this page has it, or else `shared` itself. */
-function restoreSpeakerNotes(shared: string): LessonText {
-  const fromWebPage = findWebPageLesson(shared)
+/**
+ * Looks for a copy of a link's lesson that still has its speaker notes. It tries the lessons that are embedded
+ * in the running web page, and then the saved ones. If there is no such copy, returns the link's text.
+ */
+function restoreSpeakerNotes(linkText: string): LessonText {
+  const fromWebPage = findWebPageLesson(linkText)
   if (fromWebPage !== undefined) return { text: fromWebPage }
   const matches =
-    savedLessonStore.getState().all?.filter(({ text }) => removeSpeakerNotes(text) === shared) ?? []
+    savedLessonStore.getState().all?.filter(({ text }) => removeSpeakerNotes(text) === linkText) ?? []
   // If saved lessons differ only in their notes, the link does not say which it came from, so none is used.
   const saved = matches.every(({ text }) => text === matches[0]?.text) ? matches[0] : undefined
-  return { text: saved?.text ?? shared, saved }
+  return { text: saved?.text ?? linkText, saved }
 }
 
 function describeMissingLesson(id: string): string {
-  const { unreadable, isPartial } = savedLessonStore.getState()
-  if (isPartial) return t('This browser’s storage is not responding. Reload the page to try again.')
+  // The list of saved lessons is partial if reading it has timed out.
+  const { unreadable, isPartial: hasStorageTimedOut } = savedLessonStore.getState()
+  if (hasStorageTimedOut) return t('This browser’s storage is not responding. Reload the page to try again.')
   return unreadable.some((record) => record.id === id)
     ? t('The lesson is damaged or was saved by a newer version of Whitewater.')
     : t(
@@ -104,9 +111,15 @@ export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | stri
   // Drop `formerIds`, with which a built-in lesson takes over the addresses of those that it has replaced.
   const { formerIds: _, ...written } = parsed.lesson
   const lesson = { ...written, title: written.title || t('Untitled lesson') }
+  // A lesson that is not saved here came from a link. Pass on any notice about converting that link.
   if (saved === undefined) return { ...lesson, id: idOrLink, ...(loaded.notice && { notice: loaded.notice }) }
-  const id = idOrLink === saved.id ? ((await encodeLessonLink(text)) ?? saved.id) : idOrLink
-  const notice = joinSentences(lesson.notice ?? '', describeIncludedChanges(saved.included, lesson))
+
+  const wasOpenedById = idOrLink === saved.id
+  const link = wasOpenedById ? await encodeLessonLink(text) : idOrLink
+  const id = link ?? saved.id
+  // The lesson may include built-in steps. Tell its author if an update of the app has changed them.
+  const updateNotice = describeIncludedChanges(saved.included, lesson)
+  const notice = joinSentences(lesson.notice ?? '', updateNotice)
   return { ...lesson, id, savedId: saved.id, notice }
 }
 

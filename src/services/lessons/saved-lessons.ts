@@ -58,24 +58,25 @@ const MAX_UNDO_LENGTH = 300_000
 /** A random ID that identifies this tab's writes in a lesson's version vector. */
 const writerId = createRandomId()
 /**
- * Maps the ID of each lesson that is still being saved to a spare ID. If another tab has made conflicting
- * edits, a copy is saved under the spare ID.
+ * Has an entry for each lesson whose edits storage has not confirmed, by the lesson's ID. The value is the ID
+ * under which a copy is saved if another tab has made conflicting edits.
  */
-const spareIds = new Map<string, string>()
+const copyIdsOfUnsaved = new Map<string, string>()
 /** The result of the latest edit, with which `updateLesson` recognizes continued typing in one field. */
 let lastEdit: { readonly id: string; readonly text: string; readonly field: string | undefined } | null = null
 
-/** The conversion of earlier versions' work, which a page starts once. */
+/** The conversion into lessons of what earlier releases of the app have saved. A page normally starts it once. */
 let conversion: Promise<Conversion> | null = null
-/** The earlier versions' work that could not be converted. */
+/** The records that the conversion could not read. */
 let unconverted: readonly UnreadableStoredRecord[] = []
 
 /**
- * Refreshes `savedLessonStore` from storage, after converting what earlier versions have saved. If storage
+ * Refreshes `savedLessonStore` from storage, after converting what earlier releases have saved. If storage
  * hangs, resolves with a partial list and completes it later.
  */
 export async function loadSavedLessons(): Promise<void> {
   conversion ??= convertSavedWork(() => {
+    // Storage had timed out and has now responded. Start over, to convert the records that were missed.
     conversion = null
     void loadSavedLessons()
   })
@@ -85,7 +86,9 @@ export async function loadSavedLessons(): Promise<void> {
     conversion,
   ])
   unconverted = unreadable
-  mergeStored(hasAdded && !listing.isPartial ? await lessonRepository.all(mergeStored) : listing)
+  // The listing may lack lessons that the conversion has just added. Read it again, unless storage is hanging.
+  const shouldReadAgain = hasAdded && !listing.isPartial
+  mergeStored(shouldReadAgain ? await lessonRepository.all(mergeStored) : listing)
 }
 
 /** Loads the saved lessons now and whenever another tab may have changed them. Returns a cleanup function. */
@@ -134,6 +137,7 @@ export const addLesson = (file: string): string =>
   saveVersion({
     id: `my-${createRandomId()}`,
     savedAt: 0,
+    // `takeImages` moves the images' data into the page's image store, and returns the remaining text.
     text: takeImages(file),
     version: {},
     undo: [],
@@ -145,6 +149,7 @@ export const addLesson = (file: string): string =>
  * @param options.field Names what is being typed in. Successive edits of one field are undone together,
  * however long the pauses between them are.
  * @param options.included Checksums of the built-in steps that `text` includes, if the caller has parsed it.
+ * They reveal later whether an update of the app has changed those steps.
  */
 export function updateLesson(
   id: string,
@@ -153,14 +158,14 @@ export function updateLesson(
 ): void {
   const entry = findSavedLesson(id)
   if (entry === undefined) return
+  // With the same text, there is nothing to undo, but the checksums may be new.
   if (text === entry.text) return void saveVersion({ ...entry, included })
   const isTyping = field !== undefined && dequal(lastEdit, { id, text: entry.text, field })
   const patchToExtend = isTyping ? entry.undo.at(-1) : undefined
-  // While typing continues, replace the last patch with one that leads back to the text before the typing
-  // began.
-  const undo = patchToExtend
-    ? entry.undo.with(-1, diffText(text, applyTextPatch(entry.text, patchToExtend)))
-    : limitUndoStack([...entry.undo, diffText(text, entry.text)])
+  // While typing continues, replace the last patch with one that leads back to the text before the typing began.
+  const textAfterUndo = patchToExtend ? applyTextPatch(entry.text, patchToExtend) : entry.text
+  const undoPatch = diffText(text, textAfterUndo)
+  const undo = patchToExtend ? entry.undo.with(-1, undoPatch) : limitUndoStack([...entry.undo, undoPatch])
   lastEdit = { id, text, field }
   saveVersion({ ...entry, text, included, undo, redo: [] })
 }
@@ -212,7 +217,7 @@ export async function restoreLesson(entry: SavedLesson): Promise<void> {
     all: [entry, ...without(all, id)],
     deleted: without(deleted, id),
   }))
-  await watchSave(id, lessonRepository.restore(id))
+  await warnIfSaveFails(id, lessonRepository.restore(id))
   await loadSavedLessons()
 }
 
@@ -239,7 +244,7 @@ function downloadSavedLesson(id: string): void {
   if (entry !== undefined) void downloadLesson(entry.text)
 }
 
-const watchSave = createSaveFailureNotifier(lessonRepository, downloadSavedLesson)
+const warnIfSaveFails = createSaveFailureNotifier(lessonRepository, downloadSavedLesson)
 
 /** Stores a lesson's images, and warns if that fails. Storage may have space for the text but not for an image. */
 async function saveImagesOrWarn({ id, text }: SavedLesson): Promise<void> {
@@ -258,14 +263,14 @@ function saveVersion(edited: SavedLesson): SavedLesson {
   const { id, version } = edited
   const savedAt = Math.max(Date.now(), edited.savedAt + 1)
   const entry = { ...edited, savedAt, version: { ...version, [writerId]: savedAt } }
-  const copyId = spareIds.get(id) ?? `my-${createRandomId()}`
-  spareIds.set(id, copyId)
+  const copyId = copyIdsOfUnsaved.get(id) ?? `my-${createRandomId()}`
+  copyIdsOfUnsaved.set(id, copyId)
   savedLessonStore.setState(({ all }) => ({
     all: [entry, ...without(all, id)],
-    unsaved: [...spareIds.keys()],
+    unsaved: [...copyIdsOfUnsaved.keys()],
   }))
   void saveImagesOrWarn(entry)
-  void watchSave(id, lessonRepository.save(entry, copyId)).then((saved) => {
+  void warnIfSaveFails(id, lessonRepository.save(entry, copyId)).then((saved) => {
     // Only the latest of several overlapping saves settles the outcome.
     if (saved.problem !== null || findSavedLesson(id) !== entry) return
     clearUnsavedMark(id)
@@ -275,8 +280,8 @@ function saveVersion(edited: SavedLesson): SavedLesson {
 }
 
 function clearUnsavedMark(id: string): void {
-  spareIds.delete(id)
-  savedLessonStore.setState({ unsaved: [...spareIds.keys()] })
+  copyIdsOfUnsaved.delete(id)
+  savedLessonStore.setState({ unsaved: [...copyIdsOfUnsaved.keys()] })
 }
 
 /** After a conflict with another tab, adds the copy that holds this tab's edits to the store, and tells the user. */

@@ -42,6 +42,7 @@ export function parseEditJournal(text: string, view: ScenarioViewState): EditJou
     edits = next
     versions.push(edits.scenario)
   }
+  // `view` was stored separately. Validate it too, as part of one more version of the scenario.
   const scenario = { ...edits.scenario, view }
   return findFirstInvalid([...versions, scenario]) ?? { ok: true, edits: { ...edits, scenario } }
 }
@@ -75,6 +76,7 @@ function upgradeEditedScenario(edits: EditHistory): EditHistory {
 function findFirstInvalid(
   scenarios: readonly Scenario[],
 ): Extract<ScenarioValidationResult, { ok: false }> | null {
+  // An undo or redo brings back a scenario object that has occurred before. Validate each object only once.
   const validated = new Set<Scenario>()
   for (const [i, scenario] of scenarios.entries()) {
     const next = scenarios[i + 1]
@@ -86,6 +88,7 @@ function findFirstInvalid(
   return null
 }
 
+/** Neither scenario has been validated yet, so despite its type, `script` may not be an array. */
 function onlyAppendsToScript(before: Scenario, after: Scenario): boolean {
   const { script, ...otherFields } = before
   const keys = Object.keys(otherFields) as (keyof typeof otherFields)[]
@@ -103,6 +106,10 @@ function isEditOperation(value: unknown): value is EditOperation {
   return Array.isArray(patches) && isStoredPosition(before) && isStoredPosition(after)
 }
 
+/**
+ * A position is a time (`at`) and the number of events at that time that have run (`skip`), or `null` for all
+ * of them. A codec's `validate` returns an error, so its `null` means that the value is valid.
+ */
 function isStoredPosition(value: unknown): value is StoredPosition {
   const { at, skip } = (value ?? {}) as Record<string, unknown>
   return (

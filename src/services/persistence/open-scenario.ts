@@ -2,7 +2,8 @@
 // that switching to another never loses work. A scenario is saved in two places:
 // - In sessionStorage, so that Back and a reload restore it in this tab.
 // - Once it has been edited, also in `scenarioRepository`, which the Scenarios dialog lists.
-// Both hold its journal: the scenario as it was opened, followed by one line of JSON for each edit.
+// Both hold its journal: the scenario as it was opened, followed by one line of JSON for each of the
+// run's `operations` (an edit, undo or redo). Parsing a journal gives `edits`, the undo history.
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -99,6 +100,8 @@ function replaceScenario(
   // An edited scenario no longer matches its link, so the link is left out of the address bar.
   pushScenarioHistoryEntry(identity.id, edits === null ? identity.link : null)
   const displayed = run.open(scenario, edits)
+  // The warning says that the run may differ from the one that was saved. An older simulation engine is one
+  // cause of that. `describeOlderEngine` returns an empty string if there is nothing to warn about.
   run.state.setState({ replayMismatchWarning: describeOlderEngine(scenario) || null })
   return displayed
 }
@@ -121,6 +124,7 @@ export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorag
     return false
   }
   // Only a copy from sessionStorage has these fields. A scenario from the repository was always edited.
+  // `strayed` is the stored name of `replayMismatchWarning`.
   const defaults = { edited: true, playing: false, strayed: null }
   const { edited, playing, strayed: savedWarning } = { ...defaults, ...saved }
   const { id, link, journal } = saved
@@ -146,20 +150,20 @@ export function saveOpenScenario(run: Run, isLeaving = false): void {
     id,
     name: scenario.name,
     servers: scenario.servers,
-    acts: scenario.script.length,
+    acts: scenario.script.length, // The number of crashes, client commands and other interventions.
     savedAt: saveState.savedAt,
     link,
-    left: isLeaving,
+    left: isLeaving, // Whether the user has switched to another scenario.
     view: getViewStateToSave(run),
     journal: serializeEditJournal(originalJson, operations),
-    // Keep the scenario's own engine version while a warning is showing, so that the notice about an older
-    // simulation engine appears again on reopening. Dismissing the warning or making an edit ends that.
+    // Saving the current engine version means that reopening shows no warning about an older engine. So while
+    // a warning is showing, save the scenario's own version instead.
     engine: replayMismatchWarning === null ? ENGINE_VERSION : scenario.engine,
   }
   saveScenarioToSessionStorage({
     ...record,
     edited,
-    playing: isPlayingOn(run),
+    playing: isPlayingOn(run), // Playing continuously, not just stepping to the next event.
     strayed: replayMismatchWarning,
   })
   if (edited) saveToRepository(run, record)
@@ -171,10 +175,11 @@ function saveToRepository(run: Run, record: SavedScenario): void {
   const { id, savedAt, view, journal, left: isLeaving } = record
   if (isLeaving) safeLocalStorage.remove(LAST_SCENARIO_STORAGE_KEY)
   else safeLocalStorage.set(LAST_SCENARIO_STORAGE_KEY, JSON.stringify({ id, savedAt, view }))
-  // A save that only updates the playback position needs no protection against the page closing.
-  const hasEdits = isLeaving || journal !== saveState.savedJournal
+  // With `hasEdits`, the repository makes sure that the save survives even if the page closes right now. That
+  // is needed for a new edit and for leaving the scenario, but not for a new playback position.
+  const mustSurviveClosing = isLeaving || journal !== saveState.savedJournal
   saveState.savedJournal = journal
-  const saving = scenarioRepository.save(record, saveState.conflictCopyId, { hasEdits })
+  const saving = scenarioRepository.save(record, saveState.conflictCopyId, { hasEdits: mustSurviveClosing })
   void warnIfSaveFails(id, saving).then((result) => onSaved(run, record, result))
 }
 

@@ -21,6 +21,7 @@ interface Schema<T> {
 /** A record that is damaged or from a newer version of the program. It is never overwritten. */
 export interface UnreadableStoredRecord {
   readonly id: string
+  /** The unparsed value, if the record comes from localStorage in a format that is no longer read. */
   readonly entry?: unknown
 }
 
@@ -106,11 +107,12 @@ export class DocumentRepository<T extends StoredRecord> {
   /**
    * Saves a record, and resolves when the database has committed or rejected it. There is no timeout.
    * @param copyId The ID under which to save a copy if another tab has made conflicting edits.
-   * @param options.hasEdits Pass `false` to skip the write-ahead log, if losing the update would be harmless.
+   * @param options.hasEdits Whether to put the record in the write-ahead log too. Pass `false` if losing the
+   * update would be harmless.
    */
-  save(record: T, copyId: string, { hasEdits = true } = {}): Promise<DocumentSaveResult> {
+  save(record: T, copyId: string, { hasEdits: shouldLog = true } = {}): Promise<DocumentSaveResult> {
     const key = this.tabKeyPrefix + record.id
-    if (hasEdits) {
+    if (shouldLog) {
       const isLogged = this.log.set(key, JSON.stringify({ record, copyId }))
       if (isLogged) this.trimLog(record, key)
     }
@@ -169,9 +171,10 @@ export class DocumentRepository<T extends StoredRecord> {
       })
       return true
     } catch {
+      // The transaction has failed, so nothing was deleted from the database.
       removal.stored = undefined
-      // If the database is blocked or full, the write-ahead log may have held the only copy. The record is
-      // then gone, so the deletion has succeeded after all.
+      // A blocked or full database may never have received the record. In that case its only copy was in the
+      // log. That copy was removed above, so the record is deleted even though the transaction failed.
       if (pending.length > 0 && (await this.find(id)) === null) return true
       // Put the log entries back, unless `restore` or a later `remove` has taken over in the meantime.
       if (this.removed.get(id) === removal) await this.restore(id)
@@ -190,11 +193,12 @@ export class DocumentRepository<T extends StoredRecord> {
     removal.isUndone = true
     const saves = removal.pending.map(({ record, copyId }) => this.save(record, copyId))
     if (this.schema.isValid(removal.stored)) {
-      // This tab has only one log entry per record. If the saves above have just put uncommitted edits in it,
-      // the database's version skips the log, where it would overwrite them.
+      // Save the value that was deleted from the database. This tab has only one log entry per record, and
+      // the saves above may have just filled it with uncommitted edits. If so, do not log this save over them.
       const isLogEntryFree = removal.pending.length === 0
       saves.push(this.save(removal.stored, createRandomId(), { hasEdits: isLogEntryFree }))
     }
+    // All of the saves are awaited, but only the result of the first is reported.
     const [firstResult] = await Promise.all(saves)
     return firstResult ?? { id, problem: null }
   }
@@ -209,9 +213,10 @@ export class DocumentRepository<T extends StoredRecord> {
         // Try the record's own ID, then that of its copy, and then random ones.
         let candidateId = record.id
         for (;;) {
-          const stored = this.classifyStored(await store.get(candidateId), record)
-          if (stored === 'replaceable') await store.put({ ...record, id: candidateId })
-          if (stored !== 'conflicting') return candidateId
+          const comparison = this.classifyStored(await store.get(candidateId), record)
+          if (comparison === 'replaceable') await store.put({ ...record, id: candidateId })
+          // A `newer` stored record already has all of this record's edits, so nothing needs to be written.
+          if (comparison !== 'conflicting') return candidateId
           candidateId = candidateId === record.id ? copyId : createRandomId()
         }
       })

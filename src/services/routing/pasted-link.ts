@@ -14,16 +14,19 @@ export type PastedLink =
 
 /**
  * Matches one of the app's fragments (`#/…` or `#w1.…`), and captures what follows the `#`, up to the next
- * space. A mail filter that wraps the link in its own may have escaped `#` as `%23` and `/` as `%2F`, and the
- * dot may have a backslash before it.
+ * space. A mail filter that wraps the link in its own may have escaped `#` as `%23` and `/` as `%2F`. Markdown
+ * may have escaped `w1.` as `w1\.`.
  */
 const APP_FRAGMENT = /(?:#|%23)((?:\/|%2F|w\d+\\?\.)\S*)/i
 /**
- * Matches the encoded data after a version prefix such as `w1.`, and any words after it, which may be more of
- * the data on further lines. A quoted reply starts those lines with `>`.
+ * Matches the encoded data after a version prefix, and any words after it, which may be more of the data on
+ * further lines. A quoted reply starts those lines with `>`.
+ *
+ * The prefix is a letter, a digit and a dot: `#w1.` for a scenario, or `/m1.` for a lesson in `#/learn/m1.…`.
+ * It can also follow `~`, which separates the two parts of a link to a comparison.
  */
 const WRAPPED_DATA = /(?<=[#/~][a-z]\d\.)[\w\s>-]+/g
-/** Matches text that looks like a link of any kind. */
+/** Matches text that has `://` as in `https://…`, or starts with `www.`, `javascript:`, `data:` or `blob:`. */
 const OTHER_LINK = /\w:\/\/|^\W*(?:www\.|(?:javascript|data|blob):\S)/i
 
 /** The error message for text that is not a link to anything in the app. */
@@ -37,9 +40,12 @@ export const NOT_A_LINK_MESSAGE = t(
  * look like a link. A damaged scenario or lesson is only rejected when it is opened.
  */
 export function parsePastedLink(text: string): PastedLink | null {
-  const path = APP_FRAGMENT.exec(text.replace(WRAPPED_DATA, joinLines))?.[1]
+  const unwrappedText = text.replace(WRAPPED_DATA, joinLines)
+  const match = APP_FRAGMENT.exec(unwrappedText)
+  const path = match?.[1]
   if (path === undefined) return OTHER_LINK.test(text) ? { ok: false, sentence: NOT_A_LINK_MESSAGE } : null
   const fragment = cleanUrlFragment(`#${path}`)
+  // `#/page` means the document inside an HTML file that a user has saved. It works only at that file's address.
   if (isPageFragment(fragment))
     return {
       ok: false,
@@ -64,7 +70,7 @@ function joinLines(text: string): string {
   return data.length === statedLength ? [data, ...lines].join(' ') : text
 }
 
-/** Whether a fragment names a page or a scenario that the recipient can open. */
+/** Whether a fragment names a screen of the app or a scenario that the recipient can open. */
 function opensSomething(fragment: string): boolean {
   const route = parseRoute(fragment)
   if (route.kind === 'cluster') return getScenarioLink(route) !== null

@@ -1,7 +1,13 @@
-// What a click does in the cluster diagram (the "ring"). By default it selects a server, a message, a network
-// link or a site (a location with several servers). With a tool active, a click on a server instead crashes
-// it, makes it time out, or moves it to another group of a partition. While an author edits a step (a page of
-// a lesson or scenario), clicks can also pick what that step highlights.
+// What a click does in the *ring*, the diagram of the cluster. By default it selects a server, a message, a
+// network link or a site (a location with several servers). With a tool active, a click on a server instead
+// crashes it, makes it time out, or moves it to another group of a partition. While an author edits a step (a
+// page of a lesson or scenario), clicks can also pick what that step highlights.
+//
+// There are four ways to select, from the fewest effects to the most:
+// - `selectServer` changes only the selected server.
+// - `setSelection` takes a server or message, and also deselects any link or site.
+// - `selectAndOpenSidePanel` also shows the selection's details.
+// - `selectTarget` also closes the active tool, and can select a link.
 
 import { unreachable } from '#core/base/assert.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
@@ -24,7 +30,7 @@ const FIRST_GROUP = 0
 /** Returns the id of the selected server, or `null` if no server is selected. */
 export const getSelectedServerId = (run: Run): ServerId | null => findSelectedServer(run.state.getState())
 
-/** Like `getSelectedServerId`, as a selector of a run's state. */
+/** Returns the same id as `getSelectedServerId`, but takes the run's state, for use as a store selector. */
 export const findSelectedServer = ({ selection }: RunState): ServerId | null =>
   selection?.kind === 'server' ? selection.server : null
 
@@ -50,7 +56,7 @@ export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMess
   if (isDebuggerOpen(run)) selectSidePanelTab('details')
 }
 
-/** A server, message or link in the cluster diagram. */
+/** A server, message or link in the ring. */
 export type PictureTarget = SelectedServerOrMessage | { readonly kind: 'link'; readonly link: ServerPair }
 
 /**
@@ -69,7 +75,7 @@ export const findSelectedTarget = ({ selection, selectedLink }: RunState): Pictu
   selection ?? (selectedLink && { kind: 'link', link: selectedLink })
 
 /**
- * Activates or deactivates a pointer tool of the cluster diagram. If a server is selected, the `crash` and
+ * Activates or deactivates a pointer tool of the ring. If a server is selected, the `crash` and
  * `timeout` tools are applied to that server immediately instead.
  */
 export function toggleRingTool(run: Run, tool: ClusterDiagramTool): void {
@@ -122,6 +128,7 @@ export function applyRingToolToSite(run: Run, name: string): void {
   const { tool, frame, selection, selectedSite } = run.state.getState()
   const site = frame?.topology.sites.find((candidate) => candidate.name === name)
   if (frame === null || site === undefined) return
+  // Crashing edits the run. `withSettledFrame` waits until the displayed state reflects all earlier edits and seeks.
   if (tool === 'crash')
     return run.withSettledFrame(({ servers }) => {
       const isAnyServerUp = site.servers.some((id) => servers[id - 1]?.state !== 'down')
@@ -163,13 +170,13 @@ export function applyDraftPartition(run: Run): void {
   resetRingTool(run)
 }
 
-/** Returns a run's holder of the callback for picked highlights, which is `null` unless an author is picking. */
+/** Returns a run's highlight picker. Its `onPick` is `null` unless an author is picking highlights. */
 const getHighlightPicker = memoizePerRun((): { onPick: ((target: HighlightTarget) => void) | null } => ({
   onPick: null,
 }))
 
 /**
- * Sends the clicks on a run's diagram to `onPick` instead of selecting, unless a tool is active. Returns a
+ * Sends the clicks on a run's ring to `onPick` instead of selecting, unless a tool is active. Returns a
  * function that restores normal clicks.
  */
 export function startPickingHighlights(run: Run, onPick: (target: HighlightTarget) => void): () => void {
@@ -180,7 +187,7 @@ export function startPickingHighlights(run: Run, onPick: (target: HighlightTarge
   }
 }
 
-/** Whether a click on the diagram picks what a step highlights, rather than selecting something. */
+/** Whether a click on the ring picks what a step highlights, rather than selecting something. */
 export const isPickingHighlights = (run: Run): boolean =>
   getHighlightPicker(run).onPick !== null && run.state.getState().tool === 'select'
 

@@ -1,4 +1,4 @@
-// Short links to the steps (pages) of a lesson that its author has put on the web. The author saves the
+// Short links to the steps (slides) of a lesson that its author has put on the web. The author saves the
 // lesson as a web page, one HTML file with the app and the lesson, and uploads it. `ADDRESS#/page/STEP` then
 // opens a step, images included.
 //
@@ -22,12 +22,13 @@ import { buildUrlAt, getLinkReach, type UrlOptions } from './public-address.ts'
 
 /** A saved web page of a lesson, at an address that others can reach. */
 export interface HostedPage {
+  /** The URL of the HTML file. */
   readonly address: string
   /** A warning that the page is or may be out of date. It is empty if the page has the current lesson. */
   readonly warning: string
   /**
-   * The names by which the page's addresses refer to its steps, usually their IDs (see `getStepAddress`). It
-   * is `null` if they were not recorded, or if the page is the one that is running.
+   * The key of each step: the `STEP` in `ADDRESS#/page/STEP`, which is usually the step's ID. The list is
+   * `null` if it was not recorded, or if the page is the one that is running.
    */
   readonly stepKeys: readonly string[] | null
   /** Whether anyone who opens the page can read speaker notes. */
@@ -68,8 +69,9 @@ export function findHostedPage({
 }): HostedPage | null {
   const enteredPage = savedId === undefined ? null : findEnteredPage(savedId)
   if (enteredPage !== null) return enteredPage
-  const isThisPage = shortenPageFragment(lessonUrlFragment(id)) === PAGE_URL_FRAGMENT
-  if (!isThisPage || getLinkReach().kind !== 'public') return null
+  // A saved page shortens the fragment of its own lesson, and of no other, to `#/page`.
+  const isInRunningPage = shortenPageFragment(lessonUrlFragment(id)) === PAGE_URL_FRAGMENT
+  if (!isInRunningPage || getLinkReach().kind !== 'public') return null
   return { address: location.href, warning: '', stepKeys: null, hasNotes: webPageHasNotes() }
 }
 
@@ -95,8 +97,8 @@ const UNKNOWN_PAGE_WARNING = t(
 )
 
 /**
- * Returns the key by which the page's addresses refer to the lesson's step at `index` (0-based), or `null` if
- * the page is known to lack that step.
+ * Returns the key of the lesson's step at `index` (0-based), or `null` if the page is known to lack that
+ * step.
  */
 export function findPageStep({ stepKeys }: HostedPage, lesson: Lesson, index: number): string | null {
   const key = getStepKey(lesson, index)
@@ -109,6 +111,7 @@ export function findPageStep({ stepKeys }: HostedPage, lesson: Lesson, index: nu
  * step, or if nothing is known about the page.
  */
 export function findPageStepNumber(page: HostedPage, lesson: Lesson, index: number): number | null {
+  // Without recorded keys, the lesson's own numbering holds only if no warning says that the page may be outdated.
   const isPageCurrent = page.warning === ''
   if (page.stepKeys === null) return isPageCurrent ? index + 1 : null
   const pageIndex = page.stepKeys.indexOf(getStepKey(lesson, index))
@@ -139,6 +142,7 @@ export const buildPageUrl = (
 /** Returns the address that the user has entered for a saved lesson's web page, or an empty string. */
 export function loadPageAddress(savedId: string): string {
   const address = safeLocalStorage.get(addressKey(savedId)) ?? ''
+  // The host must start like a name or an IPv4 address, or with the `[` of an IPv6 address.
   return /^https?:\/\/[\w[]/.test(address) ? address : ''
 }
 

@@ -40,7 +40,9 @@ interface IntroductionState {
 export const getLinkIntroductionStore = memoizePerRun((run) => {
   const store = createStore<IntroductionState>(() => ({ introduction: null, walkthroughEnd: null }))
   run.state.subscribe(({ scenario }, before) => {
-    if (scenario.view !== before.scenario.view) store.setState(store.getInitialState())
+    // A scenario's `view` is the position at which it opens. Opening another one replaces that object.
+    const isAnotherScenario = scenario.view !== before.scenario.view
+    if (isAnotherScenario) store.setState(store.getInitialState())
   })
   return store
 })
@@ -52,14 +54,15 @@ export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | 
 }
 
 /**
- * How far `offerWalkthrough` simulates to find a first key event. The shared position may be days of
- * simulated time away, and the recipient may just have canceled the seek to it.
+ * How far `offerWalkthrough` simulates to find a first key event. The shared position may be days of simulated
+ * time away. If the recipient has canceled the long seek to it, the search must not do that same work again.
  */
 const KEY_EVENT_SEARCH_LIMIT = millis(60_000)
 
 /** Offers the walkthrough once the run is displayed, unless no key event comes before the shared position. */
 export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState): Promise<void> {
   const { player, records, state } = run
+  // As above, a different `view` object means that another scenario was opened.
   const { view } = state.getState().scenario
   const isScenarioReplaced = () => state.getState().scenario.view !== view
   const hasEarlierKeyEvent = () => {
@@ -68,9 +71,10 @@ export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState):
     if (records.evicted.facts > 0) return true
     const firstAt = player.schedule.keyEventGroups[0]?.at
     if (firstAt === undefined) return false
-    // `skip` is how many of the events at exactly that time come before the shared position.
-    const isBeforeEventsAtSameTime = sharedView.skip === 0
-    return isBeforeEventsAtSameTime ? firstAt < sharedView.at : firstAt <= sharedView.at
+    // A key event at exactly the shared time counts only if some of the events at that time have run by the
+    // shared position. `skip` is how many have, or `null` for all.
+    const includesEventsAtSharedTime = sharedView.skip !== 0
+    return includesEventsAtSharedTime ? firstAt <= sharedView.at : firstAt < sharedView.at
   }
   if (sharedView.at === 0) return
   await player.settled()
@@ -87,11 +91,14 @@ export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState):
  * Returns the position at which the walkthrough ends, or `null` if none is offered. An edited run has none,
  * because it may no longer lead to what the sender shared.
  */
-export const findWalkthroughEnd = (run: Run): ScenarioViewState | null =>
-  run.state.getState().undoable.length > 0 ? null : getLinkIntroductionStore(run).getState().walkthroughEnd
+export function findWalkthroughEnd(run: Run): ScenarioViewState | null {
+  const isEdited = run.state.getState().undoable.length > 0
+  return isEdited ? null : getLinkIntroductionStore(run).getState().walkthroughEnd
+}
 
 /** Switches to the sender's playback speed, if the link has one that the Speed menu offers. */
 export function adoptLinkSpeed(run: Run, link: LinkOptions): void {
+  // An `autoRate` is a multiple of the normal playback speed, such as 0.5.
   const autoRate = AUTO_RATES.find((rate) => rate === link.autoRate)
   if (autoRate !== undefined) run.state.setState({ autoRate })
 }
@@ -105,8 +112,10 @@ export function playUpToSharedMoment(
   sharedView: ScenarioViewState,
   { startsPaused = false } = {},
 ): void {
+  // `hurriesWhenQuiet` fast-forwards through long stretches in which nothing important happens.
   void run.player.playTo(toRunPosition(sharedView), { hurriesWhenQuiet: true })
-  autoplay(run, !startsPaused)
+  const shouldPlay = !startsPaused
+  autoplay(run, shouldPlay)
 }
 
 /** Plays a link's lead-in once more. */

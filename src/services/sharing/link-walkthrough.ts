@@ -52,12 +52,13 @@ function rewindWalkthrough(run: Run): boolean {
  */
 export function followWalkthrough(run: Run): void {
   const store = getWalkthroughStore(run)
-  const end = findWalkthroughEnd(run)
-  if (end === null || store.getState().isFollowing) return
+  const sharedView = findWalkthroughEnd(run)
+  if (sharedView === null || store.getState().isFollowing) return
   store.setState({ isFollowing: true, hasArrived: false })
+  // `onTick` calls its listener in every animation frame, until the listener returns 'done'.
   run.player.onTick(() => {
-    const isCanceled = findWalkthroughEnd(run) !== end || activeComparison() !== null
-    if (!isCanceled && steerToEnd(run, end) === 'underWay') return
+    const isCanceled = findWalkthroughEnd(run) !== sharedView || activeComparison() !== null
+    if (!isCanceled && steerToEnd(run, sharedView) === 'underWay') return
     store.setState({ isFollowing: false })
     return 'done'
   })
@@ -67,22 +68,30 @@ export function followWalkthrough(run: Run): void {
  * Keeps playback headed for the end of the walkthrough. Call it in every animation frame until the
  * walkthrough is over.
  */
-function steerToEnd(run: Run, end: ScenarioViewState): 'underWay' | 'over' {
+function steerToEnd(run: Run, sharedView: ScenarioViewState): 'underWay' | 'over' {
   const { player, state } = run
+  // Leave playback alone while it seeks, or while an earlier `playTo` is still under way.
   if (player.isSeeking() || player.hasDestination()) return 'underWay'
   const { frame, stepping } = state.getState()
 
+  // Before the shared position. `frame.end` is something else: it is set if the simulation has halted.
   const canRunContinue = frame?.end === null
-  if (player.now < end.at && canRunContinue) {
-    if (isPlayingOn(run)) void player.playTo(toRunPosition(end), { hurriesWhenQuiet: true })
+  if (player.now < sharedView.at && canRunContinue) {
+    // Turn continuous playback, but not stepping, into playback that stops at the shared position.
+    // `hurriesWhenQuiet` fast-forwards through long stretches in which nothing important happens.
+    if (isPlayingOn(run)) void player.playTo(toRunPosition(sharedView), { hurriesWhenQuiet: true })
     return 'underWay'
   }
 
   const isStepping = stepping !== null
-  if (isStepping && player.now === end.at && hasMoreToShowAtEnd(run, end)) return 'underWay'
-  // Stepping that overshoots the end is brought back to it. A recipient who seeks beyond it stays there.
-  if (!isStepping && player.now > end.at) return 'over'
-  stopAtEnd(run, end)
+  const isSteppingThroughLastEvents =
+    isStepping && player.now === sharedView.at && hasMoreToShowAtEnd(run, sharedView)
+  if (isSteppingThroughLastEvents) return 'underWay'
+  // A recipient who seeks beyond the shared position stays there.
+  const hasJumpedPastEnd = !isStepping && player.now > sharedView.at
+  if (hasJumpedPastEnd) return 'over'
+  // Playback has arrived, stepping has overshot, or the simulation has halted.
+  stopAtEnd(run, sharedView)
   return 'over'
 }
 
@@ -90,34 +99,36 @@ function steerToEnd(run: Run, end: ScenarioViewState): 'underWay' | 'over' {
  * Whether stepping has reached the time of the shared position, but not yet shown all that precedes it.
  * Several events can share that time, and one event can be shown in several stages.
  */
-function hasMoreToShowAtEnd(run: Run, end: ScenarioViewState): boolean {
+function hasMoreToShowAtEnd(run: Run, sharedView: ScenarioViewState): boolean {
   const { frame, playing, stage } = run.state.getState()
   const isInsideEvent = stage !== undefined
-  // `skip` is how many of the events at exactly that time come before the shared position.
-  const hasEventsLeft = frame?.at === end.at && end.skip !== null && frame.eventCountNow < end.skip
+  // Both counts are of events at exactly that time. `eventCountNow` is how many have run, and `skip` is how
+  // many come before the shared position.
+  const hasEventsLeft =
+    frame?.at === sharedView.at && sharedView.skip !== null && frame.eventCountNow < sharedView.skip
   return playing || isInsideEvent || hasEventsLeft
 }
 
 /** Pauses at exactly the shared position, with the sender's selection. */
-function stopAtEnd(run: Run, end: ScenarioViewState): void {
+function stopAtEnd(run: Run, sharedView: ScenarioViewState): void {
   const { player, state } = run
   cancelQueuedMoves(run)
   pausePlayback(run)
-  void player.seek(toRunPosition(end))
-  state.setState({ selection: end.selection })
-  markArrival(run, end)
+  void player.seek(toRunPosition(sharedView))
+  state.setState({ selection: sharedView.selection })
+  markArrival(run, sharedView)
 }
 
 /** Sets `hasArrived`, and clears it once playback leaves the end. The seek to the end may be unfinished. */
-function markArrival(run: Run, end: ScenarioViewState): void {
+function markArrival(run: Run, sharedView: ScenarioViewState): void {
   const store = getWalkthroughStore(run)
   store.setState({ hasArrived: true })
   let eventCountAtEnd: number | undefined
   run.player.onTick((now, frame) => {
     if (run.player.isSeeking()) return
     eventCountAtEnd ??= frame.eventCount
-    const isAtEnd = now === end.at && frame.eventCount === eventCountAtEnd
-    if (isAtEnd && findWalkthroughEnd(run) === end) return
+    const isAtEnd = now === sharedView.at && frame.eventCount === eventCountAtEnd
+    if (isAtEnd && findWalkthroughEnd(run) === sharedView) return
     store.setState({ hasArrived: false })
     return 'done'
   })

@@ -30,19 +30,22 @@ export interface QrCodeTarget {
   /** Whether the lesson has images, which would not fit in a QR code, so that `to` leaves them out. */
   readonly lacksImages?: boolean
   /**
-   * Set if the lesson has a hosted web page. The code then holds `url`, and `to` only names the step in this
-   * browser.
+   * Set if the lesson has a hosted web page. The QR code then holds `page.url` instead of `to`, and the dialog
+   * uses `to` only to look up its heading in this browser.
    */
   readonly page?: QrCodePage
 }
 
-/** Where a QR code leads in a hosted page. `warning` and `hasNotes` are shown only to the presenter. */
+/**
+ * Where a QR code leads in a hosted page. Two fields are only for the presenter: `warning` says that the page
+ * may be out of date, and `hasNotes` that the audience can read the speaker notes in it.
+ */
 export interface QrCodePage extends Pick<HostedPage, 'warning' | 'hasNotes'> {
-  /** The URL in the code. It names the step by its ID, so that it still works after the page is revised. */
+  /** The URL in the QR code. It names the step by its ID, so that it still works after the page is revised. */
   readonly url: string
   /** The address of the same step by its number, for typing. It equals `url` if that number is unknown. */
   readonly typedUrl: string
-  /** A notice for the audience if the code does not open the step on the screen. Otherwise empty. */
+  /** A notice for the audience if the QR code does not open the step on the screen. Otherwise empty. */
   readonly notice: string
 }
 
@@ -53,7 +56,7 @@ export interface QrCodeFallback {
    * What the link opens:
    * - `original scenario`: The scenario as it is built in or hosted, without the user's edits and position.
    * - `original step`: The built-in step that the lesson includes at this point.
-   * - `picture`: The simulation or experiment that the step shows, without the step's text.
+   * - `picture`: The live simulation or experiment (not an image) that the step shows, without the step's text.
    */
   readonly kind: 'original scenario' | 'original step' | 'picture'
 }
@@ -66,17 +69,16 @@ export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
   return getQrCodeTargetForRun(run)
 }
 
-/**
- * Returns where a QR code for the open scenario should lead. An unedited built-in scenario with steps is linked
- * by its ID. The scenario of a hosted page, at the position where the page opens, is linked by the page's
- * address. Any other is encoded in the link.
- */
+/** Returns where a QR code for the open scenario should lead, using the shortest link that opens it. */
 export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   const scenario = await waitForScenarioToExport(run)
+  // A built-in scenario can have steps, as a lesson does. If it has, and is unedited, link to the current one.
   const builtInFragment = await findBuiltInScenarioUrlFragment(scenario)
   if (builtInFragment !== null) return { to: builtInFragment, fallback: null }
+  // Link to a hosted page's scenario by the page's address, if it is at the position where the page opens.
   const pageLink = await findPageScenario(scenario)
   if (pageLink?.isSameMoment) return { to: pageLink.fragment, fallback: null }
+  // Otherwise encode the whole scenario. As a fallback, offer the hosted one or the built-in one of the same name.
   const original = pageLink?.fragment ?? findUneditedScenarioUrlFragment(scenario)
   return {
     to: await encodeScenarioLink(scenario, null),
@@ -85,8 +87,8 @@ export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
 }
 
 /**
- * Returns where a QR code for the current step of a lesson leads. The code never holds the ID of a saved
- * lesson, which no other browser has.
+ * Returns where a QR code for the current step of a lesson leads. The QR code never holds the ID of a
+ * saved lesson, which no other browser has.
  */
 async function getQrCodeTargetForLesson(run: Run): Promise<QrCodeTarget> {
   const state = getLessonStore(run).getState()
@@ -116,9 +118,10 @@ function getQrCodeTargetForPage(page: HostedPage, lesson: Lesson, index: number 
         /* id: hostedPageLacksStep */ 'The web page does not have this step, so the code opens the start of the lesson.',
       )
     : ''
-  const localStepNumber = index === null || lacksStep ? 1 : index + 1
+  // `to` is not in the QR code, so it may use `savedId`. It names the step that the QR code opens, for the heading.
+  const openedStepNumber = index === null || lacksStep ? 1 : index + 1
   return {
-    to: lessonUrlFragment(lesson.savedId ?? lesson.id, localStepNumber),
+    to: lessonUrlFragment(lesson.savedId ?? lesson.id, openedStepNumber),
     fallback: null,
     page: {
       url: buildPageUrl(page, stepKey, { keepsLanguage: true }),

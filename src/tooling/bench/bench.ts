@@ -43,8 +43,8 @@ import { gradeClassOnPage } from './grading-metrics.ts'
 
 /** The parts of the benchmark, by the name that selects each on the command line. */
 const SECTIONS = {
-  opening: measureOpening,
-  startup: measureStartup,
+  opening: measureFirstContent,
+  startup: measureTimeUntilRunning,
   download: measureDownloads,
   frames: measureFrameRates,
   cpu: measureCpu,
@@ -108,6 +108,9 @@ type Budget = ({ readonly min: number } | { readonly max: number }) & { readonly
 const TOLERANCE = 0.1
 const NO_HIGHER: Budget = { max: 1 + TOLERANCE, relative: true }
 const NO_LOWER: Budget = { min: 1 - TOLERANCE, relative: true }
+// These two budgets assume that the baseline is version 1.2. They keep the speedup that has been made since.
+const FIRST_CONTENT_BUDGET: Budget = { max: 0.45, relative: true }
+const FIRST_SLIDE_BUDGET: Budget = { max: 0.6, relative: true }
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -132,12 +135,13 @@ try {
 }
 
 /** Measures how soon a visitor sees anything, both in the app and in a lesson that was saved as a web page. */
-async function measureOpening(): Promise<void> {
+async function measureFirstContent(): Promise<void> {
   const appTimes = await compareInBrowser({ rounds: 5 }, async (page, { url }) => {
+    // This loads the page with throttling. The time until it is running is not needed here.
     await measureSlowStartupMs(page, url)
     return readFirstContentMs(page)
   })
-  report('first content, slow, ms', appTimes, { max: 0.45, relative: true })
+  report('first content, slow, ms', appTimes, FIRST_CONTENT_BUDGET)
   // A saved lesson must show something about as soon as the current app does.
   const [currentAppMs = Number.NaN] = appTimes
   await measureSavedLesson(Math.round((1 + TOLERANCE) * currentAppMs))
@@ -154,6 +158,7 @@ async function measureSavedLesson(maxFirstContentMs: number): Promise<void> {
     await (await fetch(host.url + pageName(checkout))).arrayBuffer()
   }
   for (const language of ['en', 'zh-CN']) {
+    // Each page load gives two times. `compareInBrowser` collects only one, so the other is collected here.
     const contentTimes = new Map(checkouts.map((checkout): [Checkout, number[]] => [checkout, []]))
     const slideTimes = await compareInBrowser({ rounds: 3 }, async (page, checkout) => {
       const url = `${host.url}${pageName(checkout)}?lang=${language}#/page/${SLIDE_WITH_CLUSTER}`
@@ -163,7 +168,7 @@ async function measureSavedLesson(maxFirstContentMs: number): Promise<void> {
     })
     const contentMedians = [...contentTimes.values()].map((times) => median(times) ?? Number.NaN)
     report(`saved lesson, ${language}, first content, slow, ms`, contentMedians, { max: maxFirstContentMs })
-    report('  first slide, ms', slideTimes, { max: 0.6, relative: true })
+    report('  first slide, ms', slideTimes, FIRST_SLIDE_BUDGET)
   }
   host.close()
   await rm(folder, { recursive: true })
@@ -180,13 +185,14 @@ async function saveLectureAsPage({ folder }: Checkout): Promise<string> {
 
 /** Returns the URL fragment of a link to `EDITED_LECTURE`. */
 async function encodeEditedLecture(): Promise<string> {
+  // The same letter as in services/lessons/lesson-links.ts, which decodes links such as `#/learn/m1.…`.
   const lessonLinkPrefix = 'm'
   const encoded = await encodeUrlFragment(lessonLinkPrefix, new TextEncoder().encode(EDITED_LECTURE))
   return `#/learn/${encoded.slice('#'.length)}`
 }
 
 /** Measures how soon a cluster is running on three kinds of page, and how much has been requested by then. */
-async function measureStartup(): Promise<void> {
+async function measureTimeUntilRunning(): Promise<void> {
   const fragments = {
     'home page': async () => '',
     'shared link': (checkout: Checkout) => encodeLinkFor(checkout, STEADY, millis(1000)),
@@ -194,6 +200,7 @@ async function measureStartup(): Promise<void> {
   }
   for (const [name, fragmentFor] of Object.entries(fragments))
     for (const language of ['en', 'zh-CN']) {
+      // Filled in during the timed page loads. Each checkout keeps the size from its last round.
       const kilobytes = new Map<Checkout, number>()
       const times = await compareInBrowser({ rounds: 5 }, async (page, checkout) => {
         const firstRequest = checkout.requests.length
@@ -237,7 +244,7 @@ async function measureDownloads(): Promise<void> {
 async function measureFrameRates(): Promise<void> {
   for (const hasDebugger of [false, true]) {
     const rates = await compareInBrowser({ rounds: 4 }, async (page, checkout) => {
-      await playSlowly(page, checkout, DEFAULT_SCENARIO, { hasDebugger })
+      await playWithThrottledCpu(page, checkout, DEFAULT_SCENARIO, { hasDebugger })
       await page.getByRole('button', { name: 'Send a command', exact: true }).click()
       return measureFrameRate(page, COMMAND_VIEWING_MS)
     })
@@ -250,7 +257,7 @@ async function measureFrameRates(): Promise<void> {
   ] as const) {
     const rates = await compareInBrowser({ rounds: 4 }, async (page, checkout) => {
       await page.setViewportSize(PHONE_VIEWPORT)
-      await playSlowly(page, checkout, DEFAULT_SCENARIO, { hasDebugger: false })
+      await playWithThrottledCpu(page, checkout, DEFAULT_SCENARIO, { hasDebugger: false })
       await page.getByRole('button', { name: button, exact: true }).click()
       return measureFrameRate(page, COMMAND_VIEWING_MS)
     })
@@ -258,7 +265,7 @@ async function measureFrameRates(): Promise<void> {
   }
   for (const scenario of [STEADY, CROWDED]) {
     const rates = await compareInBrowser({ rounds: 4 }, async (page, checkout) => {
-      await playSlowly(page, checkout, scenario, { hasDebugger: true })
+      await playWithThrottledCpu(page, checkout, scenario, { hasDebugger: true })
       return measureFrameRate(page)
     })
     report(`frames/s, load, debugger, ${scenario.servers} servers, slow`, rates, NO_LOWER)
@@ -266,7 +273,7 @@ async function measureFrameRates(): Promise<void> {
 }
 
 /** Plays a scenario with a throttled CPU, from a time at which it has a leader. */
-async function playSlowly(
+async function playWithThrottledCpu(
   page: Page,
   checkout: Checkout,
   scenario: Scenario,
@@ -324,6 +331,7 @@ async function measureHeadlessSpeed(): Promise<void> {
 
 /** Compares an experiment's speed on the page with that in Node, and measures how memory grows with its runs. */
 async function measureExperiments(): Promise<void> {
+  // An experiment makes `runs` runs for each entry of `vary`, so divide the total among the entries.
   const withRuns = (total: number) => ({
     ...DEFAULT_EXPERIMENT,
     runs: Math.round(total / DEFAULT_EXPERIMENT.vary.length),
@@ -428,8 +436,12 @@ function compareInBrowser(
   )
 }
 
-/** Prints the current value and any baseline's as a row, and sets the exit code if the value misses its budget. */
-function report(name: string, [value = Number.NaN, baseline]: readonly number[], budget?: Budget): void {
+/**
+ * Prints a row of results, and sets the exit code if the current checkout misses its budget.
+ * @param results The current checkout's value, followed by the baseline's if that was measured.
+ */
+function report(name: string, results: readonly number[], budget?: Budget): void {
+  const [value = Number.NaN, baseline] = results
   const format = (number?: number) => number?.toLocaleString('en', { maximumFractionDigits: 1 }) ?? ''
   const ratio = baseline === undefined ? undefined : value / baseline
   const cells = [format(value), format(baseline), ratio?.toFixed(2) ?? '']

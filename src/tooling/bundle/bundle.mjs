@@ -58,6 +58,7 @@ export async function bundle(root, name) {
  * @param {string} id
  */
 function isExternal(id) {
+  // A project module is a path, a `#…` alias, or a `KEY.loaded` module that `compiledContentPlugin` generates.
   const isProjectModule = /^[./#]|\.loaded$/.test(id)
   const isWindowsPath = /^[A-Za-z]:\\/.test(id)
   return (!isProjectModule && !isWindowsPath) || id.endsWith('.po')
@@ -106,7 +107,7 @@ export const listMarkdownPaths = (root) =>
 
 /**
  * Replaces each `#compiled/…` module with the data that it exports, for Vite and Rolldown. A mistake in a Markdown
- * file fails the build. Tools without this plugin evaluate the modules themselves.
+ * file fails the build. Without this plugin, package.json maps `#compiled/…` to the module's source code.
  *
  * An export named `loaders` is special. Like the result of `import.meta.glob`, it maps keys to functions that load a
  * value. Each value becomes a virtual module named `KEY.loaded`, which the page downloads only when it is needed.
@@ -116,7 +117,7 @@ export const listMarkdownPaths = (root) =>
 export function compiledContentPlugin(root) {
   // The `loaders` of all modules that have been compiled so far.
   /** @type {Record<string, () => Promise<{ default: unknown }>>} */
-  const allLoaders = {}
+  const loadersByKey = {}
   return {
     name: 'whitewater-compiled-content',
     resolveId: { filter: { id: /^[\w-]+\.loaded$/ }, handler: (id) => id },
@@ -124,16 +125,18 @@ export function compiledContentPlugin(root) {
       filter: { id: /\.(compiled\.ts|loaded)$/ },
       async handler(id) {
         if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
-        // A `KEY.loaded` module has a loader, and consists of that loader's value.
-        const loaded = await allLoaders[basename(id, '.loaded')]?.()
+        // `id` is a `KEY.loaded` module or a `.compiled` one. Only the first kind has an entry in `loadersByKey`.
+        const loader = loadersByKey[basename(id, '.loaded')]
+        const lazyModule = await loader?.()
         // Unlike JSON, `uneval` preserves identity: a scenario that several steps of a lesson share stays one object.
-        if (loaded !== undefined) return `export default ${uneval(loaded.default)}`
+        if (lazyModule !== undefined) return `export default ${uneval(lazyModule.default)}`
         // This is a `.compiled` module. Run it, and write out its exports.
         const { loaders = {}, ...exports } = await importFreshModule(
           root,
           `tooling/content/${basename(id, '.ts')}`,
         )
-        Object.assign(allLoaders, loaders)
+        Object.assign(loadersByKey, loaders)
+        // `Object(…)` is only for the type checker, to which a module's exports are `unknown`.
         const imports = Object.keys(Object(loaders)).map((key) => `'${key}': () => import('${key}.loaded')`)
         return [
           ...Object.entries(exports).map(([name, data]) => `export const ${name} = ${uneval(data)}`),

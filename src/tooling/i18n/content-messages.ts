@@ -3,7 +3,7 @@
 // catalog.
 //
 // Both files are broken into pieces with names that do not depend on the language, such as `title` or
-// `SECTION_ID hint 2`, and the pieces are paired by name.
+// `SECTION_ID hint 2`, and the pieces are paired by name. A *message* is such a pair.
 
 import type { MarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { MarkdownError } from '#content/lessons/markdown/error.ts'
@@ -20,7 +20,7 @@ import { readGlossaryEntry } from '../content/glossary-entry.ts'
 import { getLibraryDescription } from '../content/library-entry.ts'
 import { checkTranslation } from './catalog.ts'
 
-/** A piece of text in the Markdown content. */
+/** An English piece of the Markdown content, with its translation. */
 export interface ContentMessage {
   /** The English file, relative to `src/content`. */
   readonly file: string
@@ -40,13 +40,16 @@ interface TextPiece {
 }
 
 /** A document's pieces of text, by a name that is the same in every language. */
-type Texts = Map<string, TextPiece>
+type PiecesByName = Map<string, TextPiece>
 
-/** Marks the name of a piece that comes from a step's YAML fields. It is followed by the path to the value. */
+/** Marks the name of a piece that comes from a step's YAML fields, as in `SECTION_ID >/KEY/NESTED_KEY`. */
 const YAML_FIELD_MARKER = '>'
 
-/** Lists the text of a document, which is either `english` or a translation of it. */
-type ListTexts = (document: MarkdownDocument, english: MarkdownDocument) => Texts
+/**
+ * Lists the pieces of a document, which is either `english` or a translation of it. A lesson's ID, and which of its
+ * steps ask a question, are always read from `english`.
+ */
+type ListPieces = (document: MarkdownDocument, english: MarkdownDocument) => PiecesByName
 
 /**
  * Lists all text of the lessons, the library, the glossary and the FAQ, with its translation to `locale`.
@@ -54,20 +57,20 @@ type ListTexts = (document: MarkdownDocument, english: MarkdownDocument) => Text
  */
 export function listContentMessages(locale: string): ContentMessage[] {
   const translatedPaths = new Set(listContentFiles('.', locale).map((path) => path.slice('./'.length)))
-  const files: (readonly [string, ListTexts])[] = [
+  const files: (readonly [string, ListPieces])[] = [
     ...[CONTENT_PATHS.course, CONTENT_PATHS.challenges, CONTENT_PATHS.lectures]
       .flatMap((folder) => listContentFiles(folder))
-      .map((path) => [path, listLessonTexts] as const),
-    ...listContentFiles(CONTENT_PATHS.library).map((path) => [path, listLibraryTexts] as const),
-    [CONTENT_PATHS.faq, listFaqTexts],
-    [CONTENT_PATHS.glossary, listGlossaryTexts],
+      .map((path) => [path, listLessonPieces] as const),
+    ...listContentFiles(CONTENT_PATHS.library).map((path) => [path, listLibraryPieces] as const),
+    [CONTENT_PATHS.faq, listFaqPieces],
+    [CONTENT_PATHS.glossary, listGlossaryPieces],
   ]
-  return files.flatMap(([file, listTexts]) => {
+  return files.flatMap(([file, listPieces]) => {
     const english = readContentFile(file, (document) => document)
-    const originals = listTexts(english, english)
+    const originals = listPieces(english, english)
     const path = file.replace(/\.md$/, `.${locale}.md`)
-    const translations: Texts = translatedPaths.has(path)
-      ? readContentFile(path, (document) => checkTexts(listTexts(document, english), originals))
+    const translations: PiecesByName = translatedPaths.has(path)
+      ? readContentFile(path, (document) => checkPieces(listPieces(document, english), originals))
       : new Map()
     return [...originals].flatMap(([name, { context, text }]) => {
       const translation = translations.get(name)?.text ?? ''
@@ -80,7 +83,7 @@ export function listContentMessages(locale: string): ContentMessage[] {
 }
 
 /** Returns `translations`. Throws a `MarkdownError` if a piece has no original, or does not fit its original. */
-function checkTexts(translations: Texts, originals: Texts): Texts {
+function checkPieces(translations: PiecesByName, originals: PiecesByName): PiecesByName {
   for (const [name, { text, line }] of translations) {
     if (text === '') continue
     const original = originals.get(name)?.text || unknownName(line, name, [...originals.keys()])
@@ -97,28 +100,29 @@ const readField = (node: YamlNode, name: string): string =>
     .join(', ')
 
 /** Lists the text of a lesson: its front matter, its recap, and each other section, which is a step (a page). */
-function listLessonTexts(document: MarkdownDocument, english: MarkdownDocument): Texts {
+function listLessonPieces(document: MarkdownDocument, english: MarkdownDocument): PiecesByName {
   const id = readField(english.frontMatter, 'id')
-  const texts: Texts = new Map()
+  const pieces: PiecesByName = new Map()
   for (const name of ['title', 'description', 'misconception', 'keywords'])
-    texts.set(name, { context: id, text: readField(document.frontMatter, name), line: 1 })
+    pieces.set(name, { context: id, text: readField(document.frontMatter, name), line: 1 })
   for (const [i, text] of listRecapItems(document.sections).entries())
-    texts.set(`${RECAP_ID} ${i + 1}`, { context: id, text, line: document.sections.at(-1)?.line ?? 1 })
+    pieces.set(`${RECAP_ID} ${i + 1}`, { context: id, text, line: document.sections.at(-1)?.line ?? 1 })
   for (const section of document.sections.filter((section) => section.id !== RECAP_ID)) {
     const original = english.sections.find((other) => other.id === section.id) ?? section
-    for (const [name, text] of listStepTexts(section, asksQuestion(original)))
-      texts.set(`${section.id} ${name}`, {
+    for (const [name, text] of listStepPieces(section, asksQuestion(original)))
+      pieces.set(`${section.id} ${name}`, {
         context: getStepContext(id, section.id),
         text,
         line: section.line,
       })
   }
-  return texts
+  return pieces
 }
 
-function listStepTexts(section: Section, hasQuestion: boolean): (readonly [name: string, text: string])[] {
+function listStepPieces(section: Section, hasQuestion: boolean): (readonly [name: string, text: string])[] {
   const { title, group, options, hints, reply, notes, fields } = section
   return [
+    // `splitStepText` gives the pieces named `text` and `questionText`.
     ...Object.entries({ title, group, ...splitStepText(section, hasQuestion), reply, notes }),
     ...options.flatMap(({ text, reply }, i) => [
       [`option ${i + 1}`, text] as const,
@@ -135,27 +139,29 @@ function listScalars({ value }: YamlNode, path: string): (readonly [path: string
   return [...value.entries()].flatMap(([key, child]) => listScalars(child, `${path}/${key}`))
 }
 
-/**
- * Lists the text of a library scenario, which is written as a lesson. The scenario stores its name and the text of its
- * steps in English, and stored-text.ts translates them without a context, so those pieces have none here either.
- */
-function listLibraryTexts(document: MarkdownDocument, english: MarkdownDocument): Texts {
-  const texts = listLessonTexts(document, english)
-  for (const [name, entry] of texts)
-    if (name === 'title' || name.endsWith(' text')) texts.set(name, { ...entry, context: '' })
+/** Lists the pieces of a scenario in the library. Its file is written as a lesson, so only the differences are here. */
+function listLibraryPieces(document: MarkdownDocument, english: MarkdownDocument): PiecesByName {
+  const pieces = listLessonPieces(document, english)
+  // The app stores a scenario's name and step text in English, and later looks up their translations by the text
+  // alone. So these pieces must have no context. A step's text is named `SECTION_ID text`.
+  for (const [name, piece] of pieces)
+    if (name === 'title' || name.endsWith(' text')) pieces.set(name, { ...piece, context: '' })
+  // The description is taken from the first step's text instead of the front matter.
   const [firstSection] = document.sections
-  const introduction = texts.get(`${firstSection?.id} text`)
+  const introduction = pieces.get(`${firstSection?.id} text`)
   if (introduction)
-    texts.set('description', { ...introduction, text: getLibraryDescription(introduction.text) })
+    pieces.set('description', { ...introduction, text: getLibraryDescription(introduction.text) })
+  // The scenario has a name of its own, apart from the file's title.
   const scenario = firstSection?.scenarios[0]
-  if (scenario) texts.set('name', { context: '', text: readField(scenario, 'name'), line: scenario.line })
-  return texts
+  if (scenario) pieces.set('name', { context: '', text: readField(scenario, 'name'), line: scenario.line })
+  return pieces
 }
 
-const listFaqTexts: ListTexts = ({ sections }) =>
+/** Lists the FAQ's questions. Each answer is only a link to a lesson's step, so it has nothing to translate. */
+const listFaqPieces: ListPieces = ({ sections }) =>
   new Map(sections.map(({ id, title, line }) => [id, { context: 'faq', text: title, line }]))
 
-const listGlossaryTexts: ListTexts = ({ sections }) =>
+const listGlossaryPieces: ListPieces = ({ sections }) =>
   new Map(
     sections.flatMap((section) => {
       const { forms, definition } = readGlossaryEntry(section)
