@@ -1,6 +1,7 @@
 // Lays out logs that are given as plain data instead of coming from a simulation, as in an exercise. The result is a
 // scene: the position of every name, entry and column heading. The names are sized first, the columns share the width
-// that is left, and then the rows are stacked. All sizes are in CSS pixels.
+// that is left, and then the rows are stacked. Sizes are in CSS pixels, or in ems: multiples of a font size, which is
+// the one from `chooseSizes` unless another is named.
 
 import { range } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
@@ -14,7 +15,7 @@ import { type NameDisc, type NameShape, type TextShape, textShape } from './scen
 export interface StaticEntry {
   /** The number at the head of its column. */
   readonly index: number
-  /** 0 if it is unknown, which is drawn as a gray question mark. */
+  /** Real terms start at 1. An unknown term is given as 0, and drawn as a gray question mark. */
   readonly term: number
   /** How it is drawn. The default is `stored`. An empty place is `expected`, and shows only its label. */
   readonly look?: EntryLook
@@ -30,7 +31,7 @@ export interface StaticLog {
   readonly name: string
   /** In the order of their indexes. There may be gaps. */
   readonly entries: readonly StaticEntry[]
-  /** If the server leads, its term, or 0 if that is unknown. */
+  /** Set only for a leader, whose name is marked with a crown. As for an entry, 0 is an unknown term. */
   readonly leaderTerm?: number | undefined
   /** Grays the name. Add a note as well, so that color is not the only sign. */
   readonly isDown?: boolean
@@ -42,7 +43,10 @@ export interface StaticLog {
   readonly disc?: NameDisc
 }
 
-/** Returns the text in an entry's cell. A snapshot that replaces only entry 1 has no other space for its title. */
+/**
+ * Returns the text in an entry's cell. A snapshot's title is normally drawn in the columns before its last entry. If
+ * that is entry 1, there are no such columns, so the title goes in the cell.
+ */
 export const getEntryLabel = ({ index, isSnapshot, label = '' }: StaticEntry): string =>
   isSnapshot && index === 1 ? t('snapshot') : label
 
@@ -83,12 +87,15 @@ export interface StaticLogsScene extends Size {
 /** Leaves space for outlines and focus rings. */
 const MARGIN_PX = 6
 /** The font size is the available width divided by this, within limits. */
-const WIDTH_EM = 38
+const SCENE_WIDTH_EM = 38
 /** The font size exceeds `minFontSize` by at least this much. */
 const MIN_FONT_SIZE_EXCESS_PX = 2
 const MAX_FONT_SIZE_PX = 20
 const NOTE_FONT_SIZE_EM = 0.75
-const NAME_EM = { fontSize: 1.15, minWidth: 2.4, gap: 0.8 } as const
+const NAME_FONT_SIZE_EM = 1.15
+const MIN_NAME_COLUMN_WIDTH_EM = 2.4
+/** The space between the names and the first column of entries. */
+const NAME_GAP_EM = 0.8
 /** The largest fraction of the width that a name may take. */
 const MAX_NAME_SHARE = 0.3
 const HEADER_HEIGHT_EM = 1.6
@@ -115,7 +122,7 @@ export function buildStaticLogsScene(
   const sizes = chooseSizes(options)
   const { fontSize, minFontSize } = sizes
   const nameWidth = measureNameColumn(logs, sizes)
-  const left = MARGIN_PX + nameWidth + NAME_EM.gap * fontSize
+  const left = MARGIN_PX + nameWidth + NAME_GAP_EM * fontSize
   const columns = layOutColumns(logs, left, sizes)
   const { indexes, pitch, gap } = columns
 
@@ -139,15 +146,16 @@ type Sizes = ReturnType<typeof chooseSizes>
 
 /** Fills in the options' defaults, and derives the sizes that do not depend on the logs. */
 function chooseSizes({ width, maxHeight = Infinity, minFontSize = 12, minCellSize = 28 }: StaticLogsOptions) {
-  const fontSize = clamp(width / WIDTH_EM, minFontSize + MIN_FONT_SIZE_EXCESS_PX, MAX_FONT_SIZE_PX)
+  const fontSize = clamp(width / SCENE_WIDTH_EM, minFontSize + MIN_FONT_SIZE_EXCESS_PX, MAX_FONT_SIZE_PX)
   return {
     width,
     maxHeight,
     minFontSize,
     minCellSize,
     fontSize,
-    nameFontSize: NAME_EM.fontSize * fontSize,
+    nameFontSize: NAME_FONT_SIZE_EM * fontSize,
     noteFontSize: Math.max(minFontSize, NOTE_FONT_SIZE_EM * fontSize),
+    // The diameter of a disc whose text has the size `fontSize`.
     discWidth: fontSize / DISC_TEXT_RATIO,
     maxCellScale: Math.max(1, minFontSize / MAX_CELL_BASE_FONT_SIZE_PX),
   }
@@ -167,10 +175,11 @@ function measureNameColumn(logs: readonly StaticLog[], sizes: Sizes): number {
     const noteWidths = notes.map((note) => estimateLabelWidth(note, noteFontSize) + noteIndent)
     return [(textEm + crownEm) * nameFontSize, ...noteWidths]
   })
-  return Math.max(NAME_EM.minWidth * fontSize, ...widths)
+  return Math.max(MIN_NAME_COLUMN_WIDTH_EM * fontSize, ...widths)
 }
 
 interface Columns {
+  /** The log index of each column, from left to right. */
   readonly indexes: readonly number[]
   /** Whether any entry shows a command. */
   readonly hasLabels: boolean
@@ -189,10 +198,11 @@ function layOutColumns(logs: readonly StaticLog[], left: number, sizes: Sizes): 
   const indexes = listIndexes(entries)
   const hasLabels = entries.some((entry) => getEntryLabel(entry) !== '' && entry.look !== 'expected')
   const gap = CELL_GAP_EM * fontSize
-  // A probe is the entry that an AppendEntries asks about. Its label need not fit, because it has a short form, such
-  // as "3?", and using that is better than pushing entries out of view.
+  const longestHeading = `${indexes.at(-1) ?? ''}`
+  // A probe is the entry that an AppendEntries asks about. Its label can shorten to its term and a question mark, as in
+  // "3?". So every cell is wide enough for that form, but a probe's full label does not widen the columns.
   const textsToFit = [
-    `${indexes.at(-1) ?? ''}`,
+    longestHeading,
     ...entries.flatMap((entry) => [`${entry.term}?`, entry.look === 'probe' ? '' : getEntryLabel(entry)]),
   ]
   const minWidth = Math.max(

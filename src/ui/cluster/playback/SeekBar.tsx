@@ -27,7 +27,7 @@ import './seek-bar.css'
 /** How far the pointer must move on an episode's mark to scrub instead of replaying it. */
 const DRAG_THRESHOLD_PX = 6
 
-/** By default, the bar seeks and replays in its own run. A window that only mirrors a run handles both itself. */
+/** By default, the bar seeks and replays in its own run. The speaker's window of a presentation overrides that. */
 interface Props {
   readonly onSeek?: (viewingMs: number) => void
   readonly onReplay?: (mark: EpisodeMark) => void
@@ -40,8 +40,8 @@ interface Props {
  */
 export function SeekBar(props: Props) {
   const run = useRun()
-  // Listing the episodes reads the whole run, and a selector runs again on each render. The span changes often, so it
-  // is kept in a child component, whose renders do not repeat this work.
+  // `listEpisodes` reads the whole run, and is called on every render of this component. So the span, which changes
+  // often, is the state of a child component: a new span renders only the child.
   const episodes = useThrottledRunState(() => listEpisodes(run))
   return <ScaledSeekBar {...props} episodes={episodes} />
 }
@@ -108,7 +108,9 @@ function useUpcomingInterventions(): readonly ScriptItem[] {
   const isLesson = useLessonPlayback(
     (run, state) => state.lesson.steps.length > 0 && !isLessonSuspended(run, state),
   )
-  const isWithheld = isLesson || run.player.isFollowing()
+  // The second of two compared runs follows the clock of the first.
+  const isCompared = run.player.isFollowing()
+  const isWithheld = isLesson || isCompared
   const script = useThrottledRunState(({ scenario }) => scenario.script)
   // How many of the script's items have run, or `null` while the state on screen predates the latest edit.
   const doneCount = useThrottledRunState(({ frame }) =>
@@ -120,15 +122,19 @@ function useUpcomingInterventions(): readonly ScriptItem[] {
   }, [isWithheld, script, doneCount])
 }
 
+/** The span before the first one is chosen. */
+const NO_SPAN_MS = 0
+
 /** Returns the viewing time that the bar covers, in milliseconds. It does not change while `isFrozen`. */
 function useSpan({ isFrozen }: { isFrozen: boolean }): number {
   const run = useRun()
   const [spanMs, setSpanMs] = useState(() =>
-    fitSeekBarSpan(0, { knownMs: getKnownViewingTime(run), isEased: false }),
+    fitSeekBarSpan(NO_SPAN_MS, { knownMs: getKnownViewingTime(run), isEased: false }),
   )
   useEffect(() => {
     if (isFrozen) return
     const rescale = () => {
+      // During playback, the span grows gradually (`isEased`). Otherwise it jumps to what the run needs.
       const goal = { knownMs: getKnownViewingTime(run), isEased: run.state.getState().playing }
       setSpanMs((current) => fitSeekBarSpan(current, goal))
     }
@@ -149,8 +155,11 @@ function useSpan({ isFrozen }: { isFrozen: boolean }): number {
 function getKnownViewingTime(run: Run): number {
   const { player, records } = run
   const { lesson, opened } = getLessonStore(run).getState()
-  const stepTimes = lesson.steps.flatMap(({ scene, at }) => (isSameScene(scene, opened?.scene) ? at : []))
-  const latestTime = Math.max(records.knownTo, ...stepTimes)
+  // A lesson calls the scenario that a step shows its scene.
+  const openScenario = opened?.scene
+  const stepTimes = lesson.steps.flatMap(({ scene, at }) => (isSameScene(scene, openScenario) ? at : []))
+  const simulatedUntil = records.knownTo
+  const latestTime = Math.max(simulatedUntil, ...stepTimes)
   return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at: latestTime }))
 }
 
@@ -190,7 +199,8 @@ const TERM_SLOT_PX = 2
 /** Draws each term in its color, from where it starts. */
 const Terms = memo(function Terms({ spanMs, width }: { spanMs: number; width: number }) {
   const { player, records } = useRun()
-  // The list of changes is modified in place, so its last item is what signals an update.
+  // The list of changes is modified in place, so its last item is what signals an update. `useMemo` reads
+  // `lastChange` only to have it as a dependency.
   const lastChange = useThrottledRunState(() => records.statusChanges.at(-1))
   const starts = useMemo(
     () =>

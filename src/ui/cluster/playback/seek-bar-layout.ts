@@ -1,38 +1,40 @@
 // The arithmetic of the seek bar: its scale, and where its marks go. The bar measures *viewing time*, which is how long
-// playback takes to reach a position. It marks *episodes* (stretches of the run with one theme, such as an election)
-// and upcoming *interventions* (scripted actions, such as a crash).
+// playback takes to reach a position. Its *span* is the viewing time that its full width stands for. It marks
+// *episodes* (stretches of the run with one theme, such as an election) and upcoming scripted actions, such as a crash.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 
-/** The bar's *span* is the viewing time that it covers. A short run fits in this one without changing the scale. */
+/** The least span. The scale does not change until a run nearly fills it. */
 const MIN_SPAN_MS = 60_000
 /** How much of the bar a long run fills. */
 const MAX_FILL = 0.94
 /** While the span grows gradually, it may fall short of what the run needs by at most this factor. */
-const MAX_SCALE_LAG = 1.5
+const MAX_SHORTFALL = 1.5
 /** The span stays as it is until it needs to grow by at least this factor. */
 const MIN_GROWTH = 1.002
 /** The factor by which a gradually growing span grows in one update. */
-const EASED_GROWTH = 1.04
+const GROWTH_PER_UPDATE = 1.04
 
 /**
  * Returns the viewing time that the seek bar should cover next, in milliseconds. Once a run fills the bar, the scale
  * follows it in increments too small to see. The span shrinks only when most of the run has been discarded.
  * @param spanMs The viewing time that the bar covers now.
- * @param goal.knownMs The viewing time of the run so far.
- * @param goal.isEased Whether to approach a distant scale over several calls.
+ * @param run.knownMs The viewing time that the bar must reach: the length of the run as far as it is known.
+ * @param run.isEased Whether the span grows a little in each call, rather than jumping to what the run needs.
  */
 export function fitSeekBarSpan(
   spanMs: number,
-  goal: { readonly knownMs: number; readonly isEased: boolean },
+  run: { readonly knownMs: number; readonly isEased: boolean },
 ): number {
-  const needed = Math.max(MIN_SPAN_MS, goal.knownMs / MAX_FILL)
+  const needed = Math.max(MIN_SPAN_MS, run.knownMs / MAX_FILL)
   if (needed < spanMs / 2) return needed
   if (needed < spanMs * MIN_GROWTH) return spanMs
-  if (!goal.isEased) return needed
-  // During a long seek, the run outgrows `EASED_GROWTH`, so the span also grows enough to stay within `MAX_SCALE_LAG`.
-  const easedSpanMs = Math.max(spanMs * EASED_GROWTH, needed / MAX_SCALE_LAG)
+  if (!run.isEased) return needed
+  const afterOneUpdate = spanMs * GROWTH_PER_UPDATE
+  // During a long seek, the run grows faster than the span would. This limit keeps the span from falling far behind.
+  const leastAllowed = needed / MAX_SHORTFALL
+  const easedSpanMs = Math.max(afterOneUpdate, leastAllowed)
   return Math.min(needed, easedSpanMs)
 }
 
@@ -83,16 +85,18 @@ export function layOutEpisodeMarks(
     if (placed.left > width || width < minWidth) break
     const { episode } = placed
     const last = marks.at(-1)
-    const minLeft = last === undefined ? 0 : last.left + minWidth
-    const wantedLeft = Math.min(placed.left, width - minWidth)
-    const left = Math.max(minLeft, wantedLeft)
+    // A mark starts where its episode does. It moves left to fit on the bar, or right to leave space for the last mark.
+    const leftOnBar = Math.min(placed.left, width - minWidth)
+    const firstFreeLeft = last === undefined ? 0 : last.left + minWidth
+    const left = Math.max(firstFreeLeft, leftOnBar)
     if (last !== undefined) {
       const fitsOnBar = left + minWidth <= width
-      if (!fitsOnBar || shouldShareMark(last, placed, { left, minWidth })) {
-        marks[marks.length - 1] = addToMark(last, { ...placed, right: Math.min(width, placed.right) })
-        continue
-      }
-      marks[marks.length - 1] = { ...last, right: Math.min(last.right, left) }
+      const joinsLastMark = !fitsOnBar || shouldShareMark(last, placed, { left, minWidth })
+      // The last mark either takes in this episode, or ends where this episode's mark begins.
+      marks[marks.length - 1] = joinsLastMark
+        ? addToMark(last, { ...placed, right: Math.min(width, placed.right) })
+        : { ...last, right: Math.min(last.right, left) }
+      if (joinsLastMark) continue
     }
     const wantedRight = Math.max(placed.right, left + minWidth)
     const right = Math.min(width, wantedRight)

@@ -30,6 +30,7 @@ const NetworkChip = lazyComponent(() => import('./NetworkChip.tsx').then((module
 export const SAFETY_PROPERTY_COUNT = 5
 
 interface Props {
+  /** Whether the ring is part of a lesson. It is `false` on a presentation's slides, which can ask questions too. */
   readonly isLesson: boolean
   /** Whether this run is shown next to another for comparison. */
   readonly isSideBySide: boolean
@@ -45,7 +46,7 @@ interface Props {
 export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: Props) {
   const run = useRun()
   const majority = useRunState(({ frame }) => (frame === null ? '' : describeRequiredMajority(frame.servers)))
-  const isBroken = useRunState(({ frame }) => describeSafety(frame).isBroken)
+  const isFailure = useRunState(({ frame }) => describeSafety(frame).isFailure)
   const stalled = useRunState(
     useShallow(({ frame }) =>
       (frame?.servers ?? []).flatMap(({ id, stalledUntil }) => (stalledUntil === null ? [] : [id])),
@@ -53,8 +54,8 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   )
   const showsSafe = useIsDebuggerOpen() || isSideBySide
   // Warnings are hidden during a lesson's question, because it may be asking what is about to go wrong.
-  const isAsking = useLessonState(hasUnrevealedAnswer)
-  const hidesWarnings = isAsking && isLesson
+  const hasOpenQuestion = useLessonState(hasUnrevealedAnswer)
+  const hidesWarnings = hasOpenQuestion && isLesson
   const hasBug = useRunState(({ frame, scenario }) =>
     hasActiveBug(
       frame?.settings ?? scenario.settings,
@@ -64,12 +65,16 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   const hasUnsafeEdit = useRunState(({ frame }) => frame?.safety.hasUnsafeEdit === true)
   const isUnreliable = useRunState(({ frame }) => findNetworkFaults(frame) !== null)
   // A lesson's text describes the network, so the chip is needed there only once the presenter has edited the run.
-  const reportsNetwork = useIsLessonSuspended() || !isLesson
-  const hasSafetyChip = !hidesWarnings && !run.hasProgram && (showsSafe || isBroken)
+  // Such an edit is what suspends a lesson.
+  const isLessonEdited = useIsLessonSuspended()
+  const reportsNetwork = isLessonEdited || !isLesson
+  // The servers may run a learner's own program, or the run may be a trace from another Raft implementation.
+  const { hasProgram: runsLearnersCode, isRecorded: isImportedTrace } = run
+  const hasSafetyChip = !hidesWarnings && !runsLearnersCode && (showsSafe || isFailure)
   return (
     <div ref={ref} className="status-chips">
       {safetyChip ?? (hasSafetyChip && <SafetyChip />)}
-      {hasBug && !run.isRecorded && !hidesWarnings && <BugsChip />}
+      {hasBug && !isImportedTrace && !hidesWarnings && <BugsChip />}
       {hasUnsafeEdit && !hidesWarnings && <UnsafeEditChip />}
       {isUnreliable && reportsNetwork && <NetworkChip />}
       {stalled.length > 0 && (
@@ -77,7 +82,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
           {t('Disk stalled: {servers}', { servers: joinPhrases(...stalled.map(formatServerName)) })}
         </span>
       )}
-      {majority !== '' && !isLesson && !isAsking && (
+      {majority !== '' && !isLesson && !hasOpenQuestion && (
         <span className="chip majority">
           {tRich('Majority <b>{majority}</b>', { majority: keepRangesWhole(majority) })}
         </span>
@@ -111,14 +116,14 @@ function ScreenReaderSummary() {
 
 /** Says whether the checkers have found a safety violation so far. */
 function SafetyChip() {
-  const { isBroken, short, full } = useRunState(useShallow(({ frame }) => describeSafety(frame)))
+  const { isFailure, short, full } = useRunState(useShallow(({ frame }) => describeSafety(frame)))
   return (
     <ChipWithDetails
-      className={`chip safety ${isBroken ? 'bad' : 'good'}`}
+      className={`chip safety ${isFailure ? 'bad' : 'good'}`}
       label={t('{status}: {details}', { status: short, details: full })}
       onClick={() => openAndScrollToSidePanel('safety')}
     >
-      {isBroken ? <X size={13} aria-hidden="true" /> : <Check size={13} aria-hidden="true" />}
+      {isFailure ? <X size={13} aria-hidden="true" /> : <Check size={13} aria-hidden="true" />}
       {short}
     </ChipWithDetails>
   )
@@ -139,29 +144,30 @@ const UnsafeEditChip = () => (
   </ChipWithDetails>
 )
 
-/** Returns the `short` and the `full` text of the safety chip, and whether to show it as a failure. */
-function describeSafety(frame: Frame | null): { isBroken: boolean; short: string; full: string } {
+/** Returns the `short` and the `full` text of the safety chip, and whether the run is unsafe or has stopped. */
+function describeSafety(frame: Frame | null): { isFailure: boolean; short: string; full: string } {
   const held = frame?.safety.heldPropertyCount ?? SAFETY_PROPERTY_COUNT
   const violated = frame?.safety.violatedProperties.length ?? 0
   const counts = { held, total: SAFETY_PROPERTY_COUNT }
-  const figure3 = t('{held} of {total} safety properties hold', counts)
+  const heldSummary = t('{held} of {total} safety properties hold', counts)
   if (violated > 0) {
     // `violated` also counts properties beyond Figure 3, such as linearizability.
     const violatedInFigure3 = SAFETY_PROPERTY_COUNT - held
     const violatedBeyond = violated - violatedInFigure3
     const full = joinPhrases(
-      figure3,
+      heldSummary,
       violatedBeyond > 0 && t('{count} more violated', { count: violatedBeyond }),
     )
-    return { isBroken: true, short: t('{count} violated', { count: violated }), full }
+    return { isFailure: true, short: t('{count} violated', { count: violated }), full }
   }
-  if (frame?.end != null) return { isBroken: true, short: t('Stopped'), full: t('The run cannot continue') }
-  // A note means that a command was applied twice without sessions, or that a check was inconclusive.
-  const hasNotes = frame !== null && frame.safety.notes.length > 0
+  if (frame?.end != null) return { isFailure: true, short: t('Stopped'), full: t('The run cannot continue') }
+  // The checkers note a caveat if a command was applied twice without sessions, or if a check was inconclusive.
+  // The chip then gives the count instead of saying "Safe".
+  const hasCaveats = frame !== null && frame.safety.notes.length > 0
   return {
-    isBroken: false,
-    short: hasNotes ? t('{held} of {total} hold', counts) : t('Safe'),
-    full: figure3,
+    isFailure: false,
+    short: hasCaveats ? t('{held} of {total} hold', counts) : t('Safe'),
+    full: heldSummary,
   }
 }
 
@@ -172,10 +178,12 @@ export function describeLeadership(servers: Frame['servers']): { term: string; l
   const hasVoterWithUnknownRole = servers.some(
     ({ id, unknown, members }) => unknown?.includes('role') && members.voters.includes(id),
   )
+  // If no leader is known, a voter whose role the trace omits might be one.
+  const isLeaderUnknown = hasVoterWithUnknownRole && listLeaders(servers).length === 0
   return {
+    // `displayTerm` converts to the numbering on display, which need not start at 1.
     term: isTermUnknown ? '?' : `${displayTerm(term)}`,
-    leaders:
-      hasVoterWithUnknownRole && listLeaders(servers).length === 0 ? '?' : formatLeaders(servers, term),
+    leaders: isLeaderUnknown ? '?' : formatLeaders(servers, term),
   }
 }
 

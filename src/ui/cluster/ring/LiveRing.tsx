@@ -60,16 +60,18 @@ interface Props {
 export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef }: Props) {
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
-  const runSubject = useSubject()
-  const emphasized = usePointedSubject() ?? runSubject
+  const playbackSubject = useSubject()
+  // A server that the user points at takes the emphasis from whatever playback is showing.
+  const pointedSubject = usePointedSubject()
   // Side-by-side rings have no caption, so nothing is highlighted.
-  const subject = sideBySide === null ? emphasized : NO_SUBJECT
+  const subject = sideBySide === null ? (pointedSubject ?? playbackSubject) : NO_SUBJECT
+  // A site is a data center.
   const canPickSites = !isLesson && sideBySide?.isEditable !== false
   const interaction = useRingInteraction(subject, isLesson, canPickSites)
   const question = useCurrentStep()?.question
   const isAtLessonStep = useIsAtStep()
-  const isEdited = useRunState(({ undoable }) => undoable.length > 0)
-  // A *rest* is a position at which the ‹ and › buttons stop.
+  const hasUserEdits = useRunState(({ undoable }) => undoable.length > 0)
+  // Whether playback has stopped at a lesson's page, or after ‹ or ›. Nothing is then drawn half faded.
   const isAtRest = useIsAtRest()
   const lessonState = useLessonState((state) => state)
   const selectedServers = selection?.kind === 'server' ? [selection.server] : []
@@ -87,12 +89,14 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
     isAtRest,
     isScriptedTimeout: (record) => isScriptedTimeout(lessonState, record),
     showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
+    // Saying which side of a partition has a majority could give away the answer to an open question.
     hidesMajority: isAnswerWithheld(lessonState),
     reducedMotion,
     selected: selectedServers[0] ?? learnersServer,
   }
   const draw = (scene: RingScene) => {
     const { layout } = scene
+    // The highlight of kind `step` is the one for the subject's links.
     const underlay = (
       <>
         {subject.links.map(({ from, to }) => (
@@ -102,6 +106,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
         {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
       </>
     )
+    // A message's `name` is its ID.
     return (
       <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
         <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
@@ -111,21 +116,13 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
       </RingDrawing>
     )
   }
-  return (
-    <AnimatedRing
-      glides={isEdited && !isAtLessonStep && !reducedMotion}
-      options={sceneOptions}
-      sceneRef={sceneRef}
-      draw={draw}
-    />
-  )
+  // Exporting a page of a lesson copies the picture at once, so the servers must already be in their places there.
+  const glides = hasUserEdits && !isAtLessonStep && !reducedMotion
+  return <AnimatedRing glides={glides} options={sceneOptions} sceneRef={sceneRef} draw={draw} />
 }
 
 interface AnimatedRingProps {
-  /**
-   * Whether servers glide to their sides of a partition even while playback is paused. On a page of a lesson they do
-   * not, because an export copies that picture without waiting.
-   */
+  /** Whether servers glide to their sides when the user edits a partition while playback is paused. */
   readonly glides: boolean
   readonly options: RingOptions
   readonly sceneRef: Props['sceneRef']
@@ -182,8 +179,10 @@ export function useRingInteraction(
       onPickServer: (id) => {
         // In a lesson, the user can act on a server only while working toward a goal.
         const isReadOnlyLesson = isLesson && getOpenGoal(getLessonStore(run).getState()) === null
-        const isAnswer = isReadOnlyLesson || (isAwaitingServerAnswer(run) && !isPickingHighlights(run))
-        return isAnswer ? pickServerAsAnswer(run, id) : applyRingToolToServer(run, id)
+        // `isPickingHighlights` means that an author is clicking on what a page of a lesson should highlight.
+        const isForQuiz = isReadOnlyLesson || (isClickAnAnswer(run) && !isPickingHighlights(run))
+        // `pickServerAsAnswer` ignores the click if no question asks for a server.
+        return isForQuiz ? pickServerAsAnswer(run, id) : applyRingToolToServer(run, id)
       },
       onPickClient: () => openAndScrollToStateTab('clients'),
       onPickSite: canPickSites ? (site) => applyRingToolToSite(run, site) : undefined,
@@ -191,8 +190,8 @@ export function useRingInteraction(
   }, [run, subject, isLesson, canPickSites, serverCount, selection, selectedSite, draftGroups, answerServers])
 }
 
-/** Whether clicking a server answers a quiz question. */
-function isAwaitingServerAnswer(run: Run): boolean {
+/** Whether a question asks for a server, playback is at that question's page, and no tool would take the click. */
+function isClickAnAnswer(run: Run): boolean {
   const state = getLessonStore(run).getState()
   return isAwaitingServerClick(state) && isAtStep(run, state) && run.state.getState().tool === 'select'
 }

@@ -76,32 +76,43 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const { record, index } = change
   // If the same event also erases entries, the user should look at those instead.
   if (layout.erasures.some((erasure) => erasure.record.event === record.event)) return []
-  const appearance = timing.transitionOf(record, PHASES.appear)
-  // When a log repair is shown in stages, one rule at a time, the notes and struck entries of the stages
-  // before `apply` may lie in the arrow's path. So the arrow waits until those are less than half opaque.
-  const otherStagesOpacity = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
-  const opacity =
-    change.opacity *
-    appearance *
-    Math.max(0, 1 - 2 * otherStagesOpacity) *
-    measureClearance(layout, server, change)
+  const opacity = getArrowOpacity(layout, server, change)
+
   const cell = cellBox(layout, rowOf(layout, server.id), index)
   const start = rightOf(cell) + PADDING_PX
   const end = columns.machines.x - PADDING_PX
   if (opacity === 0 || !isInView(columns, index) || end - start < fontSize) return []
+
   const growth = timing.transitionOf(record, PHASES.grow)
   const { y } = centerOf(cell)
-  const head = ARROWHEAD_EM * fontSize
-  const shaft = `M${start} ${y}H${lerp(start + head, end, growth)}`
-  const arrowhead = `m${-head} ${-head}l${head} ${head}l${-head} ${head}`
+  const headSize = ARROWHEAD_EM * fontSize
+  const shaft = `M${start} ${y}H${lerp(start + headSize, end, growth)}`
+  const arrowhead = `m${-headSize} ${-headSize}l${headSize} ${headSize}l${-headSize} ${headSize}`
   const arrow: Shape = pathShape('arrow', shaft + arrowhead, { opacity })
+
   const isSnapshotLoad = record.fact.kind === 'SnapshotInstalled'
-  const hasLabel = isSnapshotLoad || server.role === 'leader' || timing.stages.length > 0
+  // Unlike `repairStages`, `stages` also covers a client's command that is shown one rule at a time.
+  const isShowingOneRule = timing.stages.length > 0
+  const hasLabel = isSnapshotLoad || server.role === 'leader' || isShowingOneRule
   if (!hasLabel) return [arrow]
   const height = Math.min(fontSize, cell.height / 2 - PADDING_PX)
-  const above = { x: start, y: y - PADDING_PX - height, width: end - start - head, height }
+  const labelBox = { x: start, y: y - PADDING_PX - height, width: end - start - headSize, height }
   const style = { fontSize, minFontSize, style: 'note', opacity: opacity * growth } as const
-  return [arrow, ...fitTextIn([isSnapshotLoad ? t('load its state') : t('apply')], above, style)]
+  return [arrow, ...fitTextIn([isSnapshotLoad ? t('load its state') : t('apply')], labelBox, style)]
+}
+
+/** The arrow is hidden while the drawings of a log repair have at least this opacity. */
+const HIDING_REPAIR_OPACITY = 0.5
+
+/** Returns the arrow's opacity. It fades in with the change, and is hidden while something lies in its path. */
+function getArrowOpacity(layout: LogsLayout, server: ServerViewModel, change: StateChange): number {
+  const { timing } = layout
+  const fadeIn = timing.transitionOf(change.record, PHASES.appear)
+  // Playback can show a log repair in stages, one rule at a time: rejecting, deleting, copying and so on.
+  // What the stages before `apply` draw, such as crossed-out entries, may lie in the arrow's path.
+  const repairOpacity = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
+  const clearOfRepair = Math.max(0, 1 - repairOpacity / HIDING_REPAIR_OPACITY)
+  return change.opacity * fadeIn * clearOfRepair * fadeForLaterEntries(layout, server, change)
 }
 
 /** A change to a state machine. */
@@ -118,14 +129,13 @@ function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateC
   for (const record of timing.facts.toReversed()) {
     const index = findAppliedIndex(record, server)
     if (index === undefined) continue
-    const isLeftOut = timing.isLeftOut({ server: server.id })
-    return {
-      record,
-      index,
-      opacity: isLeftOut
-        ? 0
-        : timing.stageOpacityOf(record, CHANGE_LIFETIME_MS) * timing.opacityUntilNextCaption(record),
-    }
+    // A page of a lesson can emphasize some servers. Changes on the other servers are then not pointed out.
+    const isUnemphasized = timing.isLeftOut({ server: server.id })
+    // The arrow and the highlight fade when their lifetime ends, or when the user steps to the next caption.
+    const opacity = isUnemphasized
+      ? 0
+      : timing.stageOpacityOf(record, CHANGE_LIFETIME_MS) * timing.opacityUntilNextCaption(record)
+    return { record, index, opacity }
   }
   return undefined
 }
@@ -142,22 +152,23 @@ function findAppliedIndex({ fact }: FactRecord, { id, entries }: ServerViewModel
   )?.index
 }
 
-/** Returns 1 while the arrow's path is clear, and falls to 0 once another entry follows the applied one. */
-function measureClearance(
+/** Returns a factor for the arrow's opacity: 1 if the applied entry is the last, and 0 once another follows it. */
+function fadeForLaterEntries(
   { timing }: LogsLayout,
   { id, lastIndex }: ServerViewModel,
   { record, index }: StateChange,
 ): number {
   if (index === lastIndex) return 1
-  const nextAppend = timing.facts.find(({ fact, event }) => {
+  const laterAppend = timing.facts.find(({ fact, event }) => {
     if (event <= record.event) return false
     if (fact.kind === 'EntriesAppended') return fact.server === id && fact.first === index + 1
     return isLeaderAppend(fact) && fact.server === id && fact.index === index + 1
   })
-  if (nextAppend === undefined) return 0
+  // The next entry was not appended after the change, so it has been in the arrow's path from the start.
+  if (laterAppend === undefined) return 0
   // The old arrow is gone by the time that a new one could appear.
   const [newArrowStart] = PHASES.appear
-  return 1 - timing.transitionOf(nextAppend, [0, newArrowStart])
+  return 1 - timing.transitionOf(laterAppend, [0, newArrowStart])
 }
 
 /** Puts the most recently written keys first, because only a few may fit. */
@@ -193,12 +204,15 @@ function placeValues(
   const width = box.width - 2 * PADDING_PX
   const maxTextHeight = box.height - 2 * MIN_PADDING_PX
   const maxLines = Math.max(1, Math.floor(maxTextHeight / (VALUE_EM.lineHeight * minFontSize)))
-  const measureSize = (lines: readonly string[]) =>
-    Math.min(
-      VALUE_EM.fontSize * ordinarySize,
-      Math.max(minFontSize, (box.height - PADDING_PX) / (VALUE_EM.lineHeight * lines.length)),
-      ...lines.map((line) => width / estimateLabelWidth(line, 1)),
-    )
+  const maxFontSize = VALUE_EM.fontSize * ordinarySize
+  // The padding above and below the text is half of that at its sides.
+  const paddedHeight = box.height - PADDING_PX
+  const chooseFontSize = (lines: readonly string[]) => {
+    // Only the width can push the font below its minimum. The height limits the number of lines instead.
+    const sizeForHeight = Math.max(minFontSize, paddedHeight / (VALUE_EM.lineHeight * lines.length))
+    const sizesForWidth = lines.map((line) => width / estimateLabelWidth(line, 1))
+    return Math.min(maxFontSize, sizeForHeight, ...sizesForWidth)
+  }
   const place = (lines: readonly string[], fontSize: number) =>
     lines.map((line, i) => {
       const { x, y } = centerOf(box)
@@ -208,8 +222,8 @@ function placeValues(
   const abbreviations = listStoreAbbreviations(store)
   for (const items of abbreviations) {
     const wrappings = range(Math.min(maxLines, items.length)).map((i) => wrap(items, i + 1))
-    const best = greatest(wrappings, measureSize)
-    if (best !== undefined && measureSize(best) >= minFontSize) return place(best, measureSize(best))
+    const best = greatest(wrappings, chooseFontSize)
+    if (best !== undefined && chooseFontSize(best) >= minFontSize) return place(best, chooseFontSize(best))
   }
   const shortest = abbreviations.at(-1)
   return shortest === undefined

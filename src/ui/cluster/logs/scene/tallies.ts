@@ -1,6 +1,10 @@
 // Draws the tallies below the rows of the logs picture. A tally has a dot for each voter, and shows how many
 // copies of an entry a leader knows of and how many it needs to commit the entry (§5.3, §5.4.2). It sits
-// under the entry's column, with a label. `copy-counts.ts` decides which entries are counted.
+// under the entry's column, with a label:
+//
+//   Entry 3: 2 of 3 copies  ● ● ○ ○ ○
+//
+// Each such line draws one `CopyCount`. `copy-counts.ts` decides which entries get one.
 
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -18,16 +22,32 @@ import { hasNumbers, omits } from './options.ts'
 import { sumFocus } from './repairs.ts'
 import { type Anchor, formatEntryLabel, rectShape, type Shape, tallyShape, textShape } from './shapes.ts'
 
+/** The space after a label and after each tally, in ems. */
+const GAP_EM = 0.6
+/** The further space between two groups, in ems. */
+const GROUP_GAP_EM = 1.5
+/** The width to allow for a long label, in ems. */
+const LONG_LABEL_WIDTH_EM = 20
+/** The longest command that a label repeats, in ems. */
+const MAX_NAME_EM = 8
+/** The distance between the dots of a single tally and of each of a pair, in ems. */
+const DOT_PITCH_EM = { single: 1.3, pair: 1 } as const
+/** How far the shading of a column reaches above the middle of its index, in ems. */
+const BAND_HEADROOM_EM = 0.7
+
 /** A count of copies, and the shapes that show it. */
 export interface PlacedCopyCount extends CopyCount {
   readonly shapes: readonly Shape[]
 }
 
-/** Which of the three wordings of a label is used. The values are indexes into the list from `listLabels`. */
-const WORDING = { long: 0, medium: 1, short: 2 } as const
-const ALL_WORDINGS = [WORDING.long, WORDING.medium, WORDING.short]
+/** A label in three lengths. Without a `short` one, the tally has no label when space is tightest. */
+type LabelLengths = readonly [long: string, medium: string, short?: string]
+
+/** The index of each length in `LabelLengths`. */
+const LENGTH = { long: 0, medium: 1, short: 2 } as const
+const ALL_LENGTHS = [LENGTH.long, LENGTH.medium, LENGTH.short]
 /** A medium label may not name its entry, so between two tallies it could belong to either. */
-const SIDE_BY_SIDE_WORDINGS = [WORDING.long, WORDING.short]
+const SIDE_BY_SIDE_LENGTHS = [LENGTH.long, LENGTH.short]
 
 /**
  * Builds the tallies of all leaders, side by side. If they do not fit, their labels shorten, and then the
@@ -39,8 +59,8 @@ export function buildTallies(layout: LogsLayout): PlacedCopyCount[] {
   const counts = listCopyCounts(layout)
   const availableWidth = options.width - 2 * columns.margin
   for (let keptCounts = counts; keptCounts.length > 0; keptCounts = keptCounts.slice(0, -1))
-    for (const wording of keptCounts.length > 1 ? SIDE_BY_SIDE_WORDINGS : ALL_WORDINGS) {
-      const groups = keptCounts.map((count) => measureGroup(layout, count, wording))
+    for (const length of keptCounts.length > 1 ? SIDE_BY_SIDE_LENGTHS : ALL_LENGTHS) {
+      const groups = keptCounts.map((copies) => measureGroup(layout, copies, length))
       if (measureTotalWidth(layout, groups) <= availableWidth) return placeGroups(layout, groups, tallyY)
     }
   return []
@@ -65,62 +85,75 @@ export function nameEntry(
 export const nameByIndex = (index: number): string => t('Entry {index}', { index: displayIndex(index) })
 
 /** Returns a name such as “« Entry 3” for an entry that is scrolled out of view, and `null` for any other. */
-function pointToHiddenColumn({ columns }: LogsLayout, index: number): string | null {
+function nameIfOutOfView({ columns }: LogsLayout, index: number): string | null {
   if (index < columns.first) return `« ${nameByIndex(index)}`
   return index > columns.last ? `${nameByIndex(index)} »` : null
 }
 
-/** Returns the wordings of a tally's label, longest first. Each says where the entry is if it is out of view. */
+/** Returns a tally's label in each length. Each says where the entry is if it is scrolled out of view. */
 function listLabels(
   layout: LogsLayout,
   { leader, index, status, tallies, commitsEarlier }: CopyCount,
-): string[] {
+): LabelLengths {
   const { servers } = layout.frame
   const server = formatServerName(leader)
   const payload = servers[leader - 1]?.entries.find((candidate) => candidate.index === index)?.command
-  const pointer = pointToHiddenColumn(layout, index)
-  const entry = pointer ?? nameEntry(layout, index, payload)
-  const short = pointer ?? (payload?.kind === 'Configuration' ? nameByIndex(index) : entry)
-  const locate = (label: string) => (pointer === null ? label : `${pointer} · ${label}`)
+  const outOfViewName = nameIfOutOfView(layout, index)
+  const entry = outOfViewName ?? nameEntry(layout, index, payload)
+  const shortName = outOfViewName ?? (payload?.kind === 'Configuration' ? nameByIndex(index) : entry)
+  const prefixIfOutOfView = (label: string) =>
+    outOfViewName === null ? label : `${outOfViewName} · ${label}`
+
   // A majority has the entry, but counting copies commits only entries of the current term (§5.4.2).
-  if (status === 'held')
+  const isBlockedByEarlierTerm = status === 'held'
+  if (isBlockedByEarlierTerm)
     return [
       t('{entry} is not committed yet: it is not from the current term, {term}', {
         entry,
         term: displayTerm(servers[leader - 1]?.currentTerm ?? 0),
       }),
-      locate(t('earlier term: not committed')),
-      locate(t('not committed')),
+      prefixIfOutOfView(t('earlier term: not committed')),
+      prefixIfOutOfView(t('not committed')),
     ]
-  // In Build Raft, the servers run a learner's program, which may be wrong that the entry is committed.
+
+  // A learner's own implementation of Raft (`program`) may be wrong that the entry is committed. Here the medium
+  // label is only the entry's name, and there is no short label.
   if (status === 'committed' && layout.frame.program !== undefined)
-    return [t('{server} treats {entry} as committed', { server, entry }), short]
+    return [t('{server} treats {entry} as committed', { server, entry }), shortName]
   if (status === 'committed') {
-    const alone = t('{entry} is committed', { entry })
+    // `commitsEarlier` is set if committing this entry also committed the entries before it (§5.3).
+    const committedLabel = t('{entry} is committed', { entry })
     return commitsEarlier
-      ? [t('{entry} and all before it are committed', { entry }), alone, short]
-      : [alone, locate(t('committed')), short]
+      ? [t('{entry} and all before it are committed', { entry }), committedLabel, shortName]
+      : [committedLabel, prefixIfOutOfView(t('committed')), shortName]
   }
+
   // A leader that has been replaced may be waiting for an index at which a newer leader's entry is committed.
   const committedEntry = findCommittedEntry(layout.frame, index)
   if (committedEntry !== undefined && committedEntry.term !== tallies[0]?.term)
     return [
       t('{entry} is too late: another entry is committed there', { entry }),
       t('{entry} is too late', { entry }),
-      t('{entry} is too late', { entry: short }),
+      t('{entry} is too late', { entry: shortName }),
     ]
+
   const [tally] = tallies
   const isJointConsensus = tallies.length > 1
   if (tally === undefined || isJointConsensus)
     return [
       t('{entry} needs both majorities', { entry }),
-      t('{entry} needs both majorities', { entry: short }),
-      short,
+      t('{entry} needs both majorities', { entry: shortName }),
+      shortName,
     ]
-  const values = { entry, server, count: tally.granted, needed: tally.needed }
-  const isWriting = servers.some((holder) => index <= holder.lastIndex && index > getLastIndexOnDisk(holder))
+
+  const knownCopies = tally.granted
+  const values = { entry, server, count: knownCopies, needed: tally.needed }
+  // While a server has the entry only in memory, the long label says that it counts the copies "on disk".
+  const isAnyCopyOnlyInMemory = servers.some(
+    (holder) => index <= holder.lastIndex && index > getLastIndexOnDisk(holder),
+  )
   return [
-    isWriting
+    isAnyCopyOnlyInMemory
       ? t(
           '{entry}: {server} knows of {count, plural, one {# copy} other {# copies}} on disk and needs {needed}',
           values,
@@ -130,55 +163,43 @@ function listLabels(
           values,
         ),
     t('{entry}: {count} of {needed} copies', values),
-    short,
+    shortName,
   ]
 }
 
-/** A count's label, followed by its tallies. */
+/** What is drawn for one `CopyCount`: a label and a tally, or two tallies in joint consensus. */
 interface TallyGroup {
-  readonly count: CopyCount
+  readonly copies: CopyCount
   readonly label: string
-  /** The text before each of the two tallies of joint consensus (§6). A single tally or a short wording has none. */
-  readonly names: readonly string[]
+  /** The text before each of the two tallies of joint consensus (§6). Empty for a single tally or a short label. */
+  readonly headings: readonly string[]
   readonly labelWidth: number
   /** The distance from one dot to the next. */
   readonly pitch: number
   readonly width: number
 }
 
-/** The space after a label and after each tally, in ems. */
-const GAP_EM = 0.6
-/** The further space between two groups, in ems. */
-const GROUP_GAP_EM = 1.5
-/** The width to allow for a long label, in ems. */
-const LONG_LABEL_WIDTH_EM = 20
-/** The longest command that a label repeats, in ems. */
-const MAX_NAME_EM = 8
-/** The distance between the dots of a single tally and of each of a pair, in ems. */
-const DOT_PITCH_EM = { single: 1.3, pair: 1 } as const
-/** How far the shading of a column reaches above the middle of its index, in ems. */
-const BAND_HEADROOM_EM = 0.7
-
-/** Picks a count's texts in one `WORDING`, and measures the group. A text that lacks that wording is left out. */
-function measureGroup(layout: LogsLayout, count: CopyCount, wording: number): TallyGroup {
+/** Picks a group's texts in one `LENGTH`, and measures the group. A text that lacks that length is left out. */
+function measureGroup(layout: LogsLayout, copies: CopyCount, length: number): TallyGroup {
   const { fontSize } = layout
-  const label = listLabels(layout, count)[wording] ?? ''
-  const names = listNames(layout, count)[wording] ?? []
-  const pitch = (count.tallies.length > 1 ? DOT_PITCH_EM.pair : DOT_PITCH_EM.single) * fontSize
+  const label = listLabels(layout, copies)[length] ?? ''
+  const headings = listHeadings(layout, copies)[length] ?? []
+  const pitch = (copies.tallies.length > 1 ? DOT_PITCH_EM.pair : DOT_PITCH_EM.single) * fontSize
   const gap = GAP_EM * fontSize
   const labelWidth = label === '' ? 0 : estimateLabelWidth(label, fontSize) + gap
-  const width = count.tallies.reduce(
-    (total, tally, i) => total + measureName(names[i], fontSize) + measureTally(tally, pitch).width + gap,
+  const width = copies.tallies.reduce(
+    (total, tally, i) =>
+      total + measureHeading(headings[i], fontSize) + measureTally(tally, pitch).width + gap,
     labelWidth,
   )
-  return { count, label, names, labelWidth, pitch, width }
+  return { copies, label, headings, labelWidth, pitch, width }
 }
 
-const measureName = (name: string | undefined, fontSize: number): number =>
-  name === undefined ? 0 : estimateLabelWidth(name, fontSize) + (GAP_EM / 2) * fontSize
+const measureHeading = (heading: string | undefined, fontSize: number): number =>
+  heading === undefined ? 0 : estimateLabelWidth(heading, fontSize) + (GAP_EM / 2) * fontSize
 
-/** Returns the possible names of a joint configuration's two tallies, longest first. */
-function listNames({ frame }: LogsLayout, { leader }: CopyCount): string[][] {
+/** Returns the headings of a joint configuration's two tallies: first the long pair, then the medium pair. */
+function listHeadings({ frame }: LogsLayout, { leader }: CopyCount): string[][] {
   const { voters = [], next = null } = frame.servers[leader - 1]?.members ?? {}
   if (next === null) return []
   const name = (set: typeof voters) => formatCompactConfiguration({ voters: set, next: null })
@@ -191,27 +212,34 @@ function listNames({ frame }: LogsLayout, { leader }: CopyCount): string[][] {
 /** Centers each group's tallies under its column, as far as its neighbors and the edges allow. */
 function placeGroups(layout: LogsLayout, groups: readonly TallyGroup[], y: number): PlacedCopyCount[] {
   const { columns, options, fontSize } = layout
-  const end = options.width - columns.margin
-  let start = columns.margin
-  let remainingWidth = measureTotalWidth(layout, groups)
-  return groups
-    .toSorted((a, b) => a.count.index - b.count.index || a.count.leader - b.count.leader)
-    .map((group) => {
-      const { count, width, labelWidth } = group
-      const middle = centerOf(cellBox(layout, rowOf(layout, count.leader), count.index)).x
-      const tallyStart = middle - (width - labelWidth - GAP_EM * fontSize) / 2
-      // Near the left edge, a single label follows its tallies, so that they can stay under their column.
-      const fitsLabelBefore = tallyStart - LONG_LABEL_WIDTH_EM * fontSize >= start
-      const fitsLabelAfter = remainingWidth <= end - tallyStart
-      const isLabelFirst = groups.length > 1 || fitsLabelBefore || !fitsLabelAfter
-      const x = clamp(isLabelFirst ? tallyStart - labelWidth : tallyStart, start, end - remainingWidth)
-      start = x + width + GROUP_GAP_EM * fontSize
-      remainingWidth -= width + GROUP_GAP_EM * fontSize
-      return {
-        ...count,
-        shapes: [buildColumnBand(layout, count), ...buildGroup(layout, group, { x, y, isLabelFirst })],
-      }
+  const rightEdge = options.width - columns.margin
+  const groupGap = GROUP_GAP_EM * fontSize
+  const leftToRight = groups.toSorted(
+    (a, b) => a.copies.index - b.copies.index || a.copies.leader - b.copies.leader,
+  )
+  const placed: PlacedCopyCount[] = []
+  // Where the free space begins, and how much of it the groups that are not yet placed need.
+  let freeLeft = columns.margin
+  let unplacedWidth = measureTotalWidth(layout, groups)
+  for (const group of leftToRight) {
+    const { copies, width, labelWidth } = group
+    const columnCenter = centerOf(cellBox(layout, rowOf(layout, copies.leader), copies.index)).x
+    const talliesWidth = width - labelWidth - GAP_EM * fontSize
+    const talliesLeft = columnCenter - talliesWidth / 2
+    // Near the left edge, a single label follows its tallies, so that they can stay under their column.
+    const fitsLabelBefore = talliesLeft - LONG_LABEL_WIDTH_EM * fontSize >= freeLeft
+    const fitsLabelAfter = unplacedWidth <= rightEdge - talliesLeft
+    const isLabelFirst = groups.length > 1 || fitsLabelBefore || !fitsLabelAfter
+    const wantedLeft = isLabelFirst ? talliesLeft - labelWidth : talliesLeft
+    const x = clamp(wantedLeft, freeLeft, rightEdge - unplacedWidth)
+    placed.push({
+      ...copies,
+      shapes: [buildColumnBand(layout, copies), ...buildGroup(layout, group, { x, y, isLabelFirst })],
     })
+    freeLeft = x + width + groupGap
+    unplacedWidth -= width + groupGap
+  }
+  return placed
 }
 
 const LABEL_STYLES = { waiting: 'note', held: 'warning', committed: 'strong' } as const
@@ -219,19 +247,19 @@ const LABEL_STYLES = { waiting: 'note', held: 'warning', committed: 'strong' } a
 /** Builds a group's label and tallies, from its left edge. */
 function buildGroup(
   layout: LogsLayout,
-  { count, label, names, labelWidth, pitch }: TallyGroup,
+  { copies, label, headings, labelWidth, pitch }: TallyGroup,
   { x: left, y, isLabelFirst }: Point & { readonly isLabelFirst: boolean },
 ): Shape[] {
   const { fontSize } = layout
-  const { status, opacity } = count
+  const { status, opacity } = copies
   let x = isLabelFirst ? left + labelWidth : left
-  const tallies = count.tallies.flatMap((tally, i): Shape[] => {
-    const name = names[i]
-    const heading = textShape(name ?? '', { x, y, align: 'left' }, { fontSize, style: 'strong', opacity })
-    x += measureName(name, fontSize)
+  const tallies = copies.tallies.flatMap((tally, i): Shape[] => {
+    const heading = headings[i]
+    const text = textShape(heading ?? '', { x, y, align: 'left' }, { fontSize, style: 'strong', opacity })
+    x += measureHeading(heading, fontSize)
     const dots = tallyShape(tally, { x, y, align: 'left' }, pitch, opacity)
     x += dots.box.width + GAP_EM * fontSize
-    return name === undefined ? [dots] : [heading, dots]
+    return heading === undefined ? [dots] : [text, dots]
   })
   if (label === '') return tallies
   const style = LABEL_STYLES[status]
@@ -253,7 +281,9 @@ export function buildColumnBand(
   const cell = cellBox(layout, { y, height: bottom - y }, index)
   const margin = (columns.pitch - columns.cellWidth) / 2
   const box = { ...cell, x: cell.x - margin, width: columns.pitch }
+  // A repair's `focus`, from 0 to 1, is how far the picture has turned to showing that repair.
+  const fadeForRepairs = 1 - sumFocus(repairs)
   return rectShape('column', box, {
-    opacity: baseOpacity * (1 - sumFocus(repairs)) * columnOpacity(columns, index),
+    opacity: baseOpacity * fadeForRepairs * columnOpacity(columns, index),
   })
 }

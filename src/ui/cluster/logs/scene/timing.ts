@@ -1,9 +1,7 @@
 // The clock of the logs picture: every fade and movement in it takes its progress from `SceneTiming`.
 //
-// Durations are in viewing time, the milliseconds that playback takes at Auto speed. A *mark* is anything
-// drawn to point out an event, such as an arrow or a note. A *transition* is the short animation with which
-// playback shows an event's change. The *subject* is what the picture emphasizes. If the author of a lesson
-// step chose the subject, it is *exclusive*: marks about anything else are left out.
+// Durations are in *viewing time*: milliseconds as the viewer experiences them, not simulated time. A *mark*
+// is anything drawn to point out an event, such as an arrow or a note.
 
 import { sum } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -44,6 +42,7 @@ export interface Topic {
 export class SceneTiming {
   /** The latest facts, oldest first. */
   readonly facts: readonly FactRecord[]
+  /** The servers, entries and messages that the picture emphasizes. */
   readonly subject: PictureSubject
   /**
    * The stage that the caption describes, followed by the previous stage while that fades out. A stage is one
@@ -53,8 +52,9 @@ export class SceneTiming {
   /** The `stages` that belong to a log repair. */
   readonly repairStages: readonly RepairStageInView[]
   /**
-   * For how many more milliseconds all fractions returned so far stay the same, unless an event comes first.
-   * The methods lower it as they are called, so read it after the whole picture has been built.
+   * How long the picture will stay still, in milliseconds, unless an event comes first. Each method that
+   * returns a fraction also lowers this to the time until that fraction changes, through `rise` and `ease`.
+   * So read it only after the whole picture has been built.
    */
   steadyMs = Infinity
   private readonly moment: PlaybackMoment
@@ -72,11 +72,12 @@ export class SceneTiming {
     this.skipsAnimations = reducedMotion || isAtRest
     this.facts = moment.facts.slice(Math.max(0, moment.factCount - MAX_RECENT_FACTS), moment.factCount)
     this.stages = moment.stages
-      .map(({ kind, facts, ageMs, lifetimeMs }) => ({
-        kind,
-        facts,
-        opacity: this.rise(ageMs) - this.rise(ageMs - lifetimeMs),
-      }))
+      .map(({ kind, facts, ageMs, lifetimeMs }) => {
+        const fadedIn = this.rise(ageMs)
+        // Fading out follows the same curve, and begins when the stage's lifetime ends.
+        const fadedOut = this.rise(ageMs - lifetimeMs)
+        return { kind, facts, opacity: fadedIn - fadedOut }
+      })
       // A stage that begins at this very moment is kept, although it has not faded in yet.
       .filter(({ opacity }, i) => opacity > 0 || moment.stages[i]?.ageMs === 0)
     this.repairStages = this.stages.flatMap((stage) => toRepairStage(stage) ?? [])
@@ -92,25 +93,28 @@ export class SceneTiming {
 
   /**
    * Whether a repair at a simulated time (µs) is shown one stage at a time, within the rows. Other repairs
-   * show a whole event at once, and open a lane beside the follower's row for the leader's request.
+   * show a whole event at once, and open a *lane*: a gap beside the follower's row for the leader's request.
    */
   isShownInStages(at: number): boolean {
     return at < this.moment.repairsStagedUntil
   }
 
   /**
-   * A request that was sent while repairs were shown in stages has no lane. If it arrives after that period,
-   * its lane would open abruptly, so this eases it in. `record` is the repair's first fact. Returns 1 for any
-   * other repair.
+   * Returns how far a repair's lane has opened, given the repair's first fact. This is 1, except if the request
+   * was sent while repairs were shown in stages and arrived afterward. That request had no lane in flight, so
+   * its lane opens gradually on arrival.
    */
   easeAfterStages(record: FactRecord | undefined): number {
     if (record === undefined || this.isShownInStages(record.at)) return 1
-    const { messages } = this.moment
-    const request = messages[countLeadingMatches(messages, ({ event }) => event < record.cause)]
-    return request !== undefined && this.isShownInStages(request.sentAt) ? this.easeAfter(record) : 1
+    const request = findFirstMessageSince(this.moment, record.cause)
+    const wasSentWithoutLane = request !== undefined && this.isShownInStages(request.sentAt)
+    return wasSentWithoutLane ? this.easeAfter(record) : 1
   }
 
-  /** The progress of an event's transition, or of one phase of it. It is 1 for all but the latest event. */
+  /**
+   * The progress of the short animation that shows an event's change, or of one phase of that animation. It is
+   * 1 for all but the latest event.
+   */
   transitionOf(record: EventTime, phase: Phase = [0, 1]): number {
     return this.skipsAnimations ? 1 : this.ease(getTransitionOf(this.moment, record), phase)
   }
@@ -162,8 +166,8 @@ export class SceneTiming {
   }
 
   /**
-   * Like `opacityOf`, but if a lesson step is about `topic`, the mark is evidence for the step's text. It
-   * then does not time out until another leader has been elected.
+   * Like `opacityOf`, but a mark does not time out while a page of a lesson emphasizes its server or entry,
+   * since the page's text relies on the mark. The election of another leader ends this exception.
    */
   evidenceOpacityOf(record: EventTime, lifetimeMs: number, topic: Topic): number {
     const isOutdated = () =>
@@ -178,25 +182,29 @@ export class SceneTiming {
    */
   opacityUntilNextCaption({ event }: EventTime): number {
     const { caption } = this.subject
-    if (caption === null || event >= caption.start.event) return 1
-    const isOfPreviousCaption = event >= (caption.before[0]?.event ?? 0)
+    const isStepping = caption !== null
+    if (!isStepping || event >= caption.start.event) return 1
+    // `before` lists the facts of the previous caption. If there is none, all events from the first one count.
+    const previousCaptionStart = caption.before[0]?.event ?? 0
+    const isOfPreviousCaption = event >= previousCaptionStart
     return isOfPreviousCaption ? 1 - this.easeAfter(caption.start) : 0
   }
 
-  /** Whether the subject is exclusive and includes a topic's server or entry. */
+  /** Whether a lesson's author chose what to emphasize (`isExclusive`), and included this server or entry. */
   isSubject({ server, index }: Topic): boolean {
     const { isExclusive, servers, entries } = this.subject
     const isEntry = entries.some((entry) => (entry.server ?? server) === server && entry.index === index)
     return isExclusive && (isEntry || servers.some((id) => id === server))
   }
 
-  /** Whether marks about a topic are left out, because a lesson step is about something else. */
+  /** Whether to hide the marks on a server or entry, because a lesson's author chose to emphasize others. */
   isLeftOut(topic: Topic): boolean {
     return this.subject.isExclusive && !this.isSubject(topic)
   }
 
   /** Whether stepping has stopped with a message barely out of its sender. Callers leave such a message out. */
   hasJustLeftAtRest(flight: InFlightMessage): boolean {
+    // The result of `ease` is below 1 until the message has passed `JUST_LEFT`. The call also updates `steadyMs`.
     return this.isAtRest && this.ease(messageProgressFraction(flight, this.moment.now), [0, JUST_LEFT]) < 1
   }
 
@@ -205,10 +213,10 @@ export class SceneTiming {
    * arrives, the time stays that of the event.
    */
   findReplyTime({ event, at }: EventTime, server: number): EventTime {
-    const { messages } = this.moment
-    const reply = messages[countLeadingMatches(messages, (message) => message.event < event)]
-    const arrives =
-      reply?.event === event && reply.from === server && !reply.lost && reply.unseen === undefined
+    const reply = findFirstMessageSince(this.moment, event)
+    const isReply = reply?.event === event && reply.from === server
+    // `unseen` is set if an imported trace did not record the message's sending or its arrival.
+    const arrives = isReply && !reply.lost && reply.unseen === undefined
     return { event, at: arrives ? reply.endsAt : at }
   }
 
@@ -224,8 +232,12 @@ export class SceneTiming {
    * Maps a value that grows with time from the range `from`–`to` onto 0–1, smoothly. Until the value has
    * passed that range, the picture counts as moving, so `steadyMs` drops to 0.
    */
-  private ease(value: number, [from, to]: Phase): number {
+  private ease(value: number, [from, to]: readonly [from: number, to: number]): number {
     if (value < to) this.steadyMs = 0
     return smoothstep((value - from) / (to - from))
   }
 }
+
+/** Returns the first message that was sent in the given event or a later one. The messages are in that order. */
+const findFirstMessageSince = ({ messages }: PlaybackMoment, event: number): MessageRecord | undefined =>
+  messages[countLeadingMatches(messages, (message) => message.event < event)]

@@ -42,10 +42,13 @@ interface Props {
 
 /** Draws a ring scene. It depends only on its props, so both the page and exports use it. */
 export function RingDrawing({ scene, interaction, underlay, children }: Props) {
+  // The regions are the sides of a partition, the walls between them, and the sites (data centers). They fade as one.
   const { layout, servers, messages, regionOpacity } = scene
   const selectedSite = interaction?.selectedSite ?? null
-  // A message that is reduced to a dot or a bare symbol passes under the labels. Votes and refusals pass over them.
-  const backMessages = messages.filter(({ isShape, isRaised }) => isShape && !isRaised)
+  // A message that is reduced to a dot or a bare symbol passes under the labels, unless it is a vote or a refusal.
+  const backMessages = messages.filter(
+    ({ isShape: isReduced, isRaised: isVoteOrRefusal }) => isReduced && !isVoteOrRefusal,
+  )
   return (
     <svg className="ring-svg" width={layout.width} height={layout.height}>
       <title>{t('The servers and the links between them')}</title>
@@ -65,9 +68,12 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
       <MessageTrails messages={messages} hasArrows={scene.hasArrows} fontSize={layout.fontSize} />
       <LossMarks losses={scene.losses} fontSize={layout.fontSize} />
       {scene.clients.map(
-        ({ id, tether, opacity }) =>
-          tether && <path key={id} className="client-tether" opacity={opacity} d={formatPath(tether)} />,
+        ({ id, tether: lineToServer, opacity }) =>
+          lineToServer && (
+            <path key={id} className="client-tether" opacity={opacity} d={formatPath(lineToServer)} />
+          ),
       )}
+      {/* A server is drawn as a disc with its timers. A leader has a crown above its disc. */}
       {servers.map(({ disc, timers, crown, opacity }) => (
         <ServerGlyph
           key={disc.id}
@@ -95,6 +101,9 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
   )
 }
 
+/** Without a handler, `buttonProps` marks an SVG group as an image for screen readers. */
+const IMAGE_PROPS = buttonProps(undefined)
+
 /**
  * Draws the labels that do not move: those of a partition's sides, the statuses of servers and clients, and the cards
  * that show what a server has just decided.
@@ -103,12 +112,12 @@ function Labels({ scene }: { readonly scene: RingScene }) {
   const { layout, servers, clients, sides, decisions, regionOpacity } = scene
   return (
     <>
-      {sides.map(({ share, accessibleName, placed }) => (
+      {sides.map(({ share: majorityStatus, accessibleName, placed }) => (
         <g
           key={accessibleName}
-          className={`partition-side ${share}`}
+          className={`partition-side ${majorityStatus}`}
           opacity={regionOpacity}
-          {...buttonProps(undefined)}
+          {...IMAGE_PROPS}
           aria-label={accessibleName}
         >
           <PlacedLabelGlyph placed={placed} layout={layout} />
@@ -164,13 +173,15 @@ interface TailProps extends Box {
   readonly color: string
 }
 
-/** How far inside its card the base of a tail lies, and half the base's width as a share of that distance. */
-const TAIL = { insetEm: 0.8, halfWidthShare: 0.7 } as const
+/** How far inside its card the base of a tail lies. */
+const TAIL_INSET_EM = 0.8
+/** How far the base reaches to each side of its middle, as a fraction of the inset. */
+const TAIL_HALF_WIDTH_RATIO = 0.7
 
 /** Joins the card in `box` to its server with a triangle, like the tail of a speech bubble. */
 const DecisionTail = memo(function DecisionTail({ layout, server, color, ...box }: TailProps) {
   const center = getNodePosition(layout, server)
-  const inset = Math.min(TAIL.insetEm * layout.fontSize, box.height / 2)
+  const inset = Math.min(TAIL_INSET_EM * layout.fontSize, box.height / 2)
   // The point nearest to the server that is `inset` inside the card.
   const base = {
     x: clamp(center.x, box.x + inset, box.x + box.width - inset),
@@ -179,7 +190,7 @@ const DecisionTail = memo(function DecisionTail({ layout, server, color, ...box 
   const along = directionTo(center, base)
   const across = { x: along.y, y: -along.x }
   const tip = moveBy(center, along, getOuterRadius(layout.radius))
-  const halfWidth = TAIL.halfWidthShare * inset
+  const halfWidth = TAIL_HALF_WIDTH_RATIO * inset
   const corners = [tip, moveBy(base, across, -halfWidth), moveBy(base, across, halfWidth)]
   const d = `M${corners.map(({ x, y }) => `${x} ${y}`).join('L')}z`
   return <path d={d} style={{ fill: color }} fillOpacity={0.55} />
@@ -193,14 +204,14 @@ interface ClientProps {
 
 /** Draws a client as a rounded box with its label in the center. */
 const ClientGlyph = memo(function ClientGlyph({
-  client: { box, label, accessibleName, isStale, opacity },
+  client: { box, label, accessibleName, isStale: hasReadOutdatedValue, opacity },
   layout,
   onPick,
 }: ClientProps) {
   const { width, height } = layOutLabel(label, layout.fontSize)
   return (
     <g
-      className={isStale ? 'client stale' : 'client'}
+      className={hasReadOutdatedValue ? 'client stale' : 'client'}
       transform={formatSvgTransform(box)}
       opacity={opacity}
       aria-label={accessibleName}

@@ -47,26 +47,27 @@ export function useRingMenu(
   // The menu's React key. The press that opens a menu also closes the previous one, so each must be a new component.
   const [openCount, setOpenCount] = useState(0)
 
-  const findKeyboardMenu = (): OpenMenu | null => {
-    const target = findKeyboardTarget()
-    const center = target && scene.current && locateTarget(scene.current, target)
-    if (target === null || center === null || pane.current === null) return null
-    const { left, top } = pane.current.getBoundingClientRect()
-    return { target, at: { x: left + center.x, y: top + center.y }, initialFocus: 'firstItem' }
-  }
-
-  const gesture = useContextMenuGesture<PictureTarget>((press) => {
+  // Opens the menu for a right click or a long press, or for the keyboard's menu key if `press` is `null`. Returns
+  // whether a menu opened. If none did, the browser shows its own.
+  const tryOpenMenu = (press: Press<PictureTarget> | null): boolean => {
     const { frame } = run.state.getState()
-    const menu = press === null ? findKeyboardMenu() : findPointerMenu(press)
+    const menu =
+      press === null
+        ? placeMenuOnTarget(findKeyboardTarget(), pane.current, scene.current)
+        : placeMenuAtPress(press)
+    // There is no menu while an author is clicking on what a page of a lesson should highlight.
     if (menu === null || frame === null || isPickingHighlights(run)) return false
     if (listItems(run, frame, menu.target).length === 0) return false
     selectTarget(run, menu.target)
+    // Playback resumes once the user has changed the run, such as by dropping the message.
     if (menu.target.kind === 'message') pauseUntilNextEdit(run)
     setOpenMenu(menu)
     setOpenCount(openCount + 1)
     return true
-  })
+  }
 
+  // `tryOpenMenu` runs only on a later event, by which time `findKeyboardTarget` is defined.
+  const gesture = useContextMenuGesture<PictureTarget>(tryOpenMenu)
   const findKeyboardTarget = useMenuKeyTarget(pane, gesture.onKeyDown)
 
   // Closing the menu deselects its target, because a selection hides the action bar's usual buttons. The selection
@@ -83,7 +84,20 @@ export function useRingMenu(
   return { menu, gesture }
 }
 
-const findPointerMenu = ({ target, x, y }: Press<PictureTarget>): OpenMenu | null =>
+/** Places a menu that the keyboard opened at the center of its target. Returns `null` if no target is on screen. */
+function placeMenuOnTarget(
+  target: PictureTarget | null,
+  pane: HTMLElement | null,
+  scene: RingScene | null,
+): OpenMenu | null {
+  const center = target && scene && locateTarget(scene, target)
+  if (target === null || center === null || pane === null) return null
+  const { left, top } = pane.getBoundingClientRect()
+  return { target, at: { x: left + center.x, y: top + center.y }, initialFocus: 'firstItem' }
+}
+
+/** Places a menu at the pointer. Returns `null` if the press was not on a target. */
+const placeMenuAtPress = ({ target, x, y }: Press<PictureTarget>): OpenMenu | null =>
   target && { target, at: { x, y }, initialFocus: 'menu' }
 
 /** Returns a target's center on the ring, or `null` for a message that is not drawn. */

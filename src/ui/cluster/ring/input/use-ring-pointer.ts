@@ -2,6 +2,9 @@
 // their own handlers. Messages, links and sites (data centers) are found here, by hit testing the *scene*: the shapes
 // now on screen. Two things make a moving message easier to hit: playback slows down while one is under the pointer,
 // and a press also catches one that was there a moment ago.
+//
+// A click normally *selects* its target. While an author is *picking highlights*, a click instead chooses what a page
+// of a lesson highlights.
 
 import { dequal } from 'dequal'
 import {
@@ -61,7 +64,7 @@ interface Options {
   readonly pausesOnMessage: boolean
   /** Whether the view has actions for links, so that one can be selected. */
   readonly canCutLinks: boolean
-  /** Whether a click inside the outline of a site selects that site. */
+  /** Whether a click inside the outline of a site selects that site, if no tool is active and nothing is selected. */
   readonly canPickSites: boolean
 }
 
@@ -85,6 +88,8 @@ export function useRingPointer(
   const findSelectableLink = (at: Pointer): ServerPair | null =>
     canCutLinks && !isPickingHighlights(run) && run.state.getState().tool === 'select' ? findLink(at) : null
 
+  // Finds what a press would open the context menu for. Unlike `onPointerDown`, this includes servers, and links that
+  // a click could not select. It changes nothing.
   const findTarget = (event: PointerEvent): PictureTarget | null => {
     const at = locatePointer(event)
     if (at === null) return findServerTarget(event.target)
@@ -94,13 +99,13 @@ export function useRingPointer(
     return link && { kind: 'link', link }
   }
 
-  const findPickableSite = (at: Pointer): string | null => {
+  const findSelectableSite = (at: Pointer): string | null => {
     // While a tool is active or something is selected, a click inside a site counts as a click on the background.
     if (!canPickSites || hasActiveRingToolOrSelection(run)) return null
     return scene.current?.layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
   }
 
-  const pickMessage = ({ name }: InFlightMessage) => {
+  const selectMessage = ({ name }: InFlightMessage) => {
     if (pausesOnMessage && !isPickingHighlights(run)) pauseUntilNextEdit(run)
     selectTarget(run, { kind: 'message', message: name })
   }
@@ -111,11 +116,10 @@ export function useRingPointer(
     pressedSite.current = null
     const at = locatePointer(event)
     if (at === null) return
-    // A message is picked on the press of any button, because it may have moved on by the release.
+    // A message is selected on the press of any button, because it may have moved on by the release.
     const flight = catchMessage(at)
-    if (flight !== null) return pickMessage(flight)
+    if (flight !== null) return selectMessage(flight)
     if (event.button !== 0) return
-    // While an author is choosing what a page of a lesson highlights, a link is picked for that instead of selected.
     const linkToHighlight = isPickingHighlights(run) ? findLink(at) : null
     if (linkToHighlight !== null) {
       const [from, to] = linkToHighlight
@@ -124,14 +128,15 @@ export function useRingPointer(
     }
     pressedLink.current = findSelectableLink(at)
     if (pressedLink.current !== null) return
-    pressedSite.current = findPickableSite(at)
+    pressedSite.current = findSelectableSite(at)
     setSelection(run, null)
   }
 
   // A link or site is selected only on the click, which does not fire if a touch turns into a scroll.
   const onClick = ({ target, currentTarget }: MouseEvent) => {
-    if (isOnBackground(target, currentTarget)) {
+    if (needsHitTest(target, currentTarget)) {
       if (pressedLink.current !== null) selectTarget(run, { kind: 'link', link: pressedLink.current })
+      // A site is pressed only while no tool is active, in which case this call selects it.
       if (pressedSite.current !== null) applyRingToolToSite(run, pressedSite.current)
     }
     pressedLink.current = null
@@ -216,8 +221,8 @@ function useSlowMotion(scene: RefObject<RingScene | null>): (at: Pointer | null)
   return aimAt
 }
 
-/** Whether an event happened on the ring or its diagram, rather than on a server, a client or a control. */
-const isOnBackground = (target: EventTarget, ring: EventTarget): boolean =>
+/** Whether an event is on a message, a link or the background. Servers, clients and controls handle their own. */
+const needsHitTest = (target: EventTarget, ring: EventTarget): boolean =>
   target === ring ||
   (target instanceof Element &&
     target.closest('.ring-svg') !== null &&
@@ -225,7 +230,7 @@ const isOnBackground = (target: EventTarget, ring: EventTarget): boolean =>
 
 /** Returns the pointer's position on the ring, or `null` if it is over a server, a client or a control. */
 function locatePointer(event: PointerEvent): Pointer | null {
-  if (!isOnBackground(event.target, event.currentTarget)) return null
+  if (!needsHitTest(event.target, event.currentTarget)) return null
   const { left, top } = event.currentTarget.getBoundingClientRect()
   const device = event.pointerType === 'touch' ? 'touch' : 'mouse'
   return { x: event.clientX - left, y: event.clientY - top, device, movedAt: performance.now() }

@@ -70,13 +70,14 @@ function getMessagePath(layout: RingLayout, from: number, to: number): MessagePa
 
 /**
  * Returns how close a path comes to the center of any of `servers`, or to an edge of the pane. A distance to an edge
- * has a server's radius added, which makes it comparable with a distance to a center. The top edge counts as one em
- * higher than it is.
+ * has a server's radius added, which makes it comparable with a distance to a center.
  */
 function measureClearance(layout: RingLayout, path: MessagePath, servers: readonly Point[]): number {
   const distances = SAMPLE_FRACTIONS.flatMap((fraction) => {
     const point = pointOnPath(path, fraction)
-    const toEdges = [point.x, layout.width - point.x, point.y + layout.fontSize, layout.height - point.y]
+    // A path may come one em closer to the top edge than to the other edges.
+    const toTop = point.y + layout.fontSize
+    const toEdges = [point.x, layout.width - point.x, toTop, layout.height - point.y]
     return [
       ...servers.map((center) => distanceBetween(point, center)),
       ...toEdges.map((distance) => distance + layout.radius),
@@ -89,12 +90,17 @@ function measureClearance(layout: RingLayout, path: MessagePath, servers: readon
 export const pointOnPath = ({ start, control, end }: MessagePath, fraction: number): Point =>
   lerpPoint(lerpPoint(start, control, fraction), lerpPoint(control, end, fraction), fraction)
 
-/** Returns the part of a path between two fractions. */
-export const slicePath = (path: MessagePath, from: number, to: number): MessagePath => ({
-  start: pointOnPath(path, from),
-  control: lerpPoint(lerpPoint(path.start, path.control, from), lerpPoint(path.control, path.end, from), to),
-  end: pointOnPath(path, to),
-})
+/** Returns the part of a path between two fractions, which is itself a quadratic Bézier curve. */
+export function slicePath(path: MessagePath, startFraction: number, endFraction: number): MessagePath {
+  // De Casteljau's construction: the new control point lies on the path's tangent at `startFraction`.
+  const tangentStart = lerpPoint(path.start, path.control, startFraction)
+  const tangentEnd = lerpPoint(path.control, path.end, startFraction)
+  return {
+    start: pointOnPath(path, startFraction),
+    control: lerpPoint(tangentStart, tangentEnd, endFraction),
+    end: pointOnPath(path, endFraction),
+  }
+}
 
 /** Returns a path as SVG path data. */
 export const formatPath = ({ start, control, end }: MessagePath): string =>
@@ -102,7 +108,10 @@ export const formatPath = ({ start, control, end }: MessagePath): string =>
 
 /** A cut link is drawn with a bar across it. The bar may be at these fractions from the lower server ID, best first. */
 const BAR_FRACTIONS = [0.5, 0.42, 0.58, 0.38, 0.62]
-/** The sizes of the squares around a bar's middle that other links should miss. A link through both counts twice. */
+/**
+ * To score a place for the bar, squares of these sizes are centered on it, and the links through each are counted. So a
+ * link that passes nearby counts once, and one that passes very near counts twice.
+ */
 const BAR_CLEARANCES_PX = [8, 3]
 
 /**
@@ -158,19 +167,28 @@ export function getTrack(layout: RingLayout, route: Route, size: Size): Track {
 const TRACK_PRECISION = 0.005
 /** The search for an end first takes strides that are this many times as long. */
 const COARSE_STRIDE_FACTOR = 8
+/** A box that is nearer than this to a node counts as covering it. */
+const MIN_NODE_GAP_PX = 1
 
 function computeTrack(layout: RingLayout, { from, to, crowned }: Route, size: Size): Track {
   const path = getMessagePath(layout, from, to)
   // Slides the box from a node's end of the path to the first fraction at which it is clear of the node and its crown.
+  // `fineStride` is positive from the sender's end (0), and negative from the recipient's end (1).
   const findExit = (node: number, start: number, fineStride: number) => {
     const crown = crowned.includes(node) ? getCrownBox(getNodePosition(layout, node), layout.radius) : null
     const coversNode = (fraction: number) => {
       const box = boxAround(pointOnPath(path, fraction), size)
-      return distanceToNode(layout, node, box) < 1 || (crown !== null && boxesOverlap(box, crown))
+      return (
+        distanceToNode(layout, node, box) < MIN_NODE_GAP_PX || (crown !== null && boxesOverlap(box, crown))
+      )
     }
     let fraction = start
-    for (const stride of [COARSE_STRIDE_FACTOR * fineStride, fineStride])
+    const advanceWhileCovering = (stride: number) => {
       while (Math.abs(fraction - start) < 1 && coversNode(fraction + stride)) fraction += stride
+    }
+    advanceWhileCovering(COARSE_STRIDE_FACTOR * fineStride)
+    advanceWhileCovering(fineStride)
+    // `fraction` is now the last place that covers the node, so the exit is one stride farther.
     return clamp(fraction + fineStride, 0, 1)
   }
   const crossings = listWallCrossings(layout.walls, path)
@@ -198,10 +216,16 @@ function listWallCrossings(walls: readonly Wall[], path: MessagePath): number[] 
   const crossings: number[] = []
   for (const { a, b } of walls)
     for (let i = 0; i < SEGMENTS; i++) {
-      const [from, to] = [pointOnPath(path, i / SEGMENTS), pointOnPath(path, (i + 1) / SEGMENTS)]
-      const [before, after] = [getSignedOffset(a, b, from), getSignedOffset(a, b, to)]
+      const [segmentStart, segmentEnd] = [
+        pointOnPath(path, i / SEGMENTS),
+        pointOnPath(path, (i + 1) / SEGMENTS),
+      ]
+      const [before, after] = [getSignedOffset(a, b, segmentStart), getSignedOffset(a, b, segmentEnd)]
       const crossesLine = haveOppositeSigns(before, after)
-      const passesBetweenEnds = haveOppositeSigns(getSignedOffset(from, to, a), getSignedOffset(from, to, b))
+      const passesBetweenEnds = haveOppositeSigns(
+        getSignedOffset(segmentStart, segmentEnd, a),
+        getSignedOffset(segmentStart, segmentEnd, b),
+      )
       if (!crossesLine || !passesBetweenEnds) continue
       const fractionOfSegment = before / (before - after)
       crossings.push((i + fractionOfSegment) / SEGMENTS)
@@ -209,8 +233,10 @@ function listWallCrossings(walls: readonly Wall[], path: MessagePath): number[] 
   return crossings.sort((first, second) => first - second)
 }
 
+const isPositive = (value: number): boolean => value > 0
+
 /** Zero counts as negative. */
-const haveOppositeSigns = (a: number, b: number): boolean => a > 0 !== b > 0
+const haveOppositeSigns = (a: number, b: number): boolean => isPositive(a) !== isPositive(b)
 
 /** Returns a multiple of a point's distance from the line through `a` and `b`. Its sign tells the two sides apart. */
 const getSignedOffset = (a: Point, b: Point, { x, y }: Point): number =>

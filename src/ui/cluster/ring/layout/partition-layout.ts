@@ -8,7 +8,7 @@
 //   └──────┘   ┃   └────────┘
 //
 // The *whole* ring is the layout without the partition. The *chips* are the status badges in the pane's top right
-// corner. Above each server there is space for a leader's crown, and around it for its *status*, such as "Follower".
+// corner.
 
 import { cumsum, greatest, least, mean, pairs, range, sort, sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
@@ -40,13 +40,17 @@ import {
   type RingLayout,
   SHRINK_FACTOR,
   type SideRegion,
+  SPELLED_OUT_TERM_RADIUS_EM,
   type Wall,
 } from './ring-layout.ts'
 
 /** What one side of a partition has to hold. */
 export interface SideContents {
   readonly servers: readonly ServerId[]
-  /** The IDs of its servers in clockwise order, with a 0 for the gap that a site without servers leaves. */
+  /**
+   * The IDs of its servers in clockwise order. A data center without servers still takes a place, listed as 0,
+   * an ID that no server has. So `[1, 2, 0, 3]` has a gap after S2.
+   */
   readonly ring: readonly number[]
 }
 
@@ -56,7 +60,7 @@ type PlacedSide = SideContents & SideRegion
  * Moves the servers of a ring into the sides of a partition.
  * @param whole The layout without the partition. Servers stay as near to their places in it as their sides allow.
  * @param chips The size of the status chips, which must cover no server.
- * @returns The layout, and for each of its `sides` the centers of that side's ring, clockwise.
+ * @returns The layout, and `slots`: for each of its `sides`, the center of every place in that side's `ring`.
  */
 export function layOutPartition(
   whole: RingLayout,
@@ -66,17 +70,17 @@ export function layOutPartition(
   const chipsBox = chips && getChipsBox(whole, chips)
   const area = chooseArea(whole, contents.length > MAX_SIDES_BESIDE_CHIPS ? chipsBox : null)
   const { sides, walls } = divideArea(area, orderFromLeft(contents, whole), whole)
-  const { radius, rings } = fitRings(sides, whole, chipsBox)
-  const slots = sides.map((side, i) => rotateTowardOrigins(rings[i] ?? [], side, whole))
-  const ring = sides.flatMap((side) => side.ring)
-  const getCenterOf = (id: number) => cornerAt(slots.flat(), ring.indexOf(id))
+  const { radius, centers } = shrinkToFit(sides, whole, chipsBox)
+  const slots = sides.map((side, i) => rotateToMatchWholeRing(centers[i] ?? [], side, whole))
+  const clockwiseIds = sides.flatMap((side) => side.ring)
+  const getCenterOf = (id: number) => cornerAt(slots.flat(), clockwiseIds.indexOf(id))
   const layout = {
     ...whole,
     servers: whole.servers.map((_, i) => getCenterOf(i + 1)),
     clients: placeClients(walls[0] as Wall, area, whole, chipsBox),
     scale: radius / SERVER_DISC_RADIUS,
     radius,
-    ring,
+    ring: clockwiseIds,
     sides,
     walls,
   }
@@ -105,11 +109,14 @@ function chooseArea(
 ): Box {
   const bottom = paneHeight - MARGIN_EM.bottom * em
   const neededHeight = (NEEDED_HEIGHT_EM.base + NEEDED_HEIGHT_EM.perServer * servers.length) * em
-  // The pane's height goes first to what the sides need, then to one line for C1, then to what the sides want, and then
-  // to a second line for C1.
-  const topForOneLine = Math.min(MARGIN_EM.topForOneLine * em, bottom - neededHeight)
-  const topForTwoLines = Math.min(MARGIN_EM.topForTwoLines * em, bottom - WANTED_HEIGHT_EM * em)
-  const top = Math.max(chips?.height ?? MARGIN_EM.edge * em, topForOneLine, topForTwoLines)
+  const minTop = chips?.height ?? MARGIN_EM.edge * em
+  // The top margin grows to hold one line of C1's text, but only while the sides keep the height that they need.
+  const spareBeyondNeeded = bottom - neededHeight
+  const topForOneLine = Math.min(MARGIN_EM.topForOneLine * em, spareBeyondNeeded)
+  // It grows further to hold two lines, but only while the sides keep the height that they want.
+  const spareBeyondWanted = bottom - WANTED_HEIGHT_EM * em
+  const topForTwoLines = Math.min(MARGIN_EM.topForTwoLines * em, spareBeyondWanted)
+  const top = Math.max(minTop, topForOneLine, topForTwoLines)
   const width = Math.min(paneWidth - 2 * MARGIN_EM.edge * em, MAX_AREA.widthEm * em)
   const height = Math.min(bottom - top, MAX_AREA.heightRatio * width)
   return { x: (paneWidth - width) / 2, y: (top + bottom - height) / 2, width, height }
@@ -121,15 +128,16 @@ const pointOnCircle = (turn: number): Point => ({
   y: -Math.cos(2 * Math.PI * turn),
 })
 
-/** Returns a server's *origin*: its place on the whole ring, as a point on the unit circle. */
-const getOrigin = (id: number, { ring }: RingLayout): Point => pointOnCircle(ring.indexOf(id) / ring.length)
+/** Returns a server's place on the whole ring, as a point on the unit circle. */
+const getPlaceOnWholeRing = (id: number, { ring }: RingLayout): Point =>
+  pointOnCircle(ring.indexOf(id) / ring.length)
 
 /** Rounds to whole thousandths, so that a floating-point error cannot decide between two symmetric choices. */
 const toThousandths = (value = 0): number => Math.round(1000 * value)
 
 /** Sorts the sides by how far left their servers were on the whole ring. */
 const orderFromLeft = (sides: readonly SideContents[], whole: RingLayout): SideContents[] =>
-  sort(sides, ({ servers }) => toThousandths(mean(servers, (id) => getOrigin(id, whole).x)))
+  sort(sides, ({ servers }) => toThousandths(mean(servers, (id) => getPlaceOnWholeRing(id, whole).x)))
 
 /** The width of the gap that a wall runs in. */
 const GAP_EM = { withTwoSides: 3, withMoreSides: 1.6, betweenRows: 2.6 } as const
@@ -190,6 +198,7 @@ function divideArea(
   const [left, right, top, bottom] = [area.x, rightOf(area), area.y, area.y + area.height]
   const sides: PlacedSide[] = []
   const walls: Wall[] = []
+  // The rows share the height in proportion to the size of each row's largest side.
   const rowWeights = rows.map((row) => Math.max(...row.map(measureSideEm)))
   const rowSpans = divideSpan({ from: top, to: bottom }, rowWeights, GAP_EM.betweenRows * em, height)
   for (const [i, down] of rowSpans.entries()) {
@@ -210,7 +219,7 @@ function divideArea(
   return { sides, walls }
 }
 
-/** The distance between two servers' centers that leaves space for a message, a visible link, a crown, or nothing. */
+/** Distances between two servers' centers, named after what fits between the discs. A crown marks a leader. */
 const SPACING_RADII = { message: 3.9, link: 3, crown: 2.6, least: 2.25 } as const
 /** The radius of a disc that just holds its server's name. */
 const NAME_RADIUS_EM = 1.1
@@ -218,22 +227,24 @@ const NAME_RADIUS_EM = 1.1
 const SMALLEST_RADIUS_PX = 4
 
 /** Shrinks the servers until they fit on every side. Returns their radius, and a list of centers for each side. */
-function fitRings(sides: readonly PlacedSide[], whole: RingLayout, chips: Box | null) {
+function shrinkToFit(sides: readonly PlacedSide[], whole: RingLayout, chips: Box | null) {
   for (let radius = whole.radius; ; radius *= SHRINK_FACTOR) {
-    const rings = sides.map((side) => placeRing(side, radius, whole.fontSize, chips))
-    const spacing = chooseSpacingRadii((SHRINK_FACTOR * radius) / whole.minFontSize) * radius
-    const isSpaced = rings.every((ring) => measureSpacing(ring) >= spacing)
+    const centers = sides.map((side) => placeRing(side, radius, whole.fontSize, chips))
+    const nextRadiusEm = (SHRINK_FACTOR * radius) / whole.minFontSize
+    const minSpacing = chooseSpacingRadii(nextRadiusEm) * radius
+    const isSpaced = centers.every((centersOfSide) => measureSpacing(centersOfSide) >= minSpacing)
     const isInside = sides.every(({ box }) => hasArea(getBoxForCenters(box, radius, whole.fontSize)))
-    if ((isSpaced && isInside) || radius < SMALLEST_RADIUS_PX) return { radius, rings }
+    if ((isSpaced && isInside) || radius < SMALLEST_RADIUS_PX) return { radius, centers }
   }
 }
 
 /**
- * Returns the spacing that servers must have, given the radius to which they would shrink next. The more that radius
- * would crowd the text in a disc, the tighter the spacing that is accepted instead.
+ * Returns how far apart the servers must be for the shrinking to stop. Shrinking makes space between the discs, but
+ * takes it from the text inside them. So the smaller the discs would become next, the less spacing is required.
  */
 function chooseSpacingRadii(nextRadiusEm: number): number {
-  if (nextRadiusEm >= RADIUS_EM.withWord) return SPACING_RADII.message
+  // While a disc could still spell out "term 2", insist on space for a message between the discs.
+  if (nextRadiusEm >= SPELLED_OUT_TERM_RADIUS_EM) return SPACING_RADII.message
   if (nextRadiusEm >= RADIUS_EM.min) return SPACING_RADII.link
   return nextRadiusEm >= NAME_RADIUS_EM ? SPACING_RADII.crown : SPACING_RADII.least
 }
@@ -246,7 +257,7 @@ const hasArea = ({ width, height }: Size): boolean => width >= 0 && height >= 0
 
 /**
  * The space between the servers and the edge of their side. `edge` and `aboveLabel` (at the bottom) always apply. The
- * other three are the most that is added for statuses.
+ * other three are the most that is added for statuses, which are labels such as "Follower".
  */
 const PADDING_EM = {
   edge: 0.3,
@@ -322,13 +333,17 @@ const getTurn = (corner: number, count: number): number => (corner + (count % 2 
 /** How far the corners move from the pointed ends of a flat ellipse, where they would crowd, in turns. */
 const MAX_CORNER_SHIFT = 0.04
 
-/** Returns about evenly spaced points on an ellipse, stretched so that they fill a box around the origin. */
+/** Returns about evenly spaced points on an ellipse, stretched so that they fill a box centered on (0, 0). */
 function placeAroundEllipse(count: number, { width, height }: Size): Point[] {
   // From −1 for a vertical line, through 0 for a circle, to 1 for a horizontal line.
   const flatness = (width - height) / (width + height || 1)
-  const corners = range(count)
-    .map((corner) => getTurn(corner, count))
-    .map((turn) => pointOnCircle(turn - MAX_CORNER_SHIFT * flatness * Math.sin(4 * Math.PI * turn)))
+  const corners = range(count).map((corner) => {
+    const turn = getTurn(corner, count)
+    // This wave is 0 at the top, right, bottom and left, and changes its sign at each. In a wide box, subtracting it
+    // moves corners toward the top and bottom. In a tall box, `flatness` is negative, so they move toward the sides.
+    const wave = Math.sin(4 * Math.PI * turn)
+    return pointOnCircle(turn - MAX_CORNER_SHIFT * flatness * wave)
+  })
   const extent = enclose(corners.map((corner) => ({ ...corner, width: 0, height: 0 })))
   const middle = centerOf(extent)
   return corners.map(({ x, y }) => ({
@@ -338,10 +353,10 @@ function placeAroundEllipse(count: number, { width, height }: Size): Point[] {
 }
 
 /**
- * Rotates a side's list of centers so that its servers are as near as possible to their origins. They then need not
- * pass each other when the partition appears.
+ * Rotates a side's list of centers so that its servers are as near as possible to their places on the whole ring.
+ * They then need not pass each other when the partition appears.
  */
-function rotateTowardOrigins(
+function rotateToMatchWholeRing(
   centers: readonly Point[],
   { servers, ring }: SideContents,
   whole: RingLayout,
@@ -351,13 +366,19 @@ function rotateTowardOrigins(
   const getPlace = (corner: number) => pointOnCircle(count === 2 ? corner / 2 : getTurn(corner, count))
   const measureTravel = (shift: number) =>
     toThousandths(
-      sum(servers, (id) => distanceBetween(getOrigin(id, whole), getPlace(ring.indexOf(id) + shift)) ** 2),
+      sum(
+        servers,
+        (id) => distanceBetween(getPlaceOnWholeRing(id, whole), getPlace(ring.indexOf(id) + shift)) ** 2,
+      ),
     )
   const shift = least(range(count), measureTravel) ?? 0
+  // `cornerAt` indexes the list, and wraps around at its end.
   return centers.map((_, i) => cornerAt(centers, i + shift))
 }
 
 const ONE_LINE_CLIENT_WIDTH_EM = 17
+/** C1's box stays at least this far below the pane's top edge. */
+const MIN_CLIENT_TOP_PX = 1
 
 /**
  * Puts C1 at the top of a wall and C2 at its foot, on neither side. If there is space above the sides, C1's box is
@@ -370,9 +391,13 @@ function placeClients(wall: Wall, area: Box, whole: RingLayout, chips: Box | nul
   const small = getSmallClientSize(em)
   const twoLines = { width: CLIENT_EM.wide * em, height: CLIENT_EM.height * em }
   const oneLine = { ...small, width: Math.min(ONE_LINE_CLIENT_WIDTH_EM * em, right - 2 * margin) }
-  const { width, height } = [twoLines, oneLine].find((size) => size.height + margin / 2 < area.y) ?? small
+  const heightAboveSides = area.y
+  const minPadding = margin / 2
+  const fitsAboveSides = (size: Size) => size.height + minPadding < heightAboveSides
+  const { width, height } = [twoLines, oneLine].find(fitsAboveSides) ?? small
   const x = clamp(wall.a.x, margin + width / 2, right - margin - width / 2)
-  const y = Math.max(1 + height / 2, area.y - margin - height / 2)
+  const wantedY = heightAboveSides - margin - height / 2
+  const y = Math.max(MIN_CLIENT_TOP_PX + height / 2, wantedY)
   return [
     { x, y, width, height },
     { ...small, ...wall.b },

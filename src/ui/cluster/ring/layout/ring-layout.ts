@@ -10,6 +10,7 @@ import type { Point, Size } from '../../scene/geometry.ts'
 import {
   type Box,
   boxAround,
+  clamp,
   distanceBetween,
   distanceToBox,
   formatPoint,
@@ -48,8 +49,8 @@ export interface RingLayout extends Omit<PaneSize, 'chips'> {
   /** The font size of labels. */
   readonly fontSize: number
   /**
-   * The server IDs in clockwise order, one side of a partition after another. A site without servers leaves a gap,
-   * which is listed as 0.
+   * The server IDs in clockwise order, one side of a partition after another. A site (data center) without servers
+   * still takes a place, which is listed as 0, an ID that no server has. So `[1, 2, 0, 3]` has a gap after S2.
    */
   readonly ring: readonly number[]
   /** The sides of a partition and the walls between them. Both are empty while the network is in one piece. */
@@ -119,31 +120,34 @@ const USABLE_WIDTH_SHARE = 0.9
 const MAX_FONT_SIZE_PX = 20
 const MAX_RADIUS_PX = 70
 
-/**
- * In present mode, a pane that is at least `minAspect` times as wide as high has the slide to itself. Its text is then
- * enlarged, by at most `maxFactor`, while the pane still holds `lines` of text plus `linesPerServer` for each server.
- */
-const SLIDE = { maxServers: 6, minAspect: 1.9, lines: 14, linesPerServer: 0.9, maxFactor: 1.4 } as const
+/** In present mode, a pane with at least this ratio of width to height is taken to fill its slide. */
+const FULL_SLIDE_ASPECT = 1.9
+/** The text on such a slide is enlarged by at most this factor. */
+const MAX_TEXT_ENLARGEMENT = 1.4
+/** With more servers than this, the text is not enlarged, because the discs need the space. */
+const MAX_SERVERS_WITH_LARGE_TEXT = 6
+/** The pane must remain this many ems high when its text is enlarged. */
+const SLIDE_HEIGHT_EM = { base: 14, perServer: 0.9 } as const
 
-/** Returns the size of the smallest text: the pane's `minFontSize`, or more if the ring has a slide to itself. */
+/** Returns the size of the smallest text: the pane's `minFontSize`, or more if the ring fills a slide. */
 function chooseMinFontSize(count: number, { width, height, minFontSize }: PaneSize): number {
+  // The pane does not say whether it is in present mode. A minimum font size above the usual one is the sign of that.
   const isPresented = minFontSize > MIN_FONT_SIZE_PX
-  if (!isPresented || width < SLIDE.minAspect * height) return minFontSize
-  // A crowded ring needs the space for its discs.
-  if (count > SLIDE.maxServers) return minFontSize
-  const sizeThatFillsPane = Math.floor(height / (SLIDE.lines + SLIDE.linesPerServer * count))
-  return Math.max(minFontSize, Math.min(sizeThatFillsPane, SLIDE.maxFactor * minFontSize))
+  if (!isPresented || width < FULL_SLIDE_ASPECT * height) return minFontSize
+  if (count > MAX_SERVERS_WITH_LARGE_TEXT) return minFontSize
+  const sizeThatFillsPane = Math.floor(height / (SLIDE_HEIGHT_EM.base + SLIDE_HEIGHT_EM.perServer * count))
+  return clamp(sizeThatFillsPane, minFontSize, MAX_TEXT_ENLARGEMENT * minFontSize)
 }
 
+/** The least radius at which a disc spells out "term 2" instead of "T2", in ems of the smallest text. */
+export const SPELLED_OUT_TERM_RADIUS_EM = 1.9
 /** Radii of a disc, in ems of the smallest text. */
 export const RADIUS_EM = {
   /** `computeRingLayout` stops shrinking the discs at this radius. */
   min: 1.3,
-  /** The smallest disc that has space for "term 2" rather than "T2". */
-  withWord: 1.9,
   /** Discs start at least this large before they shrink. */
   wanted: 2.2,
-  /** Large text raises the upper limit from `MAX_RADIUS_PX` to this. */
+  /** Discs are no larger than this or `MAX_RADIUS_PX`, whichever is more. */
   max: 3,
 } as const
 /** The distance between the centers of neighbors, in radii. At `wanted`, a message fits between them. */
@@ -156,7 +160,7 @@ const WIDE_ASPECT = { usual: 1.3, nineServers: 1.5 } as const
 /** Servers that are too large for their pane are shrunk repeatedly by this factor. */
 export const SHRINK_FACTOR = 0.96
 
-/** Lays out `count` servers on an ellipse, without sites. See also `layOutRing`. */
+/** Lays out `count` servers on a plain ellipse. `layOutRing` in `topology-layout.ts` adds sites and partitions. */
 export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
   const { width, height } = pane
   const minFontSize = chooseMinFontSize(count, pane)
@@ -198,10 +202,10 @@ function shouldShrink(
   { minFontSize, isWide }: { minFontSize: number; isWide: boolean },
 ): boolean {
   const shortestLink = getShortestLink(servers)
-  // On a wide pane, shorter links are accepted if shrinking would leave a disc no space for the word "term".
-  const wordRadius = RADIUS_EM.withWord * minFontSize
-  const wouldLoseWord = radius >= wordRadius && SHRINK_FACTOR * radius < wordRadius
-  if (isWide && wouldLoseWord && shortestLink > LINK_RADII.min * radius) return false
+  // On a wide pane, shorter links are accepted if shrinking would turn "term 2" into "T2".
+  const spelledOutRadius = SPELLED_OUT_TERM_RADIUS_EM * minFontSize
+  const wouldAbbreviateTerm = radius >= spelledOutRadius && SHRINK_FACTOR * radius < spelledOutRadius
+  if (isWide && wouldAbbreviateTerm && shortestLink > LINK_RADII.min * radius) return false
   return radius > RADIUS_EM.min * minFontSize && shortestLink < LINK_RADII.wanted * radius
 }
 
@@ -209,43 +213,62 @@ const EDGE_MARGIN_PX = { top: 6, bottom: 4 } as const
 /** The space for labels below and beside the ring. */
 const LABEL_SPACE_EM = { below: 2, belowIfTall: 3.5, beside: 2.6, besideIfCrowded: 1.6 } as const
 const TALL_PANE_EM = 30
-/** The ellipse's greatest ratio of height to width, and the least ratio of width to height if there is space. */
-const ELLIPSE_STRETCH = { maxVertical: 1.2, minHorizontal: 1.15 } as const
-/** The ellipse's least horizontal radius if there is space, for two servers, for up to five, and for more. */
-const RADIUS_X_EM = { pair: 16, upToFive: 15, perServer: 2.6 } as const
+/** With more servers than this, the space beside the ring is `besideIfCrowded`. */
+const MAX_UNCROWDED_SERVERS = 6
+/** The ellipse is at most this many times as high as it is wide. */
+const MAX_VERTICAL_STRETCH = 1.2
+/** If the pane allows, the ellipse is at least this many times as wide as it is high. */
+const MIN_HORIZONTAL_STRETCH = 1.15
+/** If the pane allows, each of two servers is this far from the middle. */
+const PAIR_RADIUS_X_EM = 16
+/** A ring of up to this many servers is small. */
+const MAX_SMALL_RING_SERVERS = 5
+/** If the pane allows, the horizontal radius of a small ring is at least this. */
+const SMALL_RING_RADIUS_X_EM = 15
+/** A larger ring asks for this much horizontal radius for each server instead. */
+const RADIUS_X_PER_SERVER_EM = 2.6
 
-function placeServers(count: number, pane: PaneSize, radius: number, em: number): Point[] {
-  const servers = placeOnEllipse(count, pane, radius, em)
+function placeServers(count: number, pane: PaneSize, radius: number, fontSize: number): Point[] {
+  const servers = placeOnEllipse(count, pane, radius, fontSize)
   return pane.chips ? moveClearOfChips(servers, radius, getChipsBox(pane, pane.chips)) : servers
 }
 
 /** Places the servers clockwise from S1, leaving space for a leader's crown above and a label below. */
-function placeOnEllipse(count: number, { width, height }: Size, radius: number, em: number): Point[] {
-  const belowEm = height > TALL_PANE_EM * em ? LABEL_SPACE_EM.belowIfTall : LABEL_SPACE_EM.below
-  const besideEm = count > 6 ? LABEL_SPACE_EM.besideIfCrowded : LABEL_SPACE_EM.beside
+function placeOnEllipse(count: number, { width, height }: Size, radius: number, fontSize: number): Point[] {
+  const belowEm = height > TALL_PANE_EM * fontSize ? LABEL_SPACE_EM.belowIfTall : LABEL_SPACE_EM.below
+  const besideEm = count > MAX_UNCROWDED_SERVERS ? LABEL_SPACE_EM.besideIfCrowded : LABEL_SPACE_EM.beside
   const top = CROWN_RADII.top * radius + EDGE_MARGIN_PX.top
-  const bottom = getOuterRadius(radius) + belowEm * em + EDGE_MARGIN_PX.bottom
+  const bottom = getOuterRadius(radius) + belowEm * fontSize + EDGE_MARGIN_PX.bottom
   const freeHeight = Math.max(0, height - top - bottom)
-  const freeRadiusX = Math.max(0, width / 2 - getOuterRadius(radius) - besideEm * em)
+  const freeRadiusX = Math.max(0, width / 2 - getOuterRadius(radius) - besideEm * fontSize)
   if (count === 1) return [placeOnLongAxis({ width, height }, LONE_SERVER_PLACE)]
   if (count === 2)
     return [-1, 1].map((side) => ({
-      x: width / 2 + side * Math.min(freeRadiusX, RADIUS_X_EM.pair * em),
+      x: width / 2 + side * Math.min(freeRadiusX, PAIR_RADIUS_X_EM * fontSize),
       y: top + freeHeight / 2,
     }))
   const unitCircle = Array.from({ length: count }, (_, i) => {
     const angle = (2 * Math.PI * i) / count
     return { x: Math.sin(angle), y: -Math.cos(angle) }
   })
-  // An odd-sized ring has no server at the very bottom or sides, so it can use a larger radius.
-  const unitHeight = 1 + Math.max(...unitCircle.map(({ y }) => y))
-  const maxRadiusX = freeRadiusX / Math.max(...unitCircle.map(({ x }) => x))
-  const radiusY = Math.min(freeHeight / unitHeight, ELLIPSE_STRETCH.maxVertical * maxRadiusX)
-  // The ellipse of three servers may be a circle.
-  const stretch = count === 3 ? 1 : ELLIPSE_STRETCH.minHorizontal
-  const wantedEm = count > 5 ? RADIUS_X_EM.perServer * count : RADIUS_X_EM.upToFive
-  const radiusX = Math.min(maxRadiusX, Math.max(stretch * radiusY, wantedEm * em))
-  const centerY = top + (freeHeight - unitHeight * radiusY) / 2 + radiusY
+
+  // Fit the servers into the free space, rather than the whole ellipse. An odd-sized ring has no server at the very
+  // bottom or sides, so it can use a larger radius. S1 is at the top, where y is −1.
+  const lowestY = Math.max(...unitCircle.map(({ y }) => y))
+  const rightmostX = Math.max(...unitCircle.map(({ x }) => x))
+  const heightInRadii = 1 + lowestY
+  const maxRadiusX = freeRadiusX / rightmostX
+  const radiusY = Math.min(freeHeight / heightInRadii, MAX_VERTICAL_STRETCH * maxRadiusX)
+
+  // Widen the ellipse to the wanted radius, if the pane allows. That of a triangle may remain a circle.
+  const isTriangle = count === 3
+  const minStretch = isTriangle ? 1 : MIN_HORIZONTAL_STRETCH
+  const wantedEm = count > MAX_SMALL_RING_SERVERS ? RADIUS_X_PER_SERVER_EM * count : SMALL_RING_RADIUS_X_EM
+  const wantedRadiusX = Math.max(minStretch * radiusY, wantedEm * fontSize)
+  const radiusX = Math.min(maxRadiusX, wantedRadiusX)
+
+  const spareHeight = freeHeight - heightInRadii * radiusY
+  const centerY = top + spareHeight / 2 + radiusY
   return unitCircle.map(({ x, y }) => ({ x: width / 2 + radiusX * x, y: centerY + radiusY * y }))
 }
 
@@ -256,6 +279,7 @@ const LONE_SERVER_PLACE = 0.7
 const placeOnLongAxis = ({ width, height }: Size, place: number): Point =>
   width > height ? { x: place * width, y: height / 2 } : { x: width / 2, y: place * height }
 
+/** Returns the least distance between neighbors. `cornerAt` wraps around from the last server to the first. */
 const getShortestLink = (servers: readonly Point[]): number =>
   servers.length < 2
     ? Infinity
@@ -263,12 +287,15 @@ const getShortestLink = (servers: readonly Point[]): number =>
 
 const ROOMY_AREA_SQUARE_EM = 1400
 
-/** Whether the ring is large enough, for its text, to show more message labels and decisions at once. */
+/** Whether the pane is large compared with its font size. A roomy ring shows more labels and cards at once. */
 export const isRoomy = ({ width, height, fontSize }: RingLayout): boolean =>
   width * height > ROOMY_AREA_SQUARE_EM * fontSize ** 2
 
 /** Returns the size of a client's box that holds only its name. */
-export const getSmallClientSize = (em: number): Size => ({ width: 2.6 * em, height: 1.9 * em })
+export const getSmallClientSize = (fontSize: number): Size => ({
+  width: 2.6 * fontSize,
+  height: 1.9 * fontSize,
+})
 
 /** The margin between a client and the pane's edges is `ratio` times the pane's height, up to `maxPx`. */
 const CLIENT_MARGIN = { maxPx: 12, ratio: 0.02 } as const
@@ -276,8 +303,10 @@ const CLIENT_MARGIN = { maxPx: 12, ratio: 0.02 } as const
 /** The sizes of a client's box that also holds a line of status, in ems. */
 export const CLIENT_EM = { wide: 10, narrow: 8, height: 3.3 } as const
 
-/** The space between a client and a server, and what a client with a status needs in addition. */
-const CLIENT_CLEARANCE = { radii: 0.4, statusEm: 2 } as const
+/** The least space between a client's box and a server. */
+const CLIENT_CLEARANCE_RADII = 0.4
+/** A client's box that has a second line, for its status, stays this much farther from the servers. */
+const STATUS_CLEARANCE_EM = 2
 
 /** Corners of the pane, as fractions of its width and height. */
 const TOP_LEFT = { x: 0, y: 0 }
@@ -288,12 +317,17 @@ const BOTTOM_RIGHT = { x: 1, y: 1 }
  * Puts C1 in the top left corner and C2 in a bottom one, because the top right belongs to the status chips. With a
  * lone server, C1 faces it instead. Each gets the largest box that is clear of the servers, or else the smallest.
  */
-function placeClients(servers: readonly Point[], radius: number, em: number, pane: Size): CenteredBox[] {
+function placeClients(
+  servers: readonly Point[],
+  radius: number,
+  fontSize: number,
+  pane: Size,
+): CenteredBox[] {
   const margin = Math.min(CLIENT_MARGIN.maxPx, CLIENT_MARGIN.ratio * pane.height)
-  const smallSize = getSmallClientSize(em)
+  const smallSize = getSmallClientSize(fontSize)
   const sizes = [
-    { width: CLIENT_EM.wide * em, height: CLIENT_EM.height * em },
-    { width: CLIENT_EM.narrow * em, height: CLIENT_EM.height * em },
+    { width: CLIENT_EM.wide * fontSize, height: CLIENT_EM.height * fontSize },
+    { width: CLIENT_EM.narrow * fontSize, height: CLIENT_EM.height * fontSize },
     smallSize,
   ]
   const inCorner = (size: Size, corner: Point): CenteredBox => ({
@@ -302,9 +336,10 @@ function placeClients(servers: readonly Point[], radius: number, em: number, pan
     y: lerp(margin + size.height / 2, pane.height - margin - size.height / 2, corner.y),
   })
   const isClearOfServers = (client: CenteredBox) => {
+    // `client` gives both the center and the size. A `Box` is given by its top left corner instead.
     const box = boxAround(client, client)
     const hasStatus = client.height > smallSize.height
-    const clearance = CLIENT_CLEARANCE.radii * radius + (hasStatus ? CLIENT_CLEARANCE.statusEm * em : 0)
+    const clearance = CLIENT_CLEARANCE_RADII * radius + (hasStatus ? STATUS_CLEARANCE_EM * fontSize : 0)
     return servers.every((center) => {
       const crownTop = { x: center.x, y: getCrownBox(center, radius).y }
       return distanceToBox(center, box) - radius > clearance && distanceToBox(crownTop, box) > clearance

@@ -18,7 +18,7 @@ import {
 } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { overlapArea } from './free-space.ts'
-import { getCrownBox, getOuterRadius } from './glyph-metrics.ts'
+import { type CenteredBox, getCrownBox, getOuterRadius } from './glyph-metrics.ts'
 import {
   areSeparated,
   findSideOf,
@@ -61,11 +61,14 @@ export function listSpots(
   return spots
 }
 
-/** What it costs a tally to lie across a link of its server. This outweighs the cost of using a shorter label. */
+/** The cost of each link that a tally lies across. Shortening a label, in `label-space.ts`, costs less. */
 const TALLY_CROSSING_COST = 10
-
-/** What it costs to cover a reserved box, and to be one radius away from the label's home or from its node. */
-const RANKING_COST = { covering: 6, fromHome: 3, fromNode: 5 } as const
+/** The cost of fully covering a reserved box: the home of another label, or the corner with the status chips. */
+const RESERVED_OVERLAP_COST = 6
+/** The cost of a label's distance from its home, per radius of a server's disc. */
+const HOME_DISTANCE_COST = 3
+/** The cost of the gap between a label that has a home and its server, per radius of a server's disc. */
+const SERVER_DISTANCE_COST = 5
 
 function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPurpose): Spot[] {
   const homes = getStatusHomes(layout)
@@ -81,11 +84,11 @@ function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPu
   const getPositionCost = ({ box, gap, cost }: Spot) => {
     if (home === undefined) return cost
     const distanceFromHome = distanceBetween(centerOf(box), centerOf(home))
-    return (RANKING_COST.fromHome * distanceFromHome + RANKING_COST.fromNode * gap) / layout.radius
+    return (HOME_DISTANCE_COST * distanceFromHome + SERVER_DISTANCE_COST * gap) / layout.radius
   }
   return listFreeSpots(layout, node, size)
     .map((spot) => {
-      const coveringCost = RANKING_COST.covering * sumCoveredShares(spot.box, reserved)
+      const coveringCost = RESERVED_OVERLAP_COST * sumOverlapPenalties(spot.box, reserved)
       const crossingCost = TALLY_CROSSING_COST * countCrossings(linksToAvoid, spot.box)
       return { ...spot, cost: coveringCost + crossingCost + getPositionCost(spot) }
     })
@@ -95,10 +98,12 @@ function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPu
 /** A home's size, in ems. */
 const HOME_EM = { width: 6.4, height: 1.6 } as const
 
-/** What it costs a home to be one radius away from the place below its server, and to cover another home. */
-const HOME_COST = { fromBelow: 0.5, covering: 9 } as const
+/** The cost of a home's distance from its ideal place, per radius of a server's disc. */
+const IDEAL_DISTANCE_COST = 0.5
+/** The cost of a home that fully covers another home, or the label of one side of a network partition. */
+const HOME_OVERLAP_COST = 9
 
-/** The ideal center of a home, relative to the center of its server. */
+/** The ideal center of a home is below the center of its server, and a pixel to the right. */
 const IDEAL_HOME_OFFSET = { rightPx: 1, downRadii: 1.5 } as const
 
 /** Returns each server's home, indexed by ID − 1. It is below the server, unless messages pass there. */
@@ -113,8 +118,8 @@ export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box
     for (const { box, cost } of listFreeSpots(layout, i + 1, size)) {
       const total =
         cost +
-        (HOME_COST.fromBelow * distanceBetween(centerOf(box), below)) / radius +
-        HOME_COST.covering * sumCoveredShares(box, [...homes, ...listSideLabelBoxes(layout)])
+        (IDEAL_DISTANCE_COST * distanceBetween(centerOf(box), below)) / radius +
+        HOME_OVERLAP_COST * sumOverlapPenalties(box, [...homes, ...listSideLabelBoxes(layout)])
       if (total >= lowestCost) continue
       best = box
       lowestCost = total
@@ -135,7 +140,7 @@ export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
   height: CHIP_CORNER_EM.height * fontSize,
 })
 
-/** The size of the short form of a side's label, in ems. */
+/** A network partition divides the servers into *sides*, each with a label. This is the size of its short form. */
 const SIDE_LABEL_EM = { width: 7, height: 1.9 } as const
 
 /** The label of a partition's side is centered on the side's lower edge. */
@@ -159,8 +164,12 @@ const DIRECTIONS = Array.from({ length: 32 }, (_, i) => {
   return { x: Math.sin(angle), y: Math.cos(angle) }
 })
 const GAPS_EM = [0.3, 1.7]
-/** What it costs a spot to be far from its node, to be about as near to another server, and to be near a link. */
-const SPOT_COST = { perEmOfGap: 0.5, ifAmbiguous: 3, perCrossing: 0.8 } as const
+/** The cost of the gap between a spot and its node, per em. */
+const GAP_COST = 0.5
+/** The cost of a spot that is about as near to another server as to its own node. */
+const AMBIGUITY_COST = 3
+/** The cost of each link that passes through or near a spot. */
+const CROSSING_COST = 0.8
 /** A spot is ambiguous unless it is at least this much nearer to its own node than to every other server. */
 const AMBIGUITY_MARGIN_PX = 4
 /** How far a message reaches to each side of its link. */
@@ -169,6 +178,7 @@ const MESSAGE_REACH_EM = 1.2
 /** Tries boxes all around a node. They cost more the farther away they are, and the more links they are near. */
 function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
   const { servers, fontSize, radius } = layout
+  // A leader is drawn with a crown above its disc. That space stays free above every server.
   const crowns = servers.map((at) => getCrownBox(at, radius))
   const links = servers.flatMap((a, i) => servers.slice(i + 1).map((b) => ({ a, b })))
   const bounds = getLabelBounds(layout, node)
@@ -189,9 +199,7 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
       const crossings =
         countCrossings(links, box) + countCrossings(links, inflate(box, MESSAGE_REACH_EM * fontSize))
       const cost =
-        (SPOT_COST.perEmOfGap * gap) / fontSize +
-        (isAmbiguous ? SPOT_COST.ifAmbiguous : 0) +
-        SPOT_COST.perCrossing * crossings
+        (GAP_COST * gap) / fontSize + (isAmbiguous ? AMBIGUITY_COST : 0) + CROSSING_COST * crossings
       spots.push({ box, gap, cost })
     }
   return spots
@@ -205,8 +213,12 @@ function moveOut(layout: RingLayout, node: number, size: Size, direction: Point,
   const { width, height } = size
   let distance = Math.min(width, height) / 2
   // Moving by the gap that is still missing never overshoots, so repeating that converges.
-  for (let missingGap = Infinity; missingGap > GAP_TOLERANCE_PX; distance += missingGap)
-    missingGap = gap - distanceToNode(layout, node, boxAround(moveBy(center, direction, distance), size))
+  let missingGap: number
+  do {
+    const box = boxAround(moveBy(center, direction, distance), size)
+    missingGap = gap - distanceToNode(layout, node, box)
+    distance += missingGap
+  } while (missingGap > GAP_TOLERANCE_PX)
   return boxAround(moveBy(center, direction, distance), size)
 }
 
@@ -243,14 +255,15 @@ export function distanceToNode(layout: RingLayout, node: number, box: Box): numb
 export function isClearOfLayout(layout: RingLayout, box: Box): boolean {
   const { servers, sites, latencyLabels, width, height } = layout
   const radius = getOuterRadius(layout.radius)
+  const coversLabel = (label: CenteredBox) => boxesOverlap(box, toCornerBox(label))
   return (
     box.x >= 0 &&
     box.y >= 0 &&
     box.x + box.width <= width &&
     box.y + box.height <= height &&
     servers.every((at) => distanceToBox(at, box) >= radius) &&
-    !sites.some(({ label }) => boxesOverlap(box, boxAround(label, label))) &&
-    !latencyLabels.some((label) => boxesOverlap(box, boxAround(label, label)))
+    !sites.some(({ label }) => coversLabel(label)) &&
+    !latencyLabels.some(coversLabel)
   )
 }
 
@@ -274,20 +287,23 @@ export function countCrossings(segments: readonly { a: Point; b: Point }[], box:
   return count
 }
 
-const OVERLAP_SHARE = { min: 0.3, byArea: 0.7 } as const
+/** The penalty for an overlap, however small. */
+const BASE_OVERLAP_PENALTY = 0.3
+/** The further penalty if the smaller box is fully covered. A partial overlap adds its share of this. */
+const AREA_OVERLAP_PENALTY = 0.7
 
-/**
- * Returns how badly a box overlaps the others. Each overlap adds between `OVERLAP_SHARE.min` and 1, depending on the
- * share of the smaller box that is covered.
- */
-function sumCoveredShares(box: Box, others: readonly Box[]): number {
+/** Returns how badly a box overlaps the others. Each overlap adds at most 1. */
+function sumOverlapPenalties(box: Box, others: readonly Box[]): number {
   let sum = 0
   for (const other of others) {
     if (!boxesOverlap(box, other)) continue
-    const area = overlapArea({ ...box, ...centerOf(box) }, { ...other, ...centerOf(other) })
-    sum +=
-      OVERLAP_SHARE.min +
-      (OVERLAP_SHARE.byArea * area) / Math.min(box.width * box.height, other.width * other.height)
+    const coveredArea = overlapArea(toCenteredBox(box), toCenteredBox(other))
+    const smallerArea = Math.min(box.width * box.height, other.width * other.height)
+    sum += BASE_OVERLAP_PENALTY + (AREA_OVERLAP_PENALTY * coveredArea) / smallerArea
   }
   return sum
 }
+
+// The `x` and `y` of a `Box` are its top left corner. Those of a `CenteredBox` are its center.
+const toCenteredBox = (box: Box): CenteredBox => ({ ...box, ...centerOf(box) })
+const toCornerBox = (box: CenteredBox): Box => boxAround(box, box)
