@@ -21,13 +21,13 @@ const NO_MATCH = 0
 
 /**
  * Returns the text of a PO file that lists exactly the messages in `uses`, with the translations and translator
- * comments of the `previous` text. Pass an empty string to start a new catalog.
+ * comments of `oldText`. Pass an empty string to start a new catalog.
  *
  * A reworded message keeps its translation, with the `fuzzy` flag and the English that it was translated from.
  * Any other translation that is no longer used is kept as an obsolete (`#~`) entry, in case its message comes back.
  */
-export function mergeCatalog(locale: string, previous: string, uses: readonly MessageUse[]): string {
-  const old = po.parse(previous)
+export function mergeCatalog(locale: string, oldText: string, uses: readonly MessageUse[]): string {
+  const old = po.parse(oldText)
   const oldEntries = listEntries(old.translations)
   const oldObsoleteEntries = listEntries(old.obsolete ?? {})
   const oldByKey = new Map([...oldObsoleteEntries, ...oldEntries].map((entry) => [keyOf(entry), entry]))
@@ -37,9 +37,14 @@ export function mergeCatalog(locale: string, previous: string, uses: readonly Me
     !currentKeys.has(keyOf(entry)) && isTranslated(entry)
   const reworded = matchRewordings(current, oldEntries, (entry) => !oldByKey.has(keyOf(entry)))
 
+  /** Returns the entry that supplies a message's translation. A new message supplies its own, which is empty. */
+  const findTranslation = (entry: GetTextTranslation): GetTextTranslation => {
+    const oldWording = reworded.get(entry)
+    if (oldWording !== undefined) return markForReview(oldWording)
+    return oldByKey.get(keyOf(entry)) ?? entry
+  }
   const merged = current.map((entry) => {
-    const earlier = reworded.get(entry)
-    const { msgstr, comments } = earlier ? markForReview(earlier) : (oldByKey.get(keyOf(entry)) ?? entry)
+    const { msgstr, comments } = findTranslation(entry)
     return { ...entry, msgstr, comments: { ...comments, ...entry.comments } }
   })
   const carriedOver = new Set(reworded.values())
@@ -77,9 +82,8 @@ interface Change {
   readonly entry: GetTextTranslation
   readonly file: string
   /**
-   * Where in the file the change is: the last unchanged message before it, and its position (such as 0 of 2) among the
-   * changes that follow that message. If A, B, C becomes A, X, C, then the removal of B and the addition of X have the
-   * same place. If it becomes A, X, Y, C, they do not.
+   * Identifies where in the file the change is. For example, if the messages A, B, C become A, X, C, then B and X have
+   * the same place: “after A, change 0 of 1”. If they become A, X, Y, C, then X is “0 of 2”, so its place is not B's.
    */
   readonly place: string
 }
@@ -111,18 +115,17 @@ function matchRewordings(
 /** Scores how likely it is that the added message is a rewording of the removed one. Higher is likelier. */
 function scoreRewording(added: Change, removed: Change): number {
   const message = added.entry.msgid
-  const earlier = removed.entry.msgid
-  const similarity = similarityOf(message, earlier)
+  const oldMessage = removed.entry.msgid
+  const similarity = similarityOf(message, oldMessage)
   if (added.file !== removed.file) return similarity >= MIN_SIMILARITY.otherFile ? similarity : NO_MATCH
   // However much its words changed, a message with the same place and placeholders is probably the same one.
-  const hasSamePlaceholders = dequal(listPlaceholders(message), listPlaceholders(earlier))
+  const hasSamePlaceholders = dequal(listPlaceholders(message), listPlaceholders(oldMessage))
   if (hasSamePlaceholders && added.place === removed.place) return SAME_PLACE_BONUS + similarity
-  // The catalog lists a message among those of the first file that uses it, so its place in any other file is unknown.
-  // In that case, equal placeholders are enough.
+  if (similarity >= MIN_SIMILARITY.sameFile) return similarity
+  // Places come from the order of the catalog's entries. A message that several files use is sorted with the first of
+  // them, so its place in the others is unknown. In that case, equal placeholders are enough.
   const isPlaceUnknown = filesOf(removed.entry)[0] !== removed.file
-  return similarity >= MIN_SIMILARITY.sameFile || (hasSamePlaceholders && isPlaceUnknown)
-    ? similarity
-    : NO_MATCH
+  return hasSamePlaceholders && isPlaceUnknown ? similarity : NO_MATCH
 }
 
 /** Returns each pair of a message and a file that uses it, if the pair is in `entries` but not in `others`. */
@@ -132,15 +135,19 @@ function listChanges(
 ): Change[] {
   const otherFiles = new Map(others.map((entry) => [keyOf(entry), filesOf(entry)]))
   const lastUnchangedKeyByFile = new Map<string, string>()
-  const changes: Change[] = []
+  const changes: { entry: GetTextTranslation; file: string; anchor: string }[] = []
   for (const entry of entries)
     for (const file of filesOf(entry)) {
       if (otherFiles.get(keyOf(entry))?.includes(file)) lastUnchangedKeyByFile.set(file, keyOf(entry))
-      else changes.push({ entry, file, place: `${file} ${lastUnchangedKeyByFile.get(file)}` })
+      else changes.push({ entry, file, anchor: `${file} ${lastUnchangedKeyByFile.get(file)}` })
     }
-  // Number the consecutive changes that follow the same unchanged message.
-  return [...group(changes, ({ place }) => place).values()].flatMap((consecutive) =>
-    consecutive.map((change, i) => ({ ...change, place: `${change.place} ${i} of ${consecutive.length}` })),
+  // A change's anchor is its file and the last unchanged message before it. Number the changes that share an anchor.
+  return [...group(changes, ({ anchor }) => anchor).values()].flatMap((consecutive) =>
+    consecutive.map(({ entry, file, anchor }, i) => ({
+      entry,
+      file,
+      place: `${anchor} ${i} of ${consecutive.length}`,
+    })),
   )
 }
 

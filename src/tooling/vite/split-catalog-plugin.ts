@@ -1,8 +1,8 @@
-// Splits each language's catalog of translations along the chunks, so that a page downloads only the translations of
-// the code that it loads. A message is looked up by its English text, so a chunk can need a translation only if it
-// contains that text as a string literal.
+// Splits each language's catalog of translations into one file per JavaScript chunk, so that a page downloads only the
+// translations of the code that it loads. A message is looked up by its English text, so a chunk can need a translation
+// only if it contains that text as a string literal.
 //
-// The build of a catalog then consists of:
+// For each language, the build emits:
 // - a main file, with the messages that are needed at startup and a table of the further files that each chunk needs;
 // - one further file for each chunk that has other messages.
 // Every `import()` of a chunk is rewritten to download that chunk's files first.
@@ -13,7 +13,7 @@ import type { Plugin, Rolldown } from 'vite'
 import { listStartupChunks, withStaticImports } from './chunks.ts'
 import { WORKER_CONSTRUCTOR } from './script-plugins.ts'
 
-/** Translations by key. A key is the English text, after any context and `CONTEXT_SEPARATOR`. */
+/** Translations by key. A key is either `English text` or `context + CONTEXT_SEPARATOR + English text`. */
 type Messages = Record<string, string>
 /** The chunks of a build, by file name. */
 type Chunks = Record<string, Rolldown.RenderedChunk>
@@ -21,8 +21,8 @@ type Chunks = Record<string, Rolldown.RenderedChunk>
 const CONTEXT_SEPARATOR = '\u0004'
 
 /**
- * The modules with English text that gets copied into links and saved scenarios, such as a built-in scenario's name.
- * Any page may have to translate that text, so its messages go in the main file. See stored-text.ts.
+ * Matches the modules with *stored text*: English that gets copied into links and saved scenarios, such as a built-in
+ * scenario's name. Any page may have to translate it, so its messages go in the main file. See stored-text.ts.
  */
 const STORED_TEXT_MODULE = /\/(site-presets|library\.compiled)\.ts$/
 
@@ -30,8 +30,8 @@ const STORED_TEXT_MODULE = /\/(site-presets|library\.compiled)\.ts$/
 const workerStrings = new Map<string, string[]>()
 
 /**
- * Records the strings of a worker, and belongs in the builds of workers. A worker gets its translations from the page,
- * so `splitCatalogPlugin` counts its strings as part of the chunk that starts it.
+ * Records each worker's string literals. Add this plugin to Vite's `worker.plugins`. A worker gets its translations
+ * from the page, so `splitCatalogPlugin` counts its strings as part of the chunk that starts it.
  */
 export const workerStringsPlugin = (): Plugin => ({
   name: 'whitewater-worker-strings',
@@ -82,7 +82,8 @@ export function splitCatalogPlugin(): Plugin {
       order: 'pre',
       filter: { id: { exclude: /\/node_modules\// }, code: 'new Worker(' },
       handler(code, id) {
-        if (code.replace(WORKER_CONSTRUCTOR, '').includes('new Worker('))
+        const codeWithoutRecognizedWorkers = code.replace(WORKER_CONSTRUCTOR, '')
+        if (codeWithoutRecognizedWorkers.includes('new Worker('))
           this.error(`${id} must start its worker in the form that WORKER_CONSTRUCTOR matches`)
         const paths = [...code.matchAll(WORKER_CONSTRUCTOR)].map(([, path = '']) => path)
         workersByModule.set(
@@ -97,8 +98,11 @@ export function splitCatalogPlugin(): Plugin {
       const catalog: Messages = this.getModuleInfo(id)?.meta['messages']
       const mainMessages = pickMainMessages(catalog, chunks)
       const isNotInMainFile = (key: string) => !Object.hasOwn(mainMessages, key)
+      const codeChunks = Object.values(chunks).filter((chunk) => !chunk.facadeModuleId?.endsWith('.po'))
+
+      // Emit a file for each chunk that needs further messages.
       const messageFileByChunk = new Map<string, string>()
-      for (const chunk of Object.values(chunks).filter((chunk) => !chunk.facadeModuleId?.endsWith('.po'))) {
+      for (const chunk of codeChunks) {
         const chunkMessages = pickMessages(catalog, getStrings(chunk), isNotInMainFile)
         if (Object.keys(chunkMessages).length === 0) continue
         const name = `${basename(id, '.po')}-${chunk.name}.js`
@@ -109,6 +113,8 @@ export function splitCatalogPlugin(): Plugin {
         })
         messageFileByChunk.set(chunk.fileName, `./${basename(this.getFileName(file))}`)
       }
+
+      // The catalog's own chunk becomes the main file.
       return `export const messages = ${JSON.stringify(mainMessages)}
 export const filesByChunk = ${JSON.stringify(buildFileTable(chunks, messageFileByChunk))}`
     },
@@ -163,12 +169,17 @@ const pickMessages = (
 ): Messages =>
   Object.fromEntries(
     Object.entries(catalog).filter(([key]) => {
-      // Drop the context, if the key has one.
-      const message = key.slice(key.indexOf(CONTEXT_SEPARATOR) + 1)
+      const message = removeContext(key)
       // A list, such as a lesson's keywords, is one message in the catalog, but an array of strings in the code.
       return isWanted(key) && (strings.has(message) || message.split(', ').every((item) => strings.has(item)))
     }),
   )
+
+/** Returns the English text of a key. */
+function removeContext(key: string): string {
+  if (!key.includes(CONTEXT_SEPARATOR)) return key
+  return key.slice(key.indexOf(CONTEXT_SEPARATOR) + CONTEXT_SEPARATOR.length)
+}
 
 /** Returns the string literals in a module's code after tree shaking. Packages have no messages, and are skipped. */
 function listStrings([id, { code }]: [string, Rolldown.RenderedModule]): string[] {

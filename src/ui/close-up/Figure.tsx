@@ -20,7 +20,10 @@ import type { FigureOptions } from './figures/figure.ts'
 import './close-up.css'
 
 interface Props {
-  /** The figures that are asked for. Only `roles` and `terms` can be drawn together. */
+  /**
+   * The figures to draw: `state-machines` (Figure 1), `roles` (4), `terms` (5) or `joint-consensus` (11). Only `roles`
+   * and `terms` can be drawn together.
+   */
   readonly ids: readonly FigureId[]
   /** The smallest font size in CSS pixels, for present mode. */
   readonly minFontSize?: number | undefined
@@ -35,15 +38,21 @@ export function Figure({ ids, minFontSize = MIN_FONT_SIZE_PX }: Props) {
   const size = useElementSize(box, { width: 640, height: 360 })
   const step = useCurrentStep()
   const targets = useShowsStep() ? step?.targets : undefined
+  // A picture's *subject* is the servers and log entries that it emphasizes.
   const highlighted = useMemo(() => (targets === undefined ? NO_SUBJECT : toSubject(targets)), [targets])
   const selected = useRunState(findSelectedServer)
   const isPaused = useRunState(({ playing }) => !playing)
-  const interaction = useRingInteraction(highlighted, false, false)
+  // Servers respond to clicks as they do on the ring outside a lesson.
+  const isLesson = false
+  const canPickSites = false
+  const interaction = useRingInteraction(highlighted, isLesson, canPickSites)
   const options = {
     ...size,
     minFontSize: Math.max(MIN_FONT_SIZE_PX, minFontSize),
     subject: selected === null ? highlighted : { ...highlighted, servers: [selected] },
+    // The details, such as terms or timers, that the lesson leaves out.
     omitted: useLessonState(getOmittedDetails),
+    // Saying which side of a partition has the majority could give away the answer to the lesson's question.
     hidesMajority: useLessonState(isAnswerWithheld),
   }
   return (
@@ -64,6 +73,7 @@ function AnimatedFigure({ ids, options, isPaused, interaction }: AnimatedFigureP
   const moment = usePlaybackMoment()
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
   if (moment === null) return null
+  // `transition` goes from 0 to 1 while the latest event is animated. In a still figure, animations skip to their end.
   const isLastEventFullyShown = moment.transition === 1
   const isStill = reducedMotion || (isPaused && isLastEventFullyShown)
   const scene = buildFigure(ids, { ...options, moment, isStill })

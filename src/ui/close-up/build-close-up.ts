@@ -1,5 +1,8 @@
 // Chooses and builds the shapes of a close-up: a picture, such as one message field by field, that a step (one page of
 // a lesson) shows in place of the ring of servers. The paper's figures are built by `buildFigure` instead.
+//
+// The `stages` close-up sets the logs of several steps side by side, like Figure 8. Each of those *stages* is named by
+// a letter: (a), (b), and so on.
 
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { isServer } from '#core/base/ids.ts'
@@ -50,7 +53,8 @@ export function buildCloseUp(
 
 /** Returns what has happened to a message by a moment of playback, which may lie before the message is sent. */
 function getMessageStatus(flight: InFlightMessage, moment: PlaybackMoment): MessageStatus {
-  const hasSendingEventRun = flight.cause < moment.frame.eventCount
+  const sendingEventIndex = flight.cause
+  const hasSendingEventRun = sendingEventIndex < moment.frame.eventCount
   if (!hasSendingEventRun) return 'unsent'
   const record = moment.messages.find(({ serial }) => serial === flight.serial)
   const isLost = record !== undefined && record.lost !== null && record.endsAt <= moment.now
@@ -60,7 +64,7 @@ function getMessageStatus(flight: InFlightMessage, moment: PlaybackMoment): Mess
 /** What a close-up needs to know about its step. */
 interface CloseUpSubject {
   readonly step: ScenarioStep
-  /** The run's state at the step, or `null` if the step has no run or lies too far into it. */
+  /** The run's state at the step, or `null` if the step has no run or replaying it would take too many events. */
   readonly replay: StepReplay | null
   /** In a story like Figure 8, the logs at the stages (a), (b), … that come before the step's own. */
   readonly earlierStages: readonly Stage[]
@@ -73,14 +77,18 @@ const findStageName = ({ targets }: ScenarioStep) => targets.find((target) => ta
 export function loadCloseUpSubject(steps: readonly LessonStep[], index: number): CloseUpSubject | null {
   const current = steps[index]
   if (current === undefined) return null
-  const replay = (step: LessonStep) => step.scene && replayToStep(step.scene, step)
+  const replay = (step: LessonStep) => {
+    const scenario = step.scene
+    return scenario && replayToStep(scenario, step)
+  }
   const currentStageName = findStageName(current)
-  // Several steps can show one stage. Its panel has the logs of the last of them.
+  // Stages are in alphabetical order.
+  const isEarlierStage = (name: string) => currentStageName !== undefined && name < currentStageName
+  // If several steps show the same stage, use the logs of the last one.
   const lastStepByStage = new Map<string, LessonStep>()
   for (const step of steps.slice(0, index)) {
     const name = findStageName(step)
-    if (name !== undefined && currentStageName !== undefined && name < currentStageName)
-      lastStepByStage.set(name, step)
+    if (name !== undefined && isEarlierStage(name)) lastStepByStage.set(name, step)
   }
   const earlierStages = [...lastStepByStage].map(([name, step]) => ({
     name,

@@ -1,6 +1,6 @@
 // Builds the clients in Figure 1 of the Raft paper. Each is a box with the status of its latest command, an arrow to
 // the server that it sent the command to, and the requests and replies in flight. Sizes are in pixels unless their name
-// says ems.
+// says ems. `progressOf` goes from 0 to 1 while a recorded change is being animated.
 
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -8,7 +8,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { ClientViewModel } from '#engine/protocol/protocol.ts'
 import { fitText, labelShape, textShape } from '../../cluster/logs/scene/shapes.ts'
-import { JUST_LEFT } from '../../cluster/logs/scene/timing.ts'
+import { JUST_LEFT as FADE_FRACTION } from '../../cluster/logs/scene/timing.ts'
 import {
   describeOperation,
   isOwnCommand,
@@ -37,8 +37,18 @@ import {
 /** The height of a client's box, and the distance between the centers of two boxes. */
 const BOX_EM = { height: 4.4, pitch: 5.2 } as const
 
-/** The text style for each color that a command's status can have. */
-const STATUS_STYLES = { granted: 'granted', warning: 'warning', refused: 'loss' } as const
+/** The space left and right of a box's text, taken together. */
+const TEXT_PADDING_EM = 0.4
+/** An arrow to a server: its thickness, the gap at its tip, and how far its curve is pulled out of the client's box. */
+const ARROW_EM = { width: 0.11, tipGap: 0.15, pull: 1.5 } as const
+/** The gap between a redirect's hint, such as “ask S2”, and the server's row. */
+const HINT_GAP_EM = 0.3
+const REQUEST_HEIGHT_EM = 2.2
+
+/** The text style of a refusal or a redirect. */
+const REFUSAL_STYLE = 'loss'
+/** The text style for each outcome of a command. */
+const OUTCOME_STYLES = { granted: 'granted', warning: 'warning', refused: REFUSAL_STYLE } as const
 const MAX_STATUS_LINES = 2
 
 /** Where the clients are: `x` is their left edge and `y` their middle. */
@@ -46,7 +56,7 @@ interface ClientsLayout extends Point {
   readonly width: number
   readonly fontSize: number
   /** The point at which requests reach each server's row, indexed by server ID − 1. */
-  readonly ports: readonly Point[]
+  readonly arrivalPoints: readonly Point[]
 }
 
 /** Lists the clients that have sent a command. If none has, lists the first client. */
@@ -85,8 +95,10 @@ function buildClient(options: FigureOptions, layout: ClientsLayout, placed: Plac
   const { moment, minFontSize } = options
   const { client, box, title } = placed
   const { fontSize } = layout
+  // `isOwnCommand` leaves out the requests that only open a session.
   const open = client.open.filter(isOwnCommand)
   const { shown: operation } = pickShownOperation(open, client.done.filter(isOwnCommand))
+  // `markIfStranded` makes a write that is unlikely to be answered read “no reply”.
   const status =
     operation &&
     describeOperation(
@@ -95,14 +107,16 @@ function buildClient(options: FigureOptions, layout: ClientsLayout, placed: Plac
       isStaleRead(moment.facts, client.id, operation),
     )
   const smallSize = smallFontSize(options, fontSize)
-  const maxWidth = box.width - 0.4 * fontSize
+  const maxWidth = box.width - TEXT_PADDING_EM * fontSize
   const fits = (lines: string[]) =>
     lines.length <= MAX_STATUS_LINES && lines.every((line) => estimateLabelWidth(line, smallSize) <= maxWidth)
   // The status comes in several wordings, longest first. Use the first that fits.
   const lines = status?.texts.map((text) => wrapText(text, smallSize, maxWidth)).find(fits) ?? []
   const { x, y } = centerOf(box)
   const top = y - (lines.length * LINE_HEIGHT_EM * smallSize) / 2
-  const style = typeof status?.color === 'string' ? STATUS_STYLES[status.color] : 'note'
+  // The color of a finished command's status names its outcome. A pending command has no color.
+  const outcome = status?.color
+  const style = typeof outcome === 'string' ? OUTCOME_STYLES[outcome] : 'note'
   const shapes = [
     ...(operation === undefined ? [] : buildRoutes(options, layout, placed, operation)),
     panelShape('box', box),
@@ -119,11 +133,14 @@ function buildClient(options: FigureOptions, layout: ClientsLayout, placed: Plac
 }
 
 /** Returns points along the curve from a client's box to a server. */
-function getRoute({ ports, fontSize }: ClientsLayout, box: Box, server: number): Point[] {
+function getRoute({ arrivalPoints, fontSize }: ClientsLayout, box: Box, server: number): Point[] {
   const start = { x: rightOf(box), y: centerOf(box).y }
-  const port = ports[server - 1] ?? start
-  const end = { ...port, x: port.x - 0.15 * fontSize }
-  return sampleCurve(start, { ...start, x: start.x + 1.5 * fontSize }, { ...end, x: start.x }, end)
+  const arrival = arrivalPoints[server - 1] ?? start
+  const end = { ...arrival, x: arrival.x - ARROW_EM.tipGap * fontSize }
+  // These Bézier control points make an S that is horizontal at both ends.
+  const startControl = { ...start, x: start.x + ARROW_EM.pull * fontSize }
+  const endControl = { ...end, x: start.x }
+  return sampleCurve(start, startControl, endControl, end)
 }
 
 /**
@@ -136,7 +153,7 @@ function buildRoutes(
   { client, box }: PlacedClient,
   operation: ClientOperation,
 ): FigureShape[] {
-  const { fontSize, ports } = layout
+  const { fontSize, arrivalPoints } = layout
   const facts = listFacts(options.moment, ['ClientSent', 'ClientRedirected'], operation.issuedIn).filter(
     ({ fact }) => fact.client === client.id,
   )
@@ -144,26 +161,27 @@ function buildRoutes(
   const previousSend = sends.at(-2)
   const latestSend = sends.at(-1)
   const arrow = (server: number, { isDashed = false } = {}) =>
-    lineShape(getRoute(layout, box, server), 0.11 * fontSize, {
+    lineShape(getRoute(layout, box, server), ARROW_EM.width * fontSize, {
       style: isDashed ? 'plain' : 'strong',
       isDashed,
     })
-  const progress = previousSend?.fact.server === operation.server ? 1 : progressOf(options, latestSend)
+  const isRetryToSameServer = previousSend?.fact.server === operation.server
+  const newArrowOpacity = isRetryToSameServer ? 1 : progressOf(options, latestSend)
   const shapes = [
-    ...fade(previousSend === undefined ? [] : [arrow(previousSend.fact.server)], 1 - progress),
-    ...fade([arrow(operation.server)], progress),
+    ...fade(previousSend === undefined ? [] : [arrow(previousSend.fact.server)], 1 - newArrowOpacity),
+    ...fade([arrow(operation.server)], newArrowOpacity),
   ]
   const redirect = facts.findLast(({ fact }) => fact.kind === 'ClientRedirected')
   if (redirect?.fact.kind !== 'ClientRedirected' || redirect.fact.server === operation.server) return shapes
   const { server, leader } = redirect.fact
-  const port = ports[server - 1] ?? box
+  const arrival = arrivalPoints[server - 1] ?? { x: box.x, y: box.y }
   const smallSize = smallFontSize(options, fontSize)
   // The hint goes below the tip of an arrow that comes from above, and vice versa, so that the two do not overlap.
-  const side = port.y > centerOf(box).y ? 1 : -1
+  const side = arrival.y > centerOf(box).y ? 1 : -1
   const hint = textShape(
     t('ask {server}', { server: formatServerName(leader) }),
-    { x: port.x - 0.3 * fontSize, y: port.y + side * smallSize, align: 'right' },
-    { fontSize: smallSize, style: 'loss' },
+    { x: arrival.x - HINT_GAP_EM * fontSize, y: arrival.y + side * smallSize, align: 'right' },
+    { fontSize: smallSize, style: REFUSAL_STYLE },
   )
   return [...fade([arrow(server, { isDashed: true }), hint], progressOf(options, redirect)), ...shapes]
 }
@@ -180,14 +198,17 @@ function buildMessages(
     const { message } = flight
     const progress = messageProgressFraction(flight, now)
     if (message.from !== client.id && message.to !== client.id) return []
-    // A message fades in over the first `JUST_LEFT` of its path, and a reply also fades out over the last. Without
-    // animation, a message is hidden while it would be fading in.
-    if (options.isStill && progress < JUST_LEFT) return []
+    // `isStill` means that animations are off. A message is then hidden while it would be fading in.
+    if (options.isStill && progress < FADE_FRACTION) return []
+    // A message fades in over the first `FADE_FRACTION` of its path. A reply also fades out over the last.
     const remaining = message.kind === 'ClientReply' ? 1 - progress : 1
-    const opacity = options.isStill ? 1 : Math.min(progress, remaining) / JUST_LEFT
+    const opacity = options.isStill ? 1 : Math.min(1, progress / FADE_FRACTION, remaining / FADE_FRACTION)
     if (message.kind === 'ClientRequest') {
       const label = formatCommand(message.command)
-      const size = { width: estimateLabelWidth(label, fontSize) + fontSize, height: 2.2 * fontSize }
+      const size = {
+        width: estimateLabelWidth(label, fontSize) + fontSize,
+        height: REQUEST_HEIGHT_EM * fontSize,
+      }
       const at = pointAlong(getRoute(layout, box, message.to), progress)
       // A request looks like a log entry. It is in no log yet, so its index and term are placeholders.
       return fade(

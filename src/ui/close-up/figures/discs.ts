@@ -1,5 +1,8 @@
 // The servers in the paper's figures. Each is a disc, as in the main ring diagram, and a leader wears a crown. This
 // file builds one disc, and arranges several of them in a box.
+//
+// `progressOf` goes from 0 to 1 while a change is being animated. `colorTermOf` returns the term whose color to use,
+// which is the same for all terms if the lesson omits them.
 
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -25,42 +28,50 @@ export interface Spot extends Point {
 export const MIN_RADIUS_EM = 0.85
 /** How far a crown reaches above its disc, in radii. */
 const CROWN_HEIGHT = 0.6
+/** The gap between a crown and the disc above it, in radii. */
+const CROWN_CLEARANCE = 0.1
 /** The vertical distance between two discs at which the lower one's crown just clears the upper one, in radii. */
-export const CROWNED_PITCH = 2.1 + CROWN_HEIGHT
+export const CROWNED_SPACING_RADII = 2 + CROWN_CLEARANCE + CROWN_HEIGHT
 /** The distance between the centers of two neighboring discs, in radii. */
 const PITCH = 2.4
 /** The font size of a server's name when its disc has no second line, in radii. */
 const NAME_SIZE = 0.75
+/** The radius within which a disc's text is laid out, and that text's smallest font size, both in radii. */
+const TEXT = { radius: 0.9, minFontSize: 0.38 } as const
 
 /** Whether a server is running, but cut links keep it from reaching a majority of its cluster. */
 export function isCutOff({ cuts }: Frame, { id, state, members }: ServerViewModel): boolean {
   const isCut = (peer: number) => cuts.some(([a, b]) => (a === id && b === peer) || (a === peer && b === id))
-  return state !== 'down' && members.voters.some(isCut) && !hasQuorum(members, (peer) => !isCut(peer))
+  const hasCutLinkToVoter = members.voters.some(isCut)
+  return state !== 'down' && hasCutLinkToVoter && !hasQuorum(members, (peer) => !isCut(peer))
 }
 
 /**
  * Builds a server's disc, without the details that the lesson omits.
- * @param isDetailed Whether to add the election timer and, if the disc is large enough, the term.
+ * @param detail A `detailed` disc also has the election timer and, if the disc is large enough, the term.
  */
 export function serverShape(
   options: FigureOptions,
   server: ServerViewModel,
   spot: Spot,
-  isDetailed = false,
+  detail: 'plain' | 'detailed' = 'plain',
 ): ServerShape {
   const { moment, omitted, minFontSize } = options
   const { frame, now } = moment
   const { radius } = spot
-  const labelSource = listServerLabelSources(frame)[server.id - 1] as ServerLabelSource
-  const disc = describeDisc(labelSource, frame, {
-    radius: 0.9 * radius,
-    minFontSize: Math.max(minFontSize, 0.38 * radius),
+  const isDetailed = detail === 'detailed'
+  // Start from the disc that the ring would draw, with its role, term and lines of text.
+  const serverWithMembership = listServerLabelSources(frame)[server.id - 1] as ServerLabelSource
+  const disc = describeDisc(serverWithMembership, frame, {
+    radius: TEXT.radius * radius,
+    minFontSize: Math.max(minFontSize, TEXT.minFontSize * radius),
   })
   const name = formatServerName(server.id)
   const fontSize = Math.max(minFontSize, NAME_SIZE * radius)
   const wantsTerm = isDetailed && !omitted.includes('terms')
   const fitsSecondLine = disc.lines.length > 1
   const hasTerm = wantsTerm && fitsSecondLine && disc.term > 0 && disc.state !== 'down'
+  // A lesson that omits the leader's crown hides all roles, so every server looks like a follower.
   const hasRole = !omitted.includes('crown')
   const timers = isDetailed && !omitted.includes('timers') ? listTimers(server, frame.settings, now) : []
   return {

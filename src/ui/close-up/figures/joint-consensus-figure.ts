@@ -34,8 +34,8 @@ import {
 
 const NAMES = { old: 'C_old', joint: 'C_old,new', new: 'C_new' } as const
 
-/** The width for which the font size is chosen. */
-const WIDTH_EM = 38
+/** The font shrinks to give the figure this width. At the smallest font, the figure narrows down to `MIN_WIDTH_EM`. */
+const PREFERRED_WIDTH_EM = 38
 const MIN_WIDTH_EM = 28
 /** The box around a set of servers. `line` is the height of its title and of its tally. `gap` is between two boxes. */
 const SET_EM = { line: 1.5, padding: 0.2, gap: 1 } as const
@@ -47,6 +47,10 @@ const MAX_STRETCH = 1.5
 const ROW_COUNT = 3
 /** The width of the configurations' names, left of their lines. */
 const NAME_WIDTH_EM = 5.2
+const LINE_WIDTH_EM = 0.22
+const MAX_RADIUS_EM = 1.4
+/** How far down its band each of these is centered, as a fraction. The tally is measured up from the bottom. */
+const CENTER_SHARE = { periodTitle: 0.55, axis: 0.45, setTitle: 0.6, tally: 0.58 } as const
 
 /** The stages of a change in order, each with its relative width in the chart. Time is not to scale. */
 const STAGE_WIDTHS = { old: 3, jointCreated: 2, jointCommitted: 0.7, newCreated: 2, newCommitted: 3 } as const
@@ -59,11 +63,11 @@ interface Change {
   readonly source: ServerViewModel
   /** The voters of C_old. */
   readonly old: readonly ServerId[]
-  /** The voters of C_new, or `null` if no change has begun. They are known while new servers still catch up. */
+  /** The voters of C_new, or `null` if no change has been requested. Set even before the change's first entry. */
   readonly next: readonly ServerId[] | null
-  /** The stages that have been reached, with the event that began each if it is on record. */
+  /** Has a key for each stage that has been reached. The value is when it began, or `undefined` if that is unknown. */
   readonly stages: ReadonlyMap<Stage, EventTime | undefined>
-  /** The leader that stepped down because C_new leaves it out. */
+  /** The leader that stepped down because C_new leaves it out, and when it did. */
   readonly removedLeader: (EventTime & { readonly server: ServerId }) | undefined
 }
 
@@ -90,8 +94,8 @@ function findChange(moment: PlaybackMoment): Change | null {
     return { source, old: members.voters, next: members.next, stages, removedLeader: undefined }
   }
 
-  // The server is in C_old. Either a change to the voters `target` has been requested and its entry is not appended
-  // yet, or no change of the voters is on record.
+  // The server is in C_old if no change of the voters is on record. It is also in C_old if it has been asked for a
+  // change, to the voters `target`, but has not appended the entry yet.
   const target = leaderState?.change?.target ?? null
   const previous = latestAppend?.fact.was
   const haveVotersChanged = previous !== undefined && !isSameServerSet(previous.voters, members.voters)
@@ -118,7 +122,9 @@ function findChange(moment: PlaybackMoment): Change | null {
 export function measureJointConsensusFigure({ moment, width, minFontSize }: FigureOptions): Size {
   const setWidth = (Math.max(MIN_WIDTH_EM, width / minFontSize) - 2 * MARGIN_EM - SET_EM.gap) / 2
   const discs = measureDiscRows(moment.frame.servers.length, setWidth - 2 * SET_EM.padding)
-  const stretch = (discs + 2 * (SET_EM.line + SET_EM.padding)) / BAND_EM.set
+  // A set needs space for its title, discs and tally. The chart's rows are scaled by the same factor as the sets.
+  const setHeight = discs + 2 * (SET_EM.line + SET_EM.padding)
+  const stretch = setHeight / BAND_EM.set
   return {
     width: MIN_WIDTH_EM,
     height: MARGIN_EM + BAND_EM.title + BAND_EM.axis + stretch * (ROW_COUNT * BAND_EM.row + BAND_EM.set),
@@ -131,7 +137,7 @@ export function buildJointConsensusFigure(options: FigureOptions): FigureScene {
   if (change === null) return { shapes: [], description: [] }
   const fixedEm = BAND_EM.title + BAND_EM.axis
   const stretchedEm = ROW_COUNT * BAND_EM.row + BAND_EM.set
-  const fontSize = fitFontSize(options, WIDTH_EM, fixedEm + stretchedEm)
+  const fontSize = fitFontSize(options, PREFERRED_WIDTH_EM, fixedEm + stretchedEm)
   const margin = MARGIN_EM * fontSize
   const stretch = clamp(((options.height - margin) / fontSize - fixedEm) / stretchedEm, 0, MAX_STRETCH)
   const chart = {
@@ -205,10 +211,11 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
     title: [Math.max(oldEnd, newStart), right],
   })
   const stepDown = removedLeader === undefined ? [] : buildStepDown(chart, removedLeader.server, newRow)
-  const axisY = area.y + area.height + 0.45 * BAND_EM.axis * fontSize
+  const axisY = area.y + area.height + CENTER_SHARE.axis * BAND_EM.axis * fontSize
   return [
     ...oldPeriod,
     ...fade(newPeriod, appearanceOf('newCreated')),
+    // C_old is committed from the start, so its line has no dashed part.
     ...buildLine(chart, NAMES.old, { row: 0, created: 'old', committed: 'old', end: oldEnd }),
     ...buildLine(chart, NAMES.joint, {
       row: 1,
@@ -227,7 +234,10 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
   ]
 }
 
-/** Builds a configuration's name and its line up to `end`, which is dashed until its entry is committed. */
+/**
+ * Builds a configuration's name and its line up to the x coordinate `end`. The line is dashed from the stage `created`
+ * to the stage `committed`, and solid from there. Builds nothing if `created` has not been reached.
+ */
 function buildLine(
   { area, fontSize, smallSize, appearanceOf, xOf, yOf }: Chart,
   name: string,
@@ -237,7 +247,7 @@ function buildLine(
   const segment = (from: number, to: number, isDashed: boolean) => {
     const points = [from, to].map((x) => ({ x, y }))
     return to > from
-      ? [lineShape(points, 0.22 * fontSize, { style: 'strong', hasHead: false, isDashed })]
+      ? [lineShape(points, LINE_WIDTH_EM * fontSize, { style: 'strong', hasHead: false, isDashed })]
       : []
   }
   const anchor = { x: xOf(created) - 0.4 * smallSize, y, align: 'right' } as const
@@ -264,7 +274,10 @@ function buildPeriod(
     t('{configuration} can decide alone', { configuration }),
     t('{configuration} alone', { configuration }),
   ]
-  const anchor = { x: (titleStart + titleEnd) / 2, y: area.y + 0.55 * BAND_EM.title * fontSize }
+  const anchor = {
+    x: (titleStart + titleEnd) / 2,
+    y: area.y + CENTER_SHARE.periodTitle * BAND_EM.title * fontSize,
+  }
   return [
     panelShape('band', { ...area, x: start, width: end - start }),
     ...fitText(texts, anchor, {
@@ -283,7 +296,7 @@ function buildStepDown(
   server: ServerId,
   row: number,
 ): FigureShape[] {
-  // The arrow is slightly to the right, so that it does not touch the line that ends below C_new's.
+  // Shift the arrow to the right, so that it does not touch the previous configuration's line, which ends here.
   const x = xOf('newCommitted') + 0.4 * smallSize
   const points = [yOf(0) + 0.5 * smallSize, yOf(row) + 0.3 * fontSize].map((y) => ({ x, y }))
   const left = x + 0.3 * smallSize
@@ -349,14 +362,14 @@ function buildSet(options: FigureOptions, { source }: Change, set: ServerSet): F
   const discArea = getDiscArea(set)
   const spots = packDiscs(members.length, discArea, {
     minRadius: MIN_RADIUS_EM * minFontSize,
-    maxRadius: 1.4 * fontSize,
+    maxRadius: MAX_RADIUS_EM * fontSize,
     hasCrowns: true,
   })
   const shapes: FigureShape[] = [
     panelShape(isNeeded ? 'group' : 'absent', box),
     ...fitText(
       [title, name],
-      { x: centerOf(box).x, y: box.y + 0.6 * lineHeight },
+      { x: centerOf(box).x, y: box.y + CENTER_SHARE.setTitle * lineHeight },
       {
         fontSize,
         minFontSize,
@@ -412,7 +425,7 @@ function buildTally(options: FigureOptions, set: ServerSet, tally: Tally, captio
   const gap = smallSize / 2
   const tallyWidth = measureTally(tally, fontSize).width
   const { x } = centerOf(box)
-  const y = box.y + box.height - 0.58 * (SET_EM.line * fontSize)
+  const y = box.y + box.height - CENTER_SHARE.tally * (SET_EM.line * fontSize)
   const maxWidth = getDiscArea(set).width - tallyWidth - smallSize
   const [text] = fitText(
     [caption],

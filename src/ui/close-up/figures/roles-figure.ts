@@ -23,7 +23,14 @@ import { formatServerIdRanges } from '../../cluster/selectors/members.ts'
 import { ROLE_TITLES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
 import { combineScenes, fitFontSize, MARGIN_EM } from '../scene/scene.ts'
-import { isCutOff, MIN_RADIUS_EM, measureDiscRows, packDiscs, type Spot, serverShape } from './discs.ts'
+import {
+  type Spot as DiscPosition,
+  isCutOff,
+  MIN_RADIUS_EM,
+  measureDiscRows,
+  packDiscs,
+  serverShape,
+} from './discs.ts'
 import { colorTermOf, type FigureOptions, type FigureScene, progressOf } from './figure.ts'
 import {
   type FigureShape,
@@ -56,7 +63,10 @@ const MIN_WIDTH_EM = 29
 const MAX_WIDTH_EM = 1.5 * WIDTH_EM
 /** The width that the resets need to fit on one line, in ems of their own font. */
 const ONE_LINE_RESETS_EM = 40
-/** The part of the figure's left half that the labels on either side of the tray need. */
+/**
+ * Above the boxes, the figure's left half holds the label “starts up”, the tray, and half of “times out again”. This is
+ * the width that it needs without the tray.
+ */
 const BESIDE_TRAY_EM = 12
 const BOX_PADDING_EM = 0.2
 /** The heights of the figure's parts. */
@@ -77,6 +87,27 @@ const BAND_EM = {
 /** The width of a box, as a share of the figure's. */
 const BOX_SHARE = 0.215
 const MAX_RADIUS_EM = 1.7
+/** The height of the middle of a role's name, as a share of `BAND_EM.title` from the top. */
+const TITLE_CENTER_SHARE = 0.58
+/** The font size of the arrows' labels and of the resets, relative to that of the roles' names. */
+const SMALL_FONT_SCALE = 0.8
+/** The gaps between the tray and the boxes below it, and between the tray and the arrow on its left. */
+const TRAY_GAP_EM = { below: 0.3, left: 0.2 } as const
+const ARROW_WIDTH_EM = { plain: 0.09, emphasized: 0.17 } as const
+/** The gap between a box and an arrow's end, between two opposite arrows, and above the arrow under the boxes. */
+const ARROW_GAP_EM = { atBox: 0.15, between: 1.1, underBoxes: 1.1 } as const
+/** The distance from a horizontal arrow to the middle of its label's nearest line, in ems of the label's font. */
+const LABEL_OFFSET_EM = { betweenBoxes: 0.95, underBoxes: 0.8 } as const
+/** The “starts up” arrow's distance from the boxes' left edge beyond its label's width, and that label's offsets. */
+const STARTS_UP_EM = { indent: 0.6, labelLeft: 0.5, labelUp: 0.9 } as const
+/** How far the label “times out again” is above the boxes. */
+const LOOP_LABEL_EM = 2.2
+/** The gap before the word “crashed”, in ems of its own font. */
+const CRASHED_GAP_EM = 0.4
+/** The widest that the text “cut off: S1” may be, in box widths. */
+const MAX_CUT_OFF_BOXES = 1.5
+/** The text style for a fault, such as “crashed”. */
+const FAULT_STYLE = 'loss'
 
 interface Layout {
   readonly options: FigureOptions
@@ -108,15 +139,13 @@ export function measureRolesFigure(options: FigureOptions): Size {
   const width = Math.max(MIN_WIDTH_EM, 2 * (BESIDE_TRAY_EM + trayWidth))
   const innerWidth = clamp(options.width / options.minFontSize, width, MAX_WIDTH_EM) - 2 * MARGIN_EM
   const discsHeight = measureDiscRows(servers.length, BOX_SHARE * innerWidth - 2 * BOX_PADDING_EM)
-  // The longest label is wrapped to the gap between two boxes. It starts halfway down, so the boxes must be about twice
-  // as high as the label.
+  // The longest label, on the arrow from candidate to follower, is wrapped to the gap between two boxes.
   const gapWidth = ((1 - ROLES.length * BOX_SHARE) * innerWidth) / 2
-  const labelLines = wrapText(labelArrow(options, 'yields'), 1, gapWidth - 2 * BOX_PADDING_EM)
-  const boxHeight = Math.max(
-    BAND_EM.fittedBox,
-    BAND_EM.title + discsHeight + BOX_PADDING_EM,
-    (2 * labelLines.length - 1) * LINE_HEIGHT_EM,
-  )
+  const fontSizeEm = 1
+  const labelLines = wrapText(labelArrow(options, 'yields'), fontSizeEm, gapWidth - 2 * BOX_PADDING_EM)
+  // That label starts halfway down the boxes, so they must be about twice as high as the label.
+  const heightForLabel = 2 * (labelLines.length - 0.5) * LINE_HEIGHT_EM
+  const boxHeight = Math.max(BAND_EM.fittedBox, BAND_EM.title + discsHeight + BOX_PADDING_EM, heightForLabel)
   return { width, height: MARGIN_EM + BAND_EM.top + boxHeight + BAND_EM.bottom }
 }
 
@@ -135,26 +164,30 @@ export function buildRolesFigure(options: FigureOptions, hasTermsBar = false): F
   )
   const previous = subjectTransitions.at(-2)
   const latest = subjectTransitions.at(-1)
+  // `after` is the record of the server's new status, so it also says when the transition happened.
   const progress = progressOf(options, latest?.after)
-  const spots = placeServers(layout, transitions)
+  const discs = placeServers(layout, transitions)
 
   // The emphasis cross-fades from the previous transition's arrows to the latest one's.
   const arrows = (Object.keys(layout.arrows) as Arrow[]).flatMap((arrow) => {
-    const before = previous?.arrows.includes(arrow) ? previous : undefined
-    const after = latest?.arrows.includes(arrow) ? latest : undefined
-    if (before === undefined && after === undefined) return buildArrow(layout, arrow, undefined)
+    const takenByPrevious = previous?.arrows.includes(arrow) ? previous : undefined
+    const takenByLatest = latest?.arrows.includes(arrow) ? latest : undefined
+    if (takenByPrevious === undefined && takenByLatest === undefined)
+      return buildArrow(layout, arrow, undefined)
     return [
-      ...fade(buildArrow(layout, arrow, before), 1 - progress),
-      ...fade(buildArrow(layout, arrow, after), progress),
+      ...fade(buildArrow(layout, arrow, takenByPrevious), 1 - progress),
+      ...fade(buildArrow(layout, arrow, takenByLatest), progress),
     ]
   })
   const diagram = {
     shapes: [
       ...ROLES.flatMap((role) => buildBox(layout, role)),
       ...arrows,
-      ...buildFaults(layout, spots),
+      ...buildFaults(layout, discs),
       ...fadeOutThenIn(buildResets(layout, previous), buildResets(layout, latest), progress),
-      ...servers.map((server) => serverShape(options, server, spots[server.id - 1] as Spot, true)),
+      ...servers.map((server) =>
+        serverShape(options, server, discs[server.id - 1] as DiscPosition, 'detailed'),
+      ),
     ],
     description: [
       ...describePlaces(servers),
@@ -167,62 +200,77 @@ export function buildRolesFigure(options: FigureOptions, hasTermsBar = false): F
   )
 }
 
-/** Whether the lesson allows the resets, which mention terms and the variable names of Figure 2. */
+/** Whether the resets may be shown. They mention Figure 2's variable names and terms, and a lesson can omit either. */
 const hasResets = ({ omitted }: FigureOptions) => !omitted.includes('names') && !omitted.includes('terms')
 
+/** Decides which optional parts fit. In a low pane, the resets are dropped first, and then the bar of terms. */
+function pickOptionalParts(options: FigureOptions, wantsTermsBar: boolean) {
+  const spareHeightEm = options.height / options.minFontSize - measureRolesFigure(options).height
+  const hasTermsBar = wantsTermsBar && spareHeightEm >= TERMS_BAR_EM + BAND_EM.aboveBar
+  const termsBarEm = hasTermsBar ? TERMS_BAR_EM + BAND_EM.aboveBar : 0
+  const showsResets = hasResets(options) && spareHeightEm >= termsBarEm + BAND_EM.resets + LINE_HEIGHT_EM
+  return { hasTermsBar, termsBarEm, showsResets }
+}
+
 function layOut(options: FigureOptions, wantsTermsBar: boolean): Layout {
-  // If the pane is not tall enough for everything, drop the resets first, and then the bar of terms.
-  const spareEm = options.height / options.minFontSize - measureRolesFigure(options).height
-  const hasTermsBar = wantsTermsBar && spareEm >= TERMS_BAR_EM + BAND_EM.aboveBar
-  const barEm = hasTermsBar ? TERMS_BAR_EM + BAND_EM.aboveBar : 0
-  const showsResets = hasResets(options) && spareEm >= barEm + BAND_EM.resets + LINE_HEIGHT_EM
-  const nonBoxHeightEm = BAND_EM.top + BAND_EM.bottom + barEm
-  const fontSize = fitFontSize(
-    options,
-    WIDTH_EM,
-    nonBoxHeightEm + BAND_EM.fittedBox + (showsResets ? BAND_EM.resets : 0),
-  )
-  const smallSize = Math.max(options.minFontSize, 0.8 * fontSize)
+  const { hasTermsBar, termsBarEm, showsResets } = pickOptionalParts(options, wantsTermsBar)
+  const arrowsAndBarEm = BAND_EM.top + BAND_EM.bottom + termsBarEm
+  const heightEm = arrowsAndBarEm + BAND_EM.fittedBox + (showsResets ? BAND_EM.resets : 0)
+  const fontSize = fitFontSize(options, WIDTH_EM, heightEm)
+  const smallSize = Math.max(options.minFontSize, SMALL_FONT_SCALE * fontSize)
+
+  // Center the figure horizontally.
   const margin = MARGIN_EM * fontSize
   const width = Math.min(options.width - 2 * margin, MAX_WIDTH_EM * fontSize)
   const left = (options.width - width) / 2
+
+  // The boxes get the height that the other parts leave.
   const secondLineHeight = width < ONE_LINE_RESETS_EM * smallSize ? LINE_HEIGHT_EM * smallSize : 0
   const resetsHeight = showsResets ? BAND_EM.resets * fontSize + secondLineHeight : 0
-  const nonBoxHeight = nonBoxHeightEm * fontSize + resetsHeight
-  const height = clamp(options.height - margin - nonBoxHeight, 0, BAND_EM.maxBox * fontSize)
-  const y = (options.height - nonBoxHeight - height) / 2 + BAND_EM.top * fontSize
+  const otherPartsHeight = arrowsAndBarEm * fontSize + resetsHeight
+  const boxHeight = clamp(options.height - margin - otherPartsHeight, 0, BAND_EM.maxBox * fontSize)
+  const boxTop = (options.height - otherPartsHeight - boxHeight) / 2 + BAND_EM.top * fontSize
+  const resetsTop = boxTop + boxHeight + BAND_EM.bottom * fontSize
 
-  const boxWidth = BOX_SHARE * width
-  const boxAt = (i: number): Box => ({ x: left + (i * (width - boxWidth)) / 2, y, width: boxWidth, height })
-  const boxes = { follower: boxAt(0), candidate: boxAt(1), leader: boxAt(2) }
+  const boxes = layOutBoxes({ x: left, y: boxTop, width, height: boxHeight })
   const arrows = layOutArrows(boxes, fontSize, smallSize)
-
-  // The tray lies between the tail of the “starts up” arrow and the label “times out again”.
-  const trayX = (arrows.startsUp.points[0] as Point).x + 0.2 * fontSize
-  const trayEnd =
-    centerOf(boxes.candidate).x - estimateLabelWidth(labelArrow(options, 'timesOutAgain'), smallSize) / 2
-  const below = y + height + BAND_EM.bottom * fontSize
   return {
     options,
     fontSize,
     smallSize,
     boxes,
     arrows,
-    tray: {
-      x: trayX,
-      y: y - BAND_EM.top * fontSize,
-      width: trayEnd - trayX,
-      height: (BAND_EM.top - 0.3) * fontSize,
-    },
-    resets: showsResets ? { x: left, y: below, width, height: resetsHeight } : null,
+    tray: layOutTray({ options, boxes, arrows, fontSize, smallSize }),
+    resets: showsResets ? { x: left, y: resetsTop, width, height: resetsHeight } : null,
     termsBar: hasTermsBar
       ? {
           x: left,
-          y: below + resetsHeight + BAND_EM.aboveBar * fontSize,
+          y: resetsTop + resetsHeight + BAND_EM.aboveBar * fontSize,
           width,
           height: TERMS_BAR_EM * fontSize,
         }
       : null,
+  }
+}
+
+/** Places the roles' boxes at the left, in the middle and at the right of an area. */
+function layOutBoxes({ x, y, width, height }: Box): Layout['boxes'] {
+  const boxWidth = BOX_SHARE * width
+  const boxAt = (i: number): Box => ({ x: x + (i * (width - boxWidth)) / 2, y, width: boxWidth, height })
+  return { follower: boxAt(0), candidate: boxAt(1), leader: boxAt(2) }
+}
+
+/** Places the tray above the boxes, between the tail of the “starts up” arrow and the label “times out again”. */
+function layOutTray(layout: Omit<Layout, 'tray' | 'resets' | 'termsBar'>): Box {
+  const { options, boxes, arrows, fontSize, smallSize } = layout
+  const left = (arrows.startsUp.points[0] as Point).x + TRAY_GAP_EM.left * fontSize
+  const loopLabelWidth = estimateLabelWidth(labelArrow(options, 'timesOutAgain'), smallSize)
+  const right = centerOf(boxes.candidate).x - loopLabelWidth / 2
+  return {
+    x: left,
+    y: boxes.follower.y - BAND_EM.top * fontSize,
+    width: right - left,
+    height: (BAND_EM.top - TRAY_GAP_EM.below) * fontSize,
   }
 }
 
@@ -231,22 +279,24 @@ function layOutArrows(boxes: Layout['boxes'], em: number, smallSize: number): La
   const { follower, candidate, leader } = boxes
   const top = follower.y
   const bottom = follower.y + follower.height
-  // The distance between a box and the end of an arrow.
-  const gap = 0.15 * em
+  const gap = ARROW_GAP_EM.atBox * em
   const horizontal = (fromX: number, toX: number, y: number, grows: ArrowLayout['grows']): ArrowLayout => ({
     points: [
       { x: fromX, y },
       { x: toX, y },
     ],
-    anchor: { x: (fromX + toX) / 2, y: y + (grows === 'up' ? -1 : 1) * 0.95 * smallSize },
+    anchor: {
+      x: (fromX + toX) / 2,
+      y: y + (grows === 'up' ? -1 : 1) * LABEL_OFFSET_EM.betweenBoxes * smallSize,
+    },
     grows,
     maxWidth: Math.abs(toX - fromX),
   })
   const leftwardY = centerOf(follower).y
-  const rightwardY = leftwardY - 1.1 * em
-  const trayY = top - ((BAND_EM.top + 0.3) * em) / 2
-  const belowBoxesY = bottom + 1.1 * em
-  const startUpX = follower.x + estimateLabelWidth(t('starts up'), smallSize) + 0.6 * em
+  const rightwardY = leftwardY - ARROW_GAP_EM.between * em
+  const trayMiddleY = top - ((BAND_EM.top + TRAY_GAP_EM.below) * em) / 2
+  const belowBoxesY = bottom + ARROW_GAP_EM.underBoxes * em
+  const startUpX = follower.x + estimateLabelWidth(t('starts up'), smallSize) + STARTS_UP_EM.indent * em
   const followerX = centerOf(follower).x
   const candidateX = centerOf(candidate).x
   const leaderX = centerOf(leader).x
@@ -255,12 +305,16 @@ function layOutArrows(boxes: Layout['boxes'], em: number, smallSize: number): La
     // A hook from the tray down into the followers' box.
     startsUp: {
       points: sampleCurve(
-        { x: startUpX + em, y: trayY },
-        { x: startUpX, y: trayY },
-        { x: startUpX, y: trayY },
+        { x: startUpX + em, y: trayMiddleY },
+        { x: startUpX, y: trayMiddleY },
+        { x: startUpX, y: trayMiddleY },
         { x: startUpX, y: top - gap },
       ),
-      anchor: { x: startUpX - 0.5 * em, y: top - 0.9 * em, align: 'right' },
+      anchor: {
+        x: startUpX - STARTS_UP_EM.labelLeft * em,
+        y: top - STARTS_UP_EM.labelUp * em,
+        align: 'right',
+      },
       grows: 'up',
       maxWidth: Infinity,
     },
@@ -273,11 +327,12 @@ function layOutArrows(boxes: Layout['boxes'], em: number, smallSize: number): La
         { x: candidateX + loop.halfTop, y: top - gap - loop.height },
         { x: candidateX + loop.halfBase, y: top - gap },
       ),
-      anchor: { x: candidateX, y: top - 2.2 * em },
+      anchor: { x: candidateX, y: top - LOOP_LABEL_EM * em },
       grows: 'up',
       maxWidth: Infinity,
     },
     wins: horizontal(rightOf(candidate) + gap, leader.x - gap, rightwardY, 'up'),
+    // From the candidates' box back to the followers'.
     yields: horizontal(candidate.x - gap, rightOf(follower) + gap, leftwardY, 'down'),
     // From the leaders' box back to the followers', passing under the candidates'.
     stepsDown: {
@@ -287,7 +342,7 @@ function layOutArrows(boxes: Layout['boxes'], em: number, smallSize: number): La
         { x: followerX, y: belowBoxesY },
         { x: followerX, y: bottom + gap },
       ],
-      anchor: { x: candidateX, y: belowBoxesY + 0.8 * smallSize },
+      anchor: { x: candidateX, y: belowBoxesY + LABEL_OFFSET_EM.underBoxes * smallSize },
       grows: 'down',
       maxWidth: Infinity,
     },
@@ -317,7 +372,7 @@ function labelArrow({ omitted }: FigureOptions, arrow: Arrow, takenBy?: Transiti
 
 function buildBox({ boxes, fontSize }: Layout, role: Role): FigureShape[] {
   const box = boxes[role]
-  const anchor = { x: centerOf(box).x, y: box.y + 0.58 * BAND_EM.title * fontSize }
+  const anchor = { x: centerOf(box).x, y: box.y + TITLE_CENTER_SHARE * BAND_EM.title * fontSize }
   return [panelShape('group', box), textShape(ROLE_TITLES[role], anchor, { fontSize, style: 'strong' })]
 }
 
@@ -331,17 +386,18 @@ function buildArrow(
   // An emphasized arrow has the color of its term, except for term 0, whose gray would not stand out.
   const term = takenBy && (colorTermOf(options, takenBy.after.term) || undefined)
   const lines = wrapText(labelArrow(options, arrow, takenBy), smallSize, maxWidth)
+  const lineWidth = (takenBy ? ARROW_WIDTH_EM.emphasized : ARROW_WIDTH_EM.plain) * fontSize
 
   return [
-    lineShape(points, (takenBy ? 0.17 : 0.09) * fontSize, { term, style: takenBy ? 'strong' : 'plain' }),
+    lineShape(points, lineWidth, { term, style: takenBy ? 'strong' : 'plain' }),
     ...stackText(lines, anchor, { fontSize: smallSize, style: takenBy ? 'strong' : 'note', term }, grows),
   ]
 }
 
-/** Returns where each server's disc goes, given each server's place. Both lists are indexed by server ID − 1. */
-function arrange({ options, boxes, tray, fontSize }: Layout, places: readonly Place[]): Spot[] {
+/** Returns where each server's disc goes, given its `Place`: a role's box or the tray. Lists are indexed by ID − 1. */
+function arrange({ options, boxes, tray, fontSize }: Layout, places: readonly Place[]): DiscPosition[] {
   const limits = { minRadius: MIN_RADIUS_EM * options.minFontSize, maxRadius: MAX_RADIUS_EM * fontSize }
-  const pack = (place: Place, count: number): Spot[] => {
+  const pack = (place: Place, count: number): DiscPosition[] => {
     if (place === 'crashed')
       return packDiscs(count, { ...tray, width: Math.min(tray.width, count * tray.height) }, limits)
     const inside = inflate(boxes[place], -BOX_PADDING_EM * fontSize)
@@ -350,15 +406,15 @@ function arrange({ options, boxes, tray, fontSize }: Layout, places: readonly Pl
     return packDiscs(count, area, { ...limits, hasCrowns: place === 'leader' })
   }
   const countAt = (place: Place) => places.filter((other) => other === place).length
-  const freeSpots = new Map([...new Set(places)].map((place) => [place, pack(place, countAt(place))]))
-  return places.map((place) => freeSpots.get(place)?.shift() as Spot)
+  const freePositions = new Map([...new Set(places)].map((place) => [place, pack(place, countAt(place))]))
+  return places.map((place) => freePositions.get(place)?.shift() as DiscPosition)
 }
 
 /**
  * Returns where each server's disc is now, indexed by ID − 1. A server whose transition is still being animated travels
  * along the transition's arrows, and the other discs slide to make space for it.
  */
-function placeServers(layout: Layout, transitions: readonly Transition[]): Spot[] {
+function placeServers(layout: Layout, transitions: readonly Transition[]): DiscPosition[] {
   const { options } = layout
   const lastFinished = transitions.findLastIndex(({ after }) => progressOf(options, after) === 1)
   const moving = transitions.slice(lastFinished + 1)
@@ -367,7 +423,7 @@ function placeServers(layout: Layout, transitions: readonly Transition[]): Spot[
   const places = options.moment.frame.servers.map(getPlace)
   for (const { before, after } of moving.toReversed())
     places[after.server - 1] = before === undefined ? 'crashed' : getPlace(before)
-  let spots = arrange(layout, places)
+  let discs = arrange(layout, places)
 
   // Redo each of them, but only as far as its animation has come.
   for (const { after, arrows } of moving) {
@@ -375,26 +431,29 @@ function placeServers(layout: Layout, transitions: readonly Transition[]): Spot[
     const progress = progressOf(options, after)
     const route = arrows.flatMap((arrow) => layout.arrows[arrow].points)
     const targets = arrange(layout, places)
-    spots = spots.map((from, i) => {
-      const to = targets[i] as Spot
+    discs = discs.map((from, i) => {
+      const to = targets[i] as DiscPosition
       const path = [from, ...(i === after.server - 1 ? route : []), to]
       return { ...pointAlong(path, progress), radius: lerp(from.radius, to.radius, progress) }
     })
   }
-  return spots
+  return discs
 }
 
 /** Builds the words that say which servers are crashed or cut off. */
-function buildFaults({ options, boxes, tray, smallSize }: Layout, spots: readonly Spot[]): FigureShape[] {
+function buildFaults(
+  { options, boxes, tray, smallSize }: Layout,
+  discs: readonly DiscPosition[],
+): FigureShape[] {
   const { moment, minFontSize } = options
   const { frame } = moment
   const { y } = centerOf(tray)
-  const style = { fontSize: smallSize, minFontSize, style: 'loss' } as const
+  const style = { fontSize: smallSize, minFontSize, style: FAULT_STYLE } as const
   const shapes: FigureShape[] = []
 
-  const inTray = spots.filter((spot, i) => frame.servers[i]?.state === 'down' && spot.y < boxes.follower.y)
+  const inTray = discs.filter((disc, i) => frame.servers[i]?.state === 'down' && disc.y < boxes.follower.y)
   if (inTray.length > 0) {
-    const x = Math.max(...inTray.map((spot) => spot.x + spot.radius)) + 0.4 * smallSize
+    const x = Math.max(...inTray.map((disc) => disc.x + disc.radius)) + CRASHED_GAP_EM * smallSize
     shapes.push(
       ...fitText([t('crashed')], { x, y, align: 'left' }, { ...style, maxWidth: rightOf(tray) - x }),
     )
@@ -404,7 +463,7 @@ function buildFaults({ options, boxes, tray, smallSize }: Layout, spots: readonl
   if (cutOff.length > 0) {
     const texts = [t('cut off: {servers}', { servers: formatServerIdRanges(cutOff) }), t('cut off')]
     const anchor = { x: rightOf(boxes.leader), y, align: 'right' } as const
-    shapes.push(...fitText(texts, anchor, { ...style, maxWidth: 1.5 * boxes.leader.width }))
+    shapes.push(...fitText(texts, anchor, { ...style, maxWidth: MAX_CUT_OFF_BOXES * boxes.leader.width }))
   }
   return shapes
 }

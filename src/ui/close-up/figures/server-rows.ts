@@ -19,8 +19,11 @@ import {
 import { type FigureOptions, type FigureScene, progressOf } from './figure.ts'
 import { type FigureShape, fadeOutThenIn, lineShape, panelShape } from './figure-shapes.ts'
 
-/** The distance between two rows: its limits, and the value for which the figure's font size is chosen. */
-export const ROW_EM = { min: 1.8, fitted: 2.6, max: 4.6 } as const
+/**
+ * The distance between two rows. The figure shrinks its font to give them the `preferred` distance. `min` is in ems of
+ * the smallest allowed font, and the others are in ems of the figure's font.
+ */
+export const ROW_EM = { min: 1.8, preferred: 2.6, max: 4.6 } as const
 /** The height of a side's label, the gap that holds a wall, and how far a card reaches beyond its rows. */
 const SIDE_EM = { label: 1.8, gap: 0.9, padding: 0.3 } as const
 /** The wall is as thick as the one in the main ring diagram. */
@@ -37,7 +40,7 @@ export interface ServerRows extends FigureScene {
 const measureGapsEm = (sides: Sides): number => Math.max(0, sides.length - 1) * SIDE_EM.gap
 
 /** Returns the least height of the rows and the walls between them, in ems. */
-export const measureServerRows = (frame: Frame): number =>
+export const measureServerRowsEm = (frame: Frame): number =>
   frame.servers.length * ROW_EM.min + measureGapsEm(getSides(frame))
 
 /** Centers the rows in an area. They glide to their new places when the network splits or heals. */
@@ -62,18 +65,18 @@ export function layOutServerRows(options: FigureOptions, area: Box, fontSize: nu
 
 /** Stacks the rows for one state of the network, side below side. The labels are left out if space is short. */
 function stackRows(options: FigureOptions, frame: Frame, area: Box, fontSize: number): ServerRows {
-  const { minFontSize: em, hidesMajority = false } = options
+  const { minFontSize, hidesMajority = false } = options
   const sides = getSides(frame)
   const count = frame.servers.length
-  const hasLabels = (measureServerRows(frame) + sides.length * SIDE_EM.label) * em <= area.height
-  const labelHeight = hasLabels ? SIDE_EM.label * em : 0
-  const gapsAndLabelsHeight = measureGapsEm(sides) * em + sides.length * labelHeight
+  const hasLabels = (measureServerRowsEm(frame) + sides.length * SIDE_EM.label) * minFontSize <= area.height
+  const labelHeight = hasLabels ? SIDE_EM.label * minFontSize : 0
+  const gapsAndLabelsHeight = measureGapsEm(sides) * minFontSize + sides.length * labelHeight
   const pitch = Math.min(ROW_EM.max * fontSize, (area.height - gapsAndLabelsHeight) / count)
-  const height = getRowHeight(pitch, em)
+  const height = getRowHeight(pitch, minFontSize)
   const top = centerOf(area).y - (count * pitch + gapsAndLabelsHeight) / 2
   const topOfSide = (i: number) => {
     const rowsAbove = sides.slice(0, i).flat().length
-    return top + rowsAbove * pitch + i * (labelHeight + SIDE_EM.gap * em)
+    return top + rowsAbove * pitch + i * (labelHeight + SIDE_EM.gap * minFontSize)
   }
   const rows = frame.servers.map(({ id }) => {
     const side = sides.find((servers) => servers.includes(id))
@@ -83,37 +86,46 @@ function stackRows(options: FigureOptions, frame: Frame, area: Box, fontSize: nu
     return { ...area, y: y + (pitch - height) / 2, height }
   })
   const labeled = sides.map((servers) => ({ servers, ...labelSide(frame, servers, hidesMajority) }))
-  const shapes = labeled.flatMap(({ servers, variants: [label] }, i): FigureShape[] => {
+  const shapes = labeled.flatMap(({ servers, variants }, i): FigureShape[] => {
+    // A side's label comes in several wordings, longest first.
+    const [label] = variants
     const card = {
-      ...inflate(area, SIDE_EM.padding * em),
+      ...inflate(area, SIDE_EM.padding * minFontSize),
       y: topOfSide(i),
+      // The label is centered on the card's lower edge, so half of it lies on the card.
       height: servers.length * pitch + labelHeight / 2,
     }
     return [
       panelShape('side', card),
-      ...(i > 0 ? [buildWallAbove(card, em)] : []),
-      ...(hasLabels && label !== undefined ? [buildLabelBelow(card, label, em)] : []),
+      ...(i > 0 ? [buildWallAbove(card, minFontSize)] : []),
+      ...(hasLabels && label !== undefined ? [buildLabelBelow(card, label, minFontSize)] : []),
     ]
   })
   return { rows, rowPitch: pitch, shapes, description: labeled.map(({ accessibleName }) => accessibleName) }
 }
 
-/** A row fills `fill` of the distance between rows. If that is less than `wantedEm`, it grows into the gap. */
-const ROW_HEIGHT = { fill: 0.8, wantedEm: 2.4, minGapPx: 3 } as const
+/** The fraction of the distance between two rows that a row normally fills. */
+const ROW_FILL = 0.8
+/** A row lower than this grows into the gap between the rows, until only `MIN_ROW_GAP_PX` is left of that. */
+const COMFORTABLE_ROW_HEIGHT_EM = 2.4
+const MIN_ROW_GAP_PX = 3
 
-function getRowHeight(pitch: number, em: number): number {
-  const grownHeight = Math.min(pitch - ROW_HEIGHT.minGapPx, ROW_HEIGHT.wantedEm * em)
-  return Math.max(ROW_HEIGHT.fill * pitch, grownHeight)
+function getRowHeight(pitch: number, minFontSize: number): number {
+  const grownHeight = Math.min(pitch - MIN_ROW_GAP_PX, COMFORTABLE_ROW_HEIGHT_EM * minFontSize)
+  return Math.max(ROW_FILL * pitch, grownHeight)
 }
 
-function buildWallAbove(card: Box, em: number): FigureShape {
-  const ends = [card.x, rightOf(card)].map((x) => ({ x, y: card.y - (SIDE_EM.gap * em) / 2 }))
+function buildWallAbove(card: Box, minFontSize: number): FigureShape {
+  const ends = [card.x, rightOf(card)].map((x) => ({ x, y: card.y - (SIDE_EM.gap * minFontSize) / 2 }))
   return lineShape(ends, WALL_WIDTH_PX, { style: 'wall', hasHead: false })
 }
 
 /** Puts a label at the right end of a card's lower edge, clear of the entries that travel between the logs. */
-function buildLabelBelow(card: Box, label: Label, em: number): FigureShape {
-  const { width, height } = layOutLabel(label, em)
-  const box = boxAround({ x: rightOf(card) - (width + em) / 2, y: card.y + card.height }, { width, height })
+function buildLabelBelow(card: Box, label: Label, minFontSize: number): FigureShape {
+  const { width, height } = layOutLabel(label, minFontSize)
+  const box = boxAround(
+    { x: rightOf(card) - (width + minFontSize) / 2, y: card.y + card.height },
+    { width, height },
+  )
   return { kind: 'side-label', label, box, opacity: 1 }
 }

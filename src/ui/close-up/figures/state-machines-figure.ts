@@ -3,7 +3,7 @@
 // from a client into the leader's log, to the other logs, and into each state machine.
 //
 // The animations follow *facts*, the simulator's records of what happened, and `progressOf` gives their progress from 0
-// to 1. Sizes are in pixels unless their name says ems.
+// to 1. `fade` limits an opacity to that range. Sizes are in pixels unless their name says ems.
 
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -22,13 +22,12 @@ import {
   textShape,
 } from '../../cluster/logs/scene/shapes.ts'
 import { listStoreAbbreviations } from '../../cluster/logs/scene/state-machines.ts'
-import { JUST_LEFT } from '../../cluster/logs/scene/timing.ts'
+import { JUST_LEFT as FADE_FRACTION } from '../../cluster/logs/scene/timing.ts'
 import type { EntryLook } from '../../cluster/scene/EntryGlyph.tsx'
 import {
   type Box,
   boxAround,
   centerOf,
-  clamp,
   estimateLabelWidth,
   inflate,
   lerpBox,
@@ -41,7 +40,7 @@ import { createSkipTest } from '../../cluster/selectors/skipped-commands.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
 import { buildClients, measureClients } from './clients.ts'
-import { CROWNED_PITCH, isCutOff, MIN_RADIUS_EM, serverShape } from './discs.ts'
+import { CROWNED_SPACING_RADII, isCutOff, MIN_RADIUS_EM, serverShape } from './discs.ts'
 import {
   colorTermOf,
   type FactRecordOf,
@@ -61,11 +60,12 @@ import {
   sampleCurve,
   stackText,
 } from './figure-shapes.ts'
-import { layOutServerRows, measureServerRows, ROW_EM } from './server-rows.ts'
+import { layOutServerRows, measureServerRowsEm, ROW_EM } from './server-rows.ts'
 
 /**
- * The widths of the columns, from left to right: the clients, the `lane` for their arrows, the servers' discs, then
- * after the log the arrow to the state machine, and at least `machine` for that. The log takes what is left.
+ * The columns are, from left to right: client | lane | disc | log | arrow | machine. The `lane` holds the clients'
+ * arrows, and `arrow` leads from the log to the state machine. These are their widths, except that `machine` is a
+ * minimum and the log takes what is left.
  */
 const COLUMN_EM = {
   wide: { client: 6.4, lane: 4, disc: 4, arrow: 4.6, machine: 7 },
@@ -81,6 +81,23 @@ const HEADER_EM = 1.5
 /** The distance between two entries. They shrink as the logs grow, and then the oldest scroll away. */
 const CELL_EM = { min: 2.9, max: 3.8 } as const
 const MAX_DESCRIBED_ENTRIES = 6
+/** The space right of the state machines, in margins. */
+const RIGHT_MARGINS = 1.5
+/** The smallest font of an entry and of a state machine's values, relative to the figure's font. */
+const MIN_FONT_SCALE = { entry: 0.8, values: 0.75 } as const
+/** The height of a box with one line of text, in ems of the smallest font. */
+const ONE_LINE_HEIGHT_EM = 1.5
+/** The space above and below a box in its row, and above and below an entry's two lines, each taken together. */
+const VERTICAL_PADDING_PX = { row: 2, twoLines: 6 } as const
+/** The horizontal space after a disc, at an arrow's ends, around a fault or the values, and next to a log's cells. */
+const GAP_EM = { disc: 0.6, arrow: 0.4, fault: 0.4, values: 0.5, cell: 0.1 } as const
+const ARROW_WIDTH_EM = 0.1
+/** The distance between a highlighted entry and its outline. */
+const OUTLINE_GAP_PX = 3
+/** The largest radius of a disc, as a fraction of its row's height. */
+const MAX_RADIUS_SHARE = 0.4
+/** The fraction of its height that an entry loses while it travels between two logs. */
+const TRAVEL_SHRINKAGE = 0.2
 
 /** A record of a change to a server's log or state machine. */
 type Change = FactRecordOf<(typeof CHANGES)[number]>
@@ -110,7 +127,7 @@ interface Layout {
 
 /** Returns the minimum size of Figure 1, in ems. */
 export function measureStateMachinesFigure(options: FigureOptions): Size {
-  const rows = measureServerRows(options.moment.frame)
+  const rows = measureServerRowsEm(options.moment.frame)
   return { width: MIN_WIDTH_EM, height: HEADER_EM + MARGIN_EM + Math.max(rows, measureClients(options)) }
 }
 
@@ -125,7 +142,7 @@ export function buildStateMachinesFigure(options: FigureOptions): FigureScene {
     x: margin,
     y: (options.height + HEADER_EM * fontSize) / 2,
     width: layout.columns.client * fontSize,
-    ports: rows.map((row) => ({ x: row.x, y: centerOf(row).y })),
+    arrivalPoints: rows.map((row) => ({ x: row.x, y: centerOf(row).y })),
   })
   return {
     shapes: [
@@ -153,7 +170,7 @@ function layOut(options: FigureOptions): Layout {
   const fontSize = fitFontSize(
     options,
     WIDTH_EM,
-    HEADER_EM + Math.max(servers.length * ROW_EM.fitted, measureClients(options)),
+    HEADER_EM + Math.max(servers.length * ROW_EM.preferred, measureClients(options)),
   )
   const columns = width < WIDTH_EM * fontSize ? COLUMN_EM.narrow : COLUMN_EM.wide
   const margin = MARGIN_EM * fontSize
@@ -163,17 +180,18 @@ function layOut(options: FigureOptions): Layout {
   const { rows, rowPitch, ...partition } = layOutServerRows(options, area, fontSize)
 
   const logX = x + columns.disc * fontSize
-  const sharedWidth = width - 1.5 * margin - logX - columns.arrow * fontSize
+  const sharedWidth = width - RIGHT_MARGINS * margin - logX - columns.arrow * fontSize
   const machineWidth = Math.max(columns.machine * fontSize, MACHINE_SHARE * sharedWidth)
   const log = { x: logX, width: sharedWidth - machineWidth }
-  const machine = { x: width - 1.5 * margin - machineWidth, width: machineWidth }
+  const machine = { x: width - RIGHT_MARGINS * margin - machineWidth, width: machineWidth }
 
-  const changes = listFacts(moment, CHANGES, findFirstMovingEvent(options))
+  const firstAnimatedEvent = findFirstMovingEvent(options)
+  const changes = listFacts(moment, CHANGES, firstAnimatedEvent)
   const longestLogLength = Math.max(
     1,
     ...servers.map((server) => measureLength({ options, changes }, server)),
   )
-  const minCellPitch = CELL_EM.min * Math.max(minFontSize, 0.8 * fontSize)
+  const minCellPitch = CELL_EM.min * Math.max(minFontSize, MIN_FONT_SCALE.entry * fontSize)
   const capacity = Math.max(1, Math.floor(log.width / minCellPitch))
   const cellPitch = Math.min(CELL_EM.max * fontSize, log.width / Math.min(capacity, longestLogLength))
   return {
@@ -213,13 +231,17 @@ const ROW_FILL = 0.78
 /** Returns a box within a server's row. */
 function boxInRow({ rows, options }: Layout, server: number, span: Pick<Box, 'x' | 'width'>): Box {
   const row = rows[server - 1] as Box
-  const heightForText = Math.min(row.height - 2, 1.5 * options.minFontSize)
+  const heightForText = Math.min(
+    row.height - VERTICAL_PADDING_PX.row,
+    ONE_LINE_HEIGHT_EM * options.minFontSize,
+  )
   const height = Math.max(ROW_FILL * row.height, heightForText)
   return { ...span, y: centerOf(row).y - height / 2, height }
 }
 
 /** Returns the least height of an entry that has its term above its command. */
-const measureTwoLineEntry = ({ minFontSize }: FigureOptions): number => 2 * minFontSize + 6
+const measureTwoLineEntry = ({ minFontSize }: FigureOptions): number =>
+  2 * minFontSize + VERTICAL_PADDING_PX.twoLines
 
 /** A cell's width as a fraction of its column, and the limit on its height as a fraction of its width. */
 const CELL_RATIO = { width: 0.93, height: 0.78 } as const
@@ -246,7 +268,9 @@ function buildEntry(
 ): FigureShape[] {
   const shape = entryShape(entry, { box, look })
   const hasTerm = !options.omitted.includes('terms') && box.height >= measureTwoLineEntry(options)
-  const opacity = 2 * (entry.index - scrolledCount) - 1
+  // The entry's column is 1 at the left edge of the log, and falls toward 0 as the entry scrolls out.
+  const column = entry.index - scrolledCount
+  const opacity = Math.min(1, 2 * column - 1)
   return fade([{ ...shape, term: colorTermOf(options, entry.term), hasTerm }], opacity)
 }
 
@@ -283,17 +307,17 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
   const isDown = server.state === 'down'
   const logEnd = Math.max(log.x, rightOf(cellBox(layout, server.id, measureLength(layout, server))))
   const arrow = [
-    { x: logEnd + 0.4 * fontSize, y },
-    { x: machine.x - 0.4 * fontSize, y },
+    { x: logEnd + GAP_EM.arrow * fontSize, y },
+    { x: machine.x - GAP_EM.arrow * fontSize, y },
   ]
   const gap = layout.columns.arrow * fontSize
-  const note = { fontSize, minFontSize, maxWidth: gap - 0.4 * fontSize, style: 'loss' } as const
+  const note = { fontSize, minFontSize, maxWidth: gap - GAP_EM.fault * fontSize, style: 'loss' } as const
   const radius = getDiscRadius(layout, row)
-  const disc = serverShape(options, server, { x: (row.x + log.x - 0.6 * fontSize) / 2, y, radius })
+  const disc = serverShape(options, server, { x: (row.x + log.x - GAP_EM.disc * fontSize) / 2, y, radius })
   return [
     panelShape(isDown ? 'absent' : 'band', row),
     ...(fault === null
-      ? [lineShape(arrow, 0.1 * fontSize)]
+      ? [lineShape(arrow, ARROW_WIDTH_EM * fontSize)]
       : fitText([fault], { x: machine.x - gap / 2, y }, note)),
     ...(isDown ? [panelShape('absent', machine)] : buildMachine(layout, server, machine)),
     // The row already says “cut off”, so the disc is not circled as well.
@@ -303,9 +327,9 @@ function buildRow(layout: Layout, server: ServerViewModel): FigureShape[] {
 
 /** Returns the largest radius at which a disc fits its row and column, and its crown stays clear of the disc above. */
 function getDiscRadius({ options, fontSize, columns, rows, rowPitch }: Layout, row: Box): number {
-  const maxForRow = 0.4 * row.height
+  const maxForRow = MAX_RADIUS_SHARE * row.height
   const maxForColumn = ((columns.disc - ELLIPSIS_EM) * fontSize) / 2
-  const maxForCrown = rows.length > 1 ? rowPitch / CROWNED_PITCH : Infinity
+  const maxForCrown = rows.length > 1 ? rowPitch / CROWNED_SPACING_RADII : Infinity
   const fitting = Math.min(maxForRow, maxForColumn, maxForCrown)
   return Math.max(MIN_RADIUS_EM * options.minFontSize, fitting)
 }
@@ -361,10 +385,11 @@ function buildValues(
     const widest = Math.max(...lines.map((line) => estimateLabelWidth(line, 1)))
     const size = Math.min(
       fontSize,
-      (box.width - 0.5 * fontSize) / widest,
+      (box.width - GAP_EM.values * fontSize) / widest,
       box.height / (lines.length * LINE_HEIGHT_EM),
     )
-    if (size < Math.max(options.minFontSize, 0.75 * fontSize)) continue
+    if (size < Math.max(options.minFontSize, MIN_FONT_SCALE.values * fontSize)) continue
+    // The lines extend both up and down from the box's center.
     return stackText(lines, centerOf(box), { fontSize: size, style: 'strong' }, 'both')
   }
   return []
@@ -380,6 +405,7 @@ function replayStore({ moment }: FigureOptions, server: ServerViewModel, beforeI
   const earlier = entries.filter(({ index }) => index >= first && index < beforeIndex)
   if (earlier.length !== beforeIndex - first) return undefined
   const store = new Map(snapshot?.store)
+  // A state machine skips a command that is a duplicate, or whose client session has expired (Thesis §6.3).
   const isSkipped = createSkipTest(moment)
   for (const entry of earlier)
     if (isKeyValueCommand(entry.command) && !isSkipped(server, entry))
@@ -402,8 +428,13 @@ function buildLog(layout: Layout, server: ServerViewModel): FigureShape[] {
 function buildEllipsis(layout: Layout, { id, lastIndex }: ServerViewModel): FigureShape[] {
   const { options, scrolledCount, log, fontSize, rows } = layout
   if (lastIndex === 0) return []
-  const anchor = { x: log.x - 0.1 * fontSize, y: centerOf(rows[id - 1] as Box).y, align: 'right' } as const
-  return fade([textShape('…', anchor, { fontSize: options.minFontSize, style: 'note' })], scrolledCount)
+  const anchor = {
+    x: log.x - GAP_EM.cell * fontSize,
+    y: centerOf(rows[id - 1] as Box).y,
+    align: 'right',
+  } as const
+  const opacity = Math.min(1, scrolledCount)
+  return fade([textShape('…', anchor, { fontSize: options.minFontSize, style: 'note' })], opacity)
 }
 
 function buildSnapshot(layout: Layout, { id, snapshot }: ServerViewModel): FigureShape[] {
@@ -433,7 +464,9 @@ function buildStoredEntries(layout: Layout, server: ServerViewModel): FigureShap
     const look = isSkipped(server, entry) ? 'skipped' : getEntryLook(server, entry.index)
     return [
       ...buildEntry(layout, entry, box, look),
-      ...(isHighlighted && entry.index > scrolledCount ? [rectShape('focus', inflate(box, 3))] : []),
+      ...(isHighlighted && entry.index > scrolledCount
+        ? [rectShape('focus', inflate(box, OUTLINE_GAP_PX))]
+        : []),
     ]
   })
 }
@@ -476,7 +509,8 @@ function buildReplication(layout: Layout): FigureShape[] {
     const { message } = flight
     const progress = messageProgressFraction(flight, now)
     if (message.kind !== 'AppendEntries' || flight.lost !== null) return []
-    if (options.isStill && progress < JUST_LEFT) return []
+    // An entry fades in over the first `FADE_FRACTION` of its path. With animations off, it is hidden there instead.
+    if (options.isStill && progress < FADE_FRACTION) return []
     const entries = listNewEntries(frame.servers[message.to - 1], message).filter(
       ({ index }) => !drawn.has(`${message.to} ${index}`),
     )
@@ -503,21 +537,21 @@ function buildTravelingEntry(
     SWING.minColumns * cellPitch + SWING.perPixel * Math.abs(end.y - start.y),
   )
   const route = sampleCurve(start, { ...start, x: start.x + swing }, { ...end, x: end.x + swing }, end)
-  const isPastCells = ({ x }: { readonly x: number }) => x > rightOf(from) + 0.1 * fontSize
-  const arrow = lineShape(route.filter(isPastCells), 0.1 * fontSize, {
+  const isPastCells = ({ x }: { readonly x: number }) => x > rightOf(from) + GAP_EM.cell * fontSize
+  const arrow = lineShape(route.filter(isPastCells), ARROW_WIDTH_EM * fontSize, {
     term: colorTermOf(options, entry.term),
   })
-  // The arrow fades in over the first `JUST_LEFT` of the path, and out over the last. While the arrow is
-  // visible, the entry's height shrinks by up to 20%.
-  const visibility = smoothstep(Math.min(progress, 1 - progress) / JUST_LEFT)
-  const heightScale = clamp(1 - 0.2 * visibility, (1.5 * options.minFontSize) / from.height, 1)
-  const box = boxAround(pointAlong(route, progress), {
-    width: from.width,
-    height: Math.min(1, heightScale) * from.height,
-  })
+  // The arrow fades in over the first `FADE_FRACTION` of the path, and out over the last.
+  const arrowOpacity = smoothstep(Math.min(progress, 1 - progress) / FADE_FRACTION)
+  const entryOpacity = Math.min(1, progress / FADE_FRACTION)
+  // The entry shrinks while the arrow is visible. It keeps space for a line of text, but never outgrows its cell.
+  const scaleForText = (ONE_LINE_HEIGHT_EM * options.minFontSize) / from.height
+  const minHeightScale = Math.min(1, scaleForText)
+  const heightScale = Math.max(minHeightScale, 1 - TRAVEL_SHRINKAGE * arrowOpacity)
+  const box = boxAround(pointAlong(route, progress), { width: from.width, height: heightScale * from.height })
   return [
-    ...fade(hasArrow ? [arrow] : [], visibility),
-    ...fade(buildEntry(layout, entry, box, 'stored'), progress / JUST_LEFT),
+    ...fade(hasArrow ? [arrow] : [], arrowOpacity),
+    ...fade(buildEntry(layout, entry, box, 'stored'), entryOpacity),
   ]
 }
 

@@ -2,6 +2,7 @@
 // phases, usually an election and then a leader. Below the bar, a *lane* for each server shows its own term and role
 // over the same time. The bar can also go under another figure, without lanes.
 //
+// `options.moment` is the cluster's state and history at the current point of playback.
 // Sizes are in pixels unless their name says ems. `progressOf` goes from 0 to 1 while a change is being animated.
 
 import { sum } from 'd3-array'
@@ -17,7 +18,7 @@ import { type Box, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/ge
 import { ROLE_NAMES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
-import { CROWNED_PITCH, MIN_RADIUS_EM, serverShape } from './discs.ts'
+import { CROWNED_SPACING_RADII, MIN_RADIUS_EM, serverShape } from './discs.ts'
 import { type FigureOptions, type FigureScene, listStatusChanges, progressOf } from './figure.ts'
 import { buildTimeAxis, type FigureShape, lineShape, panelShape } from './figure-shapes.ts'
 
@@ -26,12 +27,24 @@ export const TERMS_BAR_EM = 1.7
 
 /** The width for which the font size is chosen. */
 const WIDTH_EM = 36
-/** The heights of the full figure's parts. The font size is chosen for lanes of `fittedLane`. */
-const BAND_EM = { names: 1.4, bar: 2.4, axis: 1.6, fittedLane: 1.5, maxLane: 2.6 } as const
+/** The heights of the full figure's parts. The font shrinks, down to its minimum, to give each lane `preferredLane`. */
+const BAND_EM = { names: 1.4, bar: 2.4, axis: 1.6, preferredLane: 1.5, maxLane: 2.6 } as const
 /** The bar shows one term per this much of its width. Older terms are left out. */
 const MIN_TERM_EM = 6
 /** Until the terms span this much simulated time, the bar grows instead of filling its whole width. */
 const MIN_SPAN_MICROS = 100_000
+/** The distance from the figure's top to the middle of the terms' names. */
+const NAMES_CENTER_EM = 0.55
+/** How far down its band the time axis runs, as a fraction. */
+const AXIS_POSITION = 0.45
+/** The gap between a server's disc and its lane. */
+const DISC_GAP_EM = 0.6
+/** The space left and right of the text in a box, taken together. */
+const TEXT_PADDING_EM = 0.4
+/** The thickness of a lane's line while its server is running, and while it is down. */
+const LINE_WIDTH_EM = { running: 0.22, down: 0.1 } as const
+/** The largest font size in a lane, as a fraction of the lane's height. */
+const MAX_LANE_FONT_SHARE = 0.8
 
 /** A part of a term. It is `vacant` after its leader is gone, or if the term did not begin with a recorded election. */
 interface Phase {
@@ -41,7 +54,7 @@ interface Phase {
 
 /** A term, from when the first server reached it until one reached a later term. */
 interface Term {
-  readonly term: number
+  readonly number: number
   readonly leader: ServerId | undefined
   readonly phases: readonly Phase[]
   readonly isOver: boolean
@@ -77,10 +90,12 @@ function buildTerm(
   const phases: Phase[] = []
   const hasLeaderFromStart = won?.event === start.event
   if (!hasLeaderFromStart) phases.push({ kind: start.role === 'candidate' ? 'election' : 'vacant', start })
-  if (won !== undefined)
-    phases.push({ kind: 'leader', start: isAfterTermEnd(won) ? (nextStart ?? won) : won })
+  if (won !== undefined) {
+    const isLateWin = nextStart !== undefined && isAfterTermEnd(won)
+    phases.push({ kind: 'leader', start: isLateWin ? nextStart : won })
+  }
   if (lost !== undefined && !isAfterTermEnd(lost)) phases.push({ kind: 'vacant', start: lost })
-  return { term, leader: won?.server, phases, isOver: nextStart !== undefined }
+  return { number: term, leader: won?.server, phases, isOver: nextStart !== undefined }
 }
 
 /**
@@ -100,25 +115,28 @@ function placePhases(
   const oldestScale = terms.length > capacity ? 1 - progressOf(options, newestStart) : 1
   const phases = terms.flatMap((term) => term.phases.map((phase) => ({ ...phase, term })))
   const measured = phases.map((phase, i) => {
-    const scale = phase.term === terms[0] ? oldestScale : 1
-    const duration = (phases[i + 1]?.start.at ?? options.moment.now) - phase.start.at
-    const minWidth = scale * progressOf(options, phase.start) * getMinWidthEm(phase, phase.term) * fontSize
-    return { ...phase, duration, scaledDuration: scale * duration, minWidth }
+    const termScale = phase.term === terms[0] ? oldestScale : 1
+    const endTime = phases[i + 1]?.start.at ?? options.moment.now
+    const duration = endTime - phase.start.at
+    // A phase that has just begun grows from nothing to its minimum width.
+    const visibleFraction = termScale * progressOf(options, phase.start)
+    const minWidth = visibleFraction * getMinWidthEm(phase, phase.term) * fontSize
+    return { ...phase, duration, visibleDuration: termScale * duration, minWidth }
   })
 
   const totalMinWidth = sum(measured, ({ minWidth }) => minWidth)
-  const totalDuration = sum(measured, ({ scaledDuration }) => scaledDuration)
+  const totalDuration = sum(measured, ({ visibleDuration }) => visibleDuration)
   // If not even the minimum widths fit, they all shrink by this factor.
   const squeeze = Math.min(1, area.width / totalMinWidth)
   const pixelsPerMicro = (area.width - squeeze * totalMinWidth) / Math.max(MIN_SPAN_MICROS, totalDuration)
-  let end = area.x
-  return measured
-    .map(({ scaledDuration, minWidth, ...phase }) => {
-      const width = squeeze * minWidth + pixelsPerMicro * scaledDuration
-      end += width
-      return { ...phase, x: end - width, width }
-    })
-    .filter(({ width }) => width > 0)
+  const placed: PlacedPhase[] = []
+  let right = area.x
+  for (const { visibleDuration, minWidth, ...phase } of measured) {
+    const width = squeeze * minWidth + pixelsPerMicro * visibleDuration
+    right += width
+    if (width > 0) placed.push({ ...phase, x: right - width, width })
+  }
+  return placed
 }
 
 const PHASE_STYLES = { election: 'tinted', leader: 'solid', vacant: 'absent' } as const
@@ -136,15 +154,15 @@ function buildBar(
     const { kind, term, x, width } = phase
     const gap = i > 0 && phases[i - 1]?.term !== term ? Math.min(width, GAP_EM * fontSize) : 0
     const box = { x: x + gap, y, width: width - gap, height }
-    const style = {
+    const textOptions = {
       fontSize,
       minFontSize,
-      maxWidth: box.width - 0.4 * fontSize,
+      maxWidth: box.width - TEXT_PADDING_EM * fontSize,
       style: kind === 'leader' ? 'inverse' : 'strong',
     } as const
     return [
-      panelShape(PHASE_STYLES[kind], box, term.term),
-      ...fitText(listTexts(phase), centerOf(box), style),
+      panelShape(PHASE_STYLES[kind], box, term.number),
+      ...fitText(listTexts(phase), centerOf(box), textOptions),
     ]
   })
 }
@@ -152,8 +170,8 @@ function buildBar(
 /** Whether a phase is labeled with its term's outcome: the leader's phase, or the only phase of a term without one. */
 const showsOutcome = ({ kind }: Phase, { leader }: Term): boolean => leader === undefined || kind === 'leader'
 
-const nameTerm = ({ term }: Term): string => t('term {term}', { term: displayTerm(term) })
-const abbreviateTerm = ({ term }: Term): string => `T${displayTerm(term)}`
+const nameTerm = (term: Term): string => t('term {term}', { term: displayTerm(term.number) })
+const abbreviateTerm = (term: Term): string => `T${displayTerm(term.number)}`
 
 function describeOutcome({ leader, isOver, phases }: Term): string {
   if (leader !== undefined) return t('{server} leads', { server: formatServerName(leader) })
@@ -161,7 +179,7 @@ function describeOutcome({ leader, isOver, phases }: Term): string {
 }
 
 const describeTerm = (term: Term): string =>
-  t('term {term}: {outcome}', { term: displayTerm(term.term), outcome: describeOutcome(term) })
+  t('term {term}: {outcome}', { term: displayTerm(term.number), outcome: describeOutcome(term) })
 
 const listShownTerms = (phases: readonly PlacedPhase[]): Term[] => [
   ...new Set(phases.map(({ term }) => term)),
@@ -200,7 +218,7 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
   const { moment, width, height, minFontSize } = options
   const { servers } = moment.frame
   const topEm = BAND_EM.names + BAND_EM.bar + BAND_EM.axis
-  const fontSize = fitFontSize(options, WIDTH_EM, topEm + servers.length * BAND_EM.fittedLane)
+  const fontSize = fitFontSize(options, WIDTH_EM, topEm + servers.length * BAND_EM.preferredLane)
   const smallSize = smallFontSize(options, fontSize)
   const margin = MARGIN_EM * fontSize
   const heightPerLane = Math.min(
@@ -210,10 +228,10 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
 
   // Each lane begins with its server's disc, so the lanes are left out if they are not tall enough for a disc.
   const hasLanes = heightPerLane >= 2 * MIN_RADIUS_EM * minFontSize
-  const pitch = hasLanes ? heightPerLane : 0
-  const radius = Math.max(MIN_RADIUS_EM * minFontSize, pitch / CROWNED_PITCH)
-  const top = (height - topEm * fontSize - servers.length * pitch) / 2
-  const x = margin + (hasLanes ? 2 * radius + 0.6 * fontSize : 0)
+  const rowHeight = hasLanes ? heightPerLane : 0
+  const radius = Math.max(MIN_RADIUS_EM * minFontSize, rowHeight / CROWNED_SPACING_RADII)
+  const top = (height - topEm * fontSize - servers.length * rowHeight) / 2
+  const x = margin + (hasLanes ? 2 * radius + DISC_GAP_EM * fontSize : 0)
   const bar = {
     x,
     y: top + BAND_EM.names * fontSize,
@@ -221,20 +239,14 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
     height: BAND_EM.bar * fontSize,
   }
 
-  const phases = placePhases(options, bar, smallSize, (phase, term) => {
-    if (showsOutcome(phase, term)) return MIN_PHASE_EM.outcome
-    return phase.kind === 'election' ? MIN_PHASE_EM.election : MIN_PHASE_EM.other
-  })
+  const phases = placePhases(options, bar, smallSize, getMinPhaseEm)
   const terms = listShownTerms(phases)
-  const names = terms.flatMap((term) => buildTermName(options, term, phases, top + 0.55 * fontSize, fontSize))
-  const listTexts = (phase: PlacedPhase) => {
-    const { kind, term } = phase
-    if (!showsOutcome(phase, term)) return [kind === 'election' ? t('election') : t('no leader')]
-    return [describeOutcome(term), ...(term.leader === undefined ? [] : [formatServerName(term.leader)])]
-  }
+  const names = terms.flatMap((term) =>
+    buildTermName(options, term, phases, top + NAMES_CENTER_EM * fontSize, fontSize),
+  )
   const lanes = servers.flatMap((server, i) => {
-    const y = top + topEm * fontSize + (i + 0.5) * pitch
-    const lane = { ...bar, y: y - (LANE_FILL / 2) * pitch, height: LANE_FILL * pitch }
+    const y = top + topEm * fontSize + (i + 0.5) * rowHeight
+    const lane = { ...bar, y: y - (LANE_FILL / 2) * rowHeight, height: LANE_FILL * rowHeight }
     return [
       ...buildLane(options, phases, server.id, lane, smallSize),
       serverShape(options, server, { x: margin + radius, y, radius }),
@@ -243,9 +255,9 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
   return {
     shapes: [
       ...names,
-      ...buildBar(options, phases, { ...bar, fontSize: smallSize }, listTexts),
+      ...buildBar(options, phases, { ...bar, fontSize: smallSize }, listPhaseLabels),
       ...buildTimeAxis(
-        { x, y: bar.y + bar.height + 0.45 * BAND_EM.axis * fontSize },
+        { x, y: bar.y + bar.height + AXIS_POSITION * BAND_EM.axis * fontSize },
         rightOf(bar),
         smallSize,
       ),
@@ -253,6 +265,19 @@ export function buildTermsFigure(options: FigureOptions): FigureScene {
     ],
     description: terms.length === 0 ? [t('No term has begun yet')] : terms.map(describeTerm),
   }
+}
+
+/** Returns the width that a phase's label needs in the full figure. */
+function getMinPhaseEm(phase: Phase, term: Term): number {
+  if (showsOutcome(phase, term)) return MIN_PHASE_EM.outcome
+  return phase.kind === 'election' ? MIN_PHASE_EM.election : MIN_PHASE_EM.other
+}
+
+/** Lists the possible labels of a phase in the full figure, longest first. */
+function listPhaseLabels(phase: PlacedPhase): string[] {
+  const { kind, term } = phase
+  if (!showsOutcome(phase, term)) return [kind === 'election' ? t('election') : t('no leader')]
+  return [describeOutcome(term), ...(term.leader === undefined ? [] : [formatServerName(term.leader)])]
 }
 
 /** Centers a term's name over its phases, at the height `y`. The name is abbreviated if it does not fit. */
@@ -266,13 +291,13 @@ function buildTermName(
   const termPhases = phases.filter((phase) => phase.term === term)
   const maxWidth = sum(termPhases, (phase) => phase.width)
   const anchor = { x: (termPhases[0]?.x ?? 0) + maxWidth / 2, y }
-  const style = { fontSize, minFontSize, maxWidth, style: 'strong', term: term.term } as const
-  return fitText([nameTerm(term), abbreviateTerm(term)], anchor, style)
+  const textOptions = { fontSize, minFontSize, maxWidth, style: 'strong', term: term.number } as const
+  return fitText([nameTerm(term), abbreviateTerm(term)], anchor, textOptions)
 }
 
 /**
  * Builds a server's statuses over time: a line while it follows, a box while it campaigns or leads, and dashes while it
- * is down. If the lesson omits `crown`, which hides all roles, a running server is always a line.
+ * is down. If the lesson hides the servers' roles, a running server is always a line.
  */
 function buildLane(
   options: FigureOptions,
@@ -282,6 +307,8 @@ function buildLane(
   fontSize: number,
 ): FigureShape[] {
   const { moment, minFontSize, omitted } = options
+  // A lesson hides all roles by omitting the leader's crown.
+  const hidesRoles = omitted.includes('crown')
   const last = phases.at(-1)
   if (last === undefined) return []
   // Time is linear only within a phase, so a change is placed relative to the phase in which it happened.
@@ -300,23 +327,23 @@ function buildLane(
     const end = next === undefined ? last.x + last.width : xOf(next)
     if (end - x < 1) return []
     const isDown = state === 'down'
-    if (isDown || omitted.includes('crown') || role === 'follower' || role === 'pre-candidate') {
+    if (isDown || hidesRoles || role === 'follower' || role === 'pre-candidate') {
       const look = { hasHead: false, isDashed: isDown, term: isDown ? undefined : term }
       const ends = [x, end].map((x) => ({ x, y }))
-      return [lineShape(ends, (isDown ? 0.1 : 0.22) * fontSize, look)]
+      return [lineShape(ends, (isDown ? LINE_WIDTH_EM.down : LINE_WIDTH_EM.running) * fontSize, look)]
     }
     const isLeader = role === 'leader'
-    const style = {
-      fontSize: Math.min(fontSize, 0.8 * lane.height),
+    const textOptions = {
+      fontSize: Math.min(fontSize, MAX_LANE_FONT_SHARE * lane.height),
       minFontSize,
-      maxWidth: end - x - 0.4 * fontSize,
+      maxWidth: end - x - TEXT_PADDING_EM * fontSize,
     } as const
     return [
       panelShape(isLeader ? 'solid' : 'tinted', { ...lane, x, width: end - x }, term),
       ...fitText(
         [ROLE_NAMES[role]],
         { x: (x + end) / 2, y },
-        { ...style, style: isLeader ? 'inverse' : 'note' },
+        { ...textOptions, style: isLeader ? 'inverse' : 'note' },
       ),
     ]
   })

@@ -60,6 +60,20 @@ export const FIELD_HEIGHT_EM = 4
 /** If a card would need a smaller font than this to fit on one line, its headings are split into lines. */
 const COMFORTABLE_FONT_SIZE_PX = 13
 const HEADING_LINE_EM = 1.1
+/** The distance from a field's top to the middle of its heading's first line. */
+const HEADING_TOP_EM = 0.85
+/** The space below a field's value. */
+const VALUE_BOTTOM_EM = 0.25
+/** The space on each side of a log entry. */
+const ENTRY_MARGIN_PX = 2
+/** The distance between what a tie points at and the outline around it. */
+const OUTLINE_GAP_PX = 3.5
+/** A tie ends at least this fraction of the outline's width away from its corners. */
+const TIE_INSET_SHARE = 0.3
+/** Matches a space, or the position before the last word of a camelCase name. */
+const HEADING_BREAK = / |(?=[A-Z][a-z]+$)/
+/** The shared drawing styles that the parts of a card use. */
+const STYLES = { card: 'envelope', field: 'state', highlight: 'focus', refusal: 'loss' } as const
 
 /** On a narrow screen, splits the headings, such as `prevLog` / `Index`, so that more fields fit on one line. */
 export function fitHeadings({ width, minFontSize }: CloseUpOptions, fields: CardField[]): CardField[] {
@@ -67,7 +81,7 @@ export function fitHeadings({ width, minFontSize }: CloseUpOptions, fields: Card
   if ((measureCard(fields) + 2 * MARGIN_EM) * fontSize <= width) return fields
   return fields.map((field) => ({
     ...field,
-    heading: formatFieldName(field.name).split(/ |(?=[A-Z][a-z]+$)/),
+    heading: formatFieldName(field.name).split(HEADING_BREAK),
   }))
 }
 
@@ -105,18 +119,20 @@ export function layOutCard(
   const cardWidth = Math.max(...lines.map(measureCard)) * fontSize
   const fieldHeight =
     (FIELD_HEIGHT_EM + (fields.some(({ heading }) => heading) ? HEADING_LINE_EM : 0)) * fontSize
-  const pitch = fieldHeight + PADDING_EM * fontSize
-  const height = lines.length * pitch + PADDING_EM * fontSize
+  const padding = PADDING_EM * fontSize
+  const pitch = fieldHeight + padding
+  const height = lines.length * pitch + padding
   const box = { x: (width - cardWidth) / 2, y: middle - height / 2, width: cardWidth, height }
-  const placed = lines.flatMap((line, i) => {
-    let x = (width - measureCard(line) * fontSize) / 2 + PADDING_EM * fontSize
-    return line.map((field) => {
-      const y = box.y + PADDING_EM * fontSize + i * pitch
-      const place = { x, y, width: measureField(field) * fontSize, height: fieldHeight }
-      x = rightOf(place) + PADDING_EM * fontSize
-      return { ...field, box: place }
-    })
-  })
+  const placed: CardLayout['fields'][number][] = []
+  for (const [i, line] of lines.entries()) {
+    const y = box.y + padding + i * pitch
+    let x = (width - measureCard(line) * fontSize) / 2 + padding
+    for (const field of line) {
+      const fieldBox = { x, y, width: measureField(field) * fontSize, height: fieldHeight }
+      placed.push({ ...field, box: fieldBox })
+      x = rightOf(fieldBox) + padding
+    }
+  }
   return { box, fields: placed, fontSize }
 }
 
@@ -134,23 +150,23 @@ export function buildCard(
     .filter(({ name }) => isHighlighted(options, name) && !isBlank(options, name))
     .flatMap((field) => findReferents(field.name).flatMap((referent) => buildTie(field.box, referent)))
   return combineScenes(
-    { shapes: [rectShape('envelope', box, { term }), ...ties] },
+    { shapes: [rectShape(STYLES.card, box, { term }), ...ties] },
     ...fields.map((field) => buildField(options, field, fontSize)),
   )
 }
 
 /** Outlines `referent`, and draws an S-shaped curve to it from the nearer edge of `field`. */
 function buildTie(field: Box, referent: Box): Shape[] {
-  const outline = inflate(referent, 3.5)
+  const outline = inflate(referent, OUTLINE_GAP_PX)
   const isAbove = outline.y < field.y
   const from = { x: centerOf(field).x, y: isAbove ? field.y : field.y + field.height }
-  const inset = 0.3 * outline.width
+  const inset = TIE_INSET_SHARE * outline.width
   const x = clamp(from.x, outline.x + inset, rightOf(outline) - inset)
   const y = isAbove ? outline.y + outline.height : outline.y
   const middle = (from.y + y) / 2
   return [
     pathShape('tie', `M${from.x} ${from.y}C${from.x} ${middle} ${x} ${middle} ${x} ${y}`),
-    rectShape('focus', outline),
+    rectShape(STYLES.highlight, outline),
   ]
 }
 
@@ -160,33 +176,34 @@ function buildField(options: CloseUpOptions, field: CardLayout['fields'][number]
   const isFieldHighlighted = isHighlighted(options, name)
   const { x } = centerOf(box)
   const heading = listHeadingLines(field).map((line, i) => {
-    const anchor = { x, y: box.y + (0.85 + i * HEADING_LINE_EM) * fontSize }
-    return textShape(line, anchor, { fontSize, style: isFieldHighlighted ? 'focus' : 'note' })
+    const anchor = { x, y: box.y + (HEADING_TOP_EM + i * HEADING_LINE_EM) * fontSize }
+    return textShape(line, anchor, { fontSize, style: isFieldHighlighted ? STYLES.highlight : 'note' })
   })
-  const height = VALUE_HEIGHT_EM * fontSize
-  const area = { ...box, y: box.y + box.height - height - 0.25 * fontSize, height }
-  const size = VALUE_SCALE * fontSize
+  const valueHeight = VALUE_HEIGHT_EM * fontSize
+  const valueTop = box.y + box.height - valueHeight - VALUE_BOTTOM_EM * fontSize
+  const valueBox = { ...box, y: valueTop, height: valueHeight }
+  const valueFontSize = VALUE_SCALE * fontSize
   // `false` is drawn as a refusal, except in `done`, where it only means that more chunks of a snapshot follow.
   const isRefusal = value === 'false' && name !== 'done'
-  const contents =
+  const valueShapes =
     typeof value === 'string'
       ? [
-          textShape(truncateLabel(value, size, box.width), centerOf(area), {
-            fontSize: size,
-            style: isRefusal ? 'loss' : 'strong',
+          textShape(truncateLabel(value, valueFontSize, box.width), centerOf(valueBox), {
+            fontSize: valueFontSize,
+            style: isRefusal ? STYLES.refusal : 'strong',
           }),
         ]
-      : buildEntries(value, area, fontSize)
-  const text =
+      : buildEntries(value, valueBox, fontSize)
+  const spokenValue =
     typeof value === 'string' ? value : value.map(({ command }) => formatEntryLabel(command)).join(', ')
   return {
     shapes: [
-      rectShape('state', box),
-      ...(isFieldHighlighted ? [rectShape('focus', box)] : []),
+      rectShape(STYLES.field, box),
+      ...(isFieldHighlighted ? [rectShape(STYLES.highlight, box)] : []),
       ...heading,
-      ...contents,
+      ...valueShapes,
     ],
-    description: [`${formatFieldName(name)} = ${text}`],
+    description: [`${formatFieldName(name)} = ${spokenValue}`],
   }
 }
 
@@ -203,7 +220,7 @@ function buildEntries(entries: readonly LogEntry[], area: Box, fontSize: number)
     centerOf(area).x -
     (visibleEntries.length * pitch + (hiddenCount > 0 ? MORE_COUNT_WIDTH_EM * fontSize : 0)) / 2
   const shapes: Shape[] = visibleEntries.map((entry, i) => {
-    const box = { ...area, x: left + i * pitch + 2, width: pitch - 4 }
+    const box = { ...area, x: left + i * pitch + ENTRY_MARGIN_PX, width: pitch - 2 * ENTRY_MARGIN_PX }
     return entryShape(entry, { box, look: 'stored' })
   })
   const anchor = { x: left + visibleEntries.length * pitch + fontSize, y: centerOf(area).y }

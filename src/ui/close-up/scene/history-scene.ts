@@ -27,6 +27,13 @@ const MAX_WIDTH_EM = 40
 /** The size of an operation's bar, in ems. */
 const BAR_EM = { minWidth: 0.3, height: 0.8 } as const
 
+/** The gap before a reply, and before the word “time”. */
+const TEXT_GAP_EM = 0.5
+/** The gap between the last row and the time axis. */
+const AXIS_GAP_EM = 0.6
+/** An answered command's bar is filled. Any other has a dashed outline, like a log entry that is not on disk yet. */
+const BAR_STYLES = { answered: 'solid', unanswered: 'unwritten' } as const
+
 /** One client command. */
 interface Row {
   readonly operation: ClientOperation
@@ -49,18 +56,23 @@ export function buildHistoryScene(
   const requestEm = measureLabels(rows.map(({ request }) => request))
   const replyEm = measureLabels(rows.map(({ reply }) => reply))
   const fontSize = fitFontSize(options, requestEm + replyEm + MIN_BARS_EM, rows.length * ROW_EM + AXIS_EM)
+
+  // Center the picture. The bars get the width between the requests and the replies.
   const width = Math.min(options.width - 2 * MARGIN_EM * fontSize, MAX_WIDTH_EM * fontSize)
-  const x = (options.width - width) / 2
-  const left = x + requestEm * fontSize
-  const right = x + width - replyEm * fontSize
-  const pitch = Math.min(ROW_EM * fontSize, (options.height - AXIS_EM * fontSize) / Math.max(1, rows.length))
-  const top = (options.height - rows.length * pitch - AXIS_EM * fontSize) / 2
+  const requestsLeft = (options.width - width) / 2
+  const barsLeft = requestsLeft + requestEm * fontSize
+  const barsRight = requestsLeft + width - replyEm * fontSize
+  const rowHeight = Math.min(
+    ROW_EM * fontSize,
+    (options.height - AXIS_EM * fontSize) / Math.max(1, rows.length),
+  )
+  const top = (options.height - rows.length * rowHeight - AXIS_EM * fontSize) / 2
 
   const startTime = rows[0]?.operation.issuedAt ?? 0
   const timeSpan = Math.max(1, Math.max(until, moment.now) - startTime)
-  const xOf = (time: number) => lerp(left, right, clamp((time - startTime) / timeSpan, 0, 1))
+  const xOf = (time: number) => lerp(barsLeft, barsRight, clamp((time - startTime) / timeSpan, 0, 1))
   const parts = rows.map(({ operation, request, reply, endTime }, i) => {
-    const y = top + (i + 0.5) * pitch
+    const y = top + (i + 0.5) * rowHeight
     const barX = xOf(operation.issuedAt)
     const bar = {
       x: barX,
@@ -76,36 +88,49 @@ export function buildHistoryScene(
         { fontSize, style },
       )
     const shapes: Shape[] = [
-      label(request, x, 'strong'),
-      pathShape('guide', `M${left} ${y}H${barX}`),
-      rectShape(isAnswered ? 'solid' : 'unwritten', bar),
-      label(reply, bar.x + bar.width + 0.5 * fontSize, isAnswered ? 'strong' : 'note'),
+      label(request, requestsLeft, 'strong'),
+      pathShape('guide', `M${barsLeft} ${y}H${barX}`),
+      rectShape(isAnswered ? BAR_STYLES.answered : BAR_STYLES.unanswered, bar),
+      label(reply, bar.x + bar.width + TEXT_GAP_EM * fontSize, isAnswered ? 'strong' : 'note'),
     ]
     return { shapes, description: [`${request} → ${reply}`] }
   })
 
   const arrowhead = 'm-6 -5l6 5l-6 5'
-  const y = top + rows.length * pitch + 0.6 * fontSize
+  const y = top + rows.length * rowHeight + AXIS_GAP_EM * fontSize
   const axis = [
-    pathShape('route', `M${left} ${y}H${right}${arrowhead}`),
-    textShape(t('time'), { x: right + 0.5 * fontSize, y, align: 'left' }, { fontSize, style: 'note' }),
+    pathShape('route', `M${barsLeft} ${y}H${barsRight}${arrowhead}`),
+    textShape(
+      t('time'),
+      { x: barsRight + TEXT_GAP_EM * fontSize, y, align: 'left' },
+      { fontSize, style: 'note' },
+    ),
   ]
   return combineScenes({ shapes: axis }, ...parts)
 }
 
-/** Lists the latest commands of all clients, in the order in which they were issued. */
+/** Lists the latest commands of all clients, ordered by `issuedIn`, the index of the event that issued each. */
 function listRows({ frame, facts, now }: PlaybackMoment): Row[] {
   return frame.clients
     .flatMap(({ id, open, done }) => [...done, ...open].map((operation) => ({ id, operation })))
     .sort((a, b) => a.operation.issuedIn - b.operation.issuedIn)
     .slice(-MAX_OPERATIONS)
     .map(({ id, operation }) => {
-      const isOver = operation.state === 'answered' || operation.state === 'given up'
-      // An operation names only the event that ended it. That event's time is in the run's records, the `facts`.
-      const endTime = isOver ? facts.find(({ event }) => event === operation.cause)?.at : now
+      const endTime = findEndTime(operation, facts, now)
       const request = `${formatNodeName(id)}: ${formatCommandAsInLog(operation.command)}`
-      return { operation, request, reply: describeReply(operation), endTime: endTime ?? operation.sentAt }
+      return { operation, request, reply: describeReply(operation), endTime }
     })
+}
+
+/** Returns when a command was answered or given up, or `now` if it is still open. */
+function findEndTime(operation: ClientOperation, facts: PlaybackMoment['facts'], now: number): number {
+  const isOver = operation.state === 'answered' || operation.state === 'given up'
+  if (!isOver) return now
+  // `cause` is the index of the event that put the operation in its current state, which here is its final one.
+  const endingEvent = operation.cause
+  const endingRecord = facts.find(({ event }) => event === endingEvent)
+  // If the run's records lack that event, end the bar when the command was last sent.
+  return endingRecord?.at ?? operation.sentAt
 }
 
 /** Returns the width of a column of labels, in ems. */

@@ -50,9 +50,13 @@ export const NAME_WIDTH_EM = 3.9
 /** The width of the place before the first entry, which stands for index 0. */
 export const INDEX_ZERO_WIDTH_EM = 1.2
 
-/** A command is not cut to less than this width. It is left out instead, since two letters would mean nothing. */
-const MIN_COMMAND_EM = 4.5
+/** A long command may be cut to this width. In a narrower cell it is left out, since two letters would mean nothing. */
+const CUT_COMMAND_EM = 4.5
+/** The distance between a highlighted entry and its outline. */
+const OUTLINE_GAP_PX = 3.5
 const CELL_PADDING_PX = 5
+/** The minimum font size that sets no limit, so that a command of any length counts as fitting. */
+const ANY_FONT_SIZE = 0
 /** The largest font size in a cell, relative to that of the text around it. */
 const CELL_TEXT_RATIO = 0.85
 
@@ -107,11 +111,15 @@ interface LogOptions extends Pick<CloseUpOptions, 'targets' | 'isSkipped' | 'has
  * stands for the entries outside the grid.
  */
 export function buildLog(server: ServerViewModel, grid: LogGrid, band: Band, options: LogOptions): Shape[] {
-  const { targets, isSkipped, hasLabels = true, minFontSize = 0 } = options
+  const { targets, isSkipped, hasLabels = true, minFontSize = ANY_FONT_SIZE } = options
   const { id, snapshot } = server
   // Committed entries are drawn solid. While the learner is asked for commitIndex, draw them all as uncommitted.
-  const displayed = isBlank(options, 'commitIndex') ? { ...server, commitIndex: logIndex(0) } : server
-  /** Returns the largest font size at which two lines, the term and `label`, fit into a cell. */
+  const isAskedForCommitIndex = isBlank(options, 'commitIndex')
+  const displayed = isAskedForCommitIndex ? { ...server, commitIndex: logIndex(0) } : server
+  /**
+   * Returns the largest font size at which two lines, the term and `label`, fit into a cell. Setting this as a shape's
+   * own `minFontSize` enlarges the shape's text to that size.
+   */
   const fitCellText = ({ width, height }: Box, label: string) =>
     Math.floor(
       Math.min(
@@ -129,10 +137,10 @@ export function buildLog(server: ServerViewModel, grid: LogGrid, band: Band, opt
     const { index } = entry
     if (index < grid.first || index > grid.last) continue
     const box = indexBox(grid, band, index)
+    // A state machine skips a command that is a duplicate, or whose client session has expired (Thesis §6.3).
     const look = isSkipped?.(server, entry) ? 'skipped' : getEntryLook(displayed, index)
     const label = formatEntryLabel(entry.command)
-    const labelWidthEm = Math.min(MIN_COMMAND_EM, estimateLabelWidth(label, 1))
-    const hasLabel = hasLabels && labelWidthEm * minFontSize <= box.width - CELL_PADDING_PX
+    const hasLabel = hasLabels && fitsCommand(box, label, minFontSize)
     shapes.push({
       ...entryShape(entry, { box, look, hasLabel }),
       minFontSize: fitCellText(box, label),
@@ -141,7 +149,7 @@ export function buildLog(server: ServerViewModel, grid: LogGrid, band: Band, opt
     const isTarget = targets.some(
       (target) => target.kind === 'entry' && (target.server ?? id) === id && target.index === index,
     )
-    if (isTarget) shapes.push(rectShape('focus', inflate(box, 3.5)))
+    if (isTarget) shapes.push(rectShape('focus', inflate(box, OUTLINE_GAP_PX)))
   }
   const ellipsisAt = (index: number) =>
     textShape('…', centerOf(indexBox(grid, band, index)), { fontSize: grid.fontSize, style: 'note' })
@@ -150,7 +158,13 @@ export function buildLog(server: ServerViewModel, grid: LogGrid, band: Band, opt
   return shapes
 }
 
-/** Builds the shape of `text` as the name of a server's row, with a crown if the server leads. */
+/** Whether a cell is wide enough for a command, either whole or cut to `CUT_COMMAND_EM`. */
+function fitsCommand(cell: Box, label: string, fontSize: number): boolean {
+  const neededEm = Math.min(CUT_COMMAND_EM, estimateLabelWidth(label, 1))
+  return neededEm * fontSize <= cell.width - CELL_PADDING_PX
+}
+
+/** Builds a row's name as plain text, without a disc. It has a crown if the server leads. */
 export const nameShape = (
   server: ServerViewModel,
   text: string,
@@ -173,7 +187,12 @@ export const nameShape = (
 const DISC_SIZE = { ratio: 0.86, minEm: 1.7 } as const
 
 /** Builds a server's disc at `x`. A crashed server has a cross after it. */
-export function buildName(server: ServerViewModel, x: number, band: Band, fontSize: number): CloseUpScene {
+export function buildNameDisc(
+  server: ServerViewModel,
+  x: number,
+  band: Band,
+  fontSize: number,
+): CloseUpScene {
   const name = nameShape(server, formatServerName(server.id), x, band, fontSize)
   const width = clamp(DISC_SIZE.ratio * band.height, DISC_SIZE.minEm * fontSize, DISC_WIDTH_EM * fontSize)
   const box = { ...name.box, width }

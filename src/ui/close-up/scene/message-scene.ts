@@ -2,6 +2,7 @@
 // and log) of the server that makes the request, a *card* with the message's fields, and the other server's row. A
 // field that the lesson highlights is *tied*, by a curve, to the entries or variables that it refers to.
 //
+// A row draws a variable as a box, or, if it is a log index such as commitIndex, as a *pointer* to that entry.
 // Sizes are in pixels unless their name says ems.
 
 import { formatMessageTitle } from '#content/narration/messages.ts'
@@ -25,7 +26,7 @@ import {
   layOutCard,
   measureCard,
 } from './card.ts'
-import { buildIndexLabels, buildLog, buildName, DISC_WIDTH_EM, spanBox } from './log-row.ts'
+import { buildIndexLabels, buildLog, buildNameDisc, DISC_WIDTH_EM, spanBox } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
 import {
   type CloseUpOptions,
@@ -76,6 +77,13 @@ const ROW_EM = { min: 1.5, wanted: 2.2, max: 2.8 } as const
 /** The gap between the card and a row. It shrinks below `wanted` only once the rows are at their minimum. */
 const GAP_EM = { min: 0.4, wanted: 1.2, max: 3.4 } as const
 
+/** The distance from a row's edge to the middle of its labels, and to the start of its pointers. */
+const FROM_ROW_EM = { labels: 0.85, pointers: LABELS_EM - 0.1 } as const
+/** How far the title's middle is above the bottom of its line, as a fraction of `TITLE_EM`. */
+const TITLE_CENTER_SHARE = 0.6
+/** The arrows are placed from the card's left edge, but from no further left than this far into the servers' discs. */
+const MIN_ARROW_INDENT_EM = 0.3
+
 /** One of the two servers, with its row's vertical extent. */
 interface Row {
   readonly server: ServerViewModel
@@ -121,7 +129,7 @@ export function buildMessageScene(
   if (status === 'unsent') return titleAndRows
 
   const arrows = buildArrows(
-    { ...card.box, x: Math.max(card.box.x, columns.nameX + 0.3 * fontSize) },
+    { ...card.box, x: Math.max(card.box.x, columns.nameX + MIN_ARROW_INDENT_EM * fontSize) },
     { gap, fontSize, pointsUp: isReply(message), isLost: status === 'lost' },
   )
   return combineScenes(
@@ -149,18 +157,20 @@ function layOut(
   const fontSize = fitFontSize(options, widthEm, heightEm)
   const middle = (options.height + TITLE_EM * fontSize) / 2
   const card = layOutCard(fields, { width: options.width, middle, fontSize })
-  const rowAndGapEm = card.box.y / fontSize - TITLE_EM - MARGIN_EM / 2 - annotationsEm
-  const height = clamp(rowAndGapEm - GAP_EM.wanted, ROW_EM.min, ROW_EM.max) * fontSize
-  const gap = clamp(rowAndGapEm - height / fontSize, GAP_EM.min, GAP_EM.max) * fontSize
-  const upperY = card.box.y - gap - height
+  // The upper row and its gap get what the title and the annotations leave above the card. The lower row mirrors them.
+  const aboveCardEm = card.box.y / fontSize
+  const rowAndGapEm = aboveCardEm - TITLE_EM - MARGIN_EM / 2 - annotationsEm
+  const rowHeight = clamp(rowAndGapEm - GAP_EM.wanted, ROW_EM.min, ROW_EM.max) * fontSize
+  const gap = clamp(rowAndGapEm - rowHeight / fontSize, GAP_EM.min, GAP_EM.max) * fontSize
+  const upperY = card.box.y - gap - rowHeight
   return {
     fontSize,
     card,
     columns: layOutRowColumns(options, contents, fontSize),
-    upper: { server: requester, away: -1, band: { y: upperY, height } },
-    lower: { server: responder, away: 1, band: { y: card.box.y + card.box.height + gap, height } },
+    upper: { server: requester, away: -1, band: { y: upperY, height: rowHeight } },
+    lower: { server: responder, away: 1, band: { y: card.box.y + card.box.height + gap, height: rowHeight } },
     gap,
-    titleY: upperY - (annotationsEm + 0.6 * TITLE_EM) * fontSize,
+    titleY: upperY - (annotationsEm + TITLE_CENTER_SHARE * TITLE_EM) * fontSize,
   }
 }
 
@@ -187,7 +197,10 @@ function logRangeBox({ grid }: RowColumns, { server, band }: Row, [from, to]: Lo
   return spanBox(grid, band, grid.first, Math.max(to, lastCompacted))
 }
 
-/** Lists the log indexes whose numbers stand out, because a highlighted field whose value is visible names them. */
+/**
+ * Lists the log indexes whose numbers stand out: those that a highlighted field, such as prevLogIndex, refers to.
+ * This leaves out `entries`, and any *blank*: a field whose value the learner is asked for.
+ */
 function listTiedIndexes(
   options: CloseUpOptions,
   message: PeerMessage,
@@ -230,17 +243,20 @@ function listRowContents(
   message: PeerMessage,
   fields: readonly CardField[],
 ): RowContents {
+  // `before` lists the boxes left of the log, and `after` those right of it.
   const { before, after, pointerLines, indexes } = listHighlightedVariables(options)
   const isNotOnCard = ({ name }: { name: CloseUpField }) => !fields.some((field) => field.name === name)
+  // The field `term` is tied to a box for currentTerm. Add that box, unless it is among the highlighted ones already.
   const needsTerm = isHighlighted(options, 'term') && !isHighlighted(options, 'currentTerm')
-  const ranges = fields.flatMap(({ name }) =>
+  // The first and the last index of each highlighted field's range must be visible.
+  const rangeEnds = fields.flatMap(({ name }) =>
     isHighlighted(options, name) ? (findLogRange(message, name) ?? []) : [],
   )
   return {
     before: [...(needsTerm ? [{ name: 'currentTerm' } as const] : []), ...before.filter(isNotOnCard)],
     after: after.filter(isNotOnCard),
     pointerLines,
-    indexes: [...indexes, ...ranges],
+    indexes: [...indexes, ...rangeEnds],
   }
 }
 
@@ -290,10 +306,10 @@ function buildRow(
 ): CloseUpScene {
   const { grid } = columns
   const edge = away < 0 ? band.y : band.y + band.height
-  const labelY = edge + away * 0.85 * grid.fontSize
-  const pointerY = edge + away * (LABELS_EM - 0.1) * grid.fontSize
+  const labelY = edge + away * FROM_ROW_EM.labels * grid.fontSize
+  const pointerY = edge + away * FROM_ROW_EM.pointers * grid.fontSize
   return combineScenes(
-    buildName(server, columns.nameX, band, grid.fontSize),
+    buildNameDisc(server, columns.nameX, band, grid.fontSize),
     buildBoxes(options, server, columns, band),
     {
       shapes: [
@@ -318,7 +334,9 @@ function buildArrows(
   const length = ARROW.length * gap
   const head = Math.min(ARROW.maxHeadEm * fontSize, ARROW.head * gap)
   const x = card.x + ARROW.insetEm * fontSize
-  const headPath = `m${-head} ${-direction * head}l${head} ${direction * head}l${head} ${-direction * head}`
+  // In SVG path syntax, the head is a V: move from the tip to its left end, and draw to the tip and on to its right.
+  const towardTip = direction * head
+  const headPath = `m${-head} ${-towardTip}l${head} ${towardTip}l${head} ${-towardTip}`
   const arrowAround = (y: number) =>
     pathShape('arrow', `M${x} ${y - (direction * length) / 2}v${direction * length}${headPath}`)
   const above = arrowAround(card.y - gap / 2)

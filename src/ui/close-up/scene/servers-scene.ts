@@ -13,7 +13,7 @@ import { pathShape, rectShape, type Shape, textShape } from '../../cluster/logs/
 import type { Band } from '../../cluster/scene/geometry.ts'
 import { clamp } from '../../cluster/scene/geometry.ts'
 import { getLastIndexOnDisk } from '../../cluster/selectors/storage.ts'
-import { buildIndexLabels, buildLog, buildName, indexBox, NAME_WIDTH_EM } from './log-row.ts'
+import { buildIndexLabels, buildLog, buildNameDisc, indexBox, NAME_WIDTH_EM } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
 import {
   type CloseUpOptions,
@@ -57,11 +57,8 @@ export function buildStorageScene(options: CloseUpOptions, settings: Settings): 
   const variables = listStorageVariables(options, persistent)
   // A value that is still being written appears on both sides.
   const isBeingWritten = (name: BoxedVariable) =>
-    options.serversAtStep.some(
-      ({ writing, currentTerm, votedFor }) =>
-        writing !== null &&
-        (name === 'currentTerm' ? writing.durableTerm !== currentTerm : writing.durableVote !== votedFor),
-    )
+    options.serversAtStep.some((server) => hasUnwrittenValue(server, name))
+  // `before` lists the boxes left of the log, and `after` those right of it.
   const contents: RowContents = {
     ...listHighlightedVariables(options),
     before: variables.filter((name) => persistent.includes(name)).map((name) => ({ name, source: 'disk' })),
@@ -72,6 +69,15 @@ export function buildStorageScene(options: CloseUpOptions, settings: Settings): 
   }
   const { scene, ...layout } = buildRows(options, contents, TITLE_EM)
   return combineScenes({ shapes: buildStorageAreas(layout) }, scene)
+}
+
+/** Whether a server is still writing a new value of `name`, which must be currentTerm or votedFor, to its disk. */
+function hasUnwrittenValue(
+  { writing, currentTerm, votedFor }: ServerViewModel,
+  name: BoxedVariable,
+): boolean {
+  if (writing === null) return false
+  return name === 'currentTerm' ? writing.durableTerm !== currentTerm : writing.durableVote !== votedFor
 }
 
 /**
@@ -92,13 +98,23 @@ function listStorageVariables(
 /** The height of the titles “On disk” and “In memory”. */
 const TITLE_EM = 2
 const HEADING_EM = 1.5
-/** The height of a row. The font size is chosen for `wanted`. */
+/** The height of a row. The font shrinks, down to its minimum, to give each row the `wanted` height. */
 const ROW_EM = { min: 1.3, wanted: 2.2, max: 2.8 } as const
 const ROW_GAP_EM = 0.5
+/** The gap below a row's pointers, which replaces `ROW_GAP_EM`. */
+const POINTER_GAP_EM = 0.3
+/** The distance from the middle of the headings down to the first row. */
+const HEADING_OFFSET_EM = 0.8
+/** How far the disk reaches into the names' column and past the log, and how far it stops before an unwritten entry. */
+const DISK_EDGE_EM = { left: 0.3, right: 0.2, notch: 0.18 } as const
+/** The directions along the y axis in which headings and pointers lead away from their row. */
+const UP = -1
+const DOWN = 1
 
 interface RowsLayout {
   readonly columns: RowColumns
   readonly top: number
+  /** A row's `band` is its y and height. */
   readonly rows: readonly { readonly server: ServerViewModel; readonly band: Band }[]
 }
 
@@ -106,28 +122,34 @@ interface RowsLayout {
 function buildRows(options: CloseUpOptions, contents: RowContents, titleEm = 0) {
   const servers = listHighlightedServers(options)
   const lines = contents.pointerLines
-  const belowRowEm = lines.length * POINTER_LINE_EM + (lines.length > 0 ? 0.3 : ROW_GAP_EM)
+  const belowRowEm = lines.length * POINTER_LINE_EM + (lines.length > 0 ? POINTER_GAP_EM : ROW_GAP_EM)
   const heightEm = titleEm + HEADING_EM + servers.length * (ROW_EM.wanted + belowRowEm)
   const fontSize = fitFontSize(options, measureRows(options, contents), heightEm)
   const columns = layOutRowColumns(options, contents, fontSize)
   const { grid } = columns
+
+  // If the headings are too wide for their boxes, they are staggered: every other one is raised by `STAGGER_EM`.
   const headerEm = titleEm + HEADING_EM + (columns.isStaggered ? STAGGER_EM : 0)
+  // The servers share the height below the header equally. Each one's slot holds its row and the space below it.
   const availableEm = options.height / fontSize - MARGIN_EM - headerEm
-  const pitchEm = Math.min(availableEm / servers.length, ROW_EM.max + belowRowEm)
-  const top = ((MARGIN_EM + availableEm - pitchEm * servers.length) / 2) * fontSize
-  const height = clamp(pitchEm - belowRowEm, ROW_EM.min, ROW_EM.max) * fontSize
+  const slotEm = Math.min(availableEm / servers.length, ROW_EM.max + belowRowEm)
+  const rowHeight = clamp(slotEm - belowRowEm, ROW_EM.min, ROW_EM.max) * fontSize
+  // Center the picture vertically.
+  const unusedEm = MARGIN_EM + availableEm - slotEm * servers.length
+  const top = (unusedEm / 2) * fontSize
+
   const rows = servers.map((server, i) => ({
     server,
-    band: { y: top + (headerEm + i * pitchEm) * fontSize, height },
+    band: { y: top + (headerEm + i * slotEm) * fontSize, height: rowHeight },
   }))
-  const headingY = top + (headerEm - 0.8) * fontSize
+  const headingY = top + (headerEm - HEADING_OFFSET_EM) * fontSize
   const scene = combineScenes(
-    { shapes: [...buildIndexLabels(grid, headingY), ...buildHeadings(options, columns, headingY, -1)] },
+    { shapes: [...buildIndexLabels(grid, headingY), ...buildHeadings(options, columns, headingY, UP)] },
     ...rows.flatMap(({ server, band }) => [
-      buildName(server, columns.nameX, band, fontSize),
+      buildNameDisc(server, columns.nameX, band, fontSize),
       buildBoxes(options, server, columns, band),
       { shapes: buildLog(server, grid, band, options) },
-      buildPointers(options, server, { grid, lines }, { y: band.y + band.height, away: 1 }),
+      buildPointers(options, server, { grid, lines }, { y: band.y + band.height, away: DOWN }),
     ]),
   )
   return { scene, columns, top, rows }
@@ -141,21 +163,27 @@ function buildStorageAreas({ columns, top, rows }: RowsLayout): Shape[] {
   const { grid, nameX, right } = columns
   const { fontSize } = grid
   const pad = (ROW_GAP_EM / 2) * fontSize
-  const left = nameX + (NAME_WIDTH_EM - 0.3) * fontSize
-  const diskRight = grid.x + (grid.last - grid.first + 1) * grid.pitch + 0.2 * fontSize
+  const left = nameX + (NAME_WIDTH_EM - DISK_EDGE_EM.left) * fontSize
+  const logWidth = (grid.last - grid.first + 1) * grid.pitch
+  const diskRight = grid.x + logWidth + DISK_EDGE_EM.right * fontSize
   const lastBand = rows.at(-1)?.band ?? { y: top, height: 0 }
   const bottom = lastBand.y + lastBand.height + pad
   const rightEdge = rows.map(({ server, band }) => {
     const lastWritten = getLastIndexOnDisk(server)
-    const x =
-      lastWritten < server.lastIndex ? indexBox(grid, band, lastWritten + 1).x - 0.18 * fontSize : diskRight
-    return `V${band.y - pad}H${x}V${band.y + band.height + pad}`
+    const isLogWritten = lastWritten >= server.lastIndex
+    const edgeX = isLogWritten
+      ? diskRight
+      : indexBox(grid, band, lastWritten + 1).x - DISK_EDGE_EM.notch * fontSize
+    // In SVG path syntax: go down to the row's top, sideways to `edgeX`, and down to the row's bottom.
+    return `V${band.y - pad}H${edgeX}V${band.y + band.height + pad}`
   })
+  // Go along the top edge, down the right edge, back to the left, and close the path.
+  const diskOutline = `M${left} ${top}H${diskRight}${rightEdge.join('')}H${left}z`
   const title = (text: string, x: number) =>
     textShape(text, { x, y: top + fontSize }, { fontSize, style: 'title' })
   return [
     rectShape('card', { x: left, y: top, width: right - left, height: bottom - top }),
-    pathShape('disk', `M${left} ${top}H${diskRight}${rightEdge.join('')}H${left}z`),
+    pathShape('disk', diskOutline),
     title(t('On disk'), (left + diskRight) / 2),
     title(t('In memory'), (diskRight + right) / 2),
   ]

@@ -8,7 +8,7 @@ import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
 import { formatStore } from '../../cluster/selectors/storage.ts'
 import { formatServerName } from '../../components/format.ts'
 import { buildCard, type CardField, FIELD_HEIGHT_EM, fitHeadings, layOutCard, measureCard } from './card.ts'
-import { buildIndexLabels, buildLog, buildName, spanBox } from './log-row.ts'
+import { buildIndexLabels, buildLog, buildNameDisc, spanBox } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
 import {
   type CloseUpOptions,
@@ -54,7 +54,7 @@ export function buildSnapshotScene(options: CloseUpOptions): CloseUpScene {
   const highlightsLastEntry =
     isHighlighted(options, 'lastIncludedIndex') || isHighlighted(options, 'lastIncludedTerm')
   const highlightedIndexes = highlightsLastEntry && lastIncluded > 0 ? [lastIncluded] : []
-  const row = combineScenes(buildName(server, nameX, band, fontSize), {
+  const row = combineScenes(buildNameDisc(server, nameX, band, fontSize), {
     shapes: [
       ...buildLog(server, grid, band, options),
       ...buildIndexLabels(grid, band.y - 0.85 * fontSize, highlightedIndexes),
