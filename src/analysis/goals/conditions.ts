@@ -96,9 +96,7 @@ export function watchGoal(goal: ClusterConditions, run: WatchedRun): () => boole
 /** Builds a probe, which returns how the run differs from what is expected, or `null` if it does not. */
 type Condition<T> = (expected: T, run: WatchedRun) => () => Mismatch | null
 
-/**
- * Whether a value is as expected. With `atLeast`, a number may be higher and a list may have further items.
- */
+/** Whether a value is as expected. With `atLeast`, a number may be higher and a list may have further items. */
 function matches(actual: unknown, expected: unknown): boolean {
   if (!isAtLeast(expected)) return dequal(toComparable(actual, expected), expected)
   const minimum = expected.atLeast

@@ -96,10 +96,7 @@ const UNKNOWN_PAGE_WARNING = t(
   /* id: hostedPageUnknown */ 'This browser has no record of saving the web page, so these links may fail or open an older lesson. Save the page again and upload it.',
 )
 
-/**
- * Returns the key of the lesson's step at `index` (0-based), or `null` if the page is known to lack that
- * step.
- */
+/** Returns the key of the lesson's step at `index` (0-based), or `null` if the page is known to lack that step. */
 export function findPageStep({ stepKeys }: HostedPage, lesson: Lesson, index: number): string | null {
   const key = getStepKey(lesson, index)
   return stepKeys === null || stepKeys.includes(key) ? key : null

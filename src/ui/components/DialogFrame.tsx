@@ -23,9 +23,7 @@ interface Props {
 /** The CSS selector of the element that side drawer dialogs are rendered into. */
 const SIDE_CONTAINER_SELECTOR = '[data-side-dialog-container]'
 
-/**
- * The shared dialog shell: title, close button, scrolling body and optional footer. It is open while mounted.
- */
+/** The shared dialog shell: title, close button, scrolling body and optional footer. It is open while mounted. */
 export function DialogFrame({ title, description, shape, footer, initialFocus, children }: Props) {
   const isDrawer = shape === 'side'
   const drawerContainer = useDrawerContainer()

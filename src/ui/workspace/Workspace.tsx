@@ -54,10 +54,7 @@ export function DialogAndFileDropOverlays() {
   )
 }
 
-/**
- * Renders the component that a feature registered for the open dialog, if any. Closes the dialog if it
- * throws.
- */
+/** Renders the component that a feature registered for the open dialog, if any. Closes the dialog if it throws. */
 export function ActiveDialog() {
   const dialog = useUiState((state) => state.dialog)
   const Component = dialog && findDialogComponent(dialog)

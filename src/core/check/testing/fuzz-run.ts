@@ -47,9 +47,7 @@ export interface FuzzPlan {
   readonly after: number
 }
 
-/**
- * A simulation for fuzz tests that checks safety after every event. Interventions can be added while it runs.
- */
+/** A simulation for fuzz tests that checks safety after every event. Interventions can be added while it runs. */
 export class FuzzRun {
   readonly setup: SimulationConfig
   readonly world: World
