@@ -160,9 +160,10 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
     case 'ServerResumed':
       return true
     case 'ServerRestarted':
-      // The log must still be empty if it was at the restart, and not empty if it was not.
+      // "S1 has restarted as a follower", and then either "Its log is empty" or "It still has its log".
       return role === 'follower' && (lastIndex === 0) === (fact.lastIndex === 0)
     case 'ServerAdded':
+      // "Its log is empty, and it is not a member yet."
       return lastIndex === 0 && frame.servers.every((other) => !listMembers(other.members).includes(id))
 
     // Elections
@@ -190,7 +191,8 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
     // Replication and reads
     case 'CommandAppended':
     case 'EntryAdded':
-      // Once the entry is committed, the present tense would suggest that appending it had done that.
+      // Use the past tense once the entry is committed. "Appends" beside a committed entry would suggest that
+      // appending alone commits it.
       return role === 'leader' && isSameTerm && server.commitIndex < fact.index
     case 'NoOpAppended':
       return role === 'leader' && isSameTerm
@@ -260,10 +262,11 @@ function voteRefusalHolds(
     case 'HearsLeader':
       return reason.leader === voter.id ? isCurrentLeader(frame, voter.id) : voter.leaderId === reason.leader
     case 'LogBehind':
-      // An edited log can end in a later term without having any entry that the candidate lacks.
+      // "It has entries that S2 lacks." That follows from a more up-to-date log, unless a log has been edited by hand.
       if (frame.safety.hasUnsafeEdit) return false
       return candidate !== undefined && compareLogRecency(voter, candidate) > 0
     case 'LogShorter':
+      // "Its log is longer." Only the deliberate bug that compares logs by length alone gives this reason.
       return voter.lastIndex > reason.theirs.index && candidate?.lastIndex === reason.theirs.index
   }
 }
@@ -277,6 +280,8 @@ function isCommitStillHeld(
   if (leader.commitIndex >= index) return false
   // A later edit may have replaced the copies that were counted.
   if (frame.safety.hasUnsafeEdit) return false
+  // With `alreadyCommitted`, the summary says that the entry is committed but the leader does not know it. Only
+  // that wording is true of a committed entry.
   if (getCommitStateAtIndex(frame, index).isCommitted) return alreadyCommitted === true
   // Once a later leader has written entries, a log's length does not show whether it has this one.
   if (frame.servers.some(({ lastTerm }) => lastTerm > leader.currentTerm)) return 'unknown'
@@ -287,7 +292,7 @@ function isCommitStillHeld(
 
 /**
  * Whether the follower's reason for rejecting an AppendEntries still applies. In a reason, `mine` is the
- * follower's term and `theirs` is the leader's.
+ * follower's value and `theirs` is the leader's.
  */
 function appendRefusalHolds(
   fact: FactOfKind<'AppendRefused'>,
@@ -297,7 +302,11 @@ function appendRefusalHolds(
   const { why, staleMatchIndex } = fact
   const leader = findServer(frame, fact.leader)
   if (leader === undefined) return 'unknown'
-  if (why.kind === 'StaleTerm') return leader.role !== 'leader' || leader.currentTerm === why.theirs
+  if (why.kind === 'StaleTerm') {
+    // "S1's term is over" stays true after S1 steps down. It becomes false only if S1 leads in another term.
+    const leadsAgain = leader.role === 'leader' && leader.currentTerm !== why.theirs
+    return !leadsAgain
+  }
   if (leader.role !== 'leader' || leader.currentTerm !== follower.currentTerm) return false
   // The follower has lost entries that the leader's matchIndex still covers.
   if (staleMatchIndex !== undefined) {
@@ -307,10 +316,14 @@ function appendRefusalHolds(
     return trueOrUnknown(isCounted && follower.lastIndex < staleMatchIndex)
   }
   if (why.kind === 'LogTooShort') return follower.lastIndex < why.prevLogIndex
-  // `tail` has the terms of the last few entries, so it is indexed from its end.
-  const hasConflictingEntry =
-    why.index <= follower.lastIndex && follower.tail.at(why.index - follower.lastIndex - 1) === why.mine
-  return trueOrUnknown(hasConflictingEntry)
+  const { index: conflictIndex, mine: conflictingTerm } = why
+  return trueOrUnknown(findRecentTerm(follower, conflictIndex) === conflictingTerm)
+}
+
+/** Returns the term of a server's entry, or `undefined` unless the entry is among the last few, which `tail` covers. */
+function findRecentTerm({ tail, lastIndex }: ServerViewModel, index: number): number | undefined {
+  const firstTailIndex = lastIndex - tail.length + 1
+  return tail[index - firstTailIndex]
 }
 
 /** Returns a server's state in a frame, or `undefined` if it has not been added yet. */

@@ -17,11 +17,11 @@ import type { CaptionText } from './caption-text.ts'
 
 /** What the caption describes, and its text. The fields are `null` until something worth a caption happens. */
 interface Caption {
-  /** The fact or event in the headline. A fact is a record of one thing that happened during an event. */
+  /** The simulator's record of what the caption's headline describes, such as a vote being granted. */
   readonly record: CaptionSubject['record'] | null
   /** The index of the first of the events that share the caption. It stays the same as more of them happen. */
   readonly firstEvent: number | null
-  /** An event that is shown one Raft rule at a time has a caption for each of these stages. */
+  /** If playback shows an event one Raft rule at a time, the part that is being shown, such as a deletion. */
   readonly stage?: Stage | undefined
   /** Also `null` until `loadCaptionSentences` has finished. */
   readonly text: CaptionText | null
@@ -31,14 +31,15 @@ interface Caption {
 
 const LOADING_CAPTION: Caption = { record: null, firstEvent: null, text: null, isLoading: true }
 
-let sentences: typeof import('./caption-text.ts') | undefined
+/** The module that words captions, once it has been downloaded. */
+let wordingModule: typeof import('./caption-text.ts') | undefined
 
 /**
  * Downloads the sentences that describe events, which are too many for the main script. Creating the first
  * caption store calls this function, but a page can call it earlier. A failure is shown in a toast.
  */
 export async function loadCaptionSentences(): Promise<void> {
-  sentences ??= await import('./caption-text.ts').catch(() => void notifyChunkLoadError())
+  wordingModule ??= await import('./caption-text.ts').catch(() => void notifyChunkLoadError())
 }
 
 /** Returns the current run's caption, and renders the component again when it changes. */
@@ -63,18 +64,21 @@ export const getCaptionStore = memoizePerRun((run) => {
       stepping,
     })
     const { record = null, firstEvent = null, stage } = subject ?? {}
+    // `neighbors` are the records of all the events that share the caption.
     const subjectRecords = subject === null ? [] : [subject.record, ...subject.neighbors]
-    // A timeout that a lesson has scripted stands for a natural one, so the caption must not call it forced.
+    // A lesson's script may force a timeout to pick who starts an election. The caption then words it as a timer
+    // that ran out by itself.
     const isScripted = subjectRecords.some(
       (item) => 'fact' in item && isScriptedTimeout(getLessonStore(run).getState(), item),
     )
+    // `hasProgram` means that the servers run the user's own implementation of Raft.
     const source = { isTrace: run.isRecorded, hasProgram: run.hasProgram, isScripted }
-    const text = subject && (sentences?.buildCaptionText(subject, moment, source) ?? null)
+    const text = subject && wordingModule ? wordingModule.buildCaptionText(subject, moment, source) : null
     const before = caption.getState()
     const isSame = record === before.record && firstEvent === before.firstEvent && shallow(text, before.text)
     if (!isSame || before.isLoading) caption.setState({ record, firstEvent, stage, text, isLoading: false })
   }
-  if (sentences === undefined) void loadCaptionSentences().then(update)
+  if (wordingModule === undefined) void loadCaptionSentences().then(update)
   onThrottledTick(run, update)
   // While paused, update without waiting for the next tick, so that the caption changes with the picture.
   getThrottledRunStores(run).live.subscribe(({ playing }) => {

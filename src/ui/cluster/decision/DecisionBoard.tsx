@@ -25,11 +25,11 @@ import './decision.css'
 interface Props {
   /** Whether a lecturer enters the answer for a class, which then sees it before the solution. */
   readonly hasAudience: boolean
-  /** The smallest font size in CSS pixels, for present mode. */
+  /** In present mode, the smallest font size in CSS pixels. Otherwise `undefined`. */
   readonly minFontSize: number | undefined
 }
 
-/** In present mode, the font grows until the board measures this many ems in one direction. */
+/** The space that the board needs, in ems. Present mode picks the largest font at which this fits. */
 const SLIDE_EM = { width: 26, height: 16 } as const
 /** The largest font in present mode, as a multiple of the smallest. */
 const MAX_ENLARGEMENT = 1.4
@@ -70,7 +70,7 @@ export function DecisionBoard(props: Props) {
 
 function Contents({ decision, hasAudience, minFontSize }: Props & { readonly decision: Decision }) {
   const run = useRun()
-  // A step for beginners leaves out terms and the names from Figure 2.
+  // A step for beginners leaves out term numbers, and the names of Figure 2 such as prevLogIndex.
   const isPlain = useLessonState(getOmittedDetails).includes('names')
   const chosen = useLessonState((state) => state.chosenAnswers[0])
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
@@ -92,8 +92,9 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
   // first.
   const select = (answer: DecisionAnswer) =>
     isPrediction && !hasAudience ? submitAnswer(run, [answer]) : chooseAnswer(run, answer)
-  // An audience gets no hint that entries can be selected, so those answers get buttons too.
-  const options = listOptions(decision, chosen, hasAudience && entryPicker !== null)
+  // A class is not shown the hint that entries can be clicked, so it gets buttons for the likeliest entries.
+  const needsButtonsForEntries = hasAudience && entryPicker !== null
+  const options = listOptions(decision, chosen, needsButtonsForEntries)
   return (
     <>
       <Heading {...board} />
@@ -151,8 +152,8 @@ const Heading = ({ title, fields }: Board) => (
 )
 
 /**
- * The logs' smallest font size, as a share of their width. It is larger if the logs are all empty, because
- * the terms beside the servers' names then decide the answer alone.
+ * The logs' smallest font size, as a share of their width. If the logs are all empty, the answer depends only on
+ * the term numbers beside the servers' names, so those are drawn larger.
  */
 const FONT_SIZE_PER_WIDTH = { withEntries: 1 / 40, empty: 1 / 26 } as const
 /** In present mode, the logs' largest font as a multiple of the smallest. */
@@ -161,7 +162,10 @@ const FONT_SIZE_PX = { min: 12, max: 24 } as const
 /** A small screen fits five rows only with cells as small as WCAG 2.2 allows a target to be. */
 const MIN_TOUCH_CELL_PX = 24
 
-/** The logs, as large as fits in the space that the rest of the board leaves them. */
+/**
+ * The logs, as large as fits in the space that the rest of the board leaves them. Logs that are too long start out
+ * scrolled to the index `opensAt`.
+ */
 function Logs(props: Parameters<typeof StaticLogs>[0]) {
   const box = useRef<HTMLDivElement>(null)
   const { width, height } = useElementSize(box, {})
@@ -169,7 +173,7 @@ function Logs(props: Parameters<typeof StaticLogs>[0]) {
   const { logs, minFontSize: slideFontSize } = props
   const isOnSlide = slideFontSize !== undefined
   const contents = logs.some(({ entries }) => entries.length > 0) ? 'withEntries' : 'empty'
-  const minFontSize = isOnSlide
+  const fittedFontSize = isOnSlide
     ? fitStaticFontSize(
         logs,
         { width, height },
@@ -180,7 +184,7 @@ function Logs(props: Parameters<typeof StaticLogs>[0]) {
     <div className="decision-logs" ref={box} style={{ '--rows': logs.length } as CSSProperties}>
       <StaticLogs
         {...props}
-        minFontSize={minFontSize}
+        minFontSize={fittedFontSize}
         maxHeight={height || undefined}
         minCellSize={isSmallScreen && !isOnSlide ? MIN_TOUCH_CELL_PX : undefined}
       />

@@ -7,7 +7,14 @@
 // 4. Once the answer is revealed, the user's log afterward, if it has changed.
 //
 // In a `Decision`, `server` is the receiver before it handles the message, and `after` is the receiver
-// afterward.
+// afterward. `kind` is the question, and the answer is always a number:
+//
+//   kind      question                                       answer
+//   vote      Grant this RequestVote?                        a code for grant or refuse
+//   append    Accept this AppendEntries, and erase what?     `APPEND_ANSWERS` or `acceptAndErase(index)`
+//   commit    What does this AppendEntries or reply commit?  the new commitIndex
+//   reply     What to do with this reply?                    a code for ignore, use or step down
+//   snapshot  Keep the log after this InstallSnapshot?       `SNAPSHOT_ANSWERS`
 
 import { range } from 'd3-array'
 import {
@@ -98,8 +105,8 @@ function findFirstIndex({ kind, server, message }: Decision): number {
 }
 
 /**
- * Highlights the entry that the verdict compares, unless its place is empty. A board for beginners
- * (`isPlain`) keeps only the row's first note.
+ * Highlights the entry that the verdict compares. A cell with the look `expected` is only a placeholder for a
+ * missing entry, and is not highlighted. A board for beginners (`isPlain`) keeps only the row's first note.
  */
 function annotateLog(log: StaticLog, decisiveIndex: number | null | undefined, isPlain: boolean): StaticLog {
   const { entries, notes = [] } = log
@@ -108,6 +115,7 @@ function annotateLog(log: StaticLog, decisiveIndex: number | null | undefined, i
   return { ...log, entries: entries.map(mark), notes: isPlain ? notes.slice(0, 1) : notes }
 }
 
+/** Builds the row for the user's log afterward. `disc` draws the name in a circle, as in the diagram of the servers. */
 const buildResultingLog = ({ server, after }: Decision): StaticLog => ({
   name: formatNodeName(server.id),
   disc: { role: after.role, term: after.currentTerm },
@@ -117,8 +125,9 @@ const buildResultingLog = ({ server, after }: Decision): StaticLog => ({
 
 /** Leaves out the logs if they do not matter to the decision, and their commands if those do not matter or fit. */
 function omitNeedlessDetail({ kind, server, message }: Decision, logs: StaticLog[]): StaticLog[] {
-  const needsLogs = kind !== 'reply' || (message.kind === 'AppendEntriesReply' && server.log.length > 0)
-  if (!needsLogs) return []
+  // Among the questions about a reply, only an AppendEntries reply to a server with entries shows the logs.
+  const isReplyAboutEntries = message.kind === 'AppendEntriesReply' && server.log.length > 0
+  if (kind === 'reply' && !isReplyAboutEntries) return []
   const needsCommands = kind === 'append' || kind === 'reply'
   const doCommandsFit = logs.every(({ entries }) => entries.length <= MAX_LABELED_ENTRIES)
   return needsCommands && doCommandsFit ? logs : logs.map(withoutCommands)
@@ -142,7 +151,7 @@ function formatNote({ kind, server }: Decision, isLeaderCommit: boolean): string
   })
 }
 
-/** Returns the last log index on a decision's board. It is the same before and after the answer. */
+/** Returns how many columns the board has: one for each index up to the end of the user's log or of the request. */
 export const countColumns = ({ server, message }: Decision): number =>
   Math.max(
     server.log.length,
@@ -154,9 +163,10 @@ export const countColumns = ({ server, message }: Decision): number =>
 const MAX_COMMIT_OPTIONS = 3
 
 /**
- * Lists the answers that get a button, including one that the user has selected in the log.
- * @param hasAudience Whether a class is watching. It gets no hint about selecting entries, so the
- * likeliest of those answers get buttons too.
+ * Lists the answers that get a button. Other answers are given by clicking an entry in the log, such as the first
+ * one to erase. Such an answer gets a button once it is `chosen`.
+ * @param hasAudience Whether a class is watching. The class is not told that entries can be clicked, so the
+ * likeliest entries get buttons from the start.
  */
 export function listOptions(
   decision: Decision,
@@ -167,7 +177,8 @@ export function listOptions(
   const { commitIndex, log } = server
   if (kind === 'commit') {
     const laterIndexes = hasAudience ? range(commitIndex + 1, countColumns(decision) + 1) : []
-    return [...new Set([commitIndex, ...laterIndexes.slice(-MAX_COMMIT_OPTIONS), chosen ?? commitIndex])]
+    const offered = [commitIndex, ...laterIndexes.slice(-MAX_COMMIT_OPTIONS)]
+    return chosen === undefined || offered.includes(chosen) ? offered : [...offered, chosen]
   }
   if (kind !== 'append' || message.kind !== 'AppendEntries') return DECISION_OPTIONS[kind]
 
@@ -269,7 +280,7 @@ function listIncomingLogs({ message, senderLog }: Decision): StaticLog[] {
         },
       ]
     case 'AppendEntries':
-      // The first cell is the consistency check's question: does the entry at prevLogIndex have this term?
+      // The first cell, the `probe`, is the consistency check: does the entry at prevLogIndex have this term?
       return buildRequestRow(
         {
           index: message.prevLogIndex,
@@ -330,26 +341,26 @@ function buildOwnLog(decision: Decision, { chosen, isRevealed, hasAudience }: Bo
   }
 }
 
-/** Lists the user's entries, committed up to the index that `answer` gives. */
+/** Lists the user's entries, committed up to `newCommitIndex`, which is `undefined` until one is selected. */
 function previewCommit(
   { server, message, after }: Decision,
-  answer: DecisionAnswer | undefined,
+  newCommitIndex: number | undefined,
   isRevealed: boolean,
 ): StaticEntry[] {
   const { log } = server
-  const entries = listEntries(isRevealed ? after.log : log, answer ?? server.commitIndex)
-  // A follower can commit entries that arrive with the same request, so they get empty places (`expected`).
+  const entries = listEntries(isRevealed ? after.log : log, newCommitIndex ?? server.commitIndex)
+  // A follower can commit entries that arrive with the same request, so they get placeholders (`expected`).
   const arriving = message.kind === 'AppendEntries' && !isRevealed ? message.entries : []
-  const arrivingPlaces = arriving
+  const placeholders = arriving
     .filter(({ index }) => index > log.length)
     .map(
       ({ index, term }): StaticEntry => ({
         index,
         term,
-        look: index <= (answer ?? NOTHING_COMMITTED) ? 'committed' : 'expected',
+        look: index <= (newCommitIndex ?? NOTHING_COMMITTED) ? 'committed' : 'expected',
       }),
     )
-  return [...entries, ...arrivingPlaces]
+  return [...entries, ...placeholders]
 }
 
 /** Lists the user's entries, with those struck out that `answer` erases. */

@@ -14,7 +14,7 @@ export interface Verdict {
   readonly checks: readonly (readonly [name: string, value: string])[]
   /** What follows from the checks, in a few words. */
   readonly reason: string
-  /** Whether the outcome is positive, such as a granted vote or an advanced commitIndex. */
+  /** Whether the card shows a success: the terms match, a request is accepted, or commitIndex advances. */
   readonly isPassed: boolean
   /** The index of the entry to highlight in the sender's log, if one was compared. */
   readonly senderIndex?: number
@@ -22,7 +22,7 @@ export interface Verdict {
   readonly ownIndex?: number
 }
 
-/** Sums up a decision for its picture. `explainDecision` says the same in sentences. */
+/** Sums up a decision for the card. `explainDecision` says the same in sentences. */
 export function findVerdict(decision: Decision): Verdict {
   const stale = findStaleTerm(decision)
   if (stale !== null) return stale
@@ -63,8 +63,9 @@ const compareTerms = (term: number, { server }: Decision, name = t('term')) =>
   [name, formatComparison(term, server.currentTerm)] as const
 
 /**
- * Returns the verdict if a stale term settles the decision: a reply shows that the receiver's term is stale,
- * or the request, or the request behind a reply, is from an earlier term. Otherwise, returns `null`.
+ * Returns the verdict if a stale term settles the decision, or else `null`. There are two cases:
+ * - A reply carries a later term than the receiver's.
+ * - The request is from an earlier term than the receiver's. For a reply, that is the request being answered.
  */
 function findStaleTerm(decision: Decision): Verdict | null {
   const { message, server } = decision
@@ -150,6 +151,9 @@ function explainPreviousEntry(decision: Decision): Verdict | null {
   return { ...compared, reason }
 }
 
+/** Shown as the sender's term if the request has no entry at the first erased index. */
+const NO_TERM = 0
+
 /** Explains an AppendEntries: the consistency check, and then the first conflicting entry, if any. */
 function explainEntries(decision: Decision): Verdict {
   const previous = explainPreviousEntry(decision)
@@ -157,7 +161,7 @@ function explainEntries(decision: Decision): Verdict {
   if (previous?.isPassed === false) return previous
   if (erased == null) return previous ?? { checks: [], reason: t('No entry conflicts'), isPassed: true }
   const index = erased.first
-  const conflict = compareEntries(index, erased.leaderTerm ?? 0, erased.ownTerm)
+  const conflict = compareEntries(index, erased.leaderTerm ?? NO_TERM, erased.ownTerm)
   return {
     ...conflict,
     checks: [...(previous?.checks ?? []), ...conflict.checks],
@@ -165,6 +169,7 @@ function explainEntries(decision: Decision): Verdict {
       previous === null
         ? t('Entry {index} conflicts', { index })
         : t('The previous entry matches, and entry {index} conflicts', { index }),
+    // Despite the conflict, the follower accepts the request, after erasing its own entries.
     isPassed: true,
   }
 }
@@ -198,12 +203,12 @@ function explainFollowerCommit(decision: Decision): Verdict {
 
 /** A leader commits an entry that is on a majority and from its current term (§5.3, §5.4.2). */
 function explainLeaderCommit(decision: Decision): Verdict {
-  const { server, after } = decision
+  const { server, after: serverAfterReply, answer: newCommitIndex } = decision
   const { index: lastIndexOnMajority, commitIndex } = getRuleValues(decision, 'leader.commit')
   // Explain the last entry on a majority or, if that is committed already, the first uncommitted entry.
   const index = Math.max(lastIndexOnMajority, commitIndex + 1)
   const { voters } = currentConfiguration(server)
-  const followersWithEntry = after.peers.filter(
+  const followersWithEntry = serverAfterReply.peers.filter(
     ({ id, matchIndex }) => voters.includes(id) && matchIndex >= index,
   )
   // The leader's own copy counts too.
@@ -214,7 +219,7 @@ function explainLeaderCommit(decision: Decision): Verdict {
   ] as const
   if (index > lastIndexOnMajority)
     return { checks: [copies], reason: t('That is not a majority'), isPassed: false, ownIndex: index }
-  const isPassed = decision.answer > commitIndex
+  const isPassed = newCommitIndex > commitIndex
   return {
     checks: [copies, compareTerms(termAt(server.log, lastIndexOnMajority), decision, t('its term'))],
     reason: isPassed ? t('A majority, and from the current term') : t('A majority, but from an earlier term'),

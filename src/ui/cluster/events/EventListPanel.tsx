@@ -84,6 +84,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
   const list = buildEventListSlice(records.facts, frame, {
     pastFactCount: records.factsUpTo(frame.eventCount),
     filter,
+    // While paused, list everything that happened in the current event, regardless of the filter.
     expandCurrent: !playing,
     pinnedFirst: pinnedAt === null ? null : Math.max(0, pinnedAt - records.evicted.facts),
     isLoading,
@@ -104,7 +105,8 @@ interface ScrollingRowsProps {
 function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps) {
   const run = useRun()
   const { evicted } = run.records
-  const { rows, first, hasEarlier, hasGap, isTruncated } = list
+  // `isTruncated` means that the rows end before the current event, so that none of them is the latest.
+  const { rows, first: firstFactIndex, hasEarlier, hasGap: isPastLoading, isTruncated } = list
   const scroller = useRef<HTMLDivElement>(null)
   const { isScrolledAway, setScrolledAway, onScroll, rowsInView } = useAutoScroll(scroller, {
     eventCount: frame.eventCount,
@@ -112,16 +114,18 @@ function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps
     isTruncated,
   })
   // Pin the list at its current first fact when the user scrolls away, and unpin it when they return.
+  // `firstFactIndex` counts only the facts still in memory, so add the number of evicted ones, `evicted.facts`.
   useLayoutEffect(
-    () => setPinnedAt((pinnedAt) => (isScrolledAway ? (pinnedAt ?? evicted.facts + first) : null)),
-    [isScrolledAway, first, evicted, setPinnedAt],
+    () => setPinnedAt((pinnedAt) => (isScrolledAway ? (pinnedAt ?? evicted.facts + firstFactIndex) : null)),
+    [isScrolledAway, firstFactIndex, evicted, setPinnedAt],
   )
 
   // The rows from `pastStart` to `pastEnd` lead up to the current event, and those from there to `futureEnd` follow it.
   const pastEnd = rows.findLastIndex(({ tense }) => tense !== 'ahead') + 1
   // When events come too fast to read, every row changes on each update. Render only the visible past rows then, and
   // key the rows by position, so that React reuses their elements.
-  const recyclesRows = getThrottledRunStores(run).isCrowded() && !isScrolledAway
+  const isTooFastToRead = getThrottledRunStores(run).isCrowded()
+  const recyclesRows = isTooFastToRead && !isScrolledAway
   const pastStart = recyclesRows ? Math.max(0, pastEnd - rowsInView.past) : 0
   // While the list follows playback, render only the future rows that fit below the current event.
   const futureEnd = playing && !isScrolledAway ? pastEnd + rowsInView.ahead : rows.length
@@ -141,7 +145,7 @@ function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps
   }
   const showEarlier = () => {
     setScrolledAway(true)
-    setPinnedAt(evicted.facts + Math.max(0, first - PAGE_SIZE))
+    setPinnedAt(evicted.facts + Math.max(0, firstFactIndex - PAGE_SIZE))
   }
   return (
     <>
@@ -155,7 +159,7 @@ function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps
           <ol className="events-list" aria-label={t('What happened')}>
             {hasEarlier && (
               <li className="events-more">
-                {hasGap ? (
+                {isPastLoading ? (
                   t('Loading earlier events…')
                 ) : (
                   <button type="button" className="text-button" onClick={showEarlier}>
@@ -218,6 +222,8 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   const { name: actorName, rest: sentenceAfterName } = splitLeadingName(sentence)
   // `cause` is the index of the event that caused this one, or −1 if the start of the run did.
   const hasCause = cause >= 0
+  // `event` is a zero-based index, and `seekToEvent` takes the number of events that have happened.
+  const seekToJustAfterEvent = () => seekToEvent(run, event + 1)
   return (
     <li
       className="events-row"
@@ -237,7 +243,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         type="button"
         className="events-seek"
         tabIndex={isLatest ? 0 : -1}
-        onClick={() => seekToEvent(run, event + 1)}
+        onClick={seekToJustAfterEvent}
         onKeyDown={moveRowFocus}
       >
         <NarrationSentenceText parts={sentenceAfterName} />

@@ -65,7 +65,7 @@ export interface EventListSlice {
   readonly hasEarlier: boolean
   /** Whether the past rows are left out, because the facts just before the current event are still loading. */
   readonly hasGap: boolean
-  /** Whether the rendered rows end before the current event. */
+  /** Whether a pinned slice ends before the current event, because it is full or the next facts are still loading. */
   readonly isTruncated: boolean
 }
 
@@ -91,14 +91,15 @@ export function buildEventListSlice(
 ): EventListSlice {
   const { pastFactCount, filter, expandCurrent = false, pinnedFirst = null, isLoading = false } = options
   const isPinned = pinnedFirst !== null
-  const end = isPinned ? Math.min(pastFactCount, pinnedFirst + MAX_PINNED_FACTS) : pastFactCount
+  const endIndex = isPinned ? Math.min(pastFactCount, pinnedFirst + MAX_PINNED_FACTS) : pastFactCount
+  // While facts are loading, the past rows do not connect to the current event, so only one side is shown. A
+  // pinned slice keeps its past rows and stops there. Any other slice leaves its past rows out.
   const hasGap = isLoading && !isPinned
+  const isTruncated = isPinned && (isLoading || endIndex < pastFactCount)
   const { past, first } = hasGap
-    ? { past: [], first: end }
-    : collectPastRows(facts, end, frame.eventCount - 1, options)
+    ? { past: [], first: endIndex }
+    : collectPastRows(facts, endIndex, frame.eventCount - 1, options)
   const hasEarlier = first > 0 || hasGap
-
-  const isTruncated = end < pastFactCount || (isLoading && isPinned)
   if (isTruncated) return { rows: past, first, hasEarlier, hasGap, isTruncated }
 
   const current = expandCurrent ? currentEventRows(frame) : []
@@ -107,34 +108,38 @@ export function buildEventListSlice(
 }
 
 /**
- * Scans backward from just before the fact at index `end`, until it has enough rows or reaches the pinned fact.
+ * Scans backward from just before the fact at `endIndex`, until it has enough rows or reaches the pinned fact.
  * Returns the rows, oldest first, and the index of the earliest fact that it scanned.
  */
 function collectPastRows(
   facts: readonly FactRecord[],
-  end: number,
+  endIndex: number,
   currentEvent: number,
   { filter, expandCurrent = false, pinnedFirst = null, pastRows = PAST_ROWS }: SliceOptions,
 ): { past: EventListRow[]; first: number } {
   const isPinned = pinnedFirst !== null
-  const earliest = Math.max(0, pinnedFirst ?? end - MAX_FACTS_SCANNED)
+  const minIndex = Math.max(0, pinnedFirst ?? endIndex - MAX_FACTS_SCANNED)
   const past: EventListRow[] = []
-  let first = end
-  while (first > earliest && (isPinned || needsEarlierRow(past.length, pastRows, first))) {
-    first--
-    const record = facts[first]
+  let factIndex = endIndex
+  while (factIndex > minIndex && (isPinned || needsEarlierRow(past.length, pastRows, factIndex))) {
+    factIndex--
+    const record = facts[factIndex]
     if (record === undefined || !passesFilter(record, filter)) continue
     const isCurrent = record.event === currentEvent
     // An expanded current event gets its rows from `currentEventRows` instead.
     if (isCurrent && expandCurrent) continue
-    past.push(rowOf(record, first, isCurrent ? 'now' : 'past'))
+    past.push(rowOf(record, factIndex, isCurrent ? 'now' : 'past'))
   }
-  return { past: past.reverse(), first }
+  return { past: past.reverse(), first: factIndex }
 }
 
 /** Whether to scan further back, either for more rows or to reach a multiple of `START_ALIGNMENT`. */
-const needsEarlierRow = (rowCount: number, wantedCount: number, first: number): boolean =>
-  rowCount < wantedCount || (wantedCount === PAST_ROWS && first % START_ALIGNMENT !== 0)
+function needsEarlierRow(rowCount: number, wantedCount: number, factIndex: number): boolean {
+  if (rowCount < wantedCount) return true
+  // The shorter slice that is shown while events arrive too fast to read is not aligned.
+  const hasUsualLength = wantedCount === PAST_ROWS
+  return hasUsualLength && factIndex % START_ALIGNMENT !== 0
+}
 
 const passesFilter = ({ fact }: FactRecord, { server, importance }: EventListFilter): boolean =>
   (server === null || getFactServer(fact) === server) &&
@@ -172,15 +177,12 @@ function currentEventRows({ lastEvent }: Pick<Frame, 'lastEvent'>): EventListRow
   if (lastEvent === null) return []
   // The trigger is what set the event off, such as a timer. A trace from another Raft implementation has none.
   const { event, at, cause, facts, what: trigger } = lastEvent
-  const contents =
-    facts.length > 0 || trigger === undefined
-      ? facts.map((fact) => ({ sentence: describeFactCached(fact), server: getFactServer(fact) }))
-      : [
-          {
-            sentence: describeEventWithoutFacts(trigger),
-            server: 'server' in trigger ? trigger.server : null,
-          },
-        ]
+  if (facts.length === 0 && trigger !== undefined) {
+    const sentence = describeEventWithoutFacts(trigger)
+    const server = 'server' in trigger ? trigger.server : null
+    return [{ key: `e${event}.0`, event, at, cause, sentence, server, tense: 'now' }]
+  }
+  const contents = facts.map((fact) => ({ sentence: describeFactCached(fact), server: getFactServer(fact) }))
   return contents.map((content, i) => ({ key: `e${event}.${i}`, event, at, cause, ...content, tense: 'now' }))
 }
 

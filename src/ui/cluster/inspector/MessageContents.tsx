@@ -25,6 +25,7 @@ interface Props {
 /** The section of a message's panel that lists its fields and, for an AppendEntries, its entries. */
 export const MessageContents = memo(function MessageContents({ flight, isEditable }: Props) {
   const { message } = flight
+  // An edit refers to the message by ID. `n` numbers the messages on a link, and `copy` numbers a message's duplicates.
   const { from, to, n, copy } = flight.name
   const id: MessageId = { from, to, n, copy }
   const editableFields: readonly MessageField[] = isEditable ? EDITABLE_MESSAGE_FIELDS[message.kind] : []
@@ -35,7 +36,7 @@ export const MessageContents = memo(function MessageContents({ flight, isEditabl
       </h3>
       <dl className="inspector-fields">
         {listMessageFields(message).map(({ name, value, note }) => {
-          // Both are `undefined` if the field is read-only.
+          // `name` is a property of the message, and `field` is what an edit calls it, unless it is read-only.
           const field = editableFields.find((candidate) => getMessageProperty(candidate) === name)
           const rawValue = field && readMessageField(message, field)
           return (
@@ -70,10 +71,10 @@ function Entries({ message, id, isEditable }: EntriesProps) {
   const run = useRun()
   const canEdit = useCanEditState() && isEditable
   const { entries, prevLogIndex } = message
-  // The edit must list all of the message's entries. Those before `from` are listed by term alone, and the edit fills
-  // in their commands (see `EditedEntry`).
-  const replace: ReplaceEntries = (from, newEntries) => {
-    const kept = entries.filter(({ index }) => index < from).map(({ term }) => ({ term }))
+  // The edit must list all of the message's entries, so the unchanged ones are listed too, by term alone. The simulator
+  // fills in each command from a server's entry with the same index and term, or else keeps the current command.
+  const replace: ReplaceEntries = (firstReplacedIndex, newEntries) => {
+    const kept = entries.filter(({ index }) => index < firstReplacedIndex).map(({ term }) => ({ term }))
     return applyEdit(run, { kind: 'SetMessageEntries', message: id, entries: [...kept, ...newEntries] })
   }
   return (

@@ -36,32 +36,32 @@ import './inspector.css'
 export function MessagePanel() {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
-  const name = useThrottledRunState((state) =>
+  const selectedId = useThrottledRunState((state) =>
     state.selection?.kind === 'message' ? state.selection.message : null,
   )
   // A message disappears from the frame when it is delivered, so remember it in order to keep showing its contents.
-  const [lastSeen, setLastSeen] = useState<InFlightMessage | null>(null)
+  const [remembered, setRemembered] = useState<InFlightMessage | null>(null)
   const showList = () => {
     setSelection(run, null)
     selectSidePanelTab('messages')
   }
   if (frame === null) return null
-  if (name === null) return <MessageList />
-  const flight = listUndelivered(frame).find((other) => isSameMessageId(other.name, name)) ?? null
-  if (flight !== null && flight !== lastSeen) setLastSeen(flight)
-  const lastKnown = lastSeen !== null && isSameMessageId(lastSeen.name, name) ? lastSeen : null
-  // `cause` is the zero-based index of the event that sent the message. It is negative if no event did.
-  const hasSendEvent = flight !== null && flight.cause >= 0
+  if (selectedId === null) return <MessageList />
+  const flight = listUndelivered(frame).find((other) => isSameMessageId(other.name, selectedId)) ?? null
+  if (flight !== null && flight !== remembered) setRemembered(flight)
+  const isSelectedRemembered = remembered !== null && isSameMessageId(remembered.name, selectedId)
+  const lastKnown = isSelectedRemembered ? remembered : null
+  const countAfterSend = flight === null ? null : countEventsThroughSend(flight.cause)
   return (
     <div className="panel">
       {flight === null ? (
-        <NotInFlightDetails name={name} lastKnown={lastKnown} />
+        <NotInFlightDetails id={selectedId} lastKnown={lastKnown} />
       ) : (
         <InFlightDetails flight={flight} frame={frame} />
       )}
       <div className="inspector-actions">
-        {hasSendEvent && (
-          <button type="button" className="text-button" onClick={() => seekToEvent(run, flight.cause + 1)}>
+        {countAfterSend !== null && (
+          <button type="button" className="text-button" onClick={() => seekToEvent(run, countAfterSend)}>
             {t('Go to the moment it was sent')}
           </button>
         )}
@@ -72,6 +72,12 @@ export function MessagePanel() {
     </div>
   )
 }
+
+/**
+ * Returns how many events have happened once a message is sent, or `null` if no event sent it.
+ * @param sendEvent The zero-based index of the event that sent the message. It is negative if none did.
+ */
+const countEventsThroughSend = (sendEvent: number): number | null => (sendEvent >= 0 ? sendEvent + 1 : null)
 
 /** Shows a message that is on its way, or that has arrived at a paused server and is queued there. */
 function InFlightDetails({ flight, frame }: { flight: InFlightMessage; frame: Frame }) {
@@ -141,14 +147,14 @@ function Title({ flight }: { flight: InFlightMessage }) {
  * Says when a message was, or will be, sent and what became of it.
  * @param lastKnown The message as this panel last saw it in flight, or `null` if it never did.
  */
-function NotInFlightDetails({ name, lastKnown }: { name: MessageId; lastKnown: InFlightMessage | null }) {
+function NotInFlightDetails({ id, lastKnown }: { id: MessageId; lastKnown: InFlightMessage | null }) {
   const run = useRun()
-  const record = run.records.messages.findLast((sent) => isSameMessageId(sent, name))
+  const record = run.records.messages.findLast((sent) => isSameMessageId(sent, id))
   const now = useThrottledRunState((state) => state.frame?.time ?? 0)
   return (
     <>
       {lastKnown === null ? (
-        <p className="panel-title">{formatEndpoints(name)}</p>
+        <p className="panel-title">{formatEndpoints(id)}</p>
       ) : (
         <Title flight={lastKnown} />
       )}
@@ -181,14 +187,15 @@ const formatTime = (micros: number): string => `${formatMillisWithoutUnit(micros
 /** Buttons that seek to the sending of a message, if an event sent it, and to its arrival or loss. */
 function SeekButtons({ record }: { record: MessageRecord }) {
   const run = useRun()
+  const countAfterSend = countEventsThroughSend(record.event)
   const seekToDelivery = () => {
     pausePlayback(run)
     seekToTime(run, record.endsAt)
   }
   return (
     <span className="button-row">
-      {record.event >= 0 && (
-        <Button small onClick={() => seekToEvent(run, record.event + 1)}>
+      {countAfterSend !== null && (
+        <Button small onClick={() => seekToEvent(run, countAfterSend)}>
           {t('Go to the moment it was sent')}
         </Button>
       )}
@@ -204,17 +211,22 @@ const formatEndpoints = ({ from, to }: MessageId): string =>
 
 /** Says when a message was sent, and when it will arrive or be lost. Only a time of arrival is editable. */
 function describeSchedule(flight: InFlightMessage): ReactNode {
-  const { sentAt, at, lost } = flight
+  const { sentAt, at: endsAt, lost: lossReason } = flight
+  const willArrive = lossReason === null
   const mono = (content: ReactNode) => <span className="mono">{content}</span>
   const times = {
     sent: mono(formatTime(sentAt)),
     end: mono(
-      lost === null ? <EditableArrival flight={flight}>{formatTime(at)}</EditableArrival> : formatTime(at),
+      willArrive ? (
+        <EditableArrival flight={flight}>{formatTime(endsAt)}</EditableArrival>
+      ) : (
+        formatTime(endsAt)
+      ),
     ),
-    remaining: mono(<Countdown at={at} />),
+    remaining: mono(<Countdown at={endsAt} />),
   }
-  if (lost === null) return tRich('Sent at {sent}; arrives at {end} (in {remaining})', times)
-  return lost === 'Cut'
+  if (willArrive) return tRich('Sent at {sent}; arrives at {end} (in {remaining})', times)
+  return lossReason === 'Cut'
     ? tRich('Sent at {sent}; will be dropped by the cut link at {end} (in {remaining})', times)
     : tRich('Sent at {sent}; will be lost in transit at {end} (in {remaining})', times)
 }

@@ -44,8 +44,8 @@ interface Props {
 }
 
 /**
- * Shows the current run's logs and state machines. It fills its container, which must give it a height, or
- * else set a `min-height` on `.logs`. That can depend on the number of servers, which is in `--logs-rows`.
+ * Shows the current run's logs and state machines, filling its container. The caller's CSS must give the container a
+ * height, or give `.logs` a `min-height`. The variable `--logs-rows` holds the number of servers for that purpose.
  */
 export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
   const run = useRun()
@@ -54,9 +54,10 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   const scenario = useRunState((state) => state.scenario)
   const rowCount = useRunState(({ frame }) => frame?.servers.length ?? scenario.servers)
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
-  const ownPosition = useState<number | null>(null)
-  const position = comparison?.position ?? ownPosition
-  const [scrollOffset] = position
+  // The offset is the number of columns that the user has scrolled past, or `null` while the logs follow new entries.
+  const ownScrollState = useState<number | null>(null)
+  const scrollState = comparison?.position ?? ownScrollState
+  const [scrollOffset] = scrollState
   const canSendCommands = !run.isRecorded && comparison === undefined
   const label = comparison?.label ?? t('Logs')
   const options: LogsSceneOptions = {
@@ -66,9 +67,12 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     minFontSize,
     comparison,
     selected: useRunState(findSelectedServer),
+    // The servers and entries to emphasize.
     subject: useSubject(),
+    // Whether stepping with ‹ or › has stopped, so that no fade may be left halfway.
     isAtRest: useIsAtRest(),
     hasOpenQuestion: useLessonState(hasUnrevealedAnswer),
+    // The details that a lesson has not explained yet.
     omitted: useLessonState(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
@@ -83,7 +87,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
       style={{ '--logs-rows': rowCount } as CSSProperties}
     >
       <h2 className="visually-hidden">{label}</h2>
-      <LiveLogs options={options} label={label} position={position} />
+      <LiveLogs options={options} label={label} scrollState={scrollState} />
     </section>
   )
 }
@@ -107,6 +111,7 @@ function describeEmptyLogs({
 function usePlannedLength(): number | undefined {
   const step = useCurrentStep()
   const scenario = useRunState((state) => state.scenario)
+  // A lesson is suspended when the user edits its scenario, which a step keeps in the field `scene`.
   const isScenarioEdited = useIsLessonSuspended()
   const planned = step?.scene ? estimateLogLength(step.scene, step) : undefined
   if (planned === undefined || !isScenarioEdited) return planned
@@ -116,7 +121,7 @@ function usePlannedLength(): number | undefined {
 interface LiveLogsProps {
   readonly options: LogsSceneOptions
   readonly label: string
-  readonly position: LogScrollPosition
+  readonly scrollState: LogScrollPosition
 }
 
 /** The logs are not drawn in a narrower pane, such as one that is about to expand: not even the names would fit. */
@@ -126,26 +131,26 @@ const MIN_WIDTH_PX = 80
  * Builds the scene in every animation frame. `buildScene` returns the same object while nothing in the picture moves,
  * so the memoized `InteractiveLogs` does not render then.
  */
-function LiveLogs({ options, label, position }: LiveLogsProps) {
+function LiveLogs({ options, label, scrollState }: LiveLogsProps) {
   const moment = usePlaybackMoment()
   const [buildScene] = useState(createLogsSceneBuilder)
   const isHidden = options.width < MIN_WIDTH_PX || options.height === 0
   const scene = moment === null || isHidden ? null : buildScene(moment, options)
-  return <InteractiveLogs scene={scene} label={label} position={position} />
+  return <InteractiveLogs scene={scene} label={label} scrollState={scrollState} />
 }
 
 interface InteractiveLogsProps extends Omit<LiveLogsProps, 'options'> {
   readonly scene: LogsScene | null
 }
 
-const InteractiveLogs = memo(function InteractiveLogs({ scene, label, position }: InteractiveLogsProps) {
+const InteractiveLogs = memo(function InteractiveLogs({ scene, label, scrollState }: InteractiveLogsProps) {
   const { player } = useRun()
   const { first, columns } = chooseLogWindow(scene?.columns)
   useEffect(() => player.setLogWindow({ first, columns }), [player, first, columns])
-  const scroll = useLogScroll(scene?.columns, position)
+  const scroll = useLogScroll(scene?.columns, scrollState)
   const idPrefix = useId()
   const interactions = useLogInteractions(scene, idPrefix, scroll.scrollTo)
-  const [scrollOffset, setScrollOffset] = position
+  const [scrollOffset, setScrollOffset] = scrollState
   const hasUserScrolled = scrollOffset !== null
   if (scene === null) return <p className="logs-waiting">{t('Waiting for the simulation to start.')}</p>
   return (

@@ -22,11 +22,11 @@ interface Props {
   readonly row: LogRow
   readonly fontSize: number
   readonly minFontSize: number
-  /** The width of a server's name, in CSS pixels. */
+  /** The width for a server's name alone, in CSS pixels. `row.nameBox` also includes the space after the name. */
   readonly nameWidth: number
   /**
-   * How far the logs have scrolled, in pixels. The entries are drawn at their unscrolled positions, in a group that is
-   * moved left by this distance, so that scrolling does not render each cell again.
+   * How far the logs have scrolled, in pixels. `shiftRight` undoes the scrolling in each cell's position, and
+   * `shiftBack` reapplies it to the cells as a group. A cell's props thus stay the same, so it does not render again.
    */
   readonly scrollShift: number
   /** Keeps the DOM IDs of the cells unique on a page with two drawings. */
@@ -43,7 +43,8 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
   const { row, minFontSize, scrollShift, idPrefix, activeIndex } = props
   const { server, snapshot, cells, machine, opacity } = row
   const commonProps = { server: server.id, minFontSize, idPrefix }
-  // The keyboard focus is shown by one cell's outline, so the cells of the row that has it do not share outlines.
+  // Adjacent highlighted cells normally share one outline. In the row with the keyboard focus, each cell keeps its
+  // own, because an outline also shows which cell has the focus.
   const canShareOutlines = activeIndex === null
   return (
     <g
@@ -129,7 +130,7 @@ function fitPlainName({ row, fontSize, minFontSize, nameWidth }: Props) {
     fitsTwoLines &&
     estimateLabelWidth(status, minFontSize) <= MAX_STATUS_WIDTH_RATIO * width
   const name = truncateLabel(formatServerName(server.id), nameFontSize, nameWidth)
-  // If the word does not fit, a server without a vote is put in parentheses, as in a configuration entry.
+  // If the status word does not fit, a running non-voter, such as a learner, is written as "(S4)", unless it leads.
   const isRunningNonVoter = status !== null && server.state === 'up'
   const hasParentheses = isRunningNonVoter && !showsStatus && !isLeader
   return {
@@ -140,11 +141,11 @@ function fitPlainName({ row, fontSize, minFontSize, nameWidth }: Props) {
   }
 }
 
-/** A disc's diameter, as a fraction of the row's height. */
+/** The diameter of the circle (*disc*) around a name, as a fraction of the row's height. */
 const DISC_HEIGHT_RATIO = 0.86
-/** In ems of `minFontSize`. */
+/** The least diameter that a short row gives its disc, in ems of `minFontSize`. */
 const MIN_DISC_DIAMETER_EM = 1.6
-/** In ems of `minFontSize`. */
+/** The row height that fits two lines of text (*notes*) beside a disc, in ems of `minFontSize`. */
 const MIN_HEIGHT_FOR_TWO_NOTES_EM = 1.8
 
 /**
@@ -174,6 +175,9 @@ function chooseNameStyle({ server, isInViolation }: LogRow) {
   return server.state === 'up' ? undefined : 'down'
 }
 
+/** How far a name's click target extends beyond its box, and the radius of its corners. */
+const NAME_TARGET_PX = { left: 4, vertical: 1, radius: 6 } as const
+
 /** Draws the server's name as a button that selects the server. The rectangle is its click target. */
 function RowName(props: Props) {
   const { row, minFontSize } = props
@@ -192,7 +196,13 @@ function RowName(props: Props) {
         transform={translateTo(nameBox)}
       >
         <title>{label}</title>
-        <rect x={-4} y={-1} width={width + 4} height={height + 2} rx={6} />
+        <rect
+          x={-NAME_TARGET_PX.left}
+          y={-NAME_TARGET_PX.vertical}
+          width={width + NAME_TARGET_PX.left}
+          height={height + 2 * NAME_TARGET_PX.vertical}
+          rx={NAME_TARGET_PX.radius}
+        />
         <NameGlyph
           {...(row.disc === null ? fitPlainName(props) : fitDiscName(props))}
           leaderTerm={isLeader ? server.currentTerm : null}
@@ -234,6 +244,9 @@ interface EntryCellProps extends CellProps<LogCell> {
   readonly maxOutlineGap: number | undefined
 }
 
+/** How far the rim of a retained entry is inside its cell, and the radius of its corners. */
+const RIM_PX = { inset: 2, radius: 3 } as const
+
 /**
  * Draws one log entry. If its look has just changed, as on a commit, the previous look fades out on top of it. An entry
  * that the server retains although its snapshot covers it gets an inner rim.
@@ -263,11 +276,11 @@ const CellDrawing = memo(function CellDrawing(props: EntryCellProps) {
       {cell.isRetained && (
         <rect
           className="logs-snapshot-rim"
-          x={2}
-          y={2}
-          width={Math.max(0, box.width - 4)}
-          height={Math.max(0, box.height - 4)}
-          rx={3}
+          x={RIM_PX.inset}
+          y={RIM_PX.inset}
+          width={Math.max(0, box.width - 2 * RIM_PX.inset)}
+          height={Math.max(0, box.height - 2 * RIM_PX.inset)}
+          rx={RIM_PX.radius}
         />
       )}
       {outlineWidth !== null && (

@@ -1,6 +1,6 @@
-// The sentences of the status caption that say how logs differ, such as "S3 lacks x←1". Logs are compared
-// with that of the *reference* server: the leader, or else the server with the most up-to-date log. Each
-// sentence is a *claim*, kept as an ID and values until it is shown.
+// The sentences of the status caption that say how logs differ, such as "S3 lacks x←1", where x←1 is the
+// command that sets x to 1. Logs are compared with that of the *reference* server: the leader, or else the server
+// with the most up-to-date log. Each sentence is a *claim*, kept as an ID and values until it is shown.
 
 import { compareLogRecency } from '#analysis/queries/cluster.ts'
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
@@ -16,15 +16,17 @@ interface LogDifferences {
 }
 
 /**
- * Says which entries `servers` have beyond the reference's first `length` entries, and which of those first
- * entries they lack. `length` must cover all the committed entries.
+ * Compares the logs of `servers` with the first `length` entries of the reference's log. Says which of those
+ * entries they lack, and which other entries they have.
+ * @param length At least the number of committed entries, because any other entries are called uncommitted.
  */
 export function describeLogs(
   servers: readonly ServerViewModel[],
   { frame, reference, isSound }: Cluster,
   length: number,
 ): LogDifferences {
-  // If Raft's invariants may be broken, equal terms do not imply equal entries, so say only who differs.
+  // If Raft's invariants may be broken, equal terms no longer prove that entries are equal, so name no entries.
+  // A different last term or length still proves that two logs differ, so name those servers.
   if (!isSound) {
     const differing = servers.filter((server) => compareLogRecency(server, reference) !== 0)
     const values = { ...nameServers(differing), server: reference.id }
@@ -41,15 +43,14 @@ export function describeLogs(
   }
 }
 
-// In both sentences below, `set.entries` is empty if the commands cannot be named. They then just say "entries".
+/** Whether a sentence can list the commands. If they are too many, unknown or absent, it just says "entries". */
+const canListCommands = ({ entries }: EntrySet): boolean => entries.length > 0
 
 const describeUncommitted = (set: EntrySet, frame: Frame): Claim =>
-  stateClaim(
-    set.entries.length === 0 ? 'uncommittedEntries' : 'uncommittedCommands',
-    nameEntrySet(set, frame),
-  )
+  stateClaim(canListCommands(set) ? 'uncommittedCommands' : 'uncommittedEntries', nameEntrySet(set, frame))
 
 function describeMissing(set: EntrySet, frame: Frame): Claim {
+  // Here `count` chooses between "lacks" and "lack", so it must count the servers instead of the commands.
   const values = { ...nameEntrySet(set, frame), count: set.servers.length }
-  return stateClaim(set.entries.length === 0 ? 'lackEntries' : 'lackCommands', values)
+  return stateClaim(canListCommands(set) ? 'lackCommands' : 'lackEntries', values)
 }

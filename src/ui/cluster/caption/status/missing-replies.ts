@@ -1,5 +1,6 @@
 // Adds the user's unanswered commands to the status caption, which lists the cluster's open *problems*, such
-// as a missing majority, each with sentences of detail (*findings*) and a remedy.
+// as a missing majority, each with sentences of detail (*findings*) and a remedy. `stateClaim(id, values)`
+// builds one such sentence. An *operation* is a client's attempt to get one command carried out.
 
 import { groups, least } from 'd3-array'
 import { dequal } from 'dequal'
@@ -13,8 +14,9 @@ import { type Cluster, listCommands, nameCommands, type Problem } from './proble
 import { type CommandOutcome, getCommandOutcome } from './unsettled.ts'
 
 /**
- * Returns `problems` with the missing replies added. A command that some problems block is mentioned in the
- * one with the fewest findings. The other commands become new problems, one for each outcome, such as "lost".
+ * Returns `problems` with the missing replies added. If a problem blocks a command, the command is mentioned there.
+ * If several do, the problem with the fewest findings gets it. The other commands become new problems, one for each
+ * outcome, such as "lost". Outcomes are read from the log of `reference`, a server that has all committed entries.
  */
 export function addMissingReplies(
   problems: readonly Problem[],
@@ -35,9 +37,12 @@ export function addMissingReplies(
   )
   const byOutcome = groups(
     unanswered.filter(({ command }) => findBlockingProblem(command) === undefined),
-    // If Raft's invariants may be broken, the logs do not show what became of a command that is sent only
-    // once.
-    (operation) => (isSound || !operation.once ? getCommandOutcome(operation, reference, frame) : 'unknown'),
+    (operation): CommandOutcome => {
+      // A command marked `once` is not resent when no reply comes, so its outcome is read from the logs. Those
+      // cannot be trusted if Raft's invariants may be broken.
+      if (operation.once && !isSound) return 'unknown'
+      return getCommandOutcome(operation, reference, frame)
+    },
   )
   return [
     ...extendedProblems,

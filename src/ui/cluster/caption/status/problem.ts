@@ -13,7 +13,10 @@ import type { EntrySet } from './unsettled.ts'
 /** Something that is wrong with the cluster, its consequences, and what would fix it. */
 export interface Problem {
   readonly headline: Claim
-  /** Whether a leader or a candidate lacks a quorum. The "Why?" button then explains that instead of an event. */
+  /**
+   * Whether a leader or a candidate is cut off from its quorum. The caption's "Why?" button then explains the
+   * missing quorum. Otherwise, it lists the causes of the event that the caption describes.
+   */
   readonly isCutOff?: boolean
   /** The sentences that give causes and consequences, most important first. */
   readonly findings?: readonly Claim[]
@@ -43,13 +46,15 @@ export interface Cluster {
   readonly isSound: boolean
 }
 
-/** Returns the values of the placeholders `servers` and `count`. */
+// Each `name…` function returns placeholder values, to be spread into the values of a claim.
+
+/** Returns the values of the placeholders `servers` (their IDs, in order) and `count`. */
 export const nameServers = (servers: readonly ServerViewModel[]) => ({
   servers: servers.map(({ id }) => id).sort((a, b) => a - b),
   count: servers.length,
 })
 
-/** Returns the values of the placeholders `client`, `commands` and `count`. */
+/** Returns the values of the placeholders `commands`, `count` and `client`, which is always the user's own client. */
 export const nameCommands = (commands: readonly (ClientCommand | LoggedCommand)[]) => ({
   client: MANUAL_CLIENT_ID,
   commands,
@@ -57,8 +62,9 @@ export const nameCommands = (commands: readonly (ClientCommand | LoggedCommand)[
 })
 
 /**
- * Returns the placeholder values for a sentence about some servers' entries: `servers`, and those of
- * `nameCommands`. A command is marked ambiguous if a different entry on any server has an equal command.
+ * Returns the placeholder values for a sentence about some servers' entries: `servers` (IDs, as in `nameServers`),
+ * and those of `nameCommands`. If a different entry on any server has an equal command, the command is ambiguous,
+ * and the sentence then adds its index and term: "x←1 (entry 3, term 2)".
  */
 export function nameEntrySet({ servers, entries }: EntrySet, frame: Frame) {
   const otherEntries = frame.servers

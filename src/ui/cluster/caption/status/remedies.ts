@@ -1,6 +1,6 @@
-// Makes sure that the advice in a status caption works. A problem's *remedy*, such as "Heal the network",
-// removes one fault, but the run may have others. In that case, the remedy is replaced by a sentence that
-// lists every *repair* that is needed. Sentences are *claims*, which are identified by their IDs.
+// Makes sure that the *remedy* in a status caption works. A remedy is a sentence such as "Heal the network to end
+// this", held as a `Claim`: an ID and values. It asks for one or two *repairs*, such as `heal`. If the cluster needs
+// other repairs too, the remedy is replaced by a sentence that lists them all.
 
 import { clusterConfiguration, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { type Claim, type ClaimId, stateClaim } from '#content/narration/facts/claim.ts'
@@ -12,8 +12,8 @@ import { NORMAL_CLOCK_RATE } from './tolerated-faults.ts'
 
 type RepairKind = Repair['kind']
 
-/** The repairs that each piece of advice asks for. */
-const REPAIRS_BY_ADVICE: Partial<Record<ClaimId, readonly RepairKind[]>> = {
+/** The repairs that each remedy asks for, by the ID of its sentence. */
+const REPAIRS_BY_REMEDY: Partial<Record<ClaimId, readonly RepairKind[]>> = {
   bringBackForMajority: ['restart', 'resume'],
   restartForMajority: ['restart'],
   restartAndHeal: ['restart', 'heal'],
@@ -28,7 +28,10 @@ const REPAIRS_BY_ADVICE: Partial<Record<ClaimId, readonly RepairKind[]>> = {
   raiseTimeoutsToSettle: ['raiseTimeouts'],
 }
 
-/** These remedies say what a leader will achieve, so they hold only if a leader can last. */
+/**
+ * These remedies make predictions that come true only if a leader stays in office. Examples are "The next command
+ * will replace x←1", "Restart S3 to let it catch up" and "Random timeouts will break the tie".
+ */
 const NEED_LASTING_LEADER: readonly ClaimId[] = [
   'nextCommandReplaces',
   'nextCommandCommits',
@@ -42,31 +45,46 @@ const NEED_LASTING_LEADER: readonly ClaimId[] = [
 const HARMLESS_LOSS_PPM = 50_000
 
 /**
- * Returns `remedy` if no other fault would keep it from working. Otherwise, returns advice that lists the
+ * Returns `remedy` if no other fault would keep it from working. Otherwise, returns a remedy that lists the
  * repairs for all the faults, most urgent first, or `null` if one of those repairs cannot be made.
  */
 export function completeRemedy(remedy: Claim | null, frame: Frame): Claim | null {
-  // A sentence without an ID is a general remark, and promises nothing.
+  // A sentence without an ID, such as a general truth about Raft, promises nothing about this run.
   if (remedy === null || remedy.id === null) return remedy
-  const disruptions = listRepairsForDisruptions(frame)
-  const needed = [...listRepairsForConnectivity(frame), ...disruptions]
-  if (NEED_LASTING_LEADER.includes(remedy.id)) {
-    // Message loss can depose a leader at any time. The other faults count only if a fault has caused a
-    // recent election, because a leader that they have not disturbed lately is likely to last.
-    const isLeaderAtRisk = frame.diagnosis?.obstacle
-      ? disruptions.length > 0
-      : disruptions.includes('stopLoss')
-    if (!isLeaderAtRisk) return remedy
-    // A remedy with a `state` asks to bring back stopped servers, which the new advice must still ask for.
-    const { state } = remedy.values
-    if (!state) return suggestRepairs(needed, frame)
-    return suggestRepairs([state === 'down' ? 'restart' : 'resume', ...needed], frame)
-  }
-  const asked = REPAIRS_BY_ADVICE[remedy.id]
+  if (NEED_LASTING_LEADER.includes(remedy.id)) return completePrediction(remedy, frame)
+  const asked = REPAIRS_BY_REMEDY[remedy.id]
   if (asked === undefined) return remedy
+  const needed = listNeededRepairs(frame)
   const isEnough = needed.every((kind) => asked.includes(kind)) && !mustNameServers(asked, frame)
   return isEnough ? remedy : suggestRepairs([...asked, ...needed], frame)
 }
+
+/** Keeps a remedy that depends on a lasting leader, or replaces it with the needed repairs if the leader is at risk. */
+function completePrediction(remedy: Claim, frame: Frame): Claim | null {
+  if (!isLeaderAtRisk(frame)) return remedy
+  const needed = listNeededRepairs(frame)
+  // The `bringBack…` remedies ask to restart or resume servers, and their replacement must still ask for that.
+  // Their value `state` says whether those servers are down or paused. The other predictions have no such value.
+  const stoppedState = remedy.values.state
+  if (!stoppedState) return suggestRepairs(needed, frame)
+  return suggestRepairs([stoppedState === 'down' ? 'restart' : 'resume', ...needed], frame)
+}
+
+/**
+ * Whether a fault may soon depose the leader. Message loss can do that at any time. The other faults count only
+ * if a fault has caused a recent election, because a leader that they have not disturbed lately is likely to last.
+ */
+function isLeaderAtRisk(frame: Frame): boolean {
+  const repairs = listRepairsForLeader(frame)
+  // `diagnosis` explains the latest election. Its `obstacle` is the fault that led to it, such as a slow disk.
+  const hasFaultCausedElection = Boolean(frame.diagnosis?.obstacle)
+  return hasFaultCausedElection ? repairs.length > 0 : repairs.includes('stopLoss')
+}
+
+const listNeededRepairs = (frame: Frame): RepairKind[] => [
+  ...listRepairsForConnectivity(frame),
+  ...listRepairsForLeader(frame),
+]
 
 /** Lists the repairs that it takes for a majority to be running and for no link to be cut. */
 function listRepairsForConnectivity(frame: Frame): RepairKind[] {
@@ -78,7 +96,7 @@ function listRepairsForConnectivity(frame: Frame): RepairKind[] {
 }
 
 /** Lists the repairs for the faults that can depose a leader although it reaches every member. */
-function listRepairsForDisruptions(frame: Frame): RepairKind[] {
+function listRepairsForLeader(frame: Frame): RepairKind[] {
   const { settings, links } = frame
   const kinds: RepairKind[] = []
   const lossRates = [settings.loss, ...links.map((link) => link.settings.loss)]
@@ -92,8 +110,8 @@ function listRepairsForDisruptions(frame: Frame): RepairKind[] {
 }
 
 /**
- * Whether the usual advice is too vague, so that it must name the servers to repair. "Restart a server"
- * misleads if restarting some server would not count toward the majority. Advice to reset one clock falls
+ * Whether the usual remedy is too vague, so that it must name the servers to repair. "Restart a server"
+ * misleads if restarting some server would not count toward the majority. Asking to reset one clock falls
  * short if several are wrong.
  */
 function mustNameServers(asked: readonly RepairKind[], frame: Frame): boolean {
@@ -131,16 +149,17 @@ function suggestRepairs(kinds: readonly RepairKind[], frame: Frame): Claim | nul
 
 /** Whether a running server has not learned of its removal, and so will keep starting elections (§6). */
 function hasRemovedCandidate({ servers }: Frame): boolean {
-  const memberIds = listMembers(clusterConfiguration(servers))
+  const clusterMembers = listMembers(clusterConfiguration(servers))
   return servers.some(
-    ({ id, state, members }) => state === 'up' && !memberIds.includes(id) && isVoter(members, id),
+    ({ id, state, members: ownConfiguration }) =>
+      state === 'up' && !clusterMembers.includes(id) && isVoter(ownConfiguration, id),
   )
 }
 
 /** Whether a client is still asking to remove a running server, which will happen once the cluster can commit. */
 const isRemovalPending = ({ clients, servers }: Frame): boolean =>
   clients
-    .flatMap(({ open }) => open)
+    .flatMap(({ open: unfinishedOperations }) => unfinishedOperations)
     .some(
       ({ command }) =>
         command.kind === 'ChangeMembers' && command.remove.some((id) => servers[id - 1]?.state === 'up'),

@@ -1,8 +1,9 @@
 // Finds the problems that remain although a leader has a quorum, for the caption that shows the cluster's
 // status: entries that are not yet copied or committed, and servers that are cut off, down or paused.
 //
-// Each problem has a headline, details (*findings*) and a remedy, all as *claims*: sentences kept as an ID
-// and values. If `isSound` is false, Raft's invariants may be broken, so nothing is predicted about the logs.
+// Each problem has a headline, details (*findings*) and a remedy. `stateClaim(id, values)` looks up a sentence about
+// the cluster's state by its ID and fills in the values. `remark(text)` is a sentence that is true of Raft in general.
+// If `isSound` is false, Raft's invariants may be broken, so nothing is predicted about the logs.
 
 import {
   areConnected,
@@ -25,7 +26,10 @@ import { describeLogs } from './log-differences.ts'
 import { type Cluster, listCommands, nameEntrySet, nameServers, type Problem } from './problem.ts'
 import { type EntrySet, listEntriesToName, listExtraEntries, listMissingEntries } from './unsettled.ts'
 
-/** Lists the problems of a cluster whose `reference` is its leader, most important first. */
+/**
+ * Lists a cluster's problems, most important first. `cluster.reference`, the server whose log the others are
+ * compared with, must be the leader.
+ */
 export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
   const { frame, members, reference: leader } = cluster
   const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))
@@ -58,6 +62,7 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
       ...describeEntriesOfEarlierTerm(cluster),
     ]
   const headline = describeLeadership(frame)
+  // Replication is under way, so compare the logs only with the committed part of the leader's.
   const { findings, commands } = describeLogs(connected, cluster, frame.committed)
   if (!isSound) return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
   // During normal replication, the findings would change too fast to be read, so say only that the leader is
@@ -72,8 +77,10 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
  */
 function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cluster): Problem {
   const values = { ...nameEntrySet(strays, frame), leader: id }
+  // The headline is "S1 leads, but x←1 is still on S3". If the commands cannot be listed, it says "old entries".
+  const canListCommands = strays.entries.length > 0
   return {
-    headline: stateClaim(values.count === 0 ? 'strayEntries' : 'strayCommands', values),
+    headline: stateClaim(canListCommands ? 'strayCommands' : 'strayEntries', values),
     findings: [remark('A follower deletes only entries that conflict.')],
     commands: listCommands(strays.entries),
     remedy: stateClaim('nextCommandReplaces', values),
@@ -87,12 +94,15 @@ function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cl
 function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Problem[] {
   // `frame.committed` is the highest commitIndex that any server has had. Entries up to there are committed,
   // even if this leader does not know it.
-  const uncommitted = listEntriesToName(leader, frame.committed, leader.lastIndex)
-  const entries = uncommitted ?? listEntriesToName(leader, leader.commitIndex, leader.lastIndex)
+  const isWholeLogCommitted = leader.lastIndex <= frame.committed
+  const afterIndex = isWholeLogCommitted ? leader.commitIndex : frame.committed
+  const entries = listEntriesToName(leader, afterIndex, leader.lastIndex)
+  // `null` means that the leader has no entry after that index.
   if (entries === null) return []
+  // These sentences name no server but the leader.
   const values = { ...nameEntrySet({ servers: [], entries }, frame), leader: leader.id }
   const findings = [stateClaim('needsOwnEntry', values)]
-  if (uncommitted === null)
+  if (isWholeLogCommitted)
     return [
       {
         headline: stateClaim('commitIsUnknown', values),
@@ -112,7 +122,12 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
   const values = { ...nameServers(servers), leader: leader.id }
   const oneWay = findOneWayLinksTo(frame, leader.id, values.servers)
   const hasRival = servers.some((server) => server.role === 'leader' && !canServerReachQuorum(frame, server))
+  // Compare their logs with the whole of the leader's.
   const logs = describeLogs(servers, cluster, leader.lastIndex)
+  // If no link is cut, the servers are unreachable because of a loss rate of 100%.
+  const isDueToLoss = frame.cuts.length === 0
+  const isLeaderOrCandidateWithoutQuorum = (server: ServerViewModel) =>
+    server.role !== 'follower' && !canServerReachQuorum(frame, server)
   return [
     {
       headline: hasRival
@@ -120,13 +135,13 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
         : stateClaim('serversCutOff', values),
       findings: [
         ...describeOneWayLinks(oneWay),
-        ...(frame.cuts.length === 0 ? describeLoss(frame) : []),
+        ...(isDueToLoss ? describeLoss(frame) : []),
         ...describeFutileElections(cluster),
         ...logs.findings,
       ],
       commands: logs.commands,
-      remedy: frame.cuts.length === 0 ? stateClaim('stopLossToSettle') : stateClaim('healToRejoin', values),
-      isCutOff: servers.some((server) => server.role !== 'follower' && !canServerReachQuorum(frame, server)),
+      remedy: isDueToLoss ? stateClaim('stopLossToSettle') : stateClaim('healToRejoin', values),
+      isCutOff: servers.some(isLeaderOrCandidateWithoutQuorum),
     },
   ]
 }
@@ -158,10 +173,12 @@ function suggestBringingBack(
   state: 'down' | 'paused',
   { frame, reference: leader }: Cluster,
 ): Claim | null {
-  const isCutOff = frame.cuts.some(
+  const isLinkToLeaderCut = frame.cuts.some(
     (link) => link.includes(leader.id) && servers.some(({ id }) => link.includes(id)),
   )
-  if (isCutOff) return state === 'down' ? suggestHealing(frame) : null
+  // The sentence of `suggestHealing` also asks to restart servers that are down, but not to resume paused ones.
+  if (isLinkToLeaderCut) return state === 'down' ? suggestHealing(frame) : null
+  // "Restart S3 to let it catch up", or else "Send a command and restart S3 to make the logs match".
   const isBehind = listMissingEntries(servers, leader).length > 0
   return stateClaim(isBehind ? 'bringBackToCatchUp' : 'bringBackAndSend', { ...nameServers(servers), state })
 }

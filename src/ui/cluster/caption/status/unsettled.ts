@@ -2,7 +2,6 @@
 // time out, and what became of commands without a reply. They read a *frame*, the cluster's state at one
 // instant, which has only part of each log: a window of entries, and the terms of the last few (`tail`).
 
-import { groups } from 'd3-array'
 import { dequal } from 'dequal'
 import { listUserOperations } from '#analysis/queries/clients.ts'
 import { canSendMessage, runningLeaders } from '#analysis/queries/cluster.ts'
@@ -26,7 +25,10 @@ export interface EntrySet {
 /** The most entries that are named by their commands. */
 const MAX_NAMED_ENTRIES = 4
 
-/** Lists the entries of `servers` that are not among the first `length` entries of `reference`. */
+/**
+ * Finds the entries that `servers` have in addition to the first `length` entries of `reference`. Servers with the
+ * same additional entries share one `EntrySet`.
+ */
 export const listExtraEntries = (
   servers: readonly ServerViewModel[],
   reference: ServerViewModel,
@@ -51,16 +53,21 @@ function collectEntries(
   servers: readonly ServerViewModel[],
   findEntries: (server: ServerViewModel) => EntrySet['entries'] | null,
 ): EntrySet[] {
-  return groups(servers, (server) => JSON.stringify(findEntries(server))).flatMap(([, similarServers]) => {
-    const entries = findEntries(similarServers[0] as ServerViewModel)
-    return entries === null ? [] : { servers: similarServers.map(({ id }) => id), entries }
-  })
+  const setsByEntries = new Map<string, EntrySet>()
+  for (const server of servers) {
+    const entries = findEntries(server)
+    if (entries === null) continue
+    const key = JSON.stringify(entries)
+    const earlierServers = setsByEntries.get(key)?.servers ?? []
+    setsByEntries.set(key, { servers: [...earlierServers, server.id], entries })
+  }
+  return [...setsByEntries.values()]
 }
 
 /**
  * Lists a server's entries with key-value commands after index `after`, up to and including index `last`.
- * Returns `null` if that range is empty. Returns an empty list if it has too many commands to name, or if the
- * frame lacks part of it.
+ * Returns `null` if that range is empty, so that there is nothing to report. An empty list means that there are
+ * entries, but that a sentence cannot name them (see `EntrySet.entries`).
  */
 export function listEntriesToName(
   { entries }: ServerViewModel,
@@ -82,16 +89,19 @@ export function listEntriesToName(
  * before those.
  */
 function countMatchingEntries(a: ServerViewModel, b: ServerViewModel): number {
-  for (let index = Math.min(a.lastIndex, b.lastIndex); ; index--) {
-    const termInA = findTermAt(a, index)
-    const termInB = findTermAt(b, index)
-    if (termInA === termInB || termInA === undefined || termInB === undefined) return index
-  }
+  let index = Math.min(a.lastIndex, b.lastIndex)
+  while (isKnownConflict(findTermAt(a, index), findTermAt(b, index))) index--
+  return index
 }
 
+const isKnownConflict = (term: number | undefined, otherTerm: number | undefined): boolean =>
+  term !== undefined && otherTerm !== undefined && term !== otherTerm
+
 /** Returns the term of an entry, or `undefined` if it is not among the log's last few. */
-const findTermAt = ({ tail, lastIndex }: ServerViewModel, index: number): number | undefined =>
-  tail[tail.length - 1 - (lastIndex - index)]
+function findTermAt({ tail, lastIndex }: ServerViewModel, index: number): number | undefined {
+  const firstTailIndex = lastIndex - tail.length + 1
+  return tail[index - firstTailIndex]
+}
 
 /** Lists the running voters that no leader's heartbeats reach, and whose timers will therefore run out. */
 export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
@@ -125,7 +135,8 @@ export function getCommandOutcome(
   const willRetry = once ? state === 'backing off' : state !== 'given up'
   if (willRetry) return 'retrying'
 
-  // The log entries that leaders appended for the unanswered attempts.
+  // The user may have sent the same command several times, and each attempt is a separate operation. These are
+  // the log entries that leaders appended for the unanswered attempts.
   const appended = listUserOperations(clients).flatMap(({ entry, lostIn, ...attempt }) =>
     entry && attempt.result === null && dequal(attempt.command, command)
       ? { ...entry, isLost: lostIn !== undefined }

@@ -1,7 +1,8 @@
 // Distinguishes a follower that is catching up from one that merely lags. The logs picture highlights
 // catching up as a repair. Under load, however, every follower lags and most requests carry several entries,
 // which is ordinary replication. A follower is catching up only if it receives its *backlog*: the entries
-// that were appended before it came back in touch with a leader.
+// that were appended before it came back in touch with a leader. If catching up takes several requests, the
+// entries that are appended meanwhile join the backlog.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -43,7 +44,7 @@ export class Backlogs {
     const cutoffEvent = this.backlogCutoffs.get(server)
     if (cutoffEvent === undefined) return false
     const appendEvent = this.appendEvents.get(index)
-    // An entry whose appending was not seen is older than all the facts that were.
+    // If `note` has not seen the entry being appended, that happened before the first fact, and so before the cutoff.
     return appendEvent === undefined || appendEvent < cutoffEvent
   }
 
@@ -56,19 +57,32 @@ export class Backlogs {
     return last > first || this.catchingUp.has(server)
   }
 
-  /** Takes the next fact into account. `isRepairProgress` says whether the fact is part of a log repair. */
+  /**
+   * Takes the next fact into account.
+   * @param isRepairProgress Whether the caller counts the fact as part of a log repair. The caller decides that from
+   * the earlier facts, with the help of this class.
+   */
   note({ fact, event }: FactRecord, isRepairProgress: boolean): void {
     const { servers, settings } = this.frame
-    if (isLeaderAppend(fact)) this.appendEvents.set(fact.index, event)
-    else if (isReconnection(fact) || fact.kind === 'BecameLeader' || fact.kind === 'ServerAdded') {
+    if (isLeaderAppend(fact)) {
+      this.appendEvents.set(fact.index, event)
+      return
+    }
+    if (isReconnection(fact) || fact.kind === 'BecameLeader' || fact.kind === 'ServerAdded') {
       for (const { id } of servers) if (mayReconnect(fact, id)) this.backlogCutoffs.set(id, event)
-    } else if (fact.kind === 'EntriesAppended') {
+      return
+    }
+    if (fact.kind === 'EntriesAppended') {
+      const newEntryCount = fact.last - fact.first + 1
+      const alreadyStoredCount = fact.known ?? 0
       // After a request with as many entries as one can carry, more of the backlog may follow.
-      const requestEntryCount = fact.last - fact.first + 1 + (fact.known ?? 0)
-      if (isRepairProgress && requestEntryCount >= settings.maxEntries)
-        this.continueCatchUp(fact.server, event)
+      const wasRequestFull = newEntryCount + alreadyStoredCount >= settings.maxEntries
+      if (isRepairProgress && wasRequestFull) this.continueCatchUp(fact.server, event)
       else this.finishCatchUp(fact.server)
-    } else if (isRepairProgress && (fact.kind === 'AppendRefused' || fact.kind === 'SnapshotInstalled'))
+      return
+    }
+    // After a refusal or a snapshot, the follower may still lack entries.
+    if (isRepairProgress && (fact.kind === 'AppendRefused' || fact.kind === 'SnapshotInstalled'))
       this.continueCatchUp(fact.server, event)
   }
 

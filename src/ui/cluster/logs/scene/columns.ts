@@ -31,26 +31,30 @@ const PITCH_EM = {
   /** Enough for a term, or for the `cfg` that marks a configuration entry. */
   roomyTerms: 2.4,
 } as const
-/** The least pitch if the rows are so low that a command is beside its term, in ems of `minFontSize`. */
+/** The least pitch if the rows are so short that a command is beside its term, in ems of `minFontSize`. */
 export const ONE_LINE_PITCH_EM = 4.3
-/** Commands shrink toward the smallest font size, but only until this many columns fit. */
-const WANTED_CAPACITY = 12
+/** The text of commands shrinks so that more columns fit, but not to fit more than this many. */
+const MAX_COLUMNS_BY_SHRINKING = 12
 /** Cells that are narrower than this, in ems, show only their term. */
 const MIN_LABELED_WIDTH_EM = 3.1
-/** The space between two cells of a row: as a fraction of a column, and at least. */
+/** The space between two cells of a row is `ratio` of the pitch, but at least `minPx`. */
 const CELL_GAP = { ratio: 0.12, minPx: 3 } as const
 /** The fraction of a column that may stick out of the area while it fades. */
 const MAX_OVERHANG = 0.25
 /** The fewest columns that any pane is considered to fit. */
 const MIN_CAPACITY = 2
-/** A pane with this many columns keeps an extra empty one after the logs, and shows an extra one before a repair. */
+/** A pane that fits this many columns can afford extra ones around the entries that matter. */
 const MANY_COLUMNS = 8
+/** How many empty columns follow the logs, until new entries need them. */
+const SPARE_COLUMNS = { few: 1, many: 2 } as const
+/** When the logs scroll to a repair, its index is in this visible column, counting from 1. */
+const REPAIR_COLUMN = { narrow: 2, wide: 3 } as const
 
 /** The margin of the picture, and the space after a name for the leader's crown, in a wide and a narrow pane. */
 const SPACING_EM = { wide: { margin: 1.4, afterName: 3.2 }, narrow: { margin: 0.6, afterName: 2.4 } } as const
 const MAX_NARROW_PANE_EM = 40
-/** What a picture that is enlarged to fill its width leaves free beyond each margin, in ems. */
-const SLACK_EM = { pane: 1, slide: 0.3 } as const
+/** Extra space beside each margin, in ems, when the picture is enlarged to fill the width. */
+const EXTRA_MARGIN_EM = { pane: 1, slide: 0.3 } as const
 /** The font size of a name, its usual width and its greatest, in ems. */
 const NAME_EM = { fontSize: 1.15, usual: 1.4, max: 6 } as const
 /** If a lesson hides the ring of servers, each name is drawn as a disc, followed by its role and term. */
@@ -58,14 +62,16 @@ const DISC_EM = { name: 2.5, afterName: 5 } as const
 /** A slide shows the commands of logs up to this length, and only the terms of longer ones. */
 const MAX_LABELED_LENGTH = 9
 /**
- * The width of the state machines: `ratio` of the pane, within limits. If the logs leave space, the state
- * machines grow to `plannedEm`.
+ * The state machines start out at `ratio` of the pane's width, but between `minEm` and `maxEm`. If the logs
+ * leave space unused, narrower state machines grow to `preferredEm`.
  */
-const MACHINE_WIDTH = { ratio: 0.19, minEm: 4.8, maxEm: 11.5, plannedEm: 7.5 } as const
+const MACHINE_WIDTH = { ratio: 0.19, minEm: 4.8, maxEm: 11.5, preferredEm: 7.5 } as const
 /** The space before the state machines. Short logs leave more, for the arrow from an applied entry. */
-const MACHINE_GAP_EM = { min: 0.8, planned: 3 } as const
-/** State machines must leave space for this many commands, and for the initial logs at this pitch. */
-const BESIDE_MACHINES = { commands: 4, initialPitchEm: 2.6 } as const
+const MACHINE_GAP_EM = { min: 0.8, preferred: 3 } as const
+/** The state machines are left out unless this many columns with commands fit beside them. */
+const MIN_COLUMNS_BESIDE_MACHINES = 4
+/** They are also left out unless the initial logs and one more entry fit at this pitch, in ems. */
+const MIN_PITCH_BESIDE_MACHINES_EM = 2.6
 
 /** The horizontal layout, in CSS pixels. */
 export interface LogColumns {
@@ -113,19 +119,19 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const planned = plannedLength === undefined ? undefined : Math.max(plannedLength, longest)
   const areas = divideWidth(inputs, planned ?? Infinity)
   const width = areas.right - areas.left
-  const { capacity: usualCapacity, labelSize } = chooseCapacity(inputs, width, planned)
-  // To stay whole, long logs may drop their commands and narrow until only their terms fit.
-  const capacity = options.prefersWholeLogs
-    ? clamp(longest, usualCapacity, countColumns(width, PITCH_EM.terms * fontSize))
-    : usualCapacity
-  // Unless the length is planned, a few empty columns follow the logs, until new entries need them.
-  const spareColumns = capacity >= Math.max(MANY_COLUMNS, initialLength + 2) ? 2 : 1
+  const { capacity, labelSize } = chooseCapacity(inputs, width, planned)
+  // Logs longer than `maxVisible` scroll. With `prefersWholeLogs`, they first narrow until only their terms fit.
+  const maxVisible = options.prefersWholeLogs
+    ? clamp(longest, capacity, countColumns(width, PITCH_EM.terms * fontSize))
+    : capacity
+  const canSpareMany = maxVisible >= MANY_COLUMNS && maxVisible >= initialLength + SPARE_COLUMNS.many
+  const spareColumns = canSpareMany ? SPARE_COLUMNS.many : SPARE_COLUMNS.few
   const columnsAtMaxPitch = Math.round(width / (PITCH_EM.max * fontSize))
-  const wantedColumns = planned ?? Math.max(longest + spareColumns, columnsAtMaxPitch)
-  const visible = Math.min(capacity, wantedColumns)
+  const columnsForLogs = planned ?? Math.max(longest + spareColumns, columnsAtMaxPitch)
+  const visible = Math.min(maxVisible, columnsForLogs)
   const pitch = width / visible
   const cellWidth = measureCellWidth(pitch)
-  const maxOffset = Math.max(0, longest - capacity)
+  const maxOffset = Math.max(0, longest - maxVisible)
   const offset = clamp(chooseOffset(inputs, { maxOffset, visible }), 0, maxOffset)
   return {
     ...areas,
@@ -141,34 +147,37 @@ export function layOutColumns(inputs: Inputs): LogColumns {
 }
 
 /**
- * Returns the `capacity`, the most columns to show in `width` pixels. Normally, that is as many as fit with
- * their commands. It is more if the logs should not scroll yet, even if their commands then no longer fit.
- * `labelSize` is the smallest font size at which commands are worth showing.
+ * Returns the `capacity`, the most columns to show in `width` pixels, and `labelSize`, the smallest font size at
+ * which to show commands. If 6 columns fit with their commands, the capacity is normally 6. But if 9 are required
+ * to fit without scrolling, it is at least 9, even if the cells then lose their commands.
  */
 function chooseCapacity(inputs: Inputs, width: number, plannedLength = 0) {
   const { options, fontSize, minFontSize } = inputs
-  const unscrolledLength = chooseUnscrolledLength(inputs, width, plannedLength)
+  const requiredColumns = countRequiredColumns(inputs, width, plannedLength)
   const commandColumns = countCommandColumns(inputs, width)
-  if (unscrolledLength < commandColumns) return { capacity: commandColumns, labelSize: minFontSize }
+  // The `+ 1` in these comparisons ignores a fraction of a column, such as one that is still opening.
+  if (requiredColumns < commandColumns + 1) return { capacity: commandColumns, labelSize: minFontSize }
   // On a slide, short logs keep their commands as long as those fit in the smallest font.
-  const isShortSlide = isSlide(options) && unscrolledLength < MAX_LABELED_LENGTH
+  const isShortSlide = isSlide(options) && requiredColumns < MAX_LABELED_LENGTH + 1
   const labelSize = isShortSlide ? minFontSize : fontSize
+  const doCommandsFit = measureCellWidth(width / requiredColumns) >= MIN_LABELED_WIDTH_EM * labelSize
+  if (doCommandsFit) return { capacity: requiredColumns, labelSize }
   // Cells that lose their commands anyway might as well narrow to `roomyTerms`, so that more columns fit.
-  const hasLabels = measureCellWidth(width / (unscrolledLength + 1)) >= MIN_LABELED_WIDTH_EM * labelSize
-  const narrowedColumns = hasLabels ? 0 : countColumns(width, PITCH_EM.roomyTerms * fontSize)
-  return { capacity: Math.max(unscrolledLength + 1, narrowedColumns), labelSize }
+  const termColumns = countColumns(width, PITCH_EM.roomyTerms * fontSize)
+  return { capacity: Math.max(requiredColumns, termColumns), labelSize }
 }
 
 /**
- * Returns the length of the logs that should fit without scrolling and still leave a column for one more
- * entry. On a slide, that entry completes the planned logs. Elsewhere, or if those do not fit even as bare
- * terms, it follows the initial logs. Returns 0 if the initial logs do not fit either.
+ * Returns how many columns must fit without scrolling. A slide asks for its planned logs, and any layout asks for
+ * the initial logs plus one new entry. Logs that would not fit even without their commands are left to scroll.
  */
-function chooseUnscrolledLength({ options, fontSize }: Inputs, width: number, plannedLength: number): number {
+function countRequiredColumns({ options, fontSize }: Inputs, width: number, plannedLength: number): number {
   const { initialLength = 0 } = options
-  const wantedLength = isSlide(options) ? Math.max(initialLength, plannedLength - 1) : initialLength
-  const termColumns = countColumns(width, PITCH_EM.terms * fontSize)
-  return [wantedLength, initialLength].find((length) => length < termColumns) ?? 0
+  const maxColumns = countColumns(width, PITCH_EM.terms * fontSize)
+  const slideColumns = Math.max(initialLength + 1, plannedLength)
+  // `plannedLength` is fractional while a column opens. A partly open column need not fit.
+  if (isSlide(options) && slideColumns < maxColumns + 1) return slideColumns
+  return initialLength < maxColumns ? initialLength + 1 : 1
 }
 
 const measureCellWidth = (pitch: number): number => pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
@@ -181,10 +190,12 @@ function countCommandColumns({ options, fontSize, minFontSize, hasTwoLines }: In
     width,
     (hasTwoLines ? PITCH_EM.commands : ONE_LINE_PITCH_EM) * minFontSize,
   )
-  // In low rows, a command is beside its term, so even small text may need wider columns than usual. A
+  // In short rows, a command is beside its term, so even small text may need wider columns than usual. A
   // lesson's commands are short, so its columns keep their usual width.
-  if (options.plannedLength !== undefined && shrunkColumns < ordinaryColumns) return ordinaryColumns
-  return Math.min(shrunkColumns, Math.max(ordinaryColumns, WANTED_CAPACITY))
+  const isLesson = options.plannedLength !== undefined
+  if (isLesson && shrunkColumns < ordinaryColumns) return ordinaryColumns
+  const columnLimit = Math.max(ordinaryColumns, MAX_COLUMNS_BY_SHRINKING)
+  return Math.min(shrunkColumns, columnLimit)
 }
 
 const countColumns = (width: number, pitch: number): number =>
@@ -193,8 +204,8 @@ const countColumns = (width: number, pitch: number): number =>
 /** Returns the width that the picture needs to show logs of a given length at their largest, in ems. */
 export function measurePlannedWidthEm(length: number): number {
   const { margin, afterName } = SPACING_EM.narrow
-  const machine = MACHINE_GAP_EM.planned + MACHINE_WIDTH.plannedEm
-  return 2 * (margin + SLACK_EM.pane) + NAME_EM.usual + afterName + length * PITCH_EM.max + machine
+  const machine = MACHINE_GAP_EM.preferred + MACHINE_WIDTH.preferredEm
+  return 2 * (margin + EXTRA_MARGIN_EM.pane) + NAME_EM.usual + afterName + length * PITCH_EM.max + machine
 }
 
 /** Returns the width that a slide needs to show its logs whole, in ems. */
@@ -202,9 +213,9 @@ export function measureSlideWidthEm(options: LogsSceneOptions): number {
   const { plannedLength: length = MAX_LABELED_LENGTH } = options
   const { margin, afterName } = SPACING_EM.narrow
   const name = omits(options, 'ring') ? DISC_EM.name + DISC_EM.afterName : NAME_EM.usual + afterName
-  const machine = omits(options, 'stateMachines') ? 0 : MACHINE_GAP_EM.min + MACHINE_WIDTH.plannedEm
+  const machine = omits(options, 'stateMachines') ? 0 : MACHINE_GAP_EM.min + MACHINE_WIDTH.preferredEm
   const pitch = length <= MAX_LABELED_LENGTH ? PITCH_EM.commands : PITCH_EM.roomyTerms
-  return 2 * (margin + SLACK_EM.slide) + name + length * pitch + machine
+  return 2 * (margin + EXTRA_MARGIN_EM.slide) + name + length * pitch + machine
 }
 
 /** Whether the column of a log index is at least partly visible. */
@@ -216,8 +227,12 @@ export const columnX = ({ left, offset, pitch }: LogColumns, index: number): num
   left + (index - 1 - offset) * pitch
 
 /** Returns 1 for a visible column, and less for one that is scrolling in or out. */
-export const columnOpacity = ({ offset, visible }: LogColumns, index: number): number =>
-  1 - smoothstep(Math.max(offset + 1 - index, index - offset - visible) / MAX_OVERHANG)
+export function columnOpacity({ offset, visible }: LogColumns, index: number): number {
+  // How far the column sticks out of the area on each side, in columns. Negative if it does not.
+  const leftOverhang = offset + 1 - index
+  const rightOverhang = index - offset - visible
+  return 1 - smoothstep(Math.max(leftOverhang, rightOverhang) / MAX_OVERHANG)
+}
 
 /**
  * Divides the pane's width, and returns positions in pixels. The state machines get their minimum, or are
@@ -242,8 +257,8 @@ function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
   }
   const minMachineEm = clamp(MACHINE_WIDTH.ratio * paneEm, MACHINE_WIDTH.minEm, MACHINE_WIDTH.maxEm)
   const minLogsEm = Math.max(
-    Math.min(BESIDE_MACHINES.commands, options.plannedLength ?? Infinity) * PITCH_EM.commands,
-    BESIDE_MACHINES.initialPitchEm * (initialLength + 1),
+    Math.min(MIN_COLUMNS_BESIDE_MACHINES, options.plannedLength ?? Infinity) * PITCH_EM.commands,
+    MIN_PITCH_BESIDE_MACHINES_EM * (initialLength + 1),
   )
   const hasMachines =
     hasStateMachines &&
@@ -253,8 +268,8 @@ function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
   let machine = hasMachines ? takeEm(minMachineEm) : 0
   const logs = takeEm(length * (isSlide(options) ? PITCH_EM.maxOnSlide : PITCH_EM.max))
   if (hasMachines) {
-    machine += takeEm(MACHINE_WIDTH.plannedEm - machine)
-    gap += takeEm(MACHINE_GAP_EM.planned - gap)
+    machine += takeEm(MACHINE_WIDTH.preferredEm - machine)
+    gap += takeEm(MACHINE_GAP_EM.preferred - gap)
   }
   const start = margin + Math.max(0, unusedEm) / 2
   const left = start + name + afterName
@@ -279,13 +294,17 @@ function measureLongestLog({ servers }: Frame, timing: SceneTiming): number {
   for (const record of timing.facts) {
     const { fact } = record
     if ('removed' in fact && fact.removed !== undefined) {
-      const extraColumns = (fact.removed.at(-1)?.index ?? 0) - longest
-      if (extraColumns > 0)
-        erasedLength = Math.max(erasedLength, longest + extraColumns * measureKeptColumns(timing, record))
+      // Erased entries beyond the longest log keep their columns for a while.
+      const erasedColumns = (fact.removed.at(-1)?.index ?? 0) - longest
+      if (erasedColumns > 0) {
+        const openFraction = measureErasedOpenFraction(timing, record)
+        erasedLength = Math.max(erasedLength, longest + erasedColumns * openFraction)
+      }
     } else if (isLeaderAppend(fact) && fact.index >= longest - 1) {
-      // A newly appended entry counts only as far as its column has opened.
+      // An entry in the last two columns may be new. Instead of 1, it counts as the open fraction of its column.
       const row = fact.server - 1
-      lengths[row] = (lengths[row] ?? 0) - 1 + measureColumnOpening(timing, record, fact.index)
+      const lengthWithoutEntry = (lengths[row] ?? 0) - 1
+      lengths[row] = lengthWithoutEntry + measureNewOpenFraction(timing, record, fact.index)
     }
   }
   // However many entries have just been appended, the result trails the real length by at most one.
@@ -293,19 +312,22 @@ function measureLongestLog({ servers }: Frame, timing: SceneTiming): number {
 }
 
 /**
- * Returns how far a new entry's column has opened, from 0 to 1. It opens gradually as playback advances, so a
- * pause can leave it half open. If the entry is highlighted, its column is therefore open no later than the
- * end of its event's animation.
+ * Returns how far a new entry's column has opened, from 0 to 1. It opens as playback advances, so a pause can leave
+ * it half open. A highlighted entry's column is fully open once the animation of the append has ended.
  */
-function measureColumnOpening(timing: SceneTiming, record: FactRecord, index: number): number {
-  const isSubject = timing.subject.entries.some((entry) => entry.index === index)
-  return Math.max(timing.easeAfter(record), isSubject ? timing.transitionOf(record) : 0)
+function measureNewOpenFraction(timing: SceneTiming, append: FactRecord, index: number): number {
+  const isHighlighted = timing.subject.entries.some((entry) => entry.index === index)
+  const playbackProgress = timing.easeAfter(append)
+  return isHighlighted ? Math.max(playbackProgress, timing.transitionOf(append)) : playbackProgress
 }
 
-/** Returns 1 while the columns of erased entries stay open, and falls to 0 after the entries have faded. */
-function measureKeptColumns(timing: SceneTiming, record: FactRecord): number {
-  const topic = findRemoval(record)
-  return topic === null ? 0 : timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS + EASE_MS, topic)
+/**
+ * Returns 1 while the columns of erased entries stay open, and falls to 0 after the entries have faded. If a lesson
+ * step discusses the erased entries, `evidenceOpacityOf` stays at 1 until another leader is elected.
+ */
+function measureErasedOpenFraction(timing: SceneTiming, record: FactRecord): number {
+  const erased = findRemoval(record)
+  return erased === null ? 0 : timing.evidenceOpacityOf(record, ERASED_LIFETIME_MS + EASE_MS, erased)
 }
 
 /**
@@ -318,12 +340,13 @@ function chooseOffset(
 ): number {
   const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
-  const columnsUpToRepair = visible >= MANY_COLUMNS ? 3 : 2
+  const repairColumn = visible >= MANY_COLUMNS ? REPAIR_COLUMN.wide : REPAIR_COLUMN.narrow
+  // A repair may also be shown in stages, one Raft rule at a time. A visible stage is treated like a repair.
   const stages = timing.repairStages.map(({ opacity, index }) => ({ focus: opacity, index }))
   let offset = maxOffset
   // Each repair pulls the view from the end of the logs toward its index, by its share of the focus (0 to 1).
   for (const { focus, index } of [...repairs, ...stages]) {
-    const repairOffset = clamp(index - columnsUpToRepair, 0, maxOffset)
+    const repairOffset = clamp(index - repairColumn, 0, maxOffset)
     offset -= focus * (maxOffset - repairOffset)
   }
   const highlighted = timing.subject.entries.map(({ index }) => index)

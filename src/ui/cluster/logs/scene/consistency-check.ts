@@ -29,11 +29,14 @@ const PHASES = {
   outcome: [0, 0.2],
   /** The request's entries that are not stored fade out. */
   fade: [0.3, 0.75],
-  /** A verdict on the right of the probe appears, now that those entries have left its place. */
+  /** A verdict on the right of the probe appears. It waits for `fade`, because the request's entries are there. */
   lateVerdict: [0.75, 1],
   /** The probe fades out, if the request erases entries. */
   hideProbe: [0.1, 0.5],
 } as const satisfies Record<string, Phase>
+
+/** The `length` of a dotted line that reaches all the way from the leader's row to the lane. */
+const WHOLE_DISTANCE = 1
 
 /** A consistency check, and the shapes that show it. */
 export interface ConsistencyCheck extends Check {
@@ -53,16 +56,15 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
   const check = readCheck(layout.frame, arrival)
   if (check === null) return null
   const [nextRequest] = repair.requests
+  // The next request enters with a dotted line that grows from the leader's row. The check fades as that line grows.
   const nextRequestProgress =
     nextRequest === undefined ? 0 : measureRequestEntrance(timing, nextRequest).lineProgress
   const opacityDuringErasure = hasErased(repair, arrival)
     ? 1 - timing.transitionOf(arrival, PHASES.hideProbe)
     : 1
-  const opacity =
-    opacityDuringErasure *
-    repair.focus *
-    (1 - nextRequestProgress) *
-    measureProgressOpacity(timing, repair, REPAIR_LIFETIME_MS)
+  const opacityByAge = measureProgressOpacity(timing, repair, REPAIR_LIFETIME_MS)
+  // `focus` is how far the picture has turned to this repair, from 0 to 1.
+  const opacity = opacityDuringErasure * repair.focus * (1 - nextRequestProgress) * opacityByAge
   if (opacity === 0 || !isInView(layout.columns, check.index)) return null
   const shapes = [
     ...buildFadingEntries(layout, repair, arrival),
@@ -73,13 +75,14 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
 
 /** Builds the fading entries of the request that has just arrived, except those that slide into the log. */
 function buildFadingEntries(layout: LogsLayout, repair: Repair, arrival: FactRecord): Shape[] {
-  const lastEvent = layout.frame.lastEvent?.what
+  const trigger = layout.frame.lastEvent?.what
   const opacity = 1 - layout.timing.transitionOf(arrival, PHASES.fade)
-  if (opacity === 0 || lastEvent?.kind !== 'Arrival' || lastEvent.flight.message.kind !== 'AppendEntries')
+  if (opacity === 0 || trigger?.kind !== 'Arrival' || trigger.flight.message.kind !== 'AppendEntries')
     return []
-  const firstStored = arrival.fact.kind === 'EntriesAppended' ? arrival.fact.first : Infinity
-  return buildRequestCells(layout, lastEvent.flight.message, laneOf(layout, repair), opacity).filter(
-    ({ look, index }) => look !== 'probe' && index < firstStored,
+  const { fact } = arrival
+  const isStored = (index: number) => fact.kind === 'EntriesAppended' && index >= fact.first
+  return buildRequestCells(layout, trigger.flight.message, laneOf(layout, repair), opacity).filter(
+    ({ look, index }) => look !== 'probe' && !isStored(index),
   )
 }
 
@@ -96,11 +99,11 @@ function buildCheck(
   const outcomeOpacity = hasErased(repair, arrival)
     ? 0
     : checkOpacity * layout.timing.transitionOf(arrival, PHASES.outcome)
-  // After a match, the outlines replace the dotted line.
+  // After a match, the outlines replace the dotted line (the *guide*).
   const guideOpacity = matches ? checkOpacity - outcomeOpacity : checkOpacity
   const probe = cellBox(layout, lane, index)
   const shapes = [
-    buildGuide(layout, repair, { index, length: 1, opacity: guideOpacity }),
+    buildGuide(layout, repair, { index, length: WHOLE_DISTANCE, opacity: guideOpacity }),
     ...buildVerdict(layout, check, { arrival, probe, opacity: outcomeOpacity }),
   ]
   if (leaderTerm !== null)
@@ -114,13 +117,14 @@ function buildCheck(
     return shapes
   }
   const cell = cellBox(layout, rowOf(layout, repair.server), index)
+  // If the follower has no entry there, draw the dotted outline of an empty cell.
   if (followerTerm === null) shapes.push(expectedShape(cell, index, outcomeOpacity))
   return [...shapes, rectShape('mismatch', outlineOf(layout, probe, cell), { opacity: outcomeOpacity })]
 }
 
 /**
  * Builds the longest verdict that fits, on the left of the probe or else on its right. If the lane is too
- * low, there is no verdict, because it would cover the rows.
+ * thin, there is no verdict, because it would cover the rows.
  */
 function buildVerdict(
   layout: LogsLayout,
@@ -137,11 +141,10 @@ function buildVerdict(
       opacity: opacity * timing.transitionOf(arrival, PHASES.lateVerdict),
     }),
   ])
-  return labels
-    .filter(
-      ({ box }) => box.x >= 0 && rightOf(box) <= options.width && box.height * LANE_FILL <= probe.height,
-    )
-    .slice(0, 1)
+  // The probe takes up only the fraction `LANE_FILL` of the lane's height.
+  const fitsInLane = (box: Box) => box.height * LANE_FILL <= probe.height
+  const fitsInPane = (box: Box) => box.x >= 0 && rightOf(box) <= options.width
+  return labels.filter(({ box }) => fitsInPane(box) && fitsInLane(box)).slice(0, 1)
 }
 
 /** Returns wordings for the result of a check, longest first. */

@@ -1,11 +1,13 @@
-// Below the rows of the logs picture, each leader has a tally that counts the copies of one entry toward a
-// majority (§5.3, §5.4.2). This file chooses that entry and counts its copies. In order of preference, it is:
+// Below the rows of the logs picture, each leader has a *count* of the copies of one entry, such as 2 of the 3
+// that a majority needs (§5.3, §5.4.2). This file chooses that entry. In order of preference, it is:
 //
 // 1. the entry that a lesson step is about (`countSubjectCopies`);
 // 2. while the user is stepping with ‹ and ›, the entry that the caption describes (`followCaption`);
 // 3. the entry that the leader has just committed, or else the one that it waits for (`chooseCopyCount`).
 //
-// The choice is made from the recent *facts*, which are the simulator's records of what has happened.
+// Besides animating fades, `layout.timing` supplies what the choice depends on. Its `facts` are the simulator's
+// records of what has just happened. Its `subject` is the entries and servers that the picture emphasizes, and
+// `subject.isExclusive` means that a lesson step chose them.
 
 import { sum } from 'd3-array'
 import { dequal } from 'dequal'
@@ -19,16 +21,16 @@ import { isLeaderAppend } from './backlogs.ts'
 import type { LogsLayout } from './layout.ts'
 import { sumFocus } from './repairs.ts'
 
-/** How long a tally stays after its entry is committed, in milliseconds of playback. */
+/** How long a count stays after its entry is committed, in milliseconds of playback. */
 const COMMITTED_LIFETIME_MS = 3000
-/** How long the tally of a committed entry stays if a later entry is already waiting. */
+/** How long the count of a committed entry stays if a later entry is already waiting. */
 const SUPERSEDED_LIFETIME_MS = 1000
 
 /** How many copies of an entry a leader knows of. */
 export interface CopyCount {
   readonly leader: number
   readonly index: number
-  /** One for each majority that the entry needs, which is two in joint consensus (§6). */
+  /** The copies within each set of voters. There are two sets in joint consensus (§6), and otherwise one. */
   readonly tallies: readonly Tally[]
   /** `held` means that a majority has the entry, but its earlier term keeps it from being committed (§5.4.2). */
   readonly status: 'waiting' | 'held' | 'committed'
@@ -48,12 +50,16 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
       countSubjectCopies(layout, leader) ??
       (isWithheld ? undefined : followCaption(layout, leader, chooseCopyCount(layout, leader)))
     if (count === undefined || isLeftOut(layout, count)) return []
-    // A log repair that is shown in stages, one rule at a time, may put its notes where the tally is. The tally
-    // fades out during the first half of a stage's fade-in, and the notes appear during the second.
-    const opacity = count.opacity * Math.max(0, 1 - 2 * layout.timing.repairStageOpacity)
+    // The notes that explain a log repair may take the count's place, so the count fades out before they appear.
+    const opacity = count.opacity * fadeOutInFirstHalf(layout.timing.repairStageOpacity)
     return opacity === 0 ? [] : [{ ...count, opacity }]
   })
 }
+
+// When one thing replaces another in the same place, the old one fades out and only then does the new one fade in.
+// These return their opacities, as `progress` goes from 0 to 1.
+const fadeOutInFirstHalf = (progress: number): number => Math.max(0, 1 - 2 * progress)
+const fadeInInSecondHalf = (progress: number): number => Math.max(0, 2 * progress - 1)
 
 /** Whether a count is left out because a lesson step is about other entries or other servers. */
 function isLeftOut(layout: LogsLayout, { leader, index }: CopyCount): boolean {
@@ -62,18 +68,18 @@ function isLeftOut(layout: LogsLayout, { leader, index }: CopyCount): boolean {
   return timing.subject.isExclusive && !isSubjectEntry(layout, leader, index)
 }
 
-/**
- * Whether a lesson step is about a leader's entry, or about a copy of it in another log. The `subject` is
- * what the picture emphasizes, and it is exclusive if a lesson step chose it.
- */
+/** Whether a lesson step is about a leader's entry, or about a copy of it in another log. */
 function isSubjectEntry({ frame, timing }: LogsLayout, leader: number, index: number): boolean {
   const termOn = (server: number) =>
     frame.servers[server - 1]?.entries.find((entry) => entry.index === index)?.term
   const { isExclusive, entries } = timing.subject
-  return (
-    isExclusive &&
-    entries.some((target) => target.index === index && termOn(target.server ?? leader) === termOn(leader))
-  )
+  if (!isExclusive) return false
+  return entries.some((target) => {
+    if (target.index !== index) return false
+    // A target that names no server means this index in every log. Equal terms at an index mean the same entry.
+    const holder = target.server ?? leader
+    return termOn(holder) === termOn(leader)
+  })
 }
 
 /**
@@ -84,14 +90,11 @@ function countSubjectCopies(layout: LogsLayout, leader: ServerViewModel): CopyCo
   const { frame, options } = layout
   const entry = leader.entries.findLast(({ index }) => isSubjectEntry(layout, leader.id, index))
   if (entry === undefined) return undefined
-  const count = countCopies(layout, leader, entry.index)
   if (entry.index <= leader.commitIndex) {
     const commit = findLastCommit(layout, leader)
-    const isDecisive = commit?.fact.last === entry.index && isDecidingCount(leader, count)
-    return isDecisive
-      ? { ...count, status: 'committed', commitsEarlier: commit.fact.first < entry.index }
-      : undefined
+    return commit?.fact.last === entry.index ? countCommit(layout, leader, commit.fact) : undefined
   }
+  const count = countCopies(layout, leader, entry.index)
   // The step's question may be asking what the entry still needs.
   if (options.hasOpenQuestion) return undefined
   if (entry.term === leader.currentTerm) return count
@@ -116,22 +119,15 @@ function followCaption(
 
   // The caption describes a commit.
   const commit = leaderFacts.findLast(({ fact }) => fact.kind === 'Committed')?.fact
-  if (commit?.kind === 'Committed') {
-    const count = countCopies(layout, leader, commit.last)
-    return isDecidingCount(leader, count)
-      ? { ...count, status: 'committed', commitsEarlier: commit.first < commit.last }
-      : undefined
-  }
+  if (commit?.kind === 'Committed') return countCommit(layout, leader, commit)
 
   // The caption describes an uncommitted entry that the leader has appended, or may not commit yet (§5.4.2).
   for (const record of leaderFacts) {
     const { fact } = record
     if (!isLeaderAppend(fact) && fact.kind !== 'CommitHeld') continue
     if (fact.index <= leader.commitIndex) continue
-    const count = countCopies(layout, leader, fact.index)
-    if (fact.kind !== 'CommitHeld') return { ...count, opacity: layout.timing.easeAfter(record) }
-    // An earlier leader may have committed the entry without this one knowing.
-    return fact.index > layout.frame.committed ? { ...count, status: 'held' } : undefined
+    if (fact.kind === 'CommitHeld') return countHeldEntry(layout, leader, fact.index)
+    return { ...countCopies(layout, leader, fact.index), opacity: layout.timing.easeAfter(record) }
   }
 
   // The caption describes a follower that learns of a commit, which needs no count, or an entry being copied.
@@ -143,9 +139,28 @@ function followCaption(
   return suitsCaption(defaultCount, leader, leaderFacts) ? defaultCount : undefined
 }
 
+/** Counts the last entry of a commit. Returns `undefined` if the count would not show why it was committed. */
+function countCommit(
+  layout: LogsLayout,
+  leader: ServerViewModel,
+  { first, last }: { readonly first: number; readonly last: number },
+): CopyCount | undefined {
+  const count = countCopies(layout, leader, last)
+  return explainsCommit(leader, count)
+    ? { ...count, status: 'committed', commitsEarlier: first < last }
+    : undefined
+}
+
 /**
- * Whether a count can be shown beside a caption with these facts about its leader. If they name commands, the
- * counted entry must be one of them. Otherwise, any count will do except that of a finished commit.
+ * Counts an earlier term's entry that the leader may not commit yet. Returns `undefined` if an earlier leader has
+ * committed the entry without this one knowing.
+ */
+const countHeldEntry = (layout: LogsLayout, leader: ServerViewModel, index: number): CopyCount | undefined =>
+  index > layout.frame.committed ? { ...countCopies(layout, leader, index), status: 'held' } : undefined
+
+/**
+ * Whether a count can be shown without distracting from the caption. A caption about the command x←1 allows only
+ * the count of x←1. A caption about no command allows any count but that of an entry that is already committed.
  */
 function suitsCaption(
   count: CopyCount | undefined,
@@ -180,30 +195,34 @@ function findLastCommit({ timing }: LogsLayout, { id }: ServerViewModel) {
 }
 
 /**
- * Whether the count of a committed entry shows the majority that committed it. If a configuration entry
- * follows the entry, the count uses the new voters, who may not be the ones that decided.
+ * Whether the count of a committed entry shows why it was committed. That takes a majority. It also takes the right
+ * voters: counts use the leader's latest configuration, which may not be the one that committed an earlier entry.
  */
-const isDecidingCount = ({ members }: ServerViewModel, count: CopyCount): boolean =>
-  hasMajority(count) && members.index <= count.index
+function explainsCommit(leader: ServerViewModel, count: CopyCount): boolean {
+  const isConfigurationNewer = leader.members.index > count.index
+  return hasMajority(count) && !isConfigurationNewer
+}
 
 /** Counts the entry that a leader has just committed, or else the one that it is waiting to commit. */
 function chooseCopyCount(layout: LogsLayout, leader: ServerViewModel): CopyCount | undefined {
   const { timing } = layout
-  const { commitIndex } = leader
   const commit = findLastCommit(layout, leader)
-  // The committed entry's count fades out as `handover` goes from 0 to ½, and the next fades in from ½ to 1.
+  const committed =
+    commit?.fact.last === leader.commitIndex ? countCommit(layout, leader, commit.fact) : undefined
+  // How far the waiting entry's count has replaced the committed entry's, from 0 to 1.
   let handover = measureNextEntryAppearance(layout, leader)
-  if (commit?.fact.last === commitIndex) {
-    const count = countCopies(layout, leader, commitIndex)
-    if (isDecidingCount(leader, count)) {
-      handover = Math.min(handover, timing.easeAfter(commit, SUPERSEDED_LIFETIME_MS))
-      const opacity = (1 - 2 * handover) * timing.stageOpacityOf(commit, COMMITTED_LIFETIME_MS)
-      if (opacity > 0)
-        return { ...count, status: 'committed', commitsEarlier: commit.fact.first < commitIndex, opacity }
-    }
+  if (commit !== undefined && committed !== undefined) {
+    // Even if the next entry is already waiting, the handover starts only a while after the commit.
+    const maxHandover = timing.easeAfter(commit, SUPERSEDED_LIFETIME_MS)
+    handover = Math.min(handover, maxHandover)
+    // Without a next entry, the count fades out when its lifetime is over.
+    const opacityByAge = timing.stageOpacityOf(commit, COMMITTED_LIFETIME_MS)
+    const opacity = fadeOutInFirstHalf(handover) * opacityByAge
+    if (opacity > 0) return { ...committed, opacity }
   }
-  const waiting = 2 * handover > 1 ? chooseWaitingCount(layout, leader) : undefined
-  return waiting && recedeDuringRepair(layout, { ...waiting, opacity: 2 * handover - 1 })
+  const opacity = fadeInInSecondHalf(handover)
+  const waiting = opacity > 0 ? chooseWaitingCount(layout, leader) : undefined
+  return waiting && recedeDuringRepair(layout, { ...waiting, opacity })
 }
 
 /** Returns 0 if a leader has no uncommitted entry, and rises to 1 after it appends the first. */
@@ -227,8 +246,7 @@ function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCo
   const waiting = leader.entries.filter(({ index }) => index > leader.commitIndex)
   const firstOfTerm = waiting.find(({ term }) => term === leader.currentTerm)
   const current = firstOfTerm && countCopies(layout, leader, firstOfTerm.index)
-  // The leader's own copy accounts for at most one in each tally, so any more are on followers.
-  if (current !== undefined && countGranted(current) > current.tallies.length) return current
+  if (current !== undefined && hasFollowerCopy(current)) return current
   const held = waiting
     // An earlier leader may have committed an entry without this one knowing.
     .filter(({ index, term }) => term < leader.currentTerm && index > layout.frame.committed)
@@ -243,13 +261,15 @@ function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCo
  */
 function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
   const { frame, repairs, timing } = layout
-  const [followed] = repairs
-  const matchAdvance = followed?.facts.findLast(
+  const [mainRepair] = repairs
+  // `from` is the follower's old matchIndex, so this is the last advance that started short of the counted entry.
+  const matchAdvance = mainRepair?.facts.findLast(
     ({ fact }) => fact.kind === 'MatchAdvanced' && fact.from < count.index,
   )
-  const peer = frame.servers[count.leader - 1]?.peers.find(({ id }) => id === followed?.server)
+  const peer = frame.servers[count.leader - 1]?.peers.find(({ id }) => id === mainRepair?.server)
   const isCounted = matchAdvance !== undefined && peer !== undefined && peer.matchIndex >= count.index
   const returnProgress = isCounted ? timing.easeAfter(matchAdvance) : 0
+  // The repairs' focus goes from 0 to 1 as the picture turns to them.
   const hiddenFraction = sumFocus(repairs) * (1 - returnProgress)
   return { ...count, opacity: count.opacity * (1 - hiddenFraction) }
 }
@@ -261,7 +281,8 @@ export const findCommittedEntry = ({ servers }: Frame, index: number): LogEntry 
     ?.entries.find((entry) => entry.index === index)
 
 const hasMajority = ({ tallies }: CopyCount) => tallies.every(({ granted, needed }) => granted >= needed)
-const countGranted = ({ tallies }: CopyCount) => sum(tallies, ({ granted }) => granted)
+/** The leader's own copy adds at most one to each tally, so a higher total shows that a follower has a copy. */
+const hasFollowerCopy = ({ tallies }: CopyCount) => sum(tallies, ({ granted }) => granted) > tallies.length
 
 /** Counts the copies of an entry that a leader knows of, by matchIndex. Its own counts once it is on disk. */
 function countCopies({ frame }: LogsLayout, leader: ServerViewModel, index: number): CopyCount {
