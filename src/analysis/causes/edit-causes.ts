@@ -10,7 +10,8 @@ import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import type { EditableVariable } from '#core/simulation/model/edit.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { Edit } from '#core/simulation/model/script.ts'
-import { hostOf, seekAfter } from './replay-logs.ts'
+import { hostOf } from './replay-logs.ts'
+import { seekAfter } from './seek-after.ts'
 
 type StateEdit = Extract<Edit, { kind: 'SetVariable' | 'SetLog' }>
 

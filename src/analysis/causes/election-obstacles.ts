@@ -21,7 +21,7 @@ import {
   runningLeaders,
 } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
-import { seekAfter } from './replay-logs.ts'
+import { seekAfter } from './seek-after.ts'
 import type { TimeoutCause } from './timeout-causes.ts'
 import { explainTimeout } from './timeouts.ts'
 

@@ -12,6 +12,7 @@ import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { Fact, MessageLossReason } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
+import { seekAfter } from './seek-after.ts'
 import type { MessageProblem, TimeoutCause } from './timeout-causes.ts'
 
 interface ReplayObserver {
@@ -38,14 +39,6 @@ export function replay(
     for (const observer of observers)
       observer.observe(world, lastEvent?.facts ?? [], world.nextAt() - world.now)
   }
-}
-
-/** Returns how many events have run once the event with this index has. A history's positions are such counts. */
-export const eventCountAfter = (event: number): number => event + 1
-
-/** Moves the history to just after the event with this index, or to the start of the run for `NO_EVENT`. */
-export function seekAfter(history: SimulationHistory<unknown>, event: number): void {
-  history.seek(eventCountAfter(event))
 }
 
 /** Returns the simulated machine that runs a server. The server must exist. */

@@ -17,7 +17,8 @@ import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { World } from '#core/simulation/world.ts'
 import { isLogBehind } from '../queries/world.ts'
 import { findEditsReadBy } from './edit-causes.ts'
-import { eventCountAfter, hostOf } from './replay-logs.ts'
+import { hostOf } from './replay-logs.ts'
+import { eventCountAfter } from './seek-after.ts'
 import {
   explainMissingEntry,
   explainMissingQuorum,

@@ -11,7 +11,8 @@ import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { World } from '#core/simulation/world.ts'
 import { findLeaderHost } from '../queries/world.ts'
-import { eventCountAfter, hostOf, seekAfter } from './replay-logs.ts'
+import { hostOf } from './replay-logs.ts'
+import { eventCountAfter, seekAfter } from './seek-after.ts'
 import { findCutOrigin, findLastChange } from './timeout-causes.ts'
 
 /** A state that helps to explain an event, such as "S2 is down", and the intervention behind that state. */

@@ -9,7 +9,7 @@ import { canHaveEffect, type InterventionEffect } from '#core/simulation/interve
 import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { World } from '#core/simulation/world.ts'
-import { eventCountAfter, seekAfter } from './replay-logs.ts'
+import { eventCountAfter, seekAfter } from './seek-after.ts'
 
 /** Why messages from one server to another did not arrive, or did not arrive in time. */
 export type MessageProblem =

@@ -22,8 +22,8 @@ import {
   type MessageFault,
   MessageObserver,
   replay,
-  seekAfter,
 } from './replay-logs.ts'
+import { seekAfter } from './seek-after.ts'
 import type { MessageProblem, TimeoutCause } from './timeout-causes.ts'
 
 /** Why `server` did not hear from a leader, or from enough other servers, before a timer ran out. */
