@@ -65,8 +65,7 @@ function isUnsent(
   if (endsAt > sentAt) return false
   // Some events are shown in stages, such as "delete, then append". `stage` is set inside such an event.
   const isInsideEvent = position.stage !== undefined
-  const currentEvent = position.eventCount - 1
-  const isInsideSendingEvent = isInsideEvent && event === currentEvent
+  const isInsideSendingEvent = isInsideEvent && event + 1 === position.eventCount
   if (isInsideSendingEvent) return true
   return (
     entries !== undefined &&
