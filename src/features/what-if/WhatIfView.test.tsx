@@ -2,6 +2,7 @@ import { act } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
 import {
   click,
+  firePointer,
   isPlaying,
   listInterventions,
   press,
@@ -14,13 +15,25 @@ import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { startComparison, useUiState } from '#services/ui-state/ui-store.ts'
+import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
 import { useRunState } from '#ui/hooks/run-context.ts'
+import { InterventionDragHandles } from './InterventionDragHandles.tsx'
 import { WhatIfView } from './WhatIfView.tsx'
 // Loaded on demand in the app. Here, that would count as the time of the first test.
 import '#ui/cluster/actions/ToolControls.tsx'
 
 // Drawing two rings and two sets of logs would take most of the time, so each pane only lists its crashed servers.
-vi.mock('./ComparisonPane.tsx', () => ({ ComparisonPane: CrashedServers }))
+// The what-if pane also keeps its drag handles.
+vi.mock('./ComparisonPane.tsx', () => ({ ComparisonPane: Pane }))
+
+function Pane({ side }: { side: 0 | 1 }) {
+  return (
+    <>
+      <CrashedServers />
+      {side === 1 && <InterventionDragHandles />}
+    </>
+  )
+}
 
 function CrashedServers() {
   const servers = useRunState(({ frame }) => frame?.servers) ?? []
@@ -101,6 +114,36 @@ test('an edit and its undo apply only to the what-if run', async () => {
   await press('Control+z')
   expect(listCrashed()).toEqual(['S1', 'S1'])
 })
+
+test.for(['up', 'cancel'] as const)(
+  'each drag of a handle is one undo step, if it ends with pointer%s',
+  async (end) => {
+    await renderComparison(10, { ...ORIGINAL, script: [...ORIGINAL.script, crashAt(50, 2)] })
+    const query = (selector: string) => document.querySelector(selector) ?? expect.unreachable(selector)
+    const handle = () => query('.what-if-handle')
+    const readHandleMs = () => Number(handle().ariaValueNow)
+    const { left } = query('.what-if-handles').getBoundingClientRect()
+    const at = (ms: number) => ({ clientX: left + timelineCamera.xOf(millis(ms)) })
+    // jsdom has no pointer capture.
+    Object.assign(handle(), { hasPointerCapture: () => true })
+    for (const stopsMs of [
+      [56, 64],
+      [72, 80],
+    ]) {
+      firePointer(handle(), 'down', at(readHandleMs()))
+      for (const ms of stopsMs) {
+        firePointer(handle(), 'move', at(ms))
+        await wait()
+      }
+      firePointer(handle(), end)
+    }
+    expect(readHandleMs()).toBe(80)
+    await press('Control+z')
+    expect(readHandleMs()).toBe(64)
+    await press('Control+z')
+    expect(readHandleMs()).toBe(50)
+  },
+)
 
 test('the buttons for the differences lead to the first and then to the next', async () => {
   await renderComparison(80)

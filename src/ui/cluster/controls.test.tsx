@@ -1,7 +1,8 @@
 // Operates the ring, the action bar and the playback bar together, by pointer and by keyboard.
 
-import { act, fireEvent, screen } from '@testing-library/react'
-import { describe, expect, test, vi } from 'vitest'
+import { act, fireEvent, render, screen } from '@testing-library/react'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { runAnimationFrame } from '#app/testing/browser-stubs.ts'
 import {
   button,
   choose,
@@ -28,15 +29,18 @@ import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { DebuggerOpenContext } from '../hooks/debugger-context.ts'
-import { useRunState } from '../hooks/run-context.ts'
+import { RunContext, useRunState } from '../hooks/run-context.ts'
 import { useFocusRecovery } from '../keyboard/focus.ts'
-import { useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
+import { useGlobalShortcuts, useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
 import { ActionBar } from './actions/ActionBar.tsx'
 import { EditableArrival } from './editing/EditableArrival.tsx'
 import { PlaybackBar } from './playback/PlaybackBar.tsx'
 import { SINGLE_EVENT_BINDINGS } from './playback/step-commands.ts'
 import { RingPane } from './ring/RingPane.tsx'
+import { timelineCamera } from './timeline/camera.ts'
 import { attachTimelineGestures } from './timeline/gestures.ts'
+import { Timeline } from './timeline/Timeline.tsx'
+import { TimelineCanvas } from './timeline/timeline-canvas.ts'
 import { VariablesTable } from './variables/VariablesTable.tsx'
 // Loaded on demand in the app. Here, that would count as the time of the first test that opens a menu or a tool.
 import '../components/menu/MenuPopup.tsx'
@@ -57,6 +61,11 @@ function Controls({ hasRing = false, hasDebugger = false }) {
 function ControlsThatTrackFocus() {
   useFocusRecovery()
   return <Controls />
+}
+
+function ControlsWithGlobalShortcuts() {
+  useGlobalShortcuts()
+  return <ControlsThatTrackFocus />
 }
 
 /** Renders the two bars for a fresh cluster that is paused at `ms`. S3 leads from 183 ms on. */
@@ -134,6 +143,26 @@ async function pressMenuKey(): Promise<void> {
   await press('ContextMenu')
   fireEvent.contextMenu(document.activeElement ?? document.body)
   await wait()
+}
+
+/** Starts to record the listeners of `target`. Returns a function that lists the event types of those that remain. */
+function trackListeners(target: EventTarget): () => string[] {
+  const add = vi.spyOn(target, 'addEventListener')
+  const remove = vi.spyOn(target, 'removeEventListener')
+  onTestFinished(() => {
+    add.mockRestore()
+    remove.mockRestore()
+  })
+  const captures = (options?: boolean | EventListenerOptions) =>
+    typeof options === 'object' ? options.capture === true : options === true
+  return () =>
+    add.mock.calls.flatMap(([type, listener, options]) => {
+      const isAborted = typeof options === 'object' && options.signal?.aborted === true
+      const isRemoved = remove.mock.calls.some(
+        (call) => call[0] === type && call[1] === listener && captures(call[2]) === captures(options),
+      )
+      return isAborted || isRemoved ? [] : [type]
+    })
 }
 
 describe('a press on a server', () => {
@@ -488,6 +517,39 @@ describe('shortcuts', () => {
     fireEvent.change(field, { target: { value: 'x=7' } })
     await click('Send to S2')
     expect(listInterventions(run)).toMatchObject([{ kind: 'Command', server: 2, command: { value: '7' } }])
+  })
+
+  test.for([
+    ['Send to S2', 'a follower', 50, ['2'], 2],
+    ['Send to S1', 'the leader', 50, ['1'], 1],
+    ['Send to the leader', 'nothing', 50, [], 1],
+    ['Send to any server', 'nothing', IN_FLIGHT_MS, [], null],
+  ] as const)(
+    'a typed command goes where “%s” says, with %s selected',
+    async ([label, , ms, keys, recipient]) => {
+      const run = await renderBars(ms, ELECTION)
+      await press(...keys, 'Enter')
+      fireEvent.change(query('.action-bar input'), { target: { value: 'x=7' } })
+      await click(label)
+      const commands = listInterventions(run).filter(({ kind }) => kind === 'Command')
+      expect(commands).toMatchObject([{ server: recipient }])
+    },
+  )
+
+  test('unmounting removes every listener that mounting added to the window and the document', async () => {
+    // React adds a permanent listener of its own in the first render, so the tracking starts after that.
+    const run = await renderControls(null, 10)
+    const trackers = [window, document].map(trackListeners)
+    const listListeners = () => trackers.flatMap((list) => list())
+    const { unmount } = render(
+      <RunContext value={run}>
+        <ControlsWithGlobalShortcuts />
+      </RunContext>,
+    )
+    expect(listListeners()).toEqual(expect.arrayContaining(['keydown', 'focusin']))
+    unmount()
+    // The frame loop has one such listener for the life of the page. Adding it again has no effect.
+    expect(listListeners().filter((type) => type !== 'visibilitychange')).toEqual([])
   })
 
   test('Space is left to a button that has the keyboard’s focus', async () => {
@@ -878,4 +940,45 @@ test('the timeline leaves a click on a marker to the marker', () => {
   expect(seek).not.toHaveBeenCalled()
   for (const phase of ['down', 'up'] as const) firePointer(plot, phase)
   expect(seek).toHaveBeenCalledOnce()
+})
+
+describe('a drag of the playhead to the edge of the timeline', () => {
+  /** Renders a timeline that shows about 125 ms and paints nothing. jsdom has neither a canvas nor fonts. */
+  async function renderTimeline(): Promise<Run> {
+    const context = { measureText: () => ({ width: 0 }) }
+    const spies = [
+      vi.spyOn(HTMLCanvasElement.prototype, 'getContext').mockReturnValue(context as never),
+      vi.spyOn(TimelineCanvas.prototype, 'show').mockReturnValue(undefined),
+    ]
+    Object.assign(document, { fonts: { ready: Promise.resolve() } })
+    onTestFinished(() => {
+      for (const spy of spies) spy.mockRestore()
+      Reflect.deleteProperty(document, 'fonts')
+    })
+    const run = await renderControls(<Timeline />, 10, { servers: 1 })
+    act(() => timelineCamera.fit(millis(100)))
+    return run
+  }
+
+  /** Whether the run seeks in the next animation frame. `wait` would never return while every frame seeks. */
+  function seeksByItself({ player }: Run): boolean {
+    const seek = vi.spyOn(player, 'seek')
+    act(() => runAnimationFrame(20))
+    const hasSought = seek.mock.calls.length > 0
+    seek.mockRestore()
+    return hasSought
+  }
+
+  test.for(['up', 'cancel'] as const)('keeps seeking until pointer%s, and no longer', async (phase) => {
+    const run = await renderTimeline()
+    const plot = query('.timeline-plot')
+    const { left } = plot.getBoundingClientRect()
+    const edge = { clientX: left + plot.clientWidth - 5 }
+    firePointer(plot, 'down', { clientX: left + 100 })
+    firePointer(plot, 'move', edge)
+    expect([seeksByItself(run), seeksByItself(run)]).toEqual([true, true])
+    firePointer(plot, phase, edge)
+    firePointer(plot, 'move', { clientX: edge.clientX - 10, buttons: 0 })
+    expect([seeksByItself(run), timelineCamera.isScrubbing]).toEqual([false, false])
+  })
 })
