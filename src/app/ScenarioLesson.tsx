@@ -51,10 +51,10 @@ export function ScenarioStepPanel({
 }) {
   const panel = useRef<HTMLElement>(null)
   const showsStep = useShowsStep()
-  useRevealNewSteps(panel)
   // A built-in scenario has an entry in the scenario library, which may link to the lesson that covers it.
   const { current: libraryEntry } = useLibraryPosition()
   const lessonHref = libraryEntry?.lessonFragment
+  useRevealNewSteps(panel)
   return (
     <StepPanel
       ref={panel}
