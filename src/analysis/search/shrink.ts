@@ -229,7 +229,7 @@ function* simplifyInterventions(setup: SimulationConfig): Candidates {
 
 const LONG_DELAY_UNIT_MICROS = 50_000
 
-/** The search delays messages by 20, 50, 100 or 200 ms. This is true of the last three, the multiples of 50 ms. */
+/** Whether a delay is a multiple of 50 ms. Of the delays that random-actions.ts draws, only 20 ms is not. */
 const isLongDelay = (delayMicros: number): boolean => delayMicros % LONG_DELAY_UNIT_MICROS === 0
 
 /** Returns simpler interventions that may have the same effect, in the order in which to try them. */

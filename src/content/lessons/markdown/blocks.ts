@@ -41,7 +41,7 @@ const ATTRIBUTE_VALUE = String.raw`"[^"<]*"|'[^'<]*'|[^\s"'=<>]+`
 const ATTRIBUTE = String.raw`\s+[a-z:_][\w.:-]*(?:\s*=\s*(?:${ATTRIBUTE_VALUE}))?`
 /** `![a map](…` or `![a map][image-3fa9]`. The second form is allowed only as a paragraph of its own. */
 const IMAGE_IN_TEXT = String.raw`!\[[^[\]]*\](?:\(|\[image-[0-9a-z]+\])`
-/** `[label]: data:image/…`. The definitions of supported images have been removed before the text gets here. */
+/** `[label]: data:image/…`. Those of images that are used and supported are removed before this check. */
 const DATA_DEFINITION = String.raw`^\[[^[\]]*\]: *<?data:\w+/`
 
 /**
