@@ -267,7 +267,7 @@ const CODECS_BY_FIELD_TYPE: {
   // The servers that remain after a forced reconfiguration.
   survivors: arrayCodec(serverIdCodec, MAX_SERVERS),
   groups: arrayCodec(arrayCodec(serverIdCodec, MAX_SERVERS), MAX_SERVERS),
-  // Of the client IDs 11 to 16, an intervention can name only the first two, which are C1 and C2.
+  // The IDs of the clients C1 and C2.
   client: integerCodec<ClientId>(11, 12),
   // The number of a command among those of its client.
   serial: integerCodec(1, MAX_COUNT),

@@ -168,7 +168,8 @@ function reasonToRetryLater(
 
 /**
  * Whether a change must wait because the leader has not committed an entry in its term yet. Only joint consensus is
- * safe without this wait, so the `changeAfterOwnEntry` setting can turn it off only there. Other methods always wait.
+ * safe without this wait, so only there does this function heed the `changeAfterOwnEntry` setting. For the other
+ * methods, a patch in `bugs/unsafe-settings.ts` turns the wait off.
  */
 export function mustHoldChange(server: Server, context: RaftContext): boolean {
   const { changeAfterOwnEntry, membership } = context.settings

@@ -79,7 +79,7 @@ export interface RuleValues {
   'leader.send': { peer: ServerId; nextIndex: LogIndex; lastIndex: LogIndex; sentThrough: LogIndex }
   /** The reply says that the logs match up to index `acknowledged`. `nextIndex` is the new value. */
   'leader.success': { peer: ServerId; matchIndex: LogIndex; acknowledged: LogIndex; nextIndex: LogIndex }
-  /** `rejectedIndex` is the prevLogIndex that the follower rejected, and `to` is the new, lower nextIndex. */
+  /** `rejectedIndex` is the prevLogIndex that the follower rejected, and `to` is the new nextIndex. */
   'leader.backUp': { peer: ServerId; rejectedIndex: LogIndex; to: LogIndex }
   /** `index` is the paper's N: the highest index that a quorum stores. `holders` are the voters that store it. */
   'leader.commit': { index: LogIndex; commitIndex: LogIndex; holders: readonly ServerId[] }

@@ -40,7 +40,7 @@ const MAX_LOSS_PROGRESS = 750_000
 /** The `lossPlace` of a message that is not randomly lost. State hashes depend on this value. */
 export const NO_LOSS_PLACE = 0
 
-/** Each duplicate that the user makes needs its own random draw. Copy `c` of message `n` uses draw `n * 16 + c`. */
+/** For the latency of a duplicate that the user makes, copy `c` of message `n` uses draw `n * 16 + c`. */
 const COPY_DRAW_STRIDE = 16
 
 /** A message in flight, and its copy if the network duplicated it. */

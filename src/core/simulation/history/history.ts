@@ -384,7 +384,7 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     if (this.isRecording) this.recording.recordMessageOutcome(flight, lost, this.world)
   }
 
-  /** An intervention may have changed when or whether the messages in flight arrive. */
+  /** An intervention may have edited a message in flight, or changed when or whether messages arrive. */
   redirected(): void {
     if (this.isRecording) this.recording.refreshUndeliveredMessages(this.world)
   }
