@@ -161,7 +161,7 @@ export class KeyEventGrouper {
   }
 
   /**
-   * Counts one more group of a topic. An election timeout counts only if its term is the highest so far.
+   * Counts one more group of a topic. An election timeout counts only if its term is higher than any counted so far.
    * Suppose that a cut-off server has reached term 5 when the majority holds its own election, for term 3. That
    * election does not count again, so the two sides do not use up the limit twice as fast.
    */

@@ -29,7 +29,7 @@ const ACCELERATION = { factor: 1.25, intervalMs: 40 } as const
  */
 const SPEEDUP_RANGE_MS = { from: 3500, to: 6500 } as const
 const MAX_SPEEDUP = 4
-/** The speedup rises in quarters: 1, 1.25, 1.5 and so on. Few distinct rates keep `rateLimits` small. */
+/** The speedup rises in quarters: 1, 1.25, 1.5 and so on. */
 const SPEEDUP_DIVISIONS = 4
 
 /** A stretch of simulated time that passes at a constant rate, from `at` until the next stretch. Times are in µs. */

@@ -258,7 +258,7 @@ export class PlaybackSchedule {
   }
 
   /**
-   * Slows playback down for a *significant* message, which is anything but a routine heartbeat. Only such a message
+   * Slows playback down for a *significant* message, which brings its recipient new information. Only such a message
    * has a `significantTransitTime`.
    */
   private readMessage(message: MessageRecord): void {
