@@ -44,7 +44,7 @@ export function assignOwnLesson(
   const parsed = parseLessonFile(text)
   if (!parsed.ok) return null
   const lesson = { ...parsed.lesson, id }
-  // The "who can win?" questions have no answers until the next line simulates them, so this list leaves them out.
+  // This reads the steps from before `withWinners`, so it leaves out "who can win?" questions without a stated answer.
   const getDefaultIds = () => listQuestionIds(lesson)
   const steps = withEventBudget(MAX_ELECTION_EVENTS, () => lesson.steps.map(withWinners))
   return { ...lesson, steps, source: text, countedIds: countedIds ?? getDefaultIds() }
