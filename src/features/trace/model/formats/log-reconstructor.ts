@@ -110,9 +110,8 @@ function findChangedSuffix(old: LogTerms | undefined, { ranges, lastIndex }: Log
   }
   if (old === undefined) return logWithUnknownEntries
   const searchLimit = Math.max(0, lastIndex - MAX_LISTED_ENTRIES)
-  const hasGrownTooMuch = old.lastIndex < searchLimit
-  if (hasGrownTooMuch) return logWithUnknownEntries
   let lastCommonIndex = Math.min(old.lastIndex, lastIndex)
+  if (lastCommonIndex < searchLimit) return logWithUnknownEntries
   while (
     lastCommonIndex > searchLimit &&
     termAt(old.ranges, lastCommonIndex) !== termAt(ranges, lastCommonIndex)
