@@ -119,7 +119,8 @@ const readEntryId = (packet: JsonFieldReader, indexKey: string, termKey: string)
 
 /**
  * Returns the voters of the active configuration. As for other fields of the state, `undefined` means unchanged and
- * `null` means unknown. The voters are unchanged if the line lists no configurations, and unknown during a change.
+ * `null` means unknown. The voters are unchanged if the line has no list of configurations. They are unknown if that
+ * list is empty, and during a change.
  */
 function votersOf(event: JsonFieldReader): string[] | null | undefined {
   const active = event.get('configurations')
