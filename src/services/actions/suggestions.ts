@@ -115,7 +115,7 @@ type Span = Pick<Episode, 'start' | 'end'>
 
 /**
  * After the network heals, the leader repairs the followers' logs, and the user can replay that.
- * @param episodes The run's elections, commands and log repairs. Each follower's repair is a separate episode.
+ * @param episodes The run's episodes, such as elections and log repairs. Each follower's repair is a separate one.
  * @returns The span to replay, or `'under way'` if playback has not shown the end of the repairs yet. `null` if
  * there is no such repair, or if the user has intervened again after it.
  */

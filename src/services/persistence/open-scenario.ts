@@ -163,7 +163,7 @@ export function saveOpenScenario(run: Run, isLeaving = false): void {
   saveScenarioToSessionStorage({
     ...record,
     edited,
-    playing: isPlayingOn(run), // Playing continuously, not just stepping to the next event.
+    playing: isPlayingOn(run), // Playing continuously, not just stepping.
     strayed: replayMismatchWarning,
   })
   if (edited) saveToRepository(run, record)
