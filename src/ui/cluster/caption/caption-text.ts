@@ -266,18 +266,19 @@ function describeEvents(
  * to another caption.
  */
 function findElectionCause(
-  { fact, cause: timerSetEvent }: FactRecord,
+  { fact, cause }: FactRecord,
   neighbors: readonly FactRecord[],
   { frame: { diagnosis }, facts, factCount }: PlaybackMoment,
 ): Claim | null {
   if (fact.kind !== 'BecameCandidate' && fact.kind !== 'PreVoteStarted') return null
   if (!diagnosis?.obstacle || diagnosis.term !== fact.term) return null
-  // Several rounds of pre-votes can share a term. Look only at this round, which began when the timer was set.
+  // Several rounds of pre-votes can share a term, so search only after `cause`: the event that set this server's
+  // timer, or that sent the message to which the server is reacting.
   const firstCandidacy = facts
     .slice(Math.max(0, factCount - MAX_LOOKBACK), factCount)
     .find(
       (other) =>
-        other.event > timerSetEvent && other.fact.kind === 'BecameCandidate' && other.fact.term === fact.term,
+        other.event > cause && other.fact.kind === 'BecameCandidate' && other.fact.term === fact.term,
     )
   const isInOtherCaption = firstCandidacy !== undefined && !neighbors.includes(firstCandidacy)
   return isInOtherCaption ? null : describeObstacle(diagnosis.obstacle)
