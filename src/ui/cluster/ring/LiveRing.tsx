@@ -61,7 +61,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
   const playbackSubject = useSubject()
-  // A server that the user points at takes the emphasis from whatever playback is showing.
+  // A server whose name the user points at in a text takes the emphasis from whatever playback is showing.
   const pointedSubject = usePointedSubject()
   // Side-by-side rings have no caption, so nothing is highlighted.
   const subject = sideBySide === null ? (pointedSubject ?? playbackSubject) : NO_SUBJECT

@@ -48,7 +48,7 @@ export function ViolationBanner() {
   const isPausedAtViolation = frame.violation !== null && !playing
   const showsBanner = (hasHalted || isPausedAtViolation) && shouldShowViolation(frame, lessonState)
   if (!showsBanner) return mismatchBanner
-  // Playback stops only for a property that Raft guarantees under the current settings. A violation that they allow,
+  // A violation stops playback only if Raft guarantees the property under the current settings. One that they allow,
   // such as a stale read, borrows the milder style of the replay mismatch warning.
   const stopsPlayback = isHaltOrGuaranteeViolation(frame)
   const eventCountBeforeLastEvent = frame.eventCount - 1
@@ -100,7 +100,7 @@ function listBannerSentences(run: Run, frame: Frame): readonly string[] {
     const [summary, explanation] = describeSafetyViolation(violation)
     return [summary, cause ?? explanation]
   }
-  // `end.fact` records what halted the run. It is `null` if a failed safety check ended the run instead.
+  // `end.fact` records what halted the run. It is `null` if a checker ended the run instead.
   if (end === null || end.fact === null) return []
   // The fact is 'Impossible' if one of the Raft code's own assertions failed.
   // Passing `rule: null` leaves out the citation of the paper.

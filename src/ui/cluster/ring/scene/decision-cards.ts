@@ -102,8 +102,8 @@ function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGran
   const compared = areEmpty ? describeFreeVote(grant.term, candidate) : compareLogs(logs, candidate)
   const isHypothetical = grant.kind === 'PreVoteGranted'
   // `broke` lists the deliberate bugs that the vote depended on.
-  const isCorrect = grant.broke === undefined
-  if (isCorrect) return { ...compared, tone: 'granted', isHypothetical }
+  const dependsOnNoBug = grant.broke === undefined
+  if (dependsOnNoBug) return { ...compared, tone: 'granted', isHypothetical }
   // A deliberate bug granted the vote, either to a log that is behind or in breach of another rule.
   const reason = isBehind(logs)
     ? { ...compared, outcomes: [t('votes anyway')] }
