@@ -12,7 +12,7 @@ import { tRich } from '#ui/components/rich-message.ts'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { formatTraceLines } from './model/text/summary.ts'
-import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
+import { useCurrentTraceFinding, useTrace, useTraceFindings } from './trace-context.ts'
 
 /**
  * The rules of basic Raft: those that need no setting to enable them, except for membership changes and leadership
@@ -26,8 +26,8 @@ const BASIC_RULES = RULE_IDS.filter(
 export function TraceAlgorithmPanel() {
   const run = useRun()
   const { playback } = useTrace()
-  const problem = useCurrentTraceProblem()
-  const [firstFinding] = useTraceProblems()
+  const problem = useCurrentTraceFinding()
+  const [firstFinding] = useTraceFindings()
   const brokenRule = problem?.algorithmRule ?? null
   // An extension's rule is listed only while it is the broken one.
   const rules =

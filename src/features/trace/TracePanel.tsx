@@ -20,7 +20,7 @@ import { MissingTraceFields, TraceOutcome, UncheckedTraceParts } from './report/
 import { TraceLines } from './report/TraceLines.tsx'
 import { TraceProgress } from './report/TraceProgress.tsx'
 import { TraceConventionsForm } from './TraceConventionsForm.tsx'
-import { useCurrentTraceProblem, useTrace, useTraceProblems } from './trace-context.ts'
+import { useCurrentTraceFinding, useTrace, useTraceFindings } from './trace-context.ts'
 import type { SeekableLineNote, SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
 
@@ -28,8 +28,8 @@ import '#ui/cluster/safety/safety.css'
 export function TracePanel() {
   const run = useRun()
   const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
-  const problem = useCurrentTraceProblem()
-  const findings = useTraceProblems()
+  const problem = useCurrentTraceFinding()
+  const findings = useTraceFindings()
   const explainedProblem = useExplainedProblem(problem, eventCount)
   const { playback, result } = useTrace()
   // The lines of several files are numbered as one sequence. This finds the file, and the line number within it.

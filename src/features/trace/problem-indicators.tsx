@@ -20,17 +20,13 @@ import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { useElementSize } from '#ui/hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import { formatTraceLines, getTraceOutcome } from './model/text/summary.ts'
-import {
-  useCurrentTraceProblem as useCurrentFinding,
-  useTraceProblems as useFindings,
-  useTrace,
-} from './trace-context.ts'
+import { useCurrentTraceFinding, useTrace, useTraceFindings } from './trace-context.ts'
 import type { SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/timeline/violation-markers.css'
 
 /** Describes the current event or rule violation, with a button that seeks to the next finding. */
 export function TraceProblemBar() {
-  const finding = useCurrentFinding()
+  const finding = useCurrentTraceFinding()
   return (
     <section
       className="live-caption"
@@ -52,7 +48,7 @@ export function TraceProblemBar() {
 function NextFindingButton() {
   const run = useRun()
   const { result } = useTrace()
-  const findings = useFindings().toSorted((a, b) => a.eventCount - b.eventCount)
+  const findings = useTraceFindings().toSorted((a, b) => a.eventCount - b.eventCount)
   const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
   if (result === null)
     return (
@@ -157,7 +153,7 @@ const DEFAULT_TIMELINE_HEIGHT_PX = 190
 export function TraceProblemMarkers() {
   const run = useRun()
   const { playback, result } = useTrace()
-  const findings = useFindings()
+  const findings = useTraceFindings()
   // Also mark the first violation of each safety property in Figure 3, unless a finding already marks its line.
   const propertyViolations = (result?.violations ?? [])
     .filter(({ line }) => !findings.some((finding) => finding.line === line))

@@ -24,14 +24,14 @@ export function useTrace(): PlayableTrace {
 }
 
 /** Returns the trace's problems followed by its warnings, or an empty list while the check is running. */
-export function useTraceProblems(): readonly SeekableTraceProblem[] {
+export function useTraceFindings(): readonly SeekableTraceProblem[] {
   const { result } = useTrace()
   return result === null ? [] : [...result.problems, ...result.warnings]
 }
 
 /** Returns the problem or warning at the current trace event, or `null` if there is none. */
-export function useCurrentTraceProblem(): SeekableTraceProblem | null {
-  const problems = useTraceProblems()
+export function useCurrentTraceFinding(): SeekableTraceProblem | null {
+  const problems = useTraceFindings()
   const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)
   return problems.find((problem) => problem.eventCount === eventCount) ?? null
 }

@@ -20,7 +20,7 @@ const NOT_FOUND = -1
  * behind its server's last change of log or vote, and recent crashes. The event and that change are *milestones*,
  * which the explanation must show even if nothing notable happened in them.
  */
-export function findTraceEventCauses(replay: TraceReplay, violationIndex: number): CausalEvent[] {
+export function findTraceViolationCauses(replay: TraceReplay, violationIndex: number): CausalEvent[] {
   const milestones = [violationIndex, findLastLogOrVoteChange(replay, violationIndex)]
   const eventIndexes = new Set([
     ...milestones.flatMap((milestone) => chainTo(replay, milestone)),

@@ -39,7 +39,7 @@ import { listLinesAround } from '../model/parsing/parser.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
 import { shortenServerNames } from '../model/replay/server-names.ts'
-import { findTraceCausalChain, findTraceEventCauses as findViolationCauses } from './causes.ts'
+import { findTraceCausalChain, findTraceViolationCauses } from './causes.ts'
 import type { TraceLinePosition, TraceMetadata } from './protocol.ts'
 import { InFlightMessageIndex, TraceTimelineCache } from './replay-records.ts'
 import type { TraceLineStore } from './trace-file.ts'
@@ -91,7 +91,7 @@ export class TraceReplaySession implements TraceWorkerApi {
 
   /** Returns the chain of causes of an event, or the fuller explanation of a violation at that event. */
   causes({ event, of: topic }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
-    const find = topic === 'event' ? findTraceCausalChain : findViolationCauses
+    const find = topic === 'event' ? findTraceCausalChain : findTraceViolationCauses
     return { links: find(this.replay, event) }
   }
 

@@ -55,7 +55,7 @@ export function collectVotes(server: ServerViewModel): Answers {
 }
 
 /** A count in which a leader reached its majority. */
-interface WonCount {
+interface LatestMajority {
   readonly answers: Answers
   /** How long ago playback showed the win, in milliseconds. */
   readonly ageMs: number
@@ -63,13 +63,13 @@ interface WonCount {
 
 /**
  * Finds a leader's latest won election or confirmed read. An election includes the votes that arrived after
- * the victory. Returns `null` if there is none, or if a later fact has hidden it (see `hidesWonCount`).
+ * the victory. Returns `null` if there is none, or if a later fact has hidden it (see `hidesLatestMajority`).
  * @param facts The records of what has recently happened at the leader, and of any partitions, newest first.
  */
-export function findWonCount(facts: readonly RecentFact[]): WonCount | null {
+export function findLatestMajority(facts: readonly RecentFact[]): LatestMajority | null {
   const lateVoters: ServerId[] = []
   for (const { fact, ageMs } of facts) {
-    if (hidesWonCount(fact)) return null
+    if (hidesLatestMajority(fact)) return null
     // A run recorded from another Raft implementation may not show who voted.
     if (fact.kind === 'BecameLeader' && fact.voters.length === 0) return null
     if (fact.kind === 'VoteReplyIgnored' && fact.isSurplus) lateVoters.push(fact.voter)
@@ -84,7 +84,7 @@ export function findWonCount(facts: readonly RecentFact[]): WonCount | null {
  * tally of that entry's copies, and two tallies at once would be confusing. After a partition, the old votes
  * would seem to come from the leader's own side.
  */
-export const hidesWonCount = ({ kind }: Fact): boolean =>
+export const hidesLatestMajority = ({ kind }: Fact): boolean =>
   kind === 'CommandAppended' || kind === 'ConfigurationAppended' || kind === 'Partitioned'
 
 /**

@@ -11,8 +11,8 @@ import {
   type Answers,
   collectVotes,
   countAnswers,
-  findWonCount as findLatestMajority,
-  hidesWonCount as hidesLatestMajority,
+  findLatestMajority,
+  hidesLatestMajority,
   type ServerCount,
 } from './counts.ts'
 import { MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
