@@ -72,11 +72,11 @@ export class MutationTestOracle extends InMemoryTraceWriter {
     }
   }
 
-  override end(): void {
+  protected override flush(): void {
     // A server that threw in the middle of a step has no consistent state to log.
     if (this.hasFailed || this.simulated?.halted?.fact.kind === 'Impossible') return
     const from = (this.lines?.length ?? 0) + 1
-    super.end()
+    super.flush()
     if (this.isPremature)
       for (let line = from; line <= this.lines.length; line++) this.prematureLines.add(line)
     this.isPremature = false

@@ -90,7 +90,7 @@ export class TraceWriter implements SimulationObserver {
   }
 
   /** Writes the lines for everything that has happened since the previous flush. */
-  private flush(): void {
+  protected flush(): void {
     const { received, sends } = this
     this.received = null
     this.sends = []
