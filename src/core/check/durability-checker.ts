@@ -63,7 +63,7 @@ export class CommitDurabilityChecker {
       this.lastCommitVoters = this.votersOfConfiguration(log, index)
       if (findSetLackingMajority(this.lastCommitVoters, lastEntry, hosts) === null) return
     }
-    // No configuration has a majority. Judge by the newest one, which the loop tried last, and report the first newly
+    // No configuration has a majority. Use the newest one, which the loop tried last, and report the first newly
     // committed entry that too few of its voters have.
     const newestVoters = this.lastCommitVoters
     for (let index = previousHighestCommit + 1; index <= last; index++) {

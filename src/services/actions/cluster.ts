@@ -306,7 +306,7 @@ function extendPartition(frame: Frame, added: readonly ServerId[]): Intervention
   const largestSide = greatest(sides, (side) => side.filter((id) => servers[id - 1]?.state === 'up').length)
   if (created.length === 0 || largestSide === undefined) return []
   // If a site (a data center) is disconnected, a new server's site already decides which side it is on. A
-  // `Partition` would also end that disconnection, because it sets every link anew.
+  // `Partition` would also end that disconnection, because it sets every link again.
   if (topology.disconnected.length > 0) return []
   const groups = sides.map((side) => (side === largestSide ? [...side, ...created] : side))
   // A partition replaces all existing cuts, so the cuts between servers on the same side must be repeated.

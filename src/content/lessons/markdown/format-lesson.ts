@@ -1,5 +1,5 @@
 // Writes a lesson as Markdown. The editor does this after every change, so the author's own formatting must survive:
-// each part that has not changed is copied from the original file, and only the other parts are formatted anew.
+// each part that has not changed is copied from the original file, and only the other parts are formatted again.
 //
 // A step is one page. Its scene is the simulated run that it shows, which a `scenario` block above it defines.
 // A step with an `origin` comes from a built-in lesson or scenario, and is written as part of an `include` block.
@@ -79,7 +79,7 @@ function mapToPreviousInScene(
   return previousSteps
 }
 
-/** Returns a step's original text if that still means the same. Otherwise, formats the step anew. */
+/** Returns a step's original text if that still means the same. Otherwise, formats the step again. */
 function formatOwnStep(
   step: LessonStep,
   previousInScene: LessonStep | undefined,

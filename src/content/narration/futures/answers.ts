@@ -288,7 +288,7 @@ function listReasonsNotCommitted(commit: EntryCommitAnalysis): string[] {
 function needsLaterEntry({ commitsOldTerms, entry, leader, recoveryPlan }: EntryCommitAnalysis): boolean {
   if (commitsOldTerms) return false
   if (leader?.hasEntry) return entry.term < leader.term
-  // No current leader has the entry, so judge by whether the plan for committing it needs a new command.
+  // No current leader has the entry, so decide by whether the plan for committing it needs a new command.
   return recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
 }
 

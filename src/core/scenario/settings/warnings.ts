@@ -55,7 +55,7 @@ export function findSettingsWarnings(
   const slowestPair = findSlowestSitePair(topology)
   if (slowestPair === null) return listWarnings(settings, clocks, maxLatency(settings))
 
-  // Judge the settings as if all servers were as far apart as the slowest pair of sites. If a warning would not appear
+  // Check the settings as if all servers were as far apart as the slowest pair of sites. If a warning would not appear
   // with zero latency, it is blamed on those sites instead of on the latency setting.
   const warningsWithoutLatency = listWarnings({ ...settings, ...toLatencyRange(micros(0)) }, clocks, 0)
   const cause = describeSiteLatency(slowestPair)

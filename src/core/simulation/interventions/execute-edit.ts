@@ -172,7 +172,7 @@ function editLog(world: SimulationEventContext, host: Host, edit: EditOfKind<'Se
   const first = logIndex(edit.from + keptCount)
   const newEntries = entries.slice(keptCount)
 
-  // Judge and describe the edit while the old log is still there. The fact lists only the first few removed entries.
+  // Check and describe the edit while the old log is still there. The fact lists only the first few removed entries.
   const isTolerated = couldReplicate(world, server, first, newEntries)
   const removedSample = sampleEntriesFrom(log, first).filter((entry) => !entries.includes(entry))
   const removedEntriesField = reportRemovedEntries(removedSample)

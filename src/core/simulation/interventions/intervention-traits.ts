@@ -43,7 +43,7 @@ export interface InterventionTraits {
   /** Whether Raft's guarantees survive it. With `depends`, the values and the state at that moment decide. */
   readonly assumptions: 'kept' | 'broken' | 'depends'
   /**
-   * Whether it makes a lasting change to servers that it names, such as a slow clock or a cut or mended link. When a
+   * Whether it makes a lasting change to servers that it names, such as a slow clock or a cut or restored link. When a
    * script is adapted to another run, a server must keep its identity between two such changes. `Heal` and
    * `DisconnectSite` name no server, so they do not count. Neither do crashes and pauses.
    */

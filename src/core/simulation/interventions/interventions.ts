@@ -364,7 +364,7 @@ function executeOnLinks(world: SimulationEventContext, intervention: LinkInterve
 
 /**
  * Stops marking sites (data centers) as disconnected when an intervention may restore one of their links. `Mend`
- * affects the sites at the ends of its link, while `Heal` and `Partition` set every link anew.
+ * affects the sites at the ends of its link, while `Heal` and `Partition` set every link again.
  */
 function endSiteDisconnections(network: Network, intervention: LinkIntervention): void {
   const { topology } = network

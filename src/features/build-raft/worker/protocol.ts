@@ -26,7 +26,7 @@ type ProgramTask =
 export interface ProgramCounterexample {
   readonly setup: SimulationConfig
   readonly eventCount: number
-  /** Describes what went wrong in this run. Shrinking can renumber the servers, so a shrunk run is described anew. */
+  /** Describes what went wrong in this run. Shrinking can renumber the servers, so a shrunk run is described again. */
   readonly finding: ProgramFinding
   /** The server that the finding names, if there is one. */
   readonly server: number | undefined

@@ -2,7 +2,7 @@
 // picture follows. That follower's row opens a *lane*, a strip beside the row that shows the leader's
 // requests.
 //
-// Nothing is remembered between calls. Repairs are found anew in the messages in flight and in the recent
+// Nothing is remembered between calls. Repairs are found again in the messages in flight and in the recent
 // facts, which are the simulator's records of what happened. `SceneTiming` supplies those facts, the progress
 // of animations, and the `subject`: the servers and entries that the picture emphasizes.
 //
