@@ -139,7 +139,7 @@ function shrinkOverflowingText(container: HTMLElement): void {
 }
 
 /**
- * Whether a box's content is too wide or too tall for it. The height is judged by the children's edges, because
+ * Whether a box's content is too wide or too tall for it. The height is measured at the children's edges, because
  * `scrollHeight` would also count tall glyphs and a link's touch area, which stick out at any font size.
  */
 function overflows(box: HTMLElement): boolean {

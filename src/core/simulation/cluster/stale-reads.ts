@@ -46,7 +46,7 @@ interface KnownValue {
  */
 export class StaleReadDetector {
   private readonly keys = new Map<string, KnownValue[]>()
-  /** The keys that have been incremented. An increment could have written any number, so no read of them is judged. */
+  /** The keys that have been incremented. An increment could have written any number, so no read of them is checked. */
   private readonly counters = new Set<string>()
 
   /** Creates the detector for a new run. Commands in the initial logs count as writes that get no reply. */

@@ -1,5 +1,5 @@
 // Says which events are "key events": those that get a caption, and at which playback holds (stands still).
-// An event is judged by its facts, the records of what happened in it. Each key event has a topic, such as
+// An event is classified by its facts, the records of what happened in it. Each key event has a topic, such as
 // `commit`, that sets how playback treats it. Similar key events, such as a round of votes, form a group
 // with one caption.
 

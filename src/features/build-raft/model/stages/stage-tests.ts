@@ -55,7 +55,7 @@ const separate = (...ids: readonly number[]): Intervention => ({
   kind: 'Partition',
   groups: [ids.map(serverId)],
 })
-/** Cuts or mends the link between two servers, in one direction only. */
+/** Cuts or restores the link between two servers, in one direction only. */
 const link = (kind: 'Cut' | 'Mend', from: number, to: number): Intervention => ({
   kind,
   from: serverId(from),

@@ -1,7 +1,7 @@
 // Checks that a follower in a trace raises its commitIndex no further than its leader's request allows (Figure 2 of the
 // Raft paper, "AppendEntries RPC", step 5).
 //
-// The rule judges a transition: one line of the trace, with the server's state before and after. The new commitIndex
+// The rule checks a transition: one line of the trace, with the server's state before and after. The new commitIndex
 // may show on the request's own line or on a `state` line, which names no cause. So the rule first looks for the
 // requests that may be responsible, and then reports a commitIndex that none of them allows.
 

@@ -77,7 +77,7 @@ const deletesOnlyConflicts = defineRule({
 /** A transition that removes or replaces the end of its server's log. */
 interface Deletion {
   readonly transition: TransitionWith<'log' | 'oldLog'>
-  /** The index at which the deletion is judged and reported. See `findDeletedIndex`. */
+  /** The index at which the deletion is checked and reported. See `findDeletedIndex`. */
   readonly deletedIndex: number
   /** The lines that received a leader's request which may have caused the deletion. */
   readonly requestLines: readonly TraceTransition[]

@@ -1,7 +1,7 @@
 // Checks how the servers in a trace apply entries to their state machines. Figure 2 of the Raft paper says: "If
 // commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]".
 //
-// The rules judge transitions: lines of the trace, each with the server's state before and after. An `apply` line has
+// The rules check transitions: lines of the trace, each with the server's state before and after. An `apply` line has
 // the entry's index as `appliedIndex`, which is 0 on other lines. Programs often apply entries on another thread, or in
 // the middle of a message handler, so `apply` lines can be out of order with the server's other lines.
 //

@@ -1,6 +1,6 @@
 // Checks the elections in a trace against Figure 2 of the Raft paper, "Rules for Servers: Candidates".
 //
-// Each rule judges a transition: one line of the trace, with the server's state before (`oldTerm`, `oldRole`) and after
+// Each rule checks a transition: one line of the trace, with the server's state before (`oldTerm`, `oldRole`) and after
 // (`term`, `role`). One handler can write several lines, so its full effect may show only in `stateAfterHandler`.
 //
 // A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there

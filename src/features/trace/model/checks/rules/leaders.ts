@@ -1,7 +1,7 @@
 // Checks what the leaders in a trace append, send and commit (Figure 2 of the Raft paper, "Rules for Servers:
 // Leaders").
 //
-// Each rule judges a transition: one line of the trace, with the server's state before (`oldCommit`, `oldLog`) and
+// Each rule checks a transition: one line of the trace, with the server's state before (`oldCommit`, `oldLog`) and
 // after (`commit`, `log`). `history.inTerm` gives all that a server did in one term.
 //
 // A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there

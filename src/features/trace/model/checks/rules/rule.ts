@@ -1,5 +1,5 @@
 // How to write a rule for the trace checker, which looks for departures from Raft in the log of someone's program. A
-// rule judges one transition at a time: one line of the trace, with the server's state before and after. It can also
+// rule checks one transition at a time: one line of the trace, with the server's state before and after. It can also
 // consult the history, an index of the whole run.
 
 import type { PaperSection } from '#core/raft/model/paper-section.ts'

@@ -1,7 +1,7 @@
 // Checks how the servers in a trace handle terms, and what they keep across a restart (Figure 2 of the Raft paper:
 // "State", and the rule about terms in "Rules for Servers: All Servers").
 //
-// Each rule judges a transition: one line of the trace, with the server's state before (`oldTerm`) and after (`term`).
+// Each rule checks a transition: one line of the trace, with the server's state before (`oldTerm`) and after (`term`).
 // `when` selects the transitions, and `needs` lists what the trace must show there. If something is missing, the rule
 // is reported as not checked. `unchecked(x)` reports the same, where `x` names what is missing.
 //
