@@ -1,8 +1,29 @@
-// Compares and edits scripts for *What if*, which plays a run beside a variant of it. A script is a run's
+// Compares and edits scripts, mostly for *What if*, which plays a run beside a variant of it. A script is a run's
 // timed list of interventions, such as crashes and partitions.
 
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
+
+/**
+ * Returns the time (µs) from which two runs may have different histories: that of the first script item in which
+ * they differ. It is 0 if they start differently, and `Infinity` if they are the same run.
+ */
+export function findDivergenceTime(first: SimulationConfig, second: SimulationConfig): number {
+  if (serializeInitialState(first) !== serializeInitialState(second)) return 0
+  const commonCount = countCommonScriptItems(first, second)
+  return Math.min(first.script[commonCount]?.at ?? Infinity, second.script[commonCount]?.at ?? Infinity)
+}
+
+const serializeInitialState = ({ seed, servers, settings, initial }: SimulationConfig): string =>
+  JSON.stringify([seed, servers, settings, initial])
+
+/** Returns the length of the common prefix of two runs' scripts. */
+function countCommonScriptItems(first: SimulationConfig, second: SimulationConfig): number {
+  const firstDifference = first.script.findIndex(
+    (item, i) => JSON.stringify(item) !== JSON.stringify(second.script[i]),
+  )
+  return firstDifference === -1 ? first.script.length : firstDifference
+}
 
 /**
  * Returns the interventions that are in the first run's script but not in the other's. An intervention that

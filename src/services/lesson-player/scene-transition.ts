@@ -2,6 +2,7 @@
 // decides how long that may take and, if the step has a different *scene* (scenario), at which time playback
 // starts.
 
+import { findDivergenceTime } from '#analysis/compare/script-diff.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -44,7 +45,8 @@ const TASK_LEAD_IN_MICROS = 100_000
  */
 export function findTransitionStart(currentScene: Scenario, now: number, step: LessonStep): Micros {
   const nextScene = step.scene ?? currentScene
-  const commonTime = Math.min(Math.floor(now), findLastCommonTime(currentScene, nextScene), step.at)
+  const lastCommonTime = Math.max(0, findDivergenceTime(currentScene, nextScene) - 1)
+  const commonTime = Math.min(Math.floor(now), lastCommonTime, step.at)
   return Math.max(commonTime, findEarliestStart(nextScene, step)) as Micros
 }
 
@@ -65,29 +67,4 @@ function findEarliestStart(scene: Scenario, { at, question }: LessonStep): numbe
 export function isIdleUntil({ initial, script }: Scenario, at: number): boolean {
   if (initial === null || script.some((item) => item.at <= at)) return false
   return initial.some(({ isLeader }) => isLeader) && initial.every(({ log }) => log.length === 0)
-}
-
-/**
- * Returns the last time (µs) at which two scenarios have the same history. That is 0 if their initial states
- * differ, and `Infinity` if they never diverge.
- */
-function findLastCommonTime(first: Scenario, second: Scenario): number {
-  if (serializeInitialState(first) !== serializeInitialState(second)) return 0
-  const commonCount = countCommonScriptItems(first, second)
-  const divergesAt = Math.min(
-    first.script[commonCount]?.at ?? Infinity,
-    second.script[commonCount]?.at ?? Infinity,
-  )
-  return Math.max(0, divergesAt - 1)
-}
-
-const serializeInitialState = ({ seed, servers, settings, initial }: Scenario): string =>
-  JSON.stringify([seed, servers, settings, initial])
-
-/** Returns the length of the common prefix of two scenarios' scripts. */
-function countCommonScriptItems(first: Scenario, second: Scenario): number {
-  const firstDifference = first.script.findIndex(
-    (item, i) => JSON.stringify(item) !== JSON.stringify(second.script[i]),
-  )
-  return firstDifference === -1 ? first.script.length : firstDifference
 }

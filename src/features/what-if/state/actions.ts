@@ -1,9 +1,8 @@
 // What the user can do in the *What if* view, in which two simulations (*runs*) play side by side on one clock: the
 // `original`, and a `variant` with the user's changes.
 
-import { dequal } from 'dequal'
 import type { Draft } from 'immer'
-import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from '#analysis/compare/script-diff.ts'
+import { findDivergenceTime, rescheduleScriptItem } from '#analysis/compare/script-diff.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -44,18 +43,6 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
     label: t('Undo'),
     run: () => undoEdit(original),
   })
-}
-
-/** Returns the time (µs) of the first intervention that only one scenario has, or 0 if they start differently. */
-function findDivergenceTime(original: Scenario, variant: Scenario): number {
-  const startOf = ({ seed, servers, settings, initial }: Scenario) => ({ seed, servers, settings, initial })
-  if (!dequal(startOf(original), startOf(variant))) return 0
-  const times = [
-    ...findScriptItemsOnlyInFirstRun(original, variant),
-    ...findScriptItemsOnlyInFirstRun(variant, original),
-  ].map(({ at }) => at)
-  // The scripts may still differ in the order of simultaneous events, so assume that the runs differ from the start.
-  return times.length === 0 ? 0 : Math.min(...times)
 }
 
 /**

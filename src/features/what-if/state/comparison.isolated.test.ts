@@ -304,6 +304,7 @@ const EARLY_CRASH = scriptItemAt(200, { kind: 'Crash', server: 1 })
 const LATE_CRASH = scriptItemAt(400, { kind: 'Crash', server: 2 })
 
 test.for<[string, Partial<Scenario>, number[]]>([
+  ['changes nothing', { script: [EARLY_CRASH] }, [100, 300, 500]],
   ['adds an intervention', {}, [100, 300]],
   ['also drops an earlier one', { script: [LATE_CRASH] }, [100]],
   ['also has other settings', { settings: { ...DEFAULT_SCENARIO.settings, diskLatency: millis(7) } }, []],
