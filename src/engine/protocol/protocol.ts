@@ -379,8 +379,8 @@ export interface PeerViewModel {
   readonly mode: 'probe' | 'replicate' | 'snapshot'
   /** The number of pipelined AppendEntries that are unacknowledged. */
   readonly inFlight: number
-  /** When the peer last replied in the current term. Until it does, when the leader began to replicate to it. */
-  readonly heardAt: Micros
+  /** When the peer last replied to this leader, or `null` if it has not replied in the current term. */
+  readonly heardAt: Micros | null
   /** The progress of the snapshot being sent to this peer. */
   readonly sending: { readonly offset: number; readonly bytes: number } | null
 }

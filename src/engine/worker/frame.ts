@@ -180,6 +180,8 @@ function getHostState({ up, paused }: Host): ServerViewModel['state'] {
 
 function buildPeer({ clock }: Host, peer: Server['peers'][number]): PeerViewModel {
   const { id, nextIndex, matchIndex, vote, mode, heardAt, sending } = peer
+  // `heardAt` is set even before the first reply. `ackedRpc` is the ID of the latest answered RPC, or 0 if none is.
+  const hasReplied = peer.ackedRpc > 0
   return {
     id,
     nextIndex,
@@ -189,7 +191,7 @@ function buildPeer({ clock }: Host, peer: Server['peers'][number]): PeerViewMode
     retryDue: hostClockToSimulationTime(clock, peer.retryDue),
     mode,
     inFlight: peer.inFlight.length,
-    heardAt: hostClockToSimulationTime(clock, heardAt),
+    heardAt: hasReplied ? hostClockToSimulationTime(clock, heardAt) : null,
     sending: sending === null ? null : { offset: sending.offset, bytes: sending.snapshot.bytes },
   }
 }

@@ -5,7 +5,7 @@ import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { SafetyChecker } from '#core/check/safety-checker.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import { SimulationHistory, type SimulationHistoryMemoryLimits } from '#core/simulation/history/history.ts'
@@ -13,6 +13,7 @@ import { advanceWorldTo, type RunPosition } from '#core/simulation/history/posit
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
+import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { World } from '#core/simulation/world.ts'
 import { RunRecordsCache } from '../client/run/record-cache.ts'
 import type { Frame } from '../protocol/protocol.ts'
@@ -306,4 +307,15 @@ test('the first frame gets a long time slice, because the page has nothing to sh
   const position = { kind: 'time', at: millis(1e9) } as const
   session.frame({ position, window: { first: 'head', columns: 10 }, lastDelta: 0 })
   expect(now).toBeGreaterThan(50)
+})
+
+test('a leader has no time of the last reply for a follower that has never replied', () => {
+  const script = [
+    scriptItemAt(1, { kind: 'Crash', server: 3 }),
+    scriptItemAt(2, { kind: 'TimeOut', server: 1 }),
+  ]
+  const ui = new FakeUi({ ...FRESH_SCENARIO, servers: 3, script })
+  const [leader] = ui.show({ kind: 'time', at: millis(100) }).servers
+  expect(leader?.role).toBe('leader')
+  expect(leader?.peers.map(({ heardAt }) => heardAt)).toEqual([expect.any(Number), null])
 })

@@ -101,9 +101,8 @@ function leaderColumns(server: ServerViewModel, settings: Settings): Column[] {
   if (settings.checkQuorum || settings.reads === 'lease')
     columns.push({
       name: t('since reply'),
-      // `heardAt` is negative if the peer has not been heard from in this term.
       render: ({ heardAt }) =>
-        heardAt < 0 ? <Placeholder>{t('never')}</Placeholder> : <ElapsedTime at={heardAt} />,
+        heardAt === null ? <Placeholder>{t('never')}</Placeholder> : <ElapsedTime at={heardAt} />,
     })
   return [...columns, timerColumn(server, t('heartbeat in'), 'heartbeatDue')]
 }
