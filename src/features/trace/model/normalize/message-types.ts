@@ -23,8 +23,9 @@ const TYPE_PATTERNS: readonly (readonly [RegExp, RpcKind])[] = [
   // `AppendEntriesArgs`, `LogRequest`, or the initials in `AEReply`
   [/append|heartbeat|replicat|^log(req|res)|^ae(?![aeiou])/, 'AppendEntries'],
 ]
-/** The type name of a reply: `RequestVoteReply`, `append_entries_res`, `AppendAck`, `VoteGranted` */
-const REPLY_NAME = /reply|respons|resp$|result|res$|ack$|answer|ok$|granted|rpcr$/
+/** The type name of a reply: `RequestVoteReply`, `append_entries_res`, `AppendAck`, `VoteGranted`, `VoteDenied` */
+const REPLY_NAME =
+  /reply|respons|resp$|result|res$|ack$|answer|ok$|granted|denied|refused|accepted|rejected|rpcr$/
 /** A field inside a message that holds its type name: `type`, `msg_type`, `body.type`, `rpcKind` */
 const TYPE_FIELD = /(^|msg|message|rpc|body)(type|kind)$/
 
