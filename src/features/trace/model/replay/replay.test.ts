@@ -127,6 +127,14 @@ test('spaces events 1 ms apart without a clock, and keeps sends before receives 
   expect(messages.every(({ sentAt, endsAt }) => sentAt <= endsAt)).toBe(true)
 })
 
+test('the gap between two runs without timestamps does not count as a clock', () => {
+  const lines = traceOf(300)
+  const twoRuns = [1, 2].flatMap((run) => lines.map((line) => line.replace(/"t":\d+/, `"run":${run}`)))
+  const replay = replayOf(twoRuns)
+  expect(replay.timeline).toMatchObject({ hasClock: false, starts: [0, lines.length] })
+  expect(replay.timeOf(7)).toBe(7000)
+})
+
 test('an entry stays committed after the only server that knew it has restarted', () => {
   const twice = RARE_RUNS.committedTwice
   const script = [...twice.script, scriptItemAt(140, { kind: 'Restart', server: 1 })]

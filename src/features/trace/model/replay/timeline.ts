@@ -32,6 +32,7 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
   const senders = new Int32Array(runs.reduce((sum, run) => sum + run.events.length, 0))
   const starts: number[] = []
   let endMicros = 0
+  let totalRunMicros = 0
   for (const { events: runEvents } of runs) {
     const first = events.length
     starts.push(first)
@@ -50,8 +51,9 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
     })
     const beginMicros = first === 0 ? 0 : endMicros + RUN_GAP_MICROS
     endMicros = assignTimes(events, senders, times, first, beginMicros)
+    totalRunMicros += endMicros - beginMicros
   }
-  const hasClock = endMicros >= MIN_MICROS_PER_EVENT * events.length
+  const hasClock = totalRunMicros >= MIN_MICROS_PER_EVENT * events.length
   return {
     events,
     times: hasClock ? times : times.map((_, eventIndex) => eventIndex * EVENT_SPACING_MICROS),
