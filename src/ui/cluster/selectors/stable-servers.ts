@@ -16,6 +16,7 @@ export function useServersSelectorIgnoringTimers(): (state: RunState) => readonl
 }
 
 type Key = keyof ServerViewModel | keyof PeerViewModel
+type ServerOrPeer = Partial<Record<Key, unknown> & Pick<ServerViewModel, 'peers'>>
 
 const TIMER_FIELDS: ReadonlySet<Key> = new Set([
   'electionDue',
@@ -36,7 +37,7 @@ export const areServersEqualIgnoringTimers = (
   a === b ||
   (a.length === b.length && a.every((item, i) => item === b[i] || isEqualIgnoringTimers(item, b[i] ?? {})))
 
-function isEqualIgnoringTimers(a: Partial<ServerViewModel & PeerViewModel>, b: typeof a): boolean {
+function isEqualIgnoringTimers(a: ServerOrPeer, b: ServerOrPeer): boolean {
   let key: Key
   for (key in a) {
     if (a[key] === b[key]) continue
