@@ -13,6 +13,7 @@ import type { Message, PreVote, RequestVote } from '#core/raft/model/messages.ts
 import { copyServer, currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import { ELECTION_BUG_TEXT } from '#core/scenario/bugs/elections.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { isEditKind } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
@@ -28,7 +29,7 @@ import { listMessageLabels } from './message-labels.ts'
 import { buildRingScene } from './ring-scene.ts'
 import type { RingScene } from './shapes.ts'
 
-/** Large enough for every label to have its longest form. */
+/** Large enough for every card to have its longest form, unless a partition confines it to a narrow side. */
 const PANE = { width: 2400, height: 1800 }
 
 /** Writes a label as text, with each entry's term in brackets. */
@@ -242,13 +243,24 @@ function addTo<T>(map: Map<string, Set<T>>, key: string, value: T): void {
   map.set(key, (map.get(key) ?? new Set<T>()).add(value))
 }
 
+/** Replaces each card of one of `facts` with its longest form, which is the one that the oracle can read. */
+function withLongestCards(scene: RingScene, facts: readonly Fact[]): RingScene {
+  const decisions = scene.decisions.map((decision) => {
+    const forms = facts.map((fact) => listCards(fact)).find((cards) => cards.includes(decision.label))
+    return { ...decision, label: forms?.[0] ?? decision.label }
+  })
+  return { ...scene, decisions }
+}
+
 /** @param quickEvents How many events to check at the quick size. */
 function check(scenario: Scenario, seen: Set<string>, quickEvents = 60): void {
   const oracle = new RingOracle(scenario, seen)
   for (const moment of stepThrough(scenario, byTestSize({ quick: quickEvents, full: 200, long: 500 }))) {
     const scene = buildRingScene(moment, PANE)
     const context = { servers: moment.frame.servers, facts: moment.facts }
-    oracle.step(scene, (serial) =>
+    const isPartitioned = scene.sides.length > 0
+    const facts = moment.frame.lastEvent?.facts ?? []
+    oracle.step(isPartitioned ? withLongestCards(scene, facts) : scene, (serial) =>
       scene.messages.flatMap(({ flight }) =>
         flight.serial === serial ? listMessageLabels(flight, context) : [],
       ),
