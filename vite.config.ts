@@ -74,6 +74,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     rolldownOptions: {
       checks: BUILD_CHECKS,
+      // Write a small constant's value wherever it is used, so that chunks need not import it from each other.
+      optimization: { inlineConst: true },
       input: ['index.html', 'embed.html'],
       output: { chunkFileNames: nameChunkFile, codeSplitting: { groups: CHUNK_GROUPS } },
     },
