@@ -1,8 +1,26 @@
-import { expect, test } from 'vitest'
-import { createChunkLoader } from './chunk-loader.ts'
+import { expect, test, vi } from 'vitest'
+import { type ChunkFactories, createChunkLoader } from './chunk-loader.ts'
+
+/** Creates a loader whose `addChunks` takes the chunks themselves, as if their script were already compiled. */
+function createLoader() {
+  const loader = createChunkLoader()
+  const addChunks = (chunks: ChunkFactories) => loader.addChunks(Object.keys(chunks), () => chunks)
+  return { ...loader, addChunks }
+}
+
+test('a script is compiled only when one of its chunks is needed, and only once', async () => {
+  const { addChunks, importChunk } = createChunkLoader()
+  const compileLesson = vi.fn(() => ({ './lesson.js': () => undefined, './figure.js': () => undefined }))
+  const compileTool = vi.fn(() => ({ './tool.js': () => undefined }))
+  addChunks(['./tool.js'], compileTool)
+  addChunks(['./lesson.js', './figure.js'], compileLesson)
+  await Promise.all([importChunk('./lesson.js'), importChunk('./figure.js')])
+  expect(compileLesson).toHaveBeenCalledOnce()
+  expect(compileTool).not.toHaveBeenCalled()
+})
 
 test('an import waits for its chunk, which runs only when it is needed, and only once', async () => {
-  const { addChunks, importChunk } = createChunkLoader()
+  const { addChunks, importChunk } = createLoader()
   const runs: string[] = []
   const lesson = importChunk('./lesson.js')
   addChunks({
@@ -21,7 +39,7 @@ test('an import waits for its chunk, which runs only when it is needed, and only
 })
 
 test('two chunks can import each other', async () => {
-  const { addChunks, importChunk } = createChunkLoader()
+  const { addChunks, importChunk } = createLoader()
   addChunks({
     './a.js': (exports, requireChunk) => Object.assign(exports, { other: requireChunk('./b.js') }),
     './b.js': (exports, requireChunk) => Object.assign(exports, { other: requireChunk('./a.js') }),
@@ -31,7 +49,7 @@ test('two chunks can import each other', async () => {
 })
 
 test('when the file ends, imports of missing chunks fail, and the others still work', async () => {
-  const { addChunks, importChunk, finish } = createChunkLoader()
+  const { addChunks, importChunk, finish } = createLoader()
   addChunks({ './lesson.js': (exports) => Object.assign(exports, { title: 'Week 1' }) })
   const tool = importChunk('./tool.js')
   await new Promise((resolve) => setTimeout(resolve))

@@ -60,5 +60,5 @@ async function serializeRunningBuild(): Promise<string> {
 
 function serializeBuiltChildren(parent: Element): string {
   const children = parent.querySelectorAll(`:scope > [${BUILT_ATTRIBUTE}]`)
-  return Array.from(children, ({ outerHTML }) => outerHTML).join('\n')
+  return Array.from(children, ({ outerHTML }) => outerHTML).join('')
 }

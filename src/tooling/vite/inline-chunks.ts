@@ -1,7 +1,6 @@
 // The single-file build is the whole app in one HTML file, which *Save as a web page* uses. This module writes the
-// build's chunks as inline scripts. Each script passes some chunks to `addChunks` of chunk-loader.ts, which runs them
-// on demand. A browser runs each script as soon as it has arrived, so the chunks that a page needs first are written
-// first.
+// build's chunks as a series of scripts, which app/boot/single-file.ts compiles on demand. A script can be used as soon
+// as it has arrived, so the chunks that a page needs first are written first.
 
 import { sum } from 'd3-array'
 import type { Rolldown } from 'vite'
@@ -14,6 +13,7 @@ const DOCUMENT_MODULES = [
   'features/course/LessonRoute.tsx',
   'services/lessons/lesson-links.ts',
   'content/lectures/ready-lectures.ts',
+  'services/offline/offline.ts',
 ]
 
 /**
@@ -33,32 +33,39 @@ const LAZY_MODULE_ORDER = [
 
 /**
  * Small chunks share a script of up to this many characters. Longer scripts would make the running page stutter,
- * because the browser parses a whole script without a break. Shorter ones would lengthen the Content Security Policy,
- * which has a hash for each script.
+ * because the browser compiles a whole script without a break. Shorter ones would lengthen the Content Security
+ * Policy, which has a hash for each script.
  */
 const MAX_SHARED_SCRIPT_LENGTH = 400_000
 
 /** Matches an `import()` as the bundler writes it in minified CommonJS, and captures the quoted path. */
 const DYNAMIC_IMPORT = /Promise\.resolve\(\)\.then\(\(\)=>require\(("[^"]+")\)\)/g
 
+/** The code of a script, and the paths of the chunks that it defines. */
+export interface ChunkScript {
+  readonly paths: readonly string[]
+  readonly code: string
+}
+
 /**
- * Returns the code of the scripts that hold all chunks of a CommonJS build. A chunk's static imports are in its own
+ * Returns the scripts that hold all chunks of a CommonJS build. A chunk's static imports are in its own
  * script or an earlier one.
  * @returns In order, the `early` scripts, which a student's page may need, and the `late` ones, which hold the rest.
  */
-export function writeChunkScripts(bundle: Rolldown.OutputBundle): { early: string[]; late: string[] } {
+export function writeChunkScripts(bundle: Rolldown.OutputBundle): {
+  early: ChunkScript[]
+  late: ChunkScript[]
+} {
   const chunks = Object.values(bundle).filter((file) => file.type === 'chunk')
   const unwritten = new Map(chunks.map((chunk) => [chunk.fileName, chunk]))
 
-  /** Returns the code of a chunk and its static imports, and marks them as written. Skips those already written. */
-  const takeWithImports = ({ fileName }: Rolldown.RenderedChunk): string =>
-    withStaticImports([fileName], bundle)
-      .flatMap((needed) => {
-        const chunk = unwritten.get(needed.fileName)
-        unwritten.delete(needed.fileName)
-        return chunk === undefined ? [] : formatChunkEntry(chunk)
-      })
-      .join('')
+  /** Returns a chunk and its static imports, and marks them as written. Skips those already written. */
+  const takeWithImports = ({ fileName }: Rolldown.RenderedChunk): Rolldown.OutputChunk[] =>
+    withStaticImports([fileName], bundle).flatMap((needed) => {
+      const chunk = unwritten.get(needed.fileName)
+      unwritten.delete(needed.fileName)
+      return chunk ?? []
+    })
 
   const lazyFileNames = new Set(chunks.flatMap(({ dynamicImports }) => dynamicImports))
   const lazyChunks = chunks.filter(({ fileName }) => lazyFileNames.has(fileName))
@@ -82,23 +89,29 @@ const getMainModuleId = ({ facadeModuleId, moduleIds }: Rolldown.OutputChunk): s
   facadeModuleId ?? moduleIds.at(-1) ?? ''
 
 /**
- * Joins consecutive pieces into scripts that call `addChunks`. A piece is the code of chunks that must stay together.
- * A piece that does not fit starts a new script, so that the pieces before it do not wait for it to download.
+ * Joins consecutive groups of chunks into scripts. The chunks of a group stay together. A group that does not fit
+ * starts a new script, so that the groups before it do not wait for it to download.
  */
-function packIntoScripts(pieces: readonly string[]): string[] {
-  const fitsInOneScript = (script: readonly string[]) =>
-    sum(script, ({ length }) => length) <= MAX_SHARED_SCRIPT_LENGTH
-  const scripts: string[][] = []
-  for (const piece of pieces.filter((piece) => piece !== '')) {
+function packIntoScripts(groups: readonly Rolldown.OutputChunk[][]): ChunkScript[] {
+  const fitsInOneScript = (chunks: readonly Rolldown.OutputChunk[]) =>
+    sum(chunks, ({ code }) => code.length) <= MAX_SHARED_SCRIPT_LENGTH
+  const scripts: Rolldown.OutputChunk[][] = []
+  for (const group of groups.filter(({ length }) => length > 0)) {
     const lastScript = scripts.at(-1)
-    if (lastScript !== undefined && fitsInOneScript([...lastScript, piece])) lastScript.push(piece)
-    else scripts.push([piece])
+    if (lastScript !== undefined && fitsInOneScript([...lastScript, ...group])) lastScript.push(...group)
+    else scripts.push([...group])
   }
-  return scripts.map((script) => `"use strict";addChunks({${script.join('')}})`)
+  return scripts.map((chunks) => ({
+    paths: chunks.map(getChunkPath),
+    code: `"use strict";document.currentScript.chunks={${chunks.map(formatChunkEntry).join('')}}`,
+  }))
 }
 
+/** Returns the path by which other chunks import a chunk. */
+const getChunkPath = ({ fileName }: Rolldown.OutputChunk): string => `./${fileName}`
+
 /** Returns a chunk as a method of an object literal. The method's name is the chunk's path, and its body the code. */
-function formatChunkEntry({ fileName, code }: Rolldown.OutputChunk): string {
-  const body = code.replace(DYNAMIC_IMPORT, 'importChunk($1)')
-  return `${JSON.stringify(`./${fileName}`)}(exports,require,importChunk){${body}\n},`
+function formatChunkEntry(chunk: Rolldown.OutputChunk): string {
+  const body = chunk.code.replace(DYNAMIC_IMPORT, 'importChunk($1)')
+  return `${JSON.stringify(getChunkPath(chunk))}(exports,require,importChunk){${body}\n},`
 }

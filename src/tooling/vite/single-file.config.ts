@@ -10,7 +10,7 @@ import { catalogPlugin } from './catalog-plugin.ts'
 import { CHUNK_GROUPS } from './chunks.ts'
 import { hostedAddressPlugin } from './hosted-address-plugin.ts'
 import { buildContentSecurityPolicy } from './html-plugins.ts'
-import { writeChunkScripts } from './inline-chunks.ts'
+import { type ChunkScript, writeChunkScripts } from './inline-chunks.ts'
 import { createLicensePlugins, FONT_PACKAGES, LICENSES_FILE } from './license-plugin.ts'
 import { markdownPlugin } from './markdown-plugin.ts'
 import { placeholderPlugin } from './placeholder-plugin.ts'
@@ -77,16 +77,26 @@ function takeAppElements(bundle: Rolldown.OutputBundle): string[] {
   for (const [name, { type }] of Object.entries(bundle)) if (type === 'chunk') delete bundle[name]
   return [
     `<style>${takeAsset(bundle, STYLE_SHEET_FILE)}</style>`,
-    ...early.map((code) => scriptElement(code)),
+    ...early.map((script, i) => chunkElements(script, `early-chunks-${i}`)),
     // The licenses precede the late scripts, because one of those has the Help code, which reads them when it runs.
-    `<script type="text/plain" id="licenses">${escapeInlineScript(takeAsset(bundle, LICENSES_FILE))}</script>`,
-    ...late.map((code) => scriptElement(code)),
+    textElement('licenses', takeAsset(bundle, LICENSES_FILE)),
+    ...late.map((script, i) => chunkElements(script, `late-chunks-${i}`)),
     // `loadSingleFile` looks for this to tell that the file was not cut short.
-    '<script type="text/plain" id="end-of-build"></script>',
+    textElement('end-of-build', ''),
   ]
 }
 
+/**
+ * Returns a script as inert text, followed by a call that announces it to the loader. A browser would compile an
+ * ordinary script on arrival, and on a phone, compiling the tools and exporters delays the first slide by seconds.
+ */
+const chunkElements = ({ paths, code }: ChunkScript, id: string): string =>
+  textElement(id, code) + scriptElement(`announceChunks("${id}",${JSON.stringify(paths)})`)
+
 const scriptElement = (code: string): string => `<script>${escapeInlineScript(code)}</script>`
+
+const textElement = (id: string, text: string): string =>
+  `<script type="text/plain" id="${id}">${escapeInlineScript(text)}</script>`
 
 /**
  * Adds the attribute `data-single-file` to the build's own elements. When a running single-file page saves a copy of
