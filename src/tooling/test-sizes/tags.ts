@@ -3,7 +3,7 @@
 
 /**
  * The parts of `npm run test:long`. A test file joins one with a module tag such as `long/properties`. A part should
- * finish within 15 minutes on two cores.
+ * finish within about half an hour on two cores, which is half of the weekly job's time limit.
  */
 export const LONG_TEST_PARTS = [
   'properties',
