@@ -33,9 +33,10 @@ import type { RingScene } from './shapes.ts'
 const PANE = { width: 2400, height: 1800 }
 
 /** Writes a label as text, with each entry's term in brackets. */
-const read = (label: Label | undefined): string =>
-  (label?.rows ?? [])
-    .flat()
+const read = (label: Label | undefined): string => readParts(label?.rows.flat() ?? [])
+
+const readParts = (parts: readonly LabelPart[]): string =>
+  parts
     .flatMap((part) =>
       'text' in part ? part.text : part.kind === 'entry' ? `[${part.term}]${part.label}` : [],
     )
@@ -243,7 +244,29 @@ function addTo<T>(map: Map<string, Set<T>>, key: string, value: T): void {
   map.set(key, (map.get(key) ?? new Set<T>()).add(value))
 }
 
-/** Replaces each card of one of `facts` with its longest form, which is the one that the oracle can read. */
+/** Rewrites an outcome without the sender's name, as a short card may. */
+const abbreviate = (row: string): string =>
+  row.replace(/^S\d’s term is stale$/, 'stale term').replace(/^S\d’s (log is up-to-date)$/, '$1')
+
+/**
+ * Checks that shortening a card keeps its meaning. Each form has the color of the longest, and ends in the same reason
+ * and outcome. A form with a single row keeps the deciding comparison, or the outcome if nothing was compared.
+ */
+function checkShortForms([longest, ...shortForms]: readonly Label[]): void {
+  if (longest === undefined) return
+  const readRows = ({ rows }: Label) => rows.map((row) => abbreviate(readParts(row)))
+  const allRows = readRows(longest)
+  const [reason = '', outcome] = allRows.slice(-2)
+  const essentialRow = /[<=>]/.test(reason) ? reason : outcome
+  for (const form of shortForms) {
+    const rows = readRows(form)
+    expect(form).toMatchObject({ color: longest.color, isHypothetical: longest.isHypothetical })
+    expect(allRows).toEqual(expect.arrayContaining(rows))
+    expect(rows.slice(-2)).toEqual(rows.length === 1 ? [essentialRow] : [reason, outcome])
+  }
+}
+
+/** Replaces each card of one of `facts` with its longest form for the oracle. `checkShortForms` covers the others. */
 function withLongestCards(scene: RingScene, facts: readonly Fact[]): RingScene {
   const decisions = scene.decisions.map((decision) => {
     const forms = facts.map((fact) => listCards(fact)).find((cards) => cards.includes(decision.label))
@@ -260,6 +283,7 @@ function check(scenario: Scenario, seen: Set<string>, quickEvents = 60): void {
     const context = { servers: moment.frame.servers, facts: moment.facts }
     const isPartitioned = scene.sides.length > 0
     const facts = moment.frame.lastEvent?.facts ?? []
+    for (const fact of facts) checkShortForms(listCards(fact))
     oracle.step(isPartitioned ? withLongestCards(scene, facts) : scene, (serial) =>
       scene.messages.flatMap(({ flight }) =>
         flight.serial === serial ? listMessageLabels(flight, context) : [],
