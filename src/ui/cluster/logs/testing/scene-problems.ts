@@ -70,14 +70,16 @@ export function findOverlaps(scene: LogsScene): string[] {
   const shapes = listShapes(scene).filter(
     (shape) => shape.kind !== 'snapshot' && !(shape.kind === 'entry' && shape.look === 'expected'),
   )
-  const boxes = [...listRowBoxes(scene), ...nameBoxes(shapes)]
-  // A label's box includes its padding, and the space above and below its letters.
+  // A label's box includes its padding, and the space above and below its letters, so shrink each box by a pixel.
+  const boxes = [...listRowBoxes(scene), ...nameBoxes(shapes)].map(({ name, box }) => ({
+    name,
+    box: inflate(box, -1),
+  }))
   return boxes.flatMap((a, i) =>
     boxes
       .slice(i + 1)
-      .flatMap((b) =>
-        boxesOverlap(inflate(a.box, -1), inflate(b.box, -1)) ? [`${a.name} overlaps ${b.name}`] : [],
-      ),
+      .filter((b) => boxesOverlap(a.box, b.box))
+      .map((b) => `${a.name} overlaps ${b.name}`),
   )
 }
 
