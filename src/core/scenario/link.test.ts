@@ -387,7 +387,7 @@ describe('a forged link with a valid checksum', () => {
 })
 
 describe('link length in characters', () => {
-  /** The platform compresses a link. Stock zlib makes these up to 1.5% longer than the fork that Node bundles. */
+  /** Links use the platform's compressor. They are up to 1.5% longer with stock zlib than with the fork that Node bundles. */
   const COMPRESSOR_TOLERANCE = 1.015
 
   it.each(SCENARIO_LIBRARY.map(({ id, scenario }) => [id, scenario] as const))(
