@@ -18,6 +18,15 @@ type Messages = Record<string, string>
 /** The chunks of a build, by file name. */
 type Chunks = Record<string, Rolldown.RenderedChunk>
 
+interface CatalogEntry {
+  readonly key: string
+  readonly translation: string
+  /** The English text. */
+  readonly message: string
+  /** A list, such as a lesson's keywords, is one message in the catalog, but an array of these strings in the code. */
+  readonly items: readonly string[]
+}
+
 const CONTEXT_SEPARATOR = '\u0004'
 
 /**
@@ -28,6 +37,8 @@ const STORED_TEXT_MODULE = /\/(site-presets|library\.compiled)\.ts$/
 
 /** The strings in each worker, by the path of its entry module. */
 const workerStrings = new Map<string, string[]>()
+/** The strings in a module, by its code. Most workers contain the simulator, which need not be parsed for each. */
+const stringsByCode = new Map<string | null, string[]>()
 
 /**
  * Records each worker's string literals. Add this plugin to Vite's `worker.plugins`. A worker gets its translations
@@ -61,7 +72,7 @@ export function splitCatalogPlugin(): Plugin {
   }
 
   /** Returns the messages of a catalog's main file: those of stored text and those of the startup scripts. */
-  function pickMainMessages(catalog: Messages, chunks: Chunks): Messages {
+  function pickMainMessages(catalog: readonly CatalogEntry[], chunks: Chunks): Messages {
     const startupChunks = listStartupChunks(chunks)
     const storedStrings = Object.values(chunks)
       .flatMap(({ modules }) => Object.entries(modules))
@@ -95,7 +106,7 @@ export function splitCatalogPlugin(): Plugin {
     renderChunk(code, { facadeModuleId: id }, _, { chunks }) {
       if (!id?.endsWith('.po')) return loadMessagesBeforeImports(code)
       // This chunk is a catalog. `catalogPlugin` has left all of its messages in the module's metadata.
-      const catalog: Messages = this.getModuleInfo(id)?.meta['messages']
+      const catalog = listCatalogEntries(this.getModuleInfo(id)?.meta['messages'])
       const mainMessages = pickMainMessages(catalog, chunks)
       const isNotInMainFile = (key: string) => !Object.hasOwn(mainMessages, key)
       const codeChunks = Object.values(chunks).filter((chunk) => !chunk.facadeModuleId?.endsWith('.po'))
@@ -163,17 +174,22 @@ function loadMessagesBeforeImports(code: string): string {
 
 /** Returns the translations that code with these strings may look up, if their keys pass `isWanted`. */
 const pickMessages = (
-  catalog: Messages,
+  catalog: readonly CatalogEntry[],
   strings: ReadonlySet<string>,
   isWanted = (_key: string) => true,
 ): Messages =>
   Object.fromEntries(
-    Object.entries(catalog).filter(([key]) => {
-      const message = removeContext(key)
-      // A list, such as a lesson's keywords, is one message in the catalog, but an array of strings in the code.
-      return isWanted(key) && (strings.has(message) || message.split(', ').every((item) => strings.has(item)))
-    }),
+    catalog
+      .filter(({ message, items }) => strings.has(message) || items.every((item) => strings.has(item)))
+      .filter(({ key }) => isWanted(key))
+      .map(({ key, translation }) => [key, translation]),
   )
+
+const listCatalogEntries = (messages: Messages): CatalogEntry[] =>
+  Object.entries(messages).map(([key, translation]) => {
+    const message = removeContext(key)
+    return { key, translation, message, items: message.split(', ') }
+  })
 
 /** Returns the English text of a key. */
 function removeContext(key: string): string {
@@ -184,11 +200,14 @@ function removeContext(key: string): string {
 /** Returns the string literals in a module's code after tree shaking. Packages have no messages, and are skipped. */
 function listStrings([id, { code }]: [string, Rolldown.RenderedModule]): string[] {
   if (id.includes('/node_modules/')) return []
+  const known = stringsByCode.get(code)
+  if (known !== undefined) return known
   const strings: string[] = []
   new Visitor({
     Literal({ value }) {
       if (typeof value === 'string') strings.push(value)
     },
   }).visit(parseSync('module.js', code ?? '').program)
+  stringsByCode.set(code, strings)
   return strings
 }
