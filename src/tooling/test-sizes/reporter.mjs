@@ -1,28 +1,17 @@
-// The Vitest reporter for `npm test` and its longer variants. Unit tests come in three sizes (quick, full and long),
-// and each run selects those of one size with a tag filter.
-
-import { MinimalReporter } from 'vitest/node'
-
-const FILES_PER_DOT = 5
+import { DefaultReporter } from 'vitest/node'
 
 /**
- * Prints a row of dots, failures, whatever tests write to the console, and a summary. Vitest counts the tests that a
- * tag filter leaves out as skipped. They run at another size, so the summary omits them, and "skipped" means disabled.
+ * Vitest's default report, without the files that pass within `slowTestThreshold`. Vitest counts the tests that a tag
+ * filter leaves out as skipped. They run at another size, so the summary omits them, and "skipped" means disabled.
  */
-export default class TestSizeReporter extends MinimalReporter {
-  #finishedFileCount = 0
-
-  constructor() {
-    super({ silent: false })
+export default class TestSizeReporter extends DefaultReporter {
+  /** @override @type {DefaultReporter['printTestModule']} */
+  printTestModule(module) {
+    const isSlow = module.diagnostic().duration > this.ctx.config.slowTestThreshold
+    if (isSlow || module.state() === 'failed') super.printTestModule(module)
   }
 
-  /** @override @type {MinimalReporter['onTestModuleEnd']} */
-  onTestModuleEnd(module) {
-    super.onTestModuleEnd(module)
-    if (this.#finishedFileCount++ % FILES_PER_DOT === 0) process.stdout.write('·')
-  }
-
-  /** @override @type {MinimalReporter['reportTestSummary']} */
+  /** @override @type {DefaultReporter['reportTestSummary']} */
   reportTestSummary(files, ...otherArgs) {
     super.reportTestSummary(withoutOtherSizes(files), ...otherArgs)
   }
