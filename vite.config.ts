@@ -20,8 +20,9 @@ import {
 import { singleFileCopyPlugin } from './src/tooling/vite/single-file-copy-plugin.ts'
 import { splitCatalogPlugin, workerStringsPlugin } from './src/tooling/vite/split-catalog-plugin.ts'
 
-const ISOLATED_TESTS = 'src/**/*.isolated.test.ts'
-const DOM_TESTS = ['src/**/*.test.tsx', 'src/**/*.dom.test.ts']
+const ISOLATED_TESTS = ['src/**/*.isolated.test.ts', 'src/**/*.test.tsx']
+/** A project inherits `maxWorkers`, which would override `--maxWorkers`. With 0, it uses the value of the whole run. */
+const PROJECT_DEFAULTS = { maxWorkers: 0 }
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 
@@ -93,24 +94,32 @@ export default defineConfig({
     expect: { poll: { timeout: 30_000 } },
     // By default one processor is left idle.
     maxWorkers: '100%',
-    // From version 25, Node has a `localStorage` of its own, which would hide jsdom's.
-    execArgv: 'localStorage' in globalThis ? ['--no-experimental-webstorage'] : [],
-    // Most files share a process, so that modules load only once. See docs/testing.md for those that must not.
+    execArgv: [
+      // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+      // From version 25, Node has a `localStorage` of its own, which would hide jsdom's.
+      ...('localStorage' in globalThis ? ['--no-experimental-webstorage'] : []),
+    ],
+    // The reporter lists the files and tests that take longer than this, in milliseconds.
+    slowTestThreshold: testSize === 'quick' ? 2000 : 15_000,
+    // A project's files share their workers, so that packages load only once.
+    isolate: false,
     projects: [
       {
         extends: true,
+        test: { ...PROJECT_DEFAULTS, name: 'shared', include: ['src/**/*.test.ts'], exclude: ISOLATED_TESTS },
+      },
+      {
+        extends: true,
         test: {
-          name: 'shared',
-          include: ['src/**/*.test.ts'],
-          exclude: [ISOLATED_TESTS, ...DOM_TESTS],
-          isolate: false,
-          // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
-          execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64'],
+          ...PROJECT_DEFAULTS,
+          name: 'isolated',
+          include: ISOLATED_TESTS,
+          environment: 'jsdom',
+          setupFiles: 'src/tooling/testing/isolate-file.ts',
         },
       },
-      // These spend most of their time on starting and on fetching modules, both of which are faster in a thread.
-      { extends: true, test: { name: 'isolated', include: [ISOLATED_TESTS], pool: 'threads' } },
-      { extends: true, test: { name: 'dom', include: DOM_TESTS, pool: 'threads', environment: 'jsdom' } },
     ],
   },
 })

@@ -1,4 +1,3 @@
-import 'fake-indexeddb/auto'
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -8,8 +7,7 @@ import { stubBrowserHistory } from '#services/routing/testing/fake-history.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
 
-vi.mock('#services/sharing/library-links.ts')
-vi.stubGlobal('document', new EventTarget())
+vi.spyOn(await import('#services/sharing/library-links.ts'), 'loadLinkedScenario')
 vi.stubGlobal('requestAnimationFrame', () => undefined)
 
 const run = new Run()

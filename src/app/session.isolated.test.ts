@@ -1,10 +1,7 @@
-import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { setToast } from '#services/ui-state/ui-store.ts'
-import 'fake-indexeddb/auto'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO, describeOlderEngine } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, describeOlderEngine, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { listAbandonedScenarioVersions } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
@@ -27,7 +24,7 @@ import { type SavedScenario, scenarioRepository } from '#services/persistence/sc
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import { setReplayMismatchWarning } from '#services/sharing/open-link.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
-import { uiStore } from '#services/ui-state/ui-store.ts'
+import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
 
 let run = new Run()
@@ -53,7 +50,6 @@ const fakeHistory = {
 }
 vi.stubGlobal('history', fakeHistory)
 vi.stubGlobal('location', { hash: '', href: '/' })
-vi.stubGlobal('document', { addEventListener: () => undefined })
 vi.stubGlobal('addEventListener', () => undefined)
 vi.stubGlobal('requestAnimationFrame', () => undefined)
 

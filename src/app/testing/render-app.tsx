@@ -2,8 +2,6 @@
 // Importing this file takes seconds, so prefer adding to a test file that already does.
 // Avoid `…ByLabelText` on a whole page: jsdom searches the document once for each control.
 
-import { savedLessonStore } from '#services/lessons/saved-lessons.ts'
-import 'fake-indexeddb/auto'
 import { act, cleanup, configure, render, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { deleteDB } from 'idb'
@@ -15,6 +13,7 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { setSettledListener } from '#engine/client/pending-work.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { autoplay } from '#services/actions/playback.ts'
+import { savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import * as navigation from '#services/routing/navigation.ts'
 import { debuggerVisibilityStore } from '#services/ui-state/debugger-visibility.ts'

@@ -12,7 +12,7 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { ClusterQuestionsPanel } from './ClusterQuestionsPanel.tsx'
 
-vi.mock('#ui/components/CommandButton.tsx', () => ({ CommandButton: () => null }))
+vi.spyOn(await import('#ui/components/CommandButton.tsx'), 'CommandButton').mockReturnValue(<span />)
 Element.prototype.scrollIntoView = vi.fn()
 afterEach(cleanup)
 

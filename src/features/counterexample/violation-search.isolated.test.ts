@@ -31,7 +31,7 @@ const worker = (workerIndex: number) => workers[workerIndex] as FakeSearcher
 const stubCoreCount = (n: number) => vi.stubGlobal('navigator', { hardwareConcurrency: n })
 const advanceToStatsUpdate = () => vi.advanceTimersByTime(200)
 
-vi.stubGlobal('location', { hash: '', href: '/' })
+vi.stubGlobal('location', { hash: '', href: '/', toString: () => 'http://localhost/' })
 vi.stubGlobal('history', {
   replaceState: (_: unknown, __: string, to: string) => {
     location.hash = to.slice(1)

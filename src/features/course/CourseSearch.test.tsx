@@ -5,7 +5,7 @@ import { loadCatalogForChunk } from '#services/ui-state/language.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { CourseSearch } from './CourseSearch.tsx'
 
-vi.mock('#services/ui-state/language.ts', { spy: true })
+vi.spyOn(await import('#services/ui-state/language.ts'), 'loadCatalogForChunk')
 
 const WAIT = { timeout: 60_000 }
 

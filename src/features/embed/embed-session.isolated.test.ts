@@ -10,7 +10,6 @@ import { parseEmbedOptions } from './options.ts'
 
 vi.stubGlobal('requestAnimationFrame', () => undefined)
 vi.stubGlobal('cancelAnimationFrame', () => undefined)
-vi.stubGlobal('document', new EventTarget())
 
 const load = (src: unknown) => ({ whitewater: 'load', src })
 const STATE = { whitewater: 'state', id: 7 }

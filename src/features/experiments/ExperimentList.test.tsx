@@ -10,7 +10,7 @@ import { type ExperimentDefinition, resolveExperiment } from './model/definition
 import { parseExperimentFile } from './model/experiment-file.ts'
 import { withSettings } from './state/edits.ts'
 
-vi.mock('#services/persistence/files.ts', () => ({ downloadFile: vi.fn() }))
+vi.spyOn(await import('#services/persistence/files.ts'), 'downloadFile').mockReturnValue()
 
 /** What version 0.1 saved after the loss slider of `cluster-size` was moved to 1%. */
 const STORED_DRAFTS =

@@ -6,17 +6,15 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { ExportPanel } from './ExportPanel.tsx'
 
-vi.mock('#ui/images/svg-text.ts', async (importOriginal) => ({
-  ...(await importOriginal<object>()),
-  loadExportFonts: async () => undefined,
-}))
-vi.mock('./image-renderer.tsx', async (importOriginal) => ({
-  ...(await importOriginal<object>()),
-  ImageRenderer: class {
+vi.spyOn(await import('#ui/images/svg-text.ts'), 'loadExportFonts').mockImplementation(
+  vi.fn().mockResolvedValue(undefined),
+)
+vi.spyOn(await import('./image-renderer.tsx'), 'ImageRenderer').mockImplementation(
+  class {
     render = () => ({ svg: '<svg/>', width: 1, height: 1 })
-    dispose(): void {}
-  },
-}))
+    dispose = vi.fn()
+  } as never,
+)
 
 afterEach(cleanup)
 

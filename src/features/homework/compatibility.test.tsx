@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { render, screen } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
-import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts'
@@ -10,11 +9,10 @@ import { parseResultFile, type Submission, serializeResultFile } from './data/re
 import { HomeworkRoute } from './HomeworkRoute.tsx'
 import { loadDraft, loadSubmission } from './state/storage.ts'
 
-vi.mock('#ui/workspace/PageLayout.tsx', () => ({
-  PageLayout: ({ children }: { children: ReactNode }) => children,
-}))
-vi.mock('./student/AssignedItems.tsx', () => ({}))
-vi.mock('#services/persistence/files.ts')
+vi.spyOn(await import('#ui/workspace/PageLayout.tsx'), 'PageLayout').mockImplementation(({ children }) => (
+  <main>{children}</main>
+))
+vi.spyOn(await import('#services/persistence/files.ts'), 'downloadUnreadableRecords').mockReturnValue()
 
 afterEach(() => localStorage.clear())
 

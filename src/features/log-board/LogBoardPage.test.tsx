@@ -1,7 +1,6 @@
 // @module-tag slow
 import { cleanup, render, screen, within } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
-import type { ReactNode } from 'react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { stubBrowserApis } from '#app/testing/browser-stubs.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -14,22 +13,22 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
 
 type ResponseHandler = (analysis: AnalyzedLogs) => void
 
-vi.mock('#ui/workspace/PageLayout.tsx', () => ({
-  PageLayout: ({ children }: { children: ReactNode }) => children,
-}))
-vi.mock('#ui/components/CommandButton.tsx', () => ({ CommandButton: () => null }))
-vi.mock('./worker-client.ts', () => ({
-  LogAnalysisWorkerClient: class {
+vi.spyOn(await import('#ui/workspace/PageLayout.tsx'), 'PageLayout').mockImplementation(({ children }) => (
+  <main>{children}</main>
+))
+vi.spyOn(await import('#ui/components/CommandButton.tsx'), 'CommandButton').mockReturnValue(<span />)
+vi.spyOn(await import('./worker-client.ts'), 'LogAnalysisWorkerClient').mockImplementation(
+  class {
     readonly onResponse: ResponseHandler
     constructor({ onResponse }: { onResponse: ResponseHandler }) {
       this.onResponse = onResponse
     }
-    request(board: AnalyzedLogs['board']): void {
+    request = (board: AnalyzedLogs['board']) => {
       this.onResponse({ board, result: analyzeLogBoard(board), losses: listLogEntryOverwritePlans(board) })
     }
-    close(): void {}
-  },
-}))
+    close = vi.fn()
+  } as never,
+)
 
 stubBrowserApis()
 afterEach(cleanup)

@@ -24,7 +24,7 @@ import '#ui/cluster/actions/ToolControls.tsx'
 
 // Drawing two rings and two sets of logs would take most of the time, so each pane only lists its crashed servers.
 // The what-if pane also keeps its drag handles.
-vi.mock('./ComparisonPane.tsx', () => ({ ComparisonPane: Pane }))
+vi.spyOn(await import('./ComparisonPane.tsx'), 'ComparisonPane').mockImplementation(Pane)
 
 function Pane({ side }: { side: 0 | 1 }) {
   return (

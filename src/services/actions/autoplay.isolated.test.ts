@@ -1,10 +1,10 @@
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { autoplay } from './playback.ts'
 
-stubAnimationFrames()
+beforeEach(stubAnimationFrames)
 afterEach(() => vi.unstubAllGlobals())
 
 test.for([

@@ -7,7 +7,7 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { addIntervention } from './edit.ts'
 import { seekToTime } from './playback.ts'
 
-vi.mock(import('#engine/client/run/report-error.ts'), () => ({ reportErrorOnce: vi.fn() }))
+vi.spyOn(await import('#engine/client/run/report-error.ts'), 'reportErrorOnce').mockReturnValue()
 
 let ticks: ((time: number) => void)[] = []
 vi.stubGlobal('requestAnimationFrame', (tick: (time: number) => void) => ticks.push(tick))

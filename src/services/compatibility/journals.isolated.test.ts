@@ -1,4 +1,3 @@
-import 'fake-indexeddb/auto'
 import { assert, expect, test } from 'vitest'
 import { applyEditOperation } from '#engine/client/run/edit-history.ts'
 import { parseEditJournal } from '../persistence/journal.ts'

@@ -1,4 +1,3 @@
-import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { IndexedDbStore } from '../persistence/database.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
@@ -13,6 +12,9 @@ import {
   undoOrRedoLesson,
   updateLesson,
 } from './saved-lessons.ts'
+
+// A backup in localStorage would hide what the database has lost.
+vi.stubGlobal('localStorage', undefined)
 
 /** Simulates a page reload by discarding the in-memory state. */
 async function reload(): Promise<void> {

@@ -1,10 +1,12 @@
-import 'fake-indexeddb/auto'
 import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { parseScenarioFile } from '#core/scenario/file.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { IndexedDbStore } from './database.ts'
 import { type SavedScenario, ScenarioRepository, serializeScenarioCompact } from './scenario-repository.ts'
+
+// A backup in localStorage would hide what the database has lost.
+vi.stubGlobal('localStorage', undefined)
 
 let factory: IDBFactory
 let repository: ScenarioRepository

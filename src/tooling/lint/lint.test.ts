@@ -15,7 +15,7 @@ type Files = Record<string, string>
 function runOn(files: Files, ...args: string[]) {
   const cwd = mkdtempSync(join(tmpdir(), 'lint-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
-  for (const path of ['biome.json', 'src/tooling/test-sizes/static-tags.grit'])
+  for (const path of ['biome.json', 'src/tooling/test-sizes/vitest-rules.grit'])
     cpSync(resolve(`../../../${path}`), join(cwd, path))
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(join(cwd, 'src', dirname(path)), { recursive: true })
@@ -50,10 +50,11 @@ describe('Biome', () => {
     expectRejected({ ...forbidden, ...allowed }, Object.keys(forbidden))
   })
 
-  test('rejects the tests that Vitest would overlook when it parses a file', () => {
+  test('rejects module mocks, and the tests that Vitest would overlook when it parses a file', () => {
     const forbidden = {
       'options.test.ts': "const options = { tags: 'slow' }\ntest('a', options, run)",
       'variable.test.ts': "test('a', { tags: tag }, run)",
+      'mock.test.ts': "vi.mock('./a.ts')",
       'condition.test.ts': "test.skipIf(false)('a', run)",
     }
     const allowed = { 'literal.test.ts': "test('a', { tags: 'slow' }, run)" }

@@ -12,7 +12,7 @@ import { RunContext } from '../hooks/run-context.ts'
 import { LessonPage } from '../lesson/LessonPage.tsx'
 import { WithServerNames } from './WithServerNames.tsx'
 
-vi.mock('../workspace/Workspace.tsx', () => ({ DisplayModeRouter: () => <Names /> }))
+vi.spyOn(await import('../workspace/Workspace.tsx'), 'DisplayModeRouter').mockReturnValue(<Names />)
 vi.spyOn(Run.prototype, 'start').mockReturnValue()
 afterEach(cleanup)
 

@@ -5,7 +5,9 @@ import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
 import { ToastRegion } from '../components/ToastRegion.tsx'
 import { ShareLoadedLessonDialog } from './ShareLessonDialog.tsx'
 
-vi.mock('#services/lessons/lesson-links.ts', () => Promise.reject(new Error('offline')))
+vi.spyOn(await import('#services/lessons/lesson-links.ts'), 'loadLessonText').mockRejectedValue(
+  new Error('offline'),
+)
 vi.stubGlobal('matchMedia', () => Object.assign(new EventTarget(), { matches: false }))
 afterEach(cleanup)
 

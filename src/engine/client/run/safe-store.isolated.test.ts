@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest'
 import { reportErrorOnce } from './report-error.ts'
 import { createErrorIsolatingStore } from './safe-store.ts'
 
-vi.mock(import('./report-error.ts'), () => ({ reportErrorOnce: vi.fn() }))
+vi.spyOn(await import('./report-error.ts'), 'reportErrorOnce').mockReturnValue()
 
 test('a throwing listener blocks neither other listeners nor the update', () => {
   const state = createErrorIsolatingStore({ count: 0 })

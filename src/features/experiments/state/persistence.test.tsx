@@ -9,7 +9,7 @@ import { withSettings } from './edits.ts'
 import { openExperimentFile, useRoutedExperiment } from './persistence.ts'
 import { experimentStore, setExperiment } from './store.ts'
 
-vi.mock('../runner/run-experiment.ts', () => ({ runExperiment: async () => [] }))
+vi.spyOn(await import('../runner/run-experiment.ts'), 'runExperiment').mockResolvedValue([])
 
 const [FIRST, SECOND] = BUILT_IN_EXPERIMENTS.slice(0, 2) as [BuiltInExperiment, BuiltInExperiment]
 

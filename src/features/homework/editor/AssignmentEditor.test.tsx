@@ -1,12 +1,10 @@
 // @module-tag slow
 
-import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
-import { estimatePresentationMinutes } from '#services/lessons/duration.ts'
-import 'fake-indexeddb/auto'
 import { cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
-import type { ReactNode } from 'react'
 import { afterEach, assert, expect, test, vi } from 'vitest'
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { estimatePresentationMinutes } from '#services/lessons/duration.ts'
 import { addLesson, savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { gradingUrlFragment } from '#services/routing/routes.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
@@ -17,10 +15,10 @@ import { listSavedAssignments, removeSavedAssignment, saveAssignment } from '../
 import { EMPTY_DRAFT, loadDraft, saveDraft } from '../state/storage.ts'
 import { AssignmentEditor } from './AssignmentEditor.tsx'
 
-vi.mock('#ui/workspace/PageLayout.tsx', () => ({
-  PageLayout: ({ children }: { children: ReactNode }) => children,
-}))
-vi.mock('#services/sharing/share.ts', () => ({ copyTextToClipboard: async () => true }))
+vi.spyOn(await import('#ui/workspace/PageLayout.tsx'), 'PageLayout').mockImplementation(({ children }) => (
+  <main>{children}</main>
+))
+vi.spyOn(await import('#services/sharing/share.ts'), 'copyTextToClipboard').mockResolvedValue(true)
 
 afterEach(() => {
   cleanup()

@@ -1,7 +1,6 @@
 import { cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
-import type { ReactNode } from 'react'
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { hasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
@@ -12,10 +11,11 @@ import { buildPerfectSubmission } from '../data/testing/submissions.ts'
 import { loadCurrentStudent, loadSubmission, saveFirstAnswer } from '../state/storage.ts'
 import { StudentAssignment } from './StudentAssignment.tsx'
 
-vi.mock('#ui/workspace/PageLayout.tsx', () => ({
-  PageLayout: ({ children }: { children: ReactNode }) => children,
-}))
-vi.mock('./AssignedItems.tsx', () => ({}))
+beforeEach(async () => {
+  vi.spyOn(await import('#ui/workspace/PageLayout.tsx'), 'PageLayout').mockImplementation(({ children }) => (
+    <main>{children}</main>
+  ))
+})
 
 const assignment = resolveAssignment({
   title: 'Week 3',

@@ -1,4 +1,3 @@
-import 'fake-indexeddb/auto'
 import { act, cleanup, render, renderHook, screen, waitFor } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'

@@ -29,11 +29,11 @@ import { describeComparisonOutcomes } from './outcome.ts'
 const AT = millis(150)
 const ticks = new Map<number, (time: number) => void>()
 let [clock, frames] = [0, 0]
-globalThis.requestAnimationFrame = (tick) => {
+vi.stubGlobal('requestAnimationFrame', (tick: FrameRequestCallback) => {
   ticks.set(++frames, tick)
   return frames
-}
-globalThis.cancelAnimationFrame = (id) => void ticks.delete(id)
+})
+vi.stubGlobal('cancelAnimationFrame', (id: number) => ticks.delete(id))
 
 const ports: InProcessSimulationWorker[] = []
 const port = () => {

@@ -9,7 +9,7 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { LinkForm } from './ServerLinksSection.tsx'
 
-vi.mock('#services/actions/edit.ts')
+vi.spyOn(await import('#services/actions/edit.ts'), 'addIntervention').mockImplementation(vi.fn())
 
 test('a minimum latency above the maximum is reported, and not swapped with it', async () => {
   const [from, to] = [serverId(1), serverId(2)]

@@ -32,10 +32,10 @@ import { StepButton } from './StepButton.tsx'
 
 beforeAll(loadCaptionSentences)
 
-vi.mock('#analysis/episodes/find-episodes.ts', { spy: true })
-vi.mock('../../hooks/browser.ts', async (original) => ({
-  ...(await original<object>()),
-  useElementSize: () => ({ width: BAR_WIDTH_PX, height: 48 }),
+vi.spyOn(await import('#analysis/episodes/find-episodes.ts'), 'findEpisodes')
+vi.spyOn(await import('../../hooks/browser.ts'), 'useElementSize').mockImplementation(() => ({
+  width: BAR_WIDTH_PX,
+  height: 48,
 }))
 
 const BAR_WIDTH_PX = 900

@@ -3,7 +3,7 @@
 // Presses the step buttons of a real run, and reads the captions at which it rests.
 
 import { range } from 'd3-array'
-import { afterEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
@@ -34,7 +34,7 @@ import { createRandomRun, SCRIPTED_RUNS } from '../caption/testing/fault-runs.ts
 const FRAME_MS = 16
 let run: Run
 
-stubAnimationFrames()
+beforeEach(stubAnimationFrames)
 afterEach(() => {
   run.close()
   vi.unstubAllGlobals()

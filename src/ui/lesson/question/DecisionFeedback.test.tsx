@@ -30,7 +30,7 @@ import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { DecisionFeedback } from './DecisionFeedback.tsx'
 import { useLessonAnswers } from './lesson-answers.ts'
 
-vi.mock('./Feedback.tsx', () => ({ Feedback: () => null }))
+vi.spyOn(await import('./Feedback.tsx'), 'Feedback').mockReturnValue(<span />)
 
 Element.prototype.scrollIntoView = () => {}
 stubAnimationFrames()

@@ -1,12 +1,14 @@
+import { vi } from 'vitest'
+
 let nextTick: (time: number) => void = () => undefined
 let clock = 0
 
 /** Stubs `requestAnimationFrame`, so that callbacks run only in `runStubbedAnimationFrames`. */
 export function stubAnimationFrames(): void {
-  globalThis.requestAnimationFrame = (tick) => {
+  vi.stubGlobal('requestAnimationFrame', (tick: typeof nextTick) => {
     nextTick = tick
     return 0
-  }
+  })
 }
 
 /** Runs `times` stubbed animation frames, 16 ms apart. */

@@ -6,7 +6,7 @@ const SCALE = { height: 200, ratio: 1, microsPerPixel: 100 }
 const TILE_MICROS = TIMELINE_TILE_WIDTH_PX * SCALE.microsPerPixel
 const createElement = vi.fn(() => ({ getContext: () => ({ scale: () => undefined }) }))
 
-beforeEach(() => void vi.stubGlobal('document', { createElement }))
+beforeEach(() => void vi.spyOn(document, 'createElement').mockImplementation(createElement as never))
 afterEach(() => vi.unstubAllGlobals())
 
 function createLayer() {

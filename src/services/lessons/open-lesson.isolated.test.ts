@@ -7,7 +7,7 @@ import { toLessonFile } from './images.ts'
 import { openLessonMarkdown } from './open-lesson.ts'
 import { downloadLesson, findSavedLesson } from './saved-lessons.ts'
 
-vi.mock('../persistence/files.ts')
+vi.spyOn(await import('../persistence/files.ts'), 'downloadFile').mockReturnValue()
 
 const IMAGE_URL = 'data:image/png;base64,AAAA'
 const IMAGE_ID = createImageId(IMAGE_URL)

@@ -4,7 +4,7 @@ import { decodeBuildLink } from './build-link.ts'
 import { copyProgramLink } from './copy-program-link.ts'
 import { ProgramSession } from './state/program-session.ts'
 
-vi.mock('#services/sharing/copy-link.ts')
+vi.spyOn(await import('#services/sharing/copy-link.ts'), 'copyLink').mockImplementation(vi.fn())
 
 const PROGRAM = 'class Raft extends Server {}'
 

@@ -1,4 +1,3 @@
-import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { createImageId, MAX_LESSON_IMAGES } from '#content/lessons/image-text.ts'
 import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'

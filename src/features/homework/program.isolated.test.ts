@@ -12,7 +12,7 @@ import { describeIrregularities, describeProgramCheck, formatGradesAsCsv } from 
 import { serializeResultFile } from './data/result-file.ts'
 import { getProgramId, importSubmission, loadSubmission, saveCheckedProgram } from './state/storage.ts'
 
-vi.mock('../build-raft/state/program-workers.ts', () => ({ checkProgramInWorker: vi.fn() }))
+vi.spyOn(await import('../build-raft/state/program-workers.ts'), 'checkProgramInWorker')
 
 const choices = { title: 'Lab', lessons: [], practice: [], challenges: [] }
 const assignment = resolveAssignment({ ...choices, lastStage: 5 })

@@ -1,10 +1,5 @@
 // @module-tag long/editor
 
-import { BLANK_LESSON } from '#content/lessons/lesson.ts'
-import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
-import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
-import { uiStore } from '#services/ui-state/ui-store.ts'
-import 'fake-indexeddb/auto'
 import fc from 'fast-check'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { LIBRARY_LESSONS } from '#content/built-in/library-lessons.ts'
@@ -14,6 +9,7 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { createImageId, embedImages, extractImages } from '#content/lessons/image-text.ts'
 import { includeSteps } from '#content/lessons/include.ts'
 import {
+  BLANK_LESSON,
   BLANK_STEP,
   type Lesson,
   type LessonStep,
@@ -22,10 +18,12 @@ import {
 } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { mergeScripts } from '#content/lessons/markdown/scene.ts'
+import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { getLesson } from '#content/lessons/testing/lesson-text.ts'
 import { formatTextBlock, parseTextBlocks } from '#content/narration/text-blocks.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { micros, millis, serverId } from '#core/base/ids.ts'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { highlightServers } from '#core/scenario/step.ts'
 import { addImage, imageStore, toLessonFile } from '#services/lessons/images.ts'
 import { hashIncludedSteps } from '#services/lessons/included-changes.ts'
@@ -38,6 +36,7 @@ import {
   updateLesson,
 } from '#services/lessons/saved-lessons.ts'
 import { recordSavedPage } from '#services/sharing/hosted-pages.ts'
+import { uiStore } from '#services/ui-state/ui-store.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { formatSelectedSteps, toClipboardText } from '../model/copied-steps.ts'
 import { listDecisionChoices } from '../model/decisions.ts'

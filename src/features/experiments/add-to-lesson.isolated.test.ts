@@ -1,4 +1,3 @@
-import 'fake-indexeddb/auto'
 import { beforeEach, expect, test, vi } from 'vitest'
 import {
   addLesson,
@@ -14,7 +13,7 @@ import { DEFAULT_EXPERIMENT } from './model/built-in.ts'
 import { encodeExperimentSource } from './state/persistence.ts'
 import { experimentStore } from './state/store.ts'
 
-vi.mock('./state/persistence.ts', { spy: true })
+vi.spyOn(await import('./state/persistence.ts'), 'encodeExperimentSource')
 
 const LESSON = '---\ntitle: Elections\n---\n\n## Terms\n\nA term has at most one leader.\n'
 const EXPERIMENT_FIELD = 'experiment: random-timeouts'

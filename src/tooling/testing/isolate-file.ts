@@ -1,0 +1,73 @@
+// Vitest runs this before each `*.isolated.test.ts` and `*.test.tsx` file. Those files share a worker, because
+// loading jsdom and React again would take longer than most of their tests. Each file gets fresh copies of our modules,
+// and whatever it leaves in the window is removed afterward.
+
+import 'fake-indexeddb/auto'
+import { cleanup, configure, getConfig } from '@testing-library/react'
+import { IDBFactory } from 'fake-indexeddb'
+import { afterAll, vi } from 'vitest'
+
+const { href } = location
+const testingLibraryConfig = { ...getConfig() }
+const undoChanges = [
+  ...[globalThis, document, navigator, Element.prototype, URL].map(saveProperties),
+  ...[window, document].map(trackListeners),
+  trackTimers('setTimeout'),
+  trackTimers('setInterval'),
+]
+globalThis.indexedDB = new IDBFactory()
+vi.resetModules()
+
+afterAll(async () => {
+  cleanup()
+  await vi.dynamicImportSettled()
+  vi.restoreAllMocks().useRealTimers().unstubAllGlobals().unstubAllEnvs()
+  for (const undo of undoChanges) undo()
+  configure(testingLibraryConfig)
+  localStorage.clear()
+  sessionStorage.clear()
+  history.replaceState(null, '', href)
+  // Testing Library's `screen` holds on to the body, so these elements are emptied rather than replaced.
+  for (const element of [document.head, document.body]) element.replaceChildren()
+  for (const element of [document.documentElement, document.body])
+    for (const name of element.getAttributeNames()) element.removeAttribute(name)
+})
+
+/** Returns a function that restores the own properties that `target` has now. */
+function saveProperties(target: object): () => void {
+  const saved = Object.getOwnPropertyDescriptors(target)
+  return () => {
+    for (const key of Reflect.ownKeys(target))
+      if (!Object.hasOwn(saved, key)) Reflect.deleteProperty(target, key)
+    Object.defineProperties(target, saved)
+  }
+}
+
+/** Returns a function that removes the listeners that are added to `target` from now on. */
+function trackListeners(target: EventTarget): () => void {
+  const add = target.addEventListener.bind(target)
+  const added: Parameters<typeof add>[] = []
+  replaceMethod(target, 'addEventListener', (...args: Parameters<typeof add>) => {
+    added.push(args)
+    add(...args)
+  })
+  return () => {
+    for (const args of added) target.removeEventListener(...args)
+  }
+}
+
+/** Returns a function that cancels the timers that are started from now on, such as that of a pending autosave. */
+function trackTimers(name: 'setTimeout' | 'setInterval'): () => void {
+  const start = window[name]
+  const timers: number[] = []
+  replaceMethod(window, name, (handler: TimerHandler, ms?: number, ...args: unknown[]) => {
+    timers.push(start(handler, ms, ...args))
+    return timers.at(-1)
+  })
+  return () => timers.forEach(clearTimeout)
+}
+
+/** Unlike a spy or a stub, the replacement survives a test that restores all of those. */
+function replaceMethod(target: object, name: string, value: unknown): void {
+  Object.defineProperty(target, name, { value, configurable: true, writable: true })
+}
