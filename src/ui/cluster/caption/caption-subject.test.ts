@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import type { ClaimId } from '#content/narration/facts/claim.ts'
+import { millis } from '#core/base/ids.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import {
+  type Act,
+  crash,
+  cut,
+  disk,
+  ELECT_S1,
+  put,
+  shortRun,
+} from '#core/simulation/testing/short-scripts.ts'
+import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { isolate } from '#engine/worker/testing/examples.ts'
+import { findCaptionSubject } from './caption-subject.ts'
+import { chooseCaption } from './caption-text.ts'
+
+/** Returns the caption's claim IDs 15 ms after S1's cluster meets `acts`, as if its events were `ageMs` old. */
+function readCaption(acts: Act[], ageMs: number, stepping: 'keyEvents' | 'stuck' | null, source = {}) {
+  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...shortRun({}, ELECT_S1, [50, ...acts]) })
+  const { schedule } = playback
+  playback.frameAt({ kind: 'time', at: millis(65) })
+  const moment = { ...playback.momentAt(schedule.viewingTimeOf({ at: millis(65) })), ageOf: () => ageMs }
+  const subject = findCaptionSubject(moment, { schedule, isPaused: true, stepping }) ?? expect.unreachable()
+  return chooseCaption(subject, moment, source).claims.map(({ id }) => id)
+}
+
+const TWO_FAULTS = [cut(2, 3), disk(2, 5)]
+
+test.for<[string, ClaimId, Parameters<typeof readCaption>]>([
+  ['an event lasts six seconds', 'isDown', [[crash(2)], 6000, null]],
+  ['the status follows', 'serversStopped', [[crash(2)], 6001, null]],
+  ['a trace has no status', 'isDown', [[crash(2)], 6001, null, { isTrace: true }]],
+  ['stepping keeps the event', 'isDown', [[crash(2)], 6001, 'keyEvents']],
+  ['before an election, an event lasts twice as long', 'isDown', [[crash(1)], 12_000, null]],
+  ['but no longer', 'noLeader', [[crash(1)], 12_001, null]],
+  ['a status has a turn of seven seconds', 'cannotHear', [TWO_FAULTS, 12_999, null]],
+  ['the next one follows', 'diskIsSlow', [TWO_FAULTS, 13_000, null]],
+  ['the first one returns', 'cannotHear', [TWO_FAULTS, 20_000, null]],
+  ['a stuck cluster is explained at once', 'tooFewUp', [[crash(1), crash(2)], 0, 'stuck']],
+  ['so is a stuck write', 'writeIsStuck', [[isolate(1), put()], 0, 'stuck']],
+])('%s: %s', ([, id, situation]) => {
+  expect(readCaption(...situation)).toContain(id)
+})
