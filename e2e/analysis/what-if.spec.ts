@@ -192,7 +192,7 @@ test('two library scenarios play side by side, and a link opens both', async ({
     await expect.poll(() => labels(visitor, name)).toEqual(await labels(page, name))
 })
 
-test('a crash is compared with the original run, and a reload keeps it with its undo history @journey', async ({
+test('a crash is compared with the original run, and a reload keeps it with its undo history', async ({
   page,
 }) => {
   await openWithLeader(page)

@@ -232,7 +232,7 @@ test('an edit survives killing the browser as soon as it is saved', async ({
 })
 
 test.describe('an edited scenario', () => {
-  test('survives a reload with its position, speed and script @journey', async ({ page }) => {
+  test('survives a reload with its position, speed and script', async ({ page }) => {
     const state = await openEdited(page)
     await speedUp(page)
     await reloadApp(page)

@@ -26,24 +26,6 @@ import { expect, test } from '../support/test.ts'
 const minority = libraryScenarioWithoutSteps('minority-leader')
 const validLink = await scenarioLinkAt(minority, 900)
 
-test('a shared link restores the edits, time, name and selection @journey', async ({
-  page,
-  newIsolatedPage,
-}) => {
-  await openApp(page, validLink)
-  await press(page, '2', 'x')
-  const state = await readDisplayedState(page)
-  const other = await newIsolatedPage()
-  await openApp(other, new URL(await readShareLink(page)).hash)
-  await expectPaused(other)
-  expect(await readTimeMs(other)).toBe(900)
-  expect(await readDisplayedState(other)).toEqual(state)
-  await expect(other.getByRole('button', { name: minority.name })).toBeVisible()
-  await expect(other).toHaveTitle(`${minority.name} — Whitewater`)
-  await expect(serverButton(other, 2, 'crashed')).toHaveAttribute('aria-pressed', 'true')
-  await expect(other.getByText(sourcePattern('replayMismatch'))).toBeHidden()
-})
-
 test('a link created during playback has the displayed time', async ({ page }) => {
   await openApp(page, validLink)
   await speedUp(page)

@@ -68,9 +68,7 @@ async function resize(page: Page, size: { width: number; height: number }): Prom
   await settled(page)
 }
 
-test(`a newcomer sees an election, and at most ${MAX_CONTROLS} controls at any size @journey`, async ({
-  page,
-}) => {
+test(`a newcomer sees an election, and at most ${MAX_CONTROLS} controls at any size`, async ({ page }) => {
   await page.clock.install()
   await openApp(page)
   await expect(ringPane(page).getByRole('button', { name: /^S\d,/ })).toHaveCount(5)

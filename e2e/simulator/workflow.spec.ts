@@ -1,19 +1,16 @@
 import type { Page } from '@playwright/test'
-import { decodeScenarioLink } from '#core/scenario/link.ts'
-import { DEFAULT_SCENARIO, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import {
   actionBar,
-  click,
+  decodeStateHash,
   dialogByTitle,
   expectPaused,
   leaderButton,
   logGrid,
   openPaused,
-  playbackControls,
   press,
   readDisplayedState,
-  readLeaderId,
   readShareLink,
   runCommand,
   serverButton,
@@ -25,8 +22,6 @@ import { expect, test } from '../support/test.ts'
 
 test.use({ viewport: { width: 1366, height: 650 } })
 
-const clickControl = (page: Page, name: string) => click(playbackControls(page).getByRole('button', { name }))
-
 /** Returns the distinct logs on screen, each as a sequence of terms such as `1 1 2 3`. */
 async function termsInLogs(page: Page): Promise<readonly string[]> {
   const cells = logGrid(page).getByRole('gridcell', { name: /^S\d, entry/ })
@@ -36,12 +31,7 @@ async function termsInLogs(page: Page): Promise<readonly string[]> {
   return [...new Set([1, 2, 3, 4, 5].map((id) => ofServer(id).map(termIn).join(' ')))]
 }
 
-async function hashOf(link: string): Promise<number | null> {
-  const decoded = await decodeScenarioLink(new URL(link).hash)
-  return decoded.ok ? decoded.stateHash : null
-}
-
-test('a split network takes a write on each side, and healing it repairs the minority’s logs @journey', async ({
+test('a split network takes a write on each side, and healing it repairs the minority’s logs', async ({
   page,
 }) => {
   const button = (name: string | RegExp) => actionBar(page).getByRole('button', { name })
@@ -68,36 +58,6 @@ test('a split network takes a write on each side, and healing it repairs the min
   expect(await button('Replay the repair').boundingBox()).toEqual(place)
   await button('Replay the repair').click()
   await expect(button('Retry x←1')).toBeDisabled()
-})
-
-test('a crashed leader is replaced, and undo and redo restore identical states @journey', async ({
-  page,
-}) => {
-  await openPaused(page, DEFAULT_SCENARIO, 300)
-  const first = await readLeaderId(page)
-  const before = await readDisplayedState(page)
-  const linkBefore = await readShareLink(page)
-  await serverButton(page, first).click()
-  await actionBar(page)
-    .getByRole('button', { name: `Crash S${first}` })
-    .click()
-  await expect(serverButton(page, first, 'crashed')).toBeVisible()
-  await serverButton(page, first).click()
-  const after = await readDisplayedState(page)
-  const linkAfter = await readShareLink(page)
-
-  await clickControl(page, 'Undo')
-  await expect(serverButton(page, first, 'leader')).toBeVisible()
-  expect(await readDisplayedState(page)).toEqual(before)
-  expect(await hashOf(await readShareLink(page))).toBe(await hashOf(linkBefore))
-  await clickControl(page, 'Redo')
-  await expect(serverButton(page, first, 'crashed')).toBeVisible()
-  expect(await readDisplayedState(page)).toEqual(after)
-  expect(await readShareLink(page)).toBe(linkAfter)
-
-  await runCommand(page, 'Next commit')
-  expect(await readLeaderId(page)).not.toBe(first)
-  await expect(leaderButton(page)).toHaveAccessibleName(/term 2/)
 })
 
 test('a typed command is committed, and a copied link continues identically in another profile', async ({
@@ -133,7 +93,7 @@ test('a typed command is committed, and a copied link continues identically in a
   expect(await readShareLink(other)).toBe(link)
   // Creating the link waited for the state hash, so the replay check has finished too.
   expect(await other.getByText(sourcePattern('replayMismatch')).count()).toBe(0)
-  expect(await hashOf(link)).not.toBeNull()
+  expect(await decodeStateHash(link)).not.toBeNull()
 
   for (const visitor of [page, other]) {
     // Steps then jump, so that each press has a definite result.

@@ -1,7 +1,7 @@
 import { type Frame, type Locator, type Page, test } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
-import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -288,6 +288,12 @@ export async function readShareLink(page: Page): Promise<string> {
     await expect(dialogByTitle(page, 'Share')).toBeHidden()
     return link
   })
+}
+
+/** Returns the state hash in a scenario's URL, or `null` if it has none or is invalid. */
+export async function decodeStateHash(link: string): Promise<number | null> {
+  const decoded = await decodeScenarioLink(new URL(link).hash)
+  return decoded.ok ? decoded.stateHash : null
 }
 
 /** Returns all visible text rendered smaller than `minPx`, as "text: size" strings. */

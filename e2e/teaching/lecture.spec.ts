@@ -240,7 +240,7 @@ test('an earlier version’s lecture opens at its address, is presented and is j
   })
 })
 
-test('an earlier version’s link to a lecture opens, and a clicker leads through its sections to the end @journey', async ({
+test('an earlier version’s link to a lecture opens, and a clicker leads through its sections to the end', async ({
   page,
 }) => {
   const [first, last] = [getLesson('who-decides-who-leads'), getLesson('two-leaders')]

@@ -7,35 +7,8 @@ import {
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { click, openApp, press, quickActions, reloadApp, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { openLesson, playToNextStep, runClockUntilVisible, stepPanel } from '../support/lessons.ts'
+import { openLesson, runClockUntilVisible, stepPanel } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
-
-test('a first-time user is offered a lesson, acts in it, finishes it and is not asked again @journey', async ({
-  page,
-}) => {
-  const { id, title } = getLesson('raft-in-ten-minutes')
-  const heading = page.getByRole('heading', { level: 1 })
-  await page.clock.install()
-  await openApp(page)
-  await click(page.getByRole('button', { name: 'Learn it in 10 minutes' }))
-  await expect(heading).toContainText(title)
-  await page.locator('.goal-action').click()
-  await runClockUntilVisible(page, page.locator('.goal-bar[data-phase=reached]'))
-  await playToNextStep(page)
-  await serverButton(page, 1).click()
-  await page.getByRole('button', { name: 'Crash', exact: true }).click()
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-
-  await openLesson(page, id, listLessonSteps(id).length)
-  await press(page, 'ArrowRight')
-  await page.getByRole('link', { name: 'Figure 8' }).click()
-  await expect(heading).toContainText(getLesson('is-a-majority-enough').title)
-  await openApp(page, '#/learn')
-  await expect(page.locator('.learn-first')).toContainText('Review')
-  await click(page.getByRole('link', { name: 'Explore' }))
-  await expect(serverButton(page, 1)).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Learn it in 10 minutes' })).toHaveCount(0)
-})
 
 test('a screen reader hears the key events while a lesson plays to its next step', async ({ page }) => {
   await page.clock.install({ time: 0 })

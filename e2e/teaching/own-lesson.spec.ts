@@ -52,7 +52,7 @@ async function downloadLesson(page: Page): Promise<string> {
   return readFile(await (await download).path(), 'utf8')
 }
 
-test('a new teacher turns a run into a lesson, presents, shares and assigns it @journey', async ({
+test('a new teacher turns a run into a lesson, presents, shares and assigns it', async ({
   page,
   context,
   newIsolatedPage,
