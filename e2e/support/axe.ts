@@ -1,7 +1,14 @@
-import AxeBuilder from '@axe-core/playwright'
-import type { Page } from '@playwright/test'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import type { Frame, Page } from '@playwright/test'
+import type Axe from 'axe-core'
 import { finishAnimations } from './app.ts'
 import { expect, test } from './test.ts'
+
+/** The page's global, once `loadAxe` has run. */
+declare const axe: typeof Axe
+
+const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 /**
  * Soft-asserts that axe finds no accessibility violations within `selector`, in both themes. `label` names
@@ -18,16 +25,30 @@ async function findAxeViolations(page: Page, selector: string): Promise<readonly
     await expect(page.locator('html')).toHaveAttribute('data-theme', theme)
     // Text that is still fading in has too little contrast.
     await finishAnimations(page)
-    // Legacy mode avoids opening a blank page on every run just to merge the results.
-    const axe = new AxeBuilder({ page })
-      .include(selector)
-      .options({ resultTypes: ['violations'] })
-      .setLegacyMode()
+    await Promise.all(page.frames().map(loadAxe))
     // The dark theme differs only in color.
-    const { violations } = await (theme === 'dark' ? axe.withRules(['color-contrast']) : axe).analyze()
-    for (const { id, nodes } of violations)
-      for (const { target, failureSummary } of nodes)
-        found.push(`${theme}, ${id}: ${target} ${failureSummary?.split('\n')[1]}`)
+    const options = theme === 'dark' ? { runOnly: ['color-contrast'] } : {}
+    for (const violation of await page.evaluate(runAxe, { selector, options }))
+      found.push(`${theme}, ${violation}`)
   }
   return found
+}
+
+/** Loads axe once for each document, because that takes longer than most checks. */
+async function loadAxe(frame: Frame): Promise<void> {
+  if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(AXE_SOURCE)
+}
+
+/** Runs in the page, and describes each violation. Throws if nothing matches `selector`. */
+async function runAxe({
+  selector,
+  options,
+}: {
+  selector: string
+  options: Axe.RunOptions
+}): Promise<string[]> {
+  const { violations } = await axe.run(selector, { ...options, resultTypes: ['violations'] })
+  return violations.flatMap(({ id, nodes }) =>
+    nodes.map(({ target, failureSummary }) => `${id}: ${target} ${failureSummary?.split('\n')[1]}`),
+  )
 }
