@@ -1,4 +1,5 @@
-import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { sourceText } from '#tooling/testing/source-text.ts'
@@ -25,7 +26,7 @@ interface Site {
 const test = base.extend<{ site: Site }>({
   site: async ({ context }, use, info) => {
     const folder = info.outputPath('site')
-    await deploy(folder, 'v1')
+    deploy(folder, 'v1')
     const running = await startStaticServer(folder, 0, { headers: HOST_HEADERS })
     await use({ folder, ...running })
     // A page that is still loading would log a refused connection.
@@ -48,27 +49,36 @@ test.beforeEach(({ context }) =>
 )
 
 /** Lists the files of a build, relative to its folder. */
-const filesIn = async (folder: string) =>
-  (await readdir(folder, { recursive: true }))
+const filesIn = (folder: string) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.includes('.'))
     .map((name) => name.replaceAll('\\', '/'))
 
-/** Replaces a deployment with a copy of the build in which every chunk has a new name and every page a new revision. */
-async function deploy(folder: string, version: string): Promise<void> {
-  await rm(join(folder, 'assets'), { recursive: true, force: true })
-  const stamp = (text: string) => text.replace(/(?<!raft)(-[\w-]{8})\.(js|css|wasm)\b/g, `$1-${version}.$2`)
-  for (const name of await filesIn(DIST_DIR)) {
+/**
+ * Replaces a deployment with a copy of the build in which every chunk has a new name and every page a new revision.
+ * `editChunk` changes the code of each chunk. With `chunkVersion`, the chunks keep the names of that earlier version,
+ * so that a saved app need not download them again.
+ */
+function deploy(
+  folder: string,
+  version: string,
+  { editChunk = (code: string) => code, chunkVersion = version } = {},
+): void {
+  rmSync(join(folder, 'assets'), { recursive: true, force: true })
+  const stamp = (text: string) =>
+    text.replace(/(?<!raft)(-[\w-]{8})\.(js|css|wasm)\b/g, `$1-${chunkVersion}.$2`)
+  for (const name of filesIn(DIST_DIR)) {
+    // The single file is half of the build, and the one test that needs it writes its own.
+    if (name === 'whitewater.html') continue
     const [from, to] = [join(DIST_DIR, name), join(folder, stamp(name))]
-    await mkdir(dirname(to), { recursive: true })
+    mkdirSync(dirname(to), { recursive: true })
     if (/\.(js|html)$/.test(name)) {
-      const text = stamp(await readFile(from, 'utf8'))
-      await writeFile(
-        to,
-        text
-          .replace('<html lang="en"', `$& data-version="${version}"`)
-          .replaceAll('"revision":"', `$&${version}`),
-      )
-    } else await cp(from, to)
+      // Latin-1 keeps every byte as it is, and is much faster to decode than UTF-8.
+      const text = stamp(readFileSync(from, 'latin1'))
+        .replace('<html lang="en"', `$& data-version="${version}"`)
+        .replaceAll('"revision":"', `$&${version}`)
+      writeFileSync(to, name.startsWith('assets/') ? editChunk(text) : text, 'latin1')
+    } else copyFileSync(from, to)
   }
 }
 
@@ -90,13 +100,13 @@ async function save(page: Page, url: string): Promise<void> {
 
 /** Makes the host lose the file whose name starts with `prefix`, and returns a function that brings it back. */
 async function removeFile({ folder }: Site, prefix: string): Promise<() => Promise<void>> {
-  const path = join(folder, (await filesIn(folder)).find((name) => name.startsWith(prefix)) ?? prefix)
+  const path = join(folder, filesIn(folder).find((name) => name.startsWith(prefix)) ?? prefix)
   await rename(path, `${folder}.removed`)
   return () => rename(`${folder}.removed`, path)
 }
 
 /** Stops the server and clears the HTTP cache, so that only the service worker can answer. */
-async function goOffline(page: Page, site: Site): Promise<void> {
+async function goOffline(page: Page, site: Pick<Site, 'close'>): Promise<void> {
   site.close()
   await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache')
 }
@@ -132,7 +142,7 @@ async function listUncached(page: Page, files: readonly string[]): Promise<strin
 
 /** Lists the assets of a deployment that are not in the cache. */
 const listUnsaved = async (page: Page, { folder }: Site) =>
-  (await listUncached(page, await filesIn(folder))).filter((name) => name.startsWith('assets/'))
+  (await listUncached(page, filesIn(folder))).filter((name) => name.startsWith('assets/'))
 
 const listServed = ({ requests }: Pick<Site, 'requests'>) =>
   requests.map(({ file }) => file).filter((file) => file !== 'service-worker.js')
@@ -183,7 +193,7 @@ test.describe('a visitor', () => {
     'a Chinese slide': async () => '?lang=zh-CN#/learn/raft-in-90-minutes/17',
     'an edited slide': async () => `#/learn/${await encodeLessonId(edited)}`,
   }))
-    test(`of ${name} downloads only that, once, and can reload it offline`, async ({ page, site }) => {
+    test(`of ${name} downloads only that, once, and can reload it offline`, async ({ page }) => {
       const path = await getPath()
       const host = await startStaticServer(DIST_DIR, 0, { gzip: true })
       try {
@@ -191,7 +201,7 @@ test.describe('a visitor', () => {
         await settled(page)
         await expectServedFilesCached(page, host)
       } finally {
-        await goOffline(page, { ...site, ...host })
+        await goOffline(page, host)
       }
       const files = listServed(host)
       expect(files).toEqual([...new Set(files)])
@@ -207,7 +217,7 @@ test.describe('a visitor', () => {
   test('gets a new deployment at once, and keeps that instead', async ({ page, site }) => {
     await install(page, site.url)
     await expectServedFilesCached(page, site)
-    await deploy(site.folder, 'v2')
+    deploy(site.folder, 'v2')
     const firstRequest = site.requests.length
     await page.goto('about:blank')
     await expectLessonAt(page, site.url)
@@ -232,7 +242,7 @@ test('Build Raft works offline if it was the first page visited', async ({ page,
 test('Teach saves everything but other languages and the single file', async ({ page, site }) => {
   await writeFile(join(site.folder, 'whitewater.html'), 'old')
   await save(page, site.url)
-  expect(await listUnsaved(page, site)).toEqual((await filesIn(site.folder)).filter(isChinese))
+  expect(await listUnsaved(page, site)).toEqual(filesIn(site.folder).filter(isChinese))
 
   await test.step('the single file always comes from the host', async () => {
     const read = () =>
@@ -270,7 +280,7 @@ test('Teach saves the version that it shows, if the service worker is from an ea
   await page.goto('about:blank')
   // Some hosts keep the files of earlier deployments.
   await rename(join(site.folder, 'assets'), join(site.folder, 'old'))
-  await deploy(site.folder, 'v2')
+  deploy(site.folder, 'v2')
   await cp(join(site.folder, 'old'), join(site.folder, 'assets'), { recursive: true })
   await save(page, site.url)
   await expectVersion(page, 'v2')
@@ -311,7 +321,7 @@ test('an update waits until it is complete and accepted, and then replaces the o
   site,
 }) => {
   await save(page, site.url)
-  await deploy(site.folder, 'v2')
+  deploy(site.folder, 'v2')
   const restore = await removeFile(site, 'assets/export-powerpoint-')
   await page.reload()
   await expect.poll(async () => (await listUnsaved(page, site)).every(isChinese)).toBe(true)
@@ -334,22 +344,19 @@ test.describe('a link that this version cannot open', () => {
   const follow = (page: Page, fragment: string) => page.evaluate((to) => location.assign(to), fragment)
 
   /** Deploys a version in which a lesson, a step and a scenario have IDs that the first one does not know. */
-  async function deployNewIds({ folder }: Site): Promise<void> {
-    await deploy(folder, 'v2')
-    for (const name of (await filesIn(folder)).filter((name) => /^assets.*\.js$/.test(name))) {
-      const code = await readFile(join(folder, name), 'utf8')
-      const renamed = code
-        .replace(/\btwo-leaders(?!-)/g, 'two-captains')
-        .replace(/\bfigure-8(?!-)/g, 'figure-88')
-        .replaceAll('early-commit', 'news-first')
-      await writeFile(join(folder, name), renamed)
-    }
-  }
+  const deployNewIds = ({ folder }: Site) =>
+    deploy(folder, 'v2', {
+      editChunk: (code) =>
+        code
+          .replace(/\btwo-leaders(?!-)/g, 'two-captains')
+          .replace(/\bfigure-8(?!-)/g, 'figure-88')
+          .replaceAll('early-commit', 'news-first'),
+    })
 
   test('opens in the update of a saved app, with no error first', async ({ page, site }) => {
     await save(page, site.url)
     await page.goto('about:blank')
-    await deployNewIds(site)
+    deployNewIds(site)
     await page.goto(site.url + NEW_LESSON)
     await expect(notFound(page).or(serverButton(page, 1))).toBeVisible()
     expect(await page.locator('html').getAttribute('data-version')).toBe('v2')
@@ -359,7 +366,7 @@ test.describe('a link that this version cannot open', () => {
   test('opens in a tab that was left open during an update', async ({ page, site }) => {
     await install(page, site.url, '#/scenario/first-election')
     await waitForCluster(page)
-    await deployNewIds(site)
+    deployNewIds(site)
     await follow(page, '#/scenario/figure-88')
     await expectVersion(page, 'v2')
     await expect(page).toHaveTitle(/Figure 8/)
@@ -367,7 +374,7 @@ test.describe('a link that this version cannot open', () => {
 
   test('opens a step that only the update has', async ({ page, site }) => {
     await save(page, site.url)
-    await deployNewIds(site)
+    deployNewIds(site)
     await follow(page, '#/learn/append-entries/news-first')
     await expectVersion(page, 'v2')
     await settled(page)
@@ -389,7 +396,7 @@ test.describe('a link that this version cannot open', () => {
     await save(page, site.url)
     await expectLessonAt(page, site.url)
     await press(page, 'p')
-    await deployNewIds(site)
+    deployNewIds(site)
     await follow(page, NEW_LESSON)
     await expect(notFound(page)).toBeVisible()
     await expectVersion(page, 'v1')
@@ -397,7 +404,7 @@ test.describe('a link that this version cannot open', () => {
 
   test('only offers the update if it is a file', async ({ page, site }) => {
     await save(page, site.url)
-    await deploy(site.folder, 'v2')
+    deploy(site.folder, 'v2')
     const chooser = page.waitForEvent('filechooser')
     await page.getByRole('button', { name: 'Open file…' }).click()
     await (await chooser).setFiles({
@@ -432,7 +439,7 @@ test('those who have all of version 1.0 get all of its successor', async ({ page
     for (const key of ['index.html?__WB_REVISION__=1', 'assets/zh-CN-12345678.js'])
       await cache.put(key, new Response())
   }, site.url)
-  await deploy(site.folder, 'v2')
+  deploy(site.folder, 'v2')
   await page.evaluate(async () => void (await navigator.serviceWorker.ready).update())
   await updateButton(page).waitFor()
   expect(await listUnsaved(page, site)).toEqual([])
@@ -451,7 +458,7 @@ test('a lecture keeps running and loading its chunks while another tab updates t
   const other = await context.newPage()
   await install(other, site.url)
   for (const version of ['v2', 'v3']) {
-    await deploy(site.folder, version)
+    deploy(site.folder, version, { chunkVersion: 'v2' })
     await acceptUpdate(other, version)
     expect(await updateButton(page).count()).toBe(0)
   }
@@ -466,11 +473,11 @@ test('a lecture keeps running and loading its chunks while another tab updates t
 test('nested and sibling deployments keep their own caches', async ({ page, site }) => {
   await save(page, site.url)
   for (const name of ['spring', 'fall']) {
-    await deploy(join(site.folder, name), name)
+    deploy(join(site.folder, name), name)
     await save(page, `${site.url}${name}/`)
     expect(await updateButton(page).count()).toBe(0)
   }
-  await deploy(site.folder, 'v2')
+  deploy(site.folder, 'v2', { chunkVersion: 'v1' })
   await install(page, site.url)
   await acceptUpdate(page, 'v2')
   await goOffline(page, site)
@@ -496,8 +503,12 @@ test.describe('without a service worker', () => {
     await goOffline(page, site)
   }
 
-  test('a lecture that has started can finish', async ({ page, site }) => {
+  test('a lecture that has started can open its menus, and finish', async ({ page, site }) => {
     await presentOffline(page, site, 'raft-in-90-minutes')
+    await page.getByRole('button', { name: 'Tools' }).press('Enter')
+    await expect(page.getByRole('menu', { name: 'Tools' })).toBeVisible()
+    await press(page, 'Escape')
+    await expect(page.getByRole('menu')).toBeHidden()
     await finishLecture(page)
   })
 
@@ -506,12 +517,6 @@ test.describe('without a service worker', () => {
     await presentOffline(page, site, await encodeLessonId(`---\ntitle: Plots\n---\n\n${text}`))
     await press(page, 'PageDown')
     await expect(page.getByText(/^([1-9][\d,]*) of \1 runs$/)).toBeVisible()
-  })
-
-  test('the presenter’s menus still open', async ({ page, site }) => {
-    await presentOffline(page, site, 'raft-in-90-minutes')
-    await page.getByRole('button', { name: 'Tools' }).press('Enter')
-    await expect(page.getByRole('menu', { name: 'Tools' })).toBeVisible()
   })
 
   test('Teach says that plain HTTP cannot work offline', async ({ page, site }) => {
@@ -560,7 +565,7 @@ test.describe('after a redeploy without a service worker', () => {
     test(`a missing ${what} offers a reload`, async ({ page, site }) => {
       await page.goto(site.url)
       await waitForCluster(page)
-      await deploy(site.folder, 'v2')
+      deploy(site.folder, 'v2')
       await open(page)
       await reloadButton(page).click()
       await expectVersion(page, 'v2')
@@ -584,7 +589,7 @@ test.describe('after a redeploy without a service worker', () => {
       await page.route(`**/assets/${script}-*-v1.js`, (route) => route.fulfill({ status: 404 }))
       await page.goto(site.url + path)
       await expect(reloadButton(page)).toBeVisible()
-      await deploy(site.folder, 'v2')
+      deploy(site.folder, 'v2')
       await reloadButton(page).click()
       await expectVersion(page, 'v2')
     })
