@@ -52,9 +52,11 @@ function toPseudoMessage(message: string): string {
 let messages: Record<string, string>
 let untranslatedKeys: readonly string[]
 
+// One worker runs all the walks, so that the messages are extracted once.
+test.describe.configure({ mode: 'default' })
+
 // Not at the top level, because this parses every source file, and Playwright loads all specs to list their tests.
 test.beforeAll(() => {
-  if (messages !== undefined) return
   const [uses, content] = [extractAllMessages(), listContentMessages('zh-CN')]
   messages = Object.fromEntries(
     [...uses, ...content].map(({ key, message }) => [key, toPseudoMessage(message)]),
