@@ -246,6 +246,7 @@ test('the speaker sees what each press will show, and has the keys of the audien
 })
 
 test('a crash from the speaker window waits for the next leader', async ({ page }) => {
+  await page.clock.install()
   await openApp(page, '#/learn/raft-in-90-minutes/win')
   const speaker = await presentWithSpeakerWindow(page)
   const crashed = (window: Page) => window.getByRole('button', { name: /^S\d,.*crashed/ })
@@ -253,8 +254,8 @@ test('a crash from the speaker window waits for the next leader', async ({ page 
   const crash = actionBar(speaker).getByRole('button', { name: 'Crash the leader' })
   await crash.click()
   await crash.click()
-  for (const window of [page, speaker])
-    await expect(crashed(window)).toHaveCount(count + 2, { timeout: 40_000 })
+  await runClockUntilVisible(page, crashed(page).nth(count + 1))
+  for (const window of [page, speaker]) await expect(crashed(window)).toHaveCount(count + 2)
   await press(speaker, 'PageDown')
   for (const window of [page, speaker]) await expect(crashed(window)).toHaveCount(count)
 })
@@ -284,6 +285,7 @@ test('a saved lesson has its own notes, through an edit in another tab and a rel
 
 for (const side of ['audience', 'speaker'] as const)
   test(`an improvised run is paused, stepped and scrubbed in the ${side} window`, async ({ page }) => {
+    await page.clock.install()
     await openApp(page, '#/learn/raft-in-90-minutes/win')
     const speaker = await presentWithSpeakerWindow(page)
     const window = side === 'speaker' ? speaker : page
@@ -306,7 +308,7 @@ for (const side of ['audience', 'speaker'] as const)
     await expect(async () => {
       await button(window, 'Step forward').click()
       await expect(button(page, /^Pause$/)).toBeVisible()
-      await expect(button(page, /^Play$/)).toBeVisible({ timeout: 20_000 })
+      await runClockUntilVisible(page, button(page, /^Play$/))
       await expect(heading(page)).toHaveText(/is now the leader/, { timeout: 500 })
     }).toPass()
     await expectPausedAt(/is now the leader/)
