@@ -1,6 +1,4 @@
-import { sourceText } from '#tooling/testing/source-text.ts'
 import {
-  clickLastStep,
   dialogByTitle,
   expectPaused,
   HEADER_DIALOGS,
@@ -11,9 +9,7 @@ import {
   openPaused,
   press,
   scenarioLinkAt,
-  scenarioWithServers,
   serverButton,
-  stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { showProgramFailure } from '../support/build-raft-smoke.ts'
@@ -60,22 +56,6 @@ test.describe('no axe violations in either theme', () => {
       await press(page, 'Escape')
       await expect(dialogByTitle(page, title)).toBeHidden()
     }
-  })
-
-  test('in a search and in the counterexample’s steps', async ({ page }) => {
-    await openApp(page, await scenarioLinkAt(scenarioWithServers(3, { countMinority: true }), 1))
-    await press(page, 'f')
-    const finder = dialogByTitle(page, 'Find a violation')
-    await expect(finder).toBeVisible()
-    await expectNoAxeViolations(page, 'before a search', '[role=dialog]')
-    await finder.getByRole('button', { name: 'Start' }).click()
-    await expect(stepPanel(page)).toBeVisible({ timeout: 60_000 })
-    await clickLastStep(page)
-    await expect(page.getByText(sourceText('runStops'))).toBeVisible()
-    await expectNoAxeViolations(page, 'the steps')
-    await press(page, 'p')
-    await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
-    await expectNoAxeViolations(page, 'the steps in present mode')
   })
 
   test('in Build Raft', async ({ page }) => {

@@ -202,16 +202,15 @@ test('each dialog holds focus and restores it on close', async ({ page }) => {
       await expect(opener).toBeFocused()
     })
   }
-})
 
-test('? lists the shortcuts, and closing the list restores focus', async ({ page }) => {
-  await openPaused(page)
-  await tabTo(page, serverButton(page, 2))
-  await press(page, '?')
-  await expect(dialogByTitle(page, 'Help').getByText('Make a server time out')).toBeVisible()
-  await press(page, 'Escape')
-  await expect(dialogByTitle(page, 'Help')).toBeHidden()
-  await expect(serverButton(page, 2)).toBeFocused()
+  await test.step('Help, which ? opens at the shortcuts', async () => {
+    await tabTo(page, serverButton(page, 2))
+    await press(page, '?')
+    await expect(dialogByTitle(page, 'Help').getByText('Make a server time out')).toBeVisible()
+    await press(page, 'Escape')
+    await expect(dialogByTitle(page, 'Help')).toBeHidden()
+    await expect(serverButton(page, 2)).toBeFocused()
+  })
 })
 
 test('single-key shortcuts stay disabled after a reload', async ({ page }) => {

@@ -18,6 +18,7 @@ import {
   serverButton,
   stepPanel,
 } from '../support/app.ts'
+import { expectNoAxeViolations } from '../support/axe.ts'
 import { playToNextStep } from '../support/lessons.ts'
 import { readSlide } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
@@ -131,6 +132,7 @@ test('in presentation mode, the steps use large text and follow a clicker', asyn
   await page.clock.install({ time: 0 })
   await openPaused(page, scenarioWithServers(3, { countMinority: true }), 1)
   await press(page, 'f')
+  await expectNoAxeViolations(page, 'before a search', '[role=dialog]')
   await start(page)
   await expect(stepPanel(page)).toBeVisible(SEARCH_TIMEOUT)
   await press(page, 'p')
@@ -153,6 +155,15 @@ test('in presentation mode, the steps use large text and follow a clicker', asyn
   expect((ring?.y ?? 0) + (ring?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1)
   await page.getByRole('button', { name: 'Leave present mode' }).click()
   await expect(stepPanel(page).getByRole('button', { name: 'Close the steps' })).toBeVisible()
+
+  await test.step('the last step has no axe violations', async () => {
+    await clickLastStep(page)
+    await expect(page.getByText(sourceText('runStops'))).toBeVisible()
+    await expectNoAxeViolations(page, 'the steps')
+    await press(page, 'p')
+    await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+    await expectNoAxeViolations(page, 'the steps in present mode')
+  })
 })
 
 test('a run that does not recover is found, and its steps end at the time limit', async ({ page }) => {

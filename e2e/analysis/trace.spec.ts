@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import type { Page } from '@playwright/test'
+import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { openApp, openPanelTab, openPaused, openTool } from '../support/app.ts'
+import { debuggerPanel, openApp, openPanelTab, openPaused, openTool } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 import { holdWorkerMessages } from '../support/worker-faults.ts'
@@ -67,6 +68,21 @@ test('the example trace shows its first violation, the offending line and the se
   await expectNoAxeViolations(page, 'the problem')
   const variables = page.getByRole('tabpanel', { name: 'Variables' })
   await expect(variables.getByRole('row', { name: /^S3/ }).getByRole('cell')).toContainText(['2', 'S3', '1'])
+
+  await test.step('the Algorithm tab marks only the violated rule', async () => {
+    await page.setViewportSize({ width: 1366, height: 650 })
+    const panel = debuggerPanel(page, 'Algorithm')
+    const decidingRule = panel.locator('[aria-current=step]')
+    await openPanelTab(page, 'Algorithm')
+    await expect(decidingRule).toContainText(RULE_TEXT['requestVote.upToDate'].text)
+    await expect(panel.locator('[data-evaluated]')).toHaveCount(1)
+    await expect(panel.getByRole('button', { name: /^Breakpoint/ })).toHaveCount(0)
+    await expectNoAxeViolations(page, 'the rule that a trace violates', '.algorithm')
+    await page.getByRole('button', { name: 'Previous event' }).click()
+    await expect(panel).toContainText(sourceText('traceLacksRules'))
+    await panel.getByRole('button', { name: 'Go to the first problem' }).click()
+    await expect(decidingRule).toBeVisible()
+  })
 })
 
 test('a trace can be opened, pasted, or dropped onto the sandbox', async ({ page }) => {

@@ -4,7 +4,7 @@ import { cp, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'n
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { expect as baseExpect, test } from '@playwright/test'
+import { expect as baseExpect, type Page, test } from '@playwright/test'
 import { findFreePort } from '../support/free-port.mjs'
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url))
@@ -32,18 +32,18 @@ test('an edit to the open scenario shows without a manual reload', async ({ page
   await expect(servers).toHaveCount(7)
 })
 
-for (const [language, path] of Object.entries({ en: LESSON, 'zh-CN': TRANSLATION }))
-  test(`so does an edit to the open lesson in ${language}`, async ({ page }) => {
-    await page.goto(`${server.url}?lang=${language}#/learn/two-leaders`)
-    await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
-    await editContent(path, (text) => text.replace(/^title: .*/m, `title: Edited in ${language}`))
-    await expect(page.getByRole('heading', { level: 1 })).toContainText(`Edited in ${language}`)
-  })
+test('so does an edit to the translation of the open lesson', async ({ page }) => {
+  await page.goto(`${server.url}?lang=zh-CN#/learn/two-leaders`)
+  await expectNewTitleToShow(page, TRANSLATION, 'Edited in Chinese')
+})
 
-test('a new lesson is noticed, its mistake is shown, and correcting that opens it', async ({ page }) => {
+test('an edited lesson and a new one are noticed, and a mistake is shown until it is corrected', async ({
+  page,
+}) => {
   const path = 'lessons/course/elections/added.md'
   await page.goto(`${server.url}#/learn/two-leaders`)
-  await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
+  await expectNewTitleToShow(page, LESSON, 'Edited in English')
+
   await page.goto(`${server.url}#/learn/added`)
   const copy = (await readFile(join(server.content, LESSON), 'utf8'))
     .replace('id: two-leaders', 'id: added')
@@ -53,6 +53,14 @@ test('a new lesson is noticed, its mistake is shown, and correcting that opens i
   await editContent(path, () => copy)
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Added')
 })
+
+/** Changes the title in a file of the open lesson, and waits until the page shows it. */
+async function expectNewTitleToShow(page: Page, path: string, title: string): Promise<void> {
+  const heading = page.getByRole('heading', { level: 1 })
+  await expect(heading).toBeVisible()
+  await editContent(path, (text) => text.replace(/^title: .*/m, `title: ${title}`))
+  await expect(heading).toContainText(title)
+}
 
 async function editContent(path: string, edit: (text: string) => string): Promise<void> {
   const file = join(server.content, path)

@@ -258,12 +258,9 @@ test('the reader of an embedded lesson can decide in a server’s place', async 
   }
 })
 
-test('an embedded lecture has its headings', async ({ page }) => {
+test('an embedded lesson has its headings, its figures and the controls of its goals', async ({ page }) => {
   await page.goto('/embed.html#/learn/raft-in-90-minutes/one-server')
   await expect(page.getByRole('heading', { name: /^One server/ })).toBeInViewport()
-})
-
-test('an embedded lesson has its figures, and the controls of its goals', async ({ page }) => {
   await page.goto('/embed.html#/learn/raft-in-90-minutes/roles')
   await expect(page.locator('.close-up')).toBeVisible()
   await page.goto('/embed.html#/learn/two-leaders/4')

@@ -187,20 +187,37 @@ test('a lesson from a link starts at its title slide, and Learn leads back to it
   await expect(image(student, 'Our figure')).toHaveAttribute('src', PIXEL)
 })
 
-test('a hosted scenario shares the page’s address until it is edited', async ({ page, newIsolatedPage }) => {
+test('a hosted scenario shares and embeds the page’s address until it is edited', async ({
+  page,
+  newIsolatedPage,
+}) => {
   await openPaused(page)
   await click(button(page, 'Share'))
-  const recipient = await visit(await newIsolatedPage(), await saveWebPage(page), FOLDER)
+  const path = await saveWebPage(page)
+  const recipient = await visit(await newIsolatedPage(), path, FOLDER)
   await expect(leaderButton(recipient)).toBeVisible()
   await expect(recipient).toHaveURL(`${FOLDER}#/page`)
   await click(button(recipient, 'Share'))
   await expect(linkField(recipient)).toHaveValue(FOLDER)
+  await recipient.getByText('Embed in slides or a web page').click()
+  const body = await recipient.getByRole('dialog').getByLabel('Code').inputValue()
   await press(recipient, 'Escape')
   expect(await scanFromBackRow(recipient)).toBe(FOLDER)
   await press(recipient, 'Escape')
   await click(button(recipient, 'Crash the leader'))
   await click(button(recipient, 'Share'))
   await expect(linkField(recipient)).toHaveValue(/#w\d\./)
+
+  await test.step('its embed code works on another page', async () => {
+    const reader = await newIsolatedPage()
+    await reader.route(`${FOLDER}*`, (route) => route.fulfill({ path }))
+    const courseSite = `${CLASSROOM_URL}course`
+    await reader.route(courseSite, (route) => route.fulfill({ contentType: 'text/html', body }))
+    await reader.goto(courseSite)
+    await expect(
+      reader.frameLocator('iframe').getByRole('button', { name: 'Send a command' }),
+    ).toBeInViewport()
+  })
 })
 
 test('a page with speaker notes is said to keep them until it is replaced', async ({ page }) => {
@@ -214,17 +231,4 @@ test('a page with speaker notes is said to keep them until it is replaced', asyn
   await page.getByLabel('Include speaker notes').uncheck()
   await saveWebPage(page)
   await expect(page.getByText(sourceText('uploadOverNotes'))).toBeVisible()
-})
-
-test('the hosted page of a scenario embeds itself', async ({ page, newIsolatedPage }) => {
-  await openPaused(page)
-  await click(button(page, 'Share'))
-  const hosted = await visit(await newIsolatedPage(), await saveWebPage(page), FOLDER)
-  await click(button(hosted, 'Share'))
-  await hosted.getByText('Embed in slides or a web page').click()
-  const body = await hosted.getByRole('dialog').getByLabel('Code').inputValue()
-  const courseSite = `${CLASSROOM_URL}course`
-  await hosted.route(courseSite, (route) => route.fulfill({ contentType: 'text/html', body }))
-  await hosted.goto(courseSite)
-  await expect(hosted.frameLocator('iframe').getByRole('button', { name: 'Send a command' })).toBeInViewport()
 })

@@ -2,13 +2,12 @@ import type { Page } from '@playwright/test'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { BUG_TEXT } from '#core/scenario/bugs/text.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { MAX_PAST_EVENT_ROWS_WHEN_BUSY } from '#ui/cluster/events/rows.ts'
 import {
   eventList,
   libraryScenarioWithoutSteps,
   logGrid,
-  openApp,
   openDebugger,
   openPanelTab,
   openPaused,
@@ -93,21 +92,6 @@ test('a rule’s demonstration plays to its outcome, and there are two ways back
     await expect(panel(page)).not.toContainText('Broken by your settings')
     await reloadApp(page)
   }
-})
-
-test('for a trace, the panel marks only the violated rule', async ({ page }) => {
-  await openApp(page, '#/trace')
-  await page.getByRole('button', { name: 'Try an example' }).click()
-  await expect(page.getByRole('region', { name: 'Now' })).toContainText(sourcePattern('traceViolation'))
-  await openPanelTab(page, 'Algorithm')
-  await expect(decidingRule(page)).toContainText(RULE_TEXT['requestVote.upToDate'].text)
-  await expect(panel(page).locator('[data-evaluated]')).toHaveCount(1)
-  await expect(panel(page).getByRole('button', { name: /^Breakpoint/ })).toHaveCount(0)
-  await expectNoAxeViolations(page, 'the rule that a trace violates', '.algorithm')
-  await page.getByRole('button', { name: 'Previous event' }).click()
-  await expect(panel(page)).toContainText(sourceText('traceLacksRules'))
-  await panel(page).getByRole('button', { name: 'Go to the first problem' }).click()
-  await expect(decidingRule(page)).toBeVisible()
 })
 
 test('a lost committed entry is outlined in the logs and marked on the timeline', async ({ page }) => {

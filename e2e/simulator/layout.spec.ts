@@ -157,8 +157,8 @@ test('panes resize and collapse, and a reload keeps the layout', async ({ page }
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-  for (const servers of [3, 5, 9])
-    test(`${servers} servers, the caption, the logs and Play fit on one screen`, async ({ page }) => {
+  test('3, 5 or 9 servers, the caption, the logs and Play fit on one screen', async ({ page }) => {
+    for (const servers of [3, 5, 9]) {
       await openApp(page, await busyCluster(servers))
       const parts = [
         ...allServers(page, servers),
@@ -166,8 +166,9 @@ test.describe('on a phone', () => {
         page.getByRole('region', { name: 'Logs' }),
         playbackControls(page).getByRole('button', { name: 'Play', exact: true }),
       ]
-      for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.99 })
-    })
+      for (const part of parts) await expect(part, `${servers} servers`).toBeInViewport({ ratio: 0.99 })
+    }
+  })
 
   test('a scenario’s steps fit on the screen, and the menu leads to the other pages', async ({ page }) => {
     await openApp(page, '#/scenario/unwritten/1')
@@ -183,10 +184,11 @@ test.describe('on a phone', () => {
   })
 })
 
-for (const servers of [7, 9])
-  test(`on a phone, the step buttons are in view with ${servers} servers`, async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 664 })
+test('on a phone, the step buttons are in view with 7 or 9 servers', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  for (const servers of [7, 9]) {
     await openApp(page, await busyCluster(servers))
     for (const part of [...allServers(page, servers), logGrid(page), playbackControls(page)])
-      await expect(part).toBeInViewport({ ratio: 0.95 })
-  })
+      await expect(part, `${servers} servers`).toBeInViewport({ ratio: 0.95 })
+  }
+})

@@ -52,9 +52,12 @@ const measureInk = (page: Page, png: Uint8Array | undefined) =>
       )
       const context = new OffscreenCanvas(image.width, image.height).getContext('2d')
       context?.drawImage(image, 0, 0)
-      const reds =
-        context?.getImageData(0, 0, image.width, image.height).data.filter((_, i) => i % 4 === 0) ?? []
-      const share = (matches: (red: number) => boolean) => [...reds].filter(matches).length / reds.length
+      const { data = [] } = context?.getImageData(0, 0, image.width, image.height) ?? {}
+      const share = (matches: (red: number) => boolean) => {
+        let count = 0
+        for (let i = 0; i < data.length; i += 4) if (matches(data[i] ?? 0)) count++
+        return count / (data.length / 4)
+      }
       return { width: image.width, white: share((red) => red === 255), dark: share((red) => red < 100) }
     },
     Buffer.from(png ?? []).toString('base64'),
@@ -214,6 +217,20 @@ test('slides are printed one or several to a page, with or without answers', asy
   await expect(printedSlides(page).nth(2)).not.toContainText('Ada')
   await expectNoAxeViolations(page, 'the options for printing', '.print-options')
 
+  await test.step('a slide is laid out alike on screens of any size', async () => {
+    const measure = () =>
+      page
+        .locator('.slide :not(svg *)')
+        .evaluateAll((all) =>
+          all.map((it) => `${it.getAttribute('class')} ${it.clientWidth} ${it.clientHeight}`),
+        )
+    const onDesktop = await measure()
+    await page.setViewportSize({ width: 390, height: 844 })
+    await settled(page)
+    expect(await measure()).toEqual(onDesktop)
+    await page.setViewportSize({ width: 1280, height: 720 })
+  })
+
   const layout = page.getByLabel('Layout')
   for (const [name, perPage] of [
     ['one', 1],
@@ -259,26 +276,10 @@ test('a PDF has a link on every slide, and the links of its text', async ({ page
   await expect(page).toHaveURL(address)
 })
 
-test('a printed slide is laid out alike on paper and screens of any size', async ({ page }) => {
-  const id = await saveLesson(page, SAMPLE_LESSON_TEXT)
-  await openApp(page, `#/print/learn/${id}`)
-  const measure = () =>
-    page
-      .locator('.slide :not(svg *)')
-      .evaluateAll((all) =>
-        all.map((it) => `${it.getAttribute('class')} ${it.clientWidth} ${it.clientHeight}`),
-      )
-  const onDesktop = await measure()
-  await page.setViewportSize({ width: 390, height: 844 })
-  await settled(page)
-  expect(await measure()).toEqual(onDesktop)
-})
-
 test('only text that would be cut off is shrunk', async ({ newIsolatedPage }) => {
   const page = await newIsolatedPage({ hasTouch: true, isMobile: true })
   const texts = ['Short.', '日志相同，状态就相同。（Figure 1）', `${'- An item\n'.repeat(30)}- The last`]
-  const id = await saveLesson(
-    page,
+  const id = await encodeLessonId(
     `---\ntitle: Sizes\n---\n${texts.map((text) => `\n## Step\n> at: 1 ms\n\n${text}\n`).join('')}`,
   )
   await openApp(page, `#/print/learn/${id}`)
