@@ -1,9 +1,9 @@
-// @module-tag slow
-
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -54,13 +54,16 @@ async function advance(rounds = 3): Promise<void> {
   }
 }
 
-const linkTo = async (ms: number) =>
+const linkTo = async (ms: number, scenario = CRASH) =>
   parseScenarioLink(
-    await encodeScenarioLink({ ...CRASH, view: { at: millis(ms), skip: null, selection: SELECTION } }, null),
+    await encodeScenarioLink(
+      { ...scenario, view: { at: millis(ms), skip: null, selection: SELECTION } },
+      null,
+    ),
   )
 
-async function open(ms: number): Promise<void> {
-  await openScenarioLink(run, await linkTo(ms))
+async function open(ms: number, scenario?: Scenario): Promise<void> {
+  await openScenarioLink(run, await linkTo(ms, scenario))
   await advance(10)
 }
 
@@ -87,7 +90,9 @@ test('a link opens at its moment, and offers a walkthrough only if something has
   expect(findWalkthroughEnd(run)).toBeNull()
 })
 
-test('the walkthrough hurries through heartbeats, but leaves each caption its time', async () => {
+test('the walkthrough hurries through heartbeats, but leaves each caption its time', {
+  tags: 'slow',
+}, async () => {
   await open(18_600)
   const shownMs = new Map<number | undefined, number>()
   run.player.onTick((_now, _frame, elapsedMs) => {
@@ -131,18 +136,39 @@ test.for([
   expect(run.player.now).toBeGreaterThan(millis(200))
 })
 
-test.for([false, true])('stepping ends at the moment (reduced motion: %s)', async (matches) => {
-  vi.stubGlobal('matchMedia', () => ({ matches }))
-  await open(400)
-  const rests: number[] = []
+test.for(splitByTestSize([true, false], 2))(
+  'stepping ends at the moment (reduced motion: %s)',
+  { tags: 'sized' },
+  async (matches) => {
+    vi.stubGlobal('matchMedia', () => ({ matches }))
+    await open(400)
+    const rests: number[] = []
+    do {
+      advanceWalkthrough(run)
+      await advance(10)
+      await playOut()
+      rests.push(run.player.now)
+    } while (isFollowing() && rests.length < 20)
+    expect(rests.length).toBeGreaterThan(2)
+    expectPausedAt(400)
+  },
+)
+
+test('stepping shows each stage of the shared event before it ends', async () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  // At 110 ms, the leader appends the command and then sends it.
+  await open(110, { ...DEFAULT_SCENARIO, ...shortRun({}, ELECT_S1, [100, put()]) })
+  const rests: unknown[] = []
   do {
     advanceWalkthrough(run)
     await advance(10)
-    await playOut()
-    rests.push(run.player.now)
+    rests.push([run.player.now, run.state.getState().stage])
   } while (isFollowing() && rests.length < 20)
-  expect(rests.length).toBeGreaterThan(2)
-  expectPausedAt(400)
+  expect(rests.slice(-2)).toEqual([
+    [millis(110), 'append'],
+    [millis(110), undefined],
+  ])
+  expectPausedAt(110)
 })
 
 test('the arrival is marked until the playhead moves', async () => {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { createImageId, MAX_LESSON_IMAGES } from '#content/lessons/image-text.ts'
 import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
-import { addImage, imageStore, saveImages } from '#services/lessons/images.ts'
+import { addImage, imageStore, loadImage, saveImages } from '#services/lessons/images.ts'
 import { addLesson, findSavedLesson, savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { recordSavedPage } from '#services/sharing/hosted-pages.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
@@ -87,6 +87,16 @@ test('an image that is only in storage is copied too', async () => {
   }
   copy(open(WITH_IMAGE))
   await vi.waitFor(() => expect(written).toContain(IMAGE_URL))
+})
+
+test('copying stores an image of an unsaved lesson, so that the menu of another tab can paste it', async () => {
+  const url = 'data:image/png;base64,EEEE'
+  const id = createImageId(url)
+  addImage(id, url)
+  copy(open(toLessonText('## Figure', `![Logs][${id}]`)))
+  imageStore.setState({}, true)
+  await loadImage(id)
+  expect(imageStore.getState()[id]).toBe(url)
 })
 
 test('a step that is cut and pasted back keeps its published ID', () => {
