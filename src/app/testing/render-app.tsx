@@ -1,5 +1,4 @@
 // Renders the real app in jsdom. There is no layout and no canvas, so the timeline and exports need a browser.
-// Importing this file takes seconds, so prefer adding to a test file that already does.
 // Avoid `…ByLabelText` on a whole page: jsdom searches the document once for each control.
 
 import { act, cleanup, configure, render, waitFor } from '@testing-library/react'
@@ -30,8 +29,6 @@ import { openInitialScenarioWithAutosave } from '../session.ts'
 import { runAnimationFrame, stubBrowserApis } from './browser-stubs.ts'
 import { WorkerStub } from './worker-stub.ts'
 
-/** Generous, because a lazily loaded module is compiled when it is first shown. */
-const TIMEOUT_MS = 30_000
 /** The longest animation frame that playback does not treat as a stall. */
 const FRAME_MS = 100
 const FRAMES_PER_CHECK = 5
@@ -51,7 +48,7 @@ const SHARED_STORES = [
 stubBrowserApis()
 vi.stubGlobal('Worker', WorkerStub)
 // A failed query prints the whole page by default, and `waitFor` would pay for that at every attempt.
-configure({ asyncUtilTimeout: TIMEOUT_MS, getElementError: (message) => new Error(message ?? '') })
+configure({ getElementError: (message) => new Error(message ?? '') })
 registerFeatureModules(APP_FEATURE_MODULES)
 // A session never unsubscribes, because it lasts as long as the page.
 const onNavigation = vi.spyOn(navigation, 'onNavigation')

@@ -10,12 +10,13 @@ import { parseArgs } from 'node:util'
 
 const VITEST = fileURLToPath(new URL('vitest.mjs', import.meta.resolve('vitest/package.json')))
 const REPORTER = fileURLToPath(new URL('reporter.mjs', import.meta.url))
-// With `preParse`, Vitest reads a file's tags without running it, and imports only the files that the filter selects.
-const VITEST_ARGS = ['run', '--experimental.preParse', `--reporter=${REPORTER}`]
+const VITEST_ARGS = ['run', `--reporter=${REPORTER}`]
+/** Makes Vitest read the tags without running a file. That pays only if the filter leaves out most files. */
+const PRE_PARSE = '--experimental.preParse'
 
 const [size, ...args] = process.argv.slice(2)
 if (size === 'quick') runVitest(['--tags-filter=not slow', ...args])
-else if (size === 'full') runVitest(['--tags-filter=sized or slow', ...args])
+else if (size === 'full') runVitest([PRE_PARSE, '--tags-filter=sized or slow', ...args])
 else if (size === 'long') runLong()
 else throw new Error(`The size must be quick, full or long, not ${size}.`)
 
@@ -27,7 +28,7 @@ function runLong() {
   })
   if (!/^\d+$/.test(values.seed)) throw new Error(`The seed must be a whole number, not ${values.seed}.`)
   const parts = positionals.length > 0 ? positionals : ['*']
-  runVitest([`--tags-filter=${parts.map((part) => `long/${part}`).join(' or ')}`], values.seed)
+  runVitest([PRE_PARSE, `--tags-filter=${parts.map((part) => `long/${part}`).join(' or ')}`], values.seed)
 }
 
 /**

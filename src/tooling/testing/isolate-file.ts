@@ -7,6 +7,9 @@ import { cleanup, configure, getConfig } from '@testing-library/react'
 import { IDBFactory } from 'fake-indexeddb'
 import { afterAll, vi } from 'vitest'
 
+// Generous, because a lazily loaded module is compiled by whichever test first shows it.
+configure({ asyncUtilTimeout: 30_000 })
+
 const { href } = location
 const testingLibraryConfig = { ...getConfig() }
 const undoChanges = [

@@ -1,4 +1,4 @@
-// Checks that the pictures of the built-in steps agree with each other, and with what the text has explained.
+// Checks that the pictures of the built-in steps are finished, and agree with each other and with what the text has explained.
 
 import { expect, test } from 'vitest'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
@@ -12,6 +12,7 @@ import {
   listRestingPictures,
   type RestingPicture,
 } from '../cluster/testing/resting-pictures.ts'
+import { findStepProblems } from '../cluster/testing/step-problems.ts'
 import { buildFigure } from './figures/build-figure.ts'
 import { buildLog } from './scene/log-row.ts'
 
@@ -51,11 +52,13 @@ function listDrawnEntries(picture: RestingPicture) {
   return [...inLogs, ...inFigure, ...inCloseUp]
 }
 
-test.for(splitByTestSize(BUILT_IN_LESSONS, 5))(
-  'in $id, a solid entry is one that its server knows to be committed',
+test.for(splitByTestSize(BUILT_IN_LESSONS, 12))(
+  'in $id, each step rests on a finished picture of its subject, where solid means known to be committed',
   { tags: 'sized' },
-  ({ steps }) => {
-    const wrong = listRestingPictures(steps).flatMap((picture) =>
+  ({ id, steps }) => {
+    const pictures = listRestingPictures(steps)
+    expect.soft(pictures.flatMap((picture) => findStepProblems(picture, id))).toEqual([])
+    const wrong = pictures.flatMap((picture) =>
       listDrawnEntries(picture)
         // An entry that is not on disk yet is hollow in either case.
         .filter(({ look }) => look !== 'unwritten')

@@ -1,5 +1,3 @@
-// @module-tag slow
-
 import { act, cleanup, render } from '@testing-library/react'
 import { memo } from 'react'
 import { renderToString } from 'react-dom/server'
@@ -12,7 +10,7 @@ import { RunContext } from '../hooks/run-context.ts'
 import { LessonPage } from '../lesson/LessonPage.tsx'
 import { WithServerNames } from './WithServerNames.tsx'
 
-vi.spyOn(await import('../workspace/Workspace.tsx'), 'DisplayModeRouter').mockReturnValue(<Names />)
+vi.spyOn(await import('../workspace/Workspace.tsx'), 'DisplayModeRouter').mockImplementation(() => <Names />)
 vi.spyOn(Run.prototype, 'start').mockReturnValue()
 afterEach(cleanup)
 

@@ -43,7 +43,7 @@ const RUNS: readonly NamedRun[] = [
     quick: ['split-vote', 'figure-7', 'minority-leader'],
     full: ALL_LIBRARY_IDS,
   }).map(libraryRun),
-  ...range(byTestSize({ quick: 2, full: 20, long: 300 })).map((seed) => ({
+  ...range(byTestSize({ quick: 0, full: 20, long: 300 })).map((seed) => ({
     name: `random run ${seed}`,
     scenario: { ...FRESH_SCENARIO, ...createRandomRun(seed) },
   })),
@@ -68,7 +68,7 @@ describe.for([3, 5, 9])('the stages of a repair among %i servers', (servers) => 
   const listRests = () =>
     [...stepToRests(run.scenario, 60)].filter(({ caption: { stage } }) => stage && isRepairStage(stage))
 
-  test('each have one mark, and keep the rows in place on any screen', { tags: 'slow' }, () => {
+  test('each have one mark, and keep the rows in place on any screen', () => {
     const rests = listRests()
     for (const pane of [
       { width: 745, height: 420 },
@@ -93,7 +93,7 @@ describe.for([3, 5, 9])('the stages of a repair among %i servers', (servers) => 
     }
   })
 
-  test('label no message on the ring but their own', { tags: 'slow' }, () => {
+  test('label no message on the ring but their own', () => {
     const labeled = listRests().map(({ moment, subject }) =>
       buildRingScene(moment, { ...RING, subject, isAtRest: true })
         .messages.filter(({ label }) => label !== null)

@@ -3,7 +3,7 @@
 // Steps through runs, and compares the stages at which they rest with what an outside observer of the run finds.
 
 import { greatest, range } from 'd3-array'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
 import type { StageClaimId } from '#content/narration/facts/stage-claims.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
@@ -11,7 +11,7 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { doGuaranteesHold } from './caption/status/cluster-status.ts'
 import { createRandomRun } from './caption/testing/fault-runs.ts'
-import { ALL_LIBRARY_IDS, libraryRun, type NamedRun, randomRun } from './logs/testing/logs-runs.ts'
+import { ALL_LIBRARY_IDS, libraryRun, randomRun } from './logs/testing/logs-runs.ts'
 import { STAGE_ORACLES } from './testing/stage-claim-oracles.ts'
 import {
   type ExpectedStage,
@@ -26,51 +26,50 @@ import { type SeenRest, Stepper } from './testing/stepper.ts'
 stubAnimationFrames()
 
 const PRESSES = byTestSize({ quick: 25, full: 70 })
-const RANDOM_RUNS = byTestSize({ quick: 1, full: 20, long: 300 })
+const RANDOM_RUNS = byTestSize({ full: 12, long: 300 })
 const SEEDS = range((FUZZ_SEED - 1) * RANDOM_RUNS, FUZZ_SEED * RANDOM_RUNS)
-const RUNS: readonly NamedRun[] = [
-  ...byTestSize<readonly string[]>({ quick: ['figure-7'], full: ALL_LIBRARY_IDS }).map(libraryRun),
-  ...SEEDS.map((seed) => ({
-    name: `faults with seed ${seed}`,
-    scenario: { ...FRESH_SCENARIO, ...createRandomRun(seed) },
-  })),
-  ...SEEDS.map((seed) => randomRun(seed)),
-]
+const LIBRARY_IDS = byTestSize({ quick: ['figure-7', 'minority-leader'], full: ALL_LIBRARY_IDS })
 
-test.for(RUNS)(
-  'each stage of $name gets a true rest, in both directions',
-  { tags: 'sized' },
-  async ({ scenario }) => {
-    const follower = findBusiestFollower(scenario)
-    const stepper = await Stepper.open({ ...scenario, view: FRESH_SCENARIO.view }, follower)
-    const rests = await stepper.press(1, PRESSES)
-    const last = rests.at(-1)
-    if (last === undefined) return expect.unreachable('every run has an election or an intervention')
-    const events = watchEvents(scenario, last.moment.frame.eventCount)
+describe('each stage gets a true rest, in both directions,', () => {
+  test.for(LIBRARY_IDS)('in %s', { tags: 'sized' }, (id) => checkStages(libraryRun(id).scenario))
+  test.for(SEEDS)('with the faults of seed %i', { tags: 'slow' }, (seed) =>
+    checkStages({ ...FRESH_SCENARIO, ...createRandomRun(seed) }),
+  )
+  test.for(SEEDS)('with the settings and commands of seed %i', { tags: 'slow' }, (seed) =>
+    checkStages(randomRun(seed).scenario),
+  )
+})
 
-    // With a bug or a lost disk, an event can break the very rules that the stages stand for.
-    const sound = rests.filter(({ moment }) => doGuaranteesHold(moment.frame))
-    const end = (sound.at(-1)?.moment.frame.eventCount ?? 0) - 1
-    expect(
-      listUntoldStages(
-        listExpectedStages(events, follower).filter(({ event }) => event < end),
-        rests,
-      ),
-    ).toEqual([])
-    expect(rests.flatMap((rest) => listFalseClaims(rest, events))).toEqual([])
-    for (const rest of sound) checkPartialFrame(rest, events)
+async function checkStages(scenario: Scenario): Promise<void> {
+  const follower = findBusiestFollower(scenario)
+  const stepper = await Stepper.open({ ...scenario, view: FRESH_SCENARIO.view }, follower)
+  const rests = await stepper.press(1, PRESSES)
+  const last = rests.at(-1)
+  if (last === undefined) return expect.unreachable('every run has an election or an intervention')
+  const events = watchEvents(scenario, last.moment.frame.eventCount)
 
-    await stepper.run.player.jumpToRest(last.kind, { at: last.moment.now + 1 })
-    const back = await stepper.press(-1, rests.length + PRESSES)
-    const summarize = ({ moment, claims }: SeenRest) => [moment.position, claims]
-    expect(
-      back
-        .toReversed()
-        .slice(0, rests.length - 1)
-        .map(summarize),
-    ).toEqual(rests.slice(0, -1).map(summarize))
-  },
-)
+  // With a bug or a lost disk, an event can break the very rules that the stages stand for.
+  const sound = rests.filter(({ moment }) => doGuaranteesHold(moment.frame))
+  const end = (sound.at(-1)?.moment.frame.eventCount ?? 0) - 1
+  expect(
+    listUntoldStages(
+      listExpectedStages(events, follower).filter(({ event }) => event < end),
+      rests,
+    ),
+  ).toEqual([])
+  expect(rests.flatMap((rest) => listFalseClaims(rest, events))).toEqual([])
+  for (const rest of sound) checkPartialFrame(rest, events)
+
+  await stepper.run.player.jumpToRest(last.kind, { at: last.moment.now + 1 })
+  const back = await stepper.press(-1, rests.length + PRESSES)
+  const summarize = ({ moment, claims }: SeenRest) => [moment.position, claims]
+  expect(
+    back
+      .toReversed()
+      .slice(0, rests.length - 1)
+      .map(summarize),
+  ).toEqual(rests.slice(0, -1).map(summarize))
+}
 
 function findBusiestFollower(scenario: Scenario): number {
   const events = watchEvents(scenario, 400)

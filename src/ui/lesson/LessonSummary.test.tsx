@@ -1,5 +1,3 @@
-// @module-tag slow
-
 import { act, render } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'

@@ -11,17 +11,14 @@ declare module 'vitest' {
 }
 
 /**
- * Returns the value for this run's size, such as a number of runs or a list of seeds. An omitted size uses
- * the next smaller one. Tag the tests that use a `full` value as `sized`, and give a file with a `long` value the module
- * tag of a long part. Without these tags the value would never be used, so the calling test file fails.
+ * Returns the value for this run's size, such as a number of runs or a list of seeds. An omitted size uses `full`.
+ * Tag the test as `sized` if it has a `quick` value and as `slow` otherwise, and give a file with a `long` value the
+ * module tag of a long part. Without these tags a value would never be used, so the calling test file fails.
  */
-export function byTestSize<T>(sizes: { readonly quick: T; readonly full?: T; readonly long?: T }): T {
-  // An empty table of cases declares no test at the quick size, so there is no tag to look for.
-  const isEmptyTable = Array.isArray(sizes.quick) && sizes.quick.length === 0
-  if ('full' in sizes && !isEmptyTable) checkTestFile(assertRunsAtFullSize)
+export function byTestSize<T>(sizes: { readonly quick?: T; readonly full: T; readonly long?: T }): T {
+  checkTestFile(assertRunsAtFullSize)
   if ('long' in sizes) checkTestFile(assertRunsAtLongSize)
-  const { quick, full = quick, long = full } = sizes
-  return { quick, full, long }[inject('testSize')]
+  return sizes[inject('testSize')] ?? sizes.full
 }
 
 /**

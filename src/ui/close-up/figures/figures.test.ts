@@ -1,6 +1,7 @@
 import { cross, range } from 'd3-array'
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { FigureId } from '#core/scenario/step.ts'
 import {
@@ -148,7 +149,7 @@ describe('Figure 1', () => {
     expect([...listTexts(scene), ...scene.description].join()).not.toMatch(/term|commit|leader/)
   })
 
-  test('a state machine changes only once the entry has reached it', () => {
+  test('a state machine changes only once the entry has reached it', { tags: 'slow' }, () => {
     let arrivals = 0
     for (const moment of playMoments(EVENTFUL, { stepMs: 50, until: millis(190), window: WINDOW })) {
       const scene = draw(['state-machines'], moment, { isStill: false })
@@ -387,12 +388,15 @@ test('every figure can draw random and edited runs in motion, also in a tiny box
           expect(draw(ids, moment, { ...size, isStill: false }).shapes.filter(isBroken)).toEqual([])
 })
 
-const RESTING_MOMENTS = [
-  ...[3, 5, 9].flatMap((servers) =>
-    [0, 14, 290, 440, 470, 710, 1250, 1500].map((ms) => momentAt(buildEventfulRun(servers), ms)),
-  ),
-  ...[215, 255, 275, 400, 900].map((ms) => momentAt(JOINT_CHANGE, ms)),
-]
+let restingMoments: PlaybackMoment[]
+beforeAll(() => {
+  restingMoments = [
+    ...[3, 5, 9].flatMap((servers) =>
+      [0, 14, 290, 440, 470, 710, 1250, 1500].map((ms) => momentAt(buildEventfulRun(servers), ms)),
+    ),
+    ...[215, 255, 275, 400, 900].map((ms) => momentAt(JOINT_CHANGE, ms)),
+  ]
+})
 
 /** Lists what is outside a figure, faded, too small or overlapping. */
 function findProblems(ids: FigureId[], moment: PlaybackMoment, size: typeof SIZES.slide): string[] {
@@ -431,11 +435,12 @@ function findProblems(ids: FigureId[], moment: PlaybackMoment, size: typeof SIZE
 }
 
 describe.each(FIGURES.map((ids) => [ids.join(), ids] as const))('%s', (_, ids) => {
-  test.each(Object.entries(SIZES))(
+  test.each(splitByTestSize(Object.entries(SIZES), 3))(
     'rests on a finished picture that fits a %s, with legible text',
+    { tags: 'sized' },
     (_, size) => {
-      expect(RESTING_MOMENTS.flatMap((moment) => findProblems(ids, moment, size))).toEqual([])
-      for (const moment of RESTING_MOMENTS)
+      expect(restingMoments.flatMap((moment) => findProblems(ids, moment, size))).toEqual([])
+      for (const moment of restingMoments)
         expect(draw(ids, moment, size)).toMatchObject({ width: size.width, height: size.height })
     },
   )
@@ -451,7 +456,7 @@ describe.each(FIGURES.map((ids) => [ids.join(), ids] as const))('%s', (_, ids) =
     const panes = cross([200, 320, 390, 520, 680, 1200], [60, 130, 170, 220, 300, 480], (width, height) =>
       [11, 20].map((minFontSize) => ({ width, height, minFontSize })),
     ).flat()
-    const problems = cross([...RESTING_MOMENTS, ...crashes], panes, (moment, pane) =>
+    const problems = cross([...restingMoments, ...crashes], panes, (moment, pane) =>
       findProblems(ids, moment, pane),
     )
     expect(problems.flat()).toEqual([])

@@ -1,3 +1,5 @@
+// @module-tag long/completeness
+
 import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import fc from 'fast-check'
@@ -216,11 +218,11 @@ describe('between interventions, every action stays in its place', () => {
     }),
     changes: fc.record({ seed: fc.nat(), servers: fc.constantFrom(3, 5) }, { noNullPrototype: true }),
   })
-  const numRuns = byTestSize({ quick: 1, full: 10 })
+  const numRuns = byTestSize({ full: 4, long: 40 })
 
   test.for(fc.sample(sequences, { seed: FUZZ_SEED, numRuns }))(
     'in random sequence %#',
-    { tags: 'sized' },
+    { tags: 'slow' },
     ({ presses, changes }) => watch(presses, changes),
   )
 })

@@ -28,7 +28,7 @@ import { ORACLES } from './testing/oracles/oracles.ts'
 import { REPORT_ORACLES } from './testing/oracles/reports.ts'
 import { RARE_CAPTION_SCENARIOS } from './testing/rare-caption-scenarios.ts'
 
-const RANDOM_EVENTS = byTestSize({ quick: 1_000, full: 20_000, long: 500_000 })
+const RANDOM_EVENTS = byTestSize({ full: 20_000, long: 500_000 })
 /** The library's runs under load go on for thousands of events, with nothing new to say. */
 const MAX_LIBRARY_EVENTS = 300
 const CLAIMS = SAMPLE_CLAIMS.filter(({ id }) => id !== null)
@@ -36,6 +36,12 @@ const CLAIMS = SAMPLE_CLAIMS.filter(({ id }) => id !== null)
 test('every claim has an oracle, and every oracle has a claim', () => {
   const ids = [...new Set(CLAIMS.map(({ id }) => id))]
   expect([...Object.keys(ORACLES), ...Object.keys(REPORT_ORACLES)].sort()).toEqual(ids.sort())
+})
+
+test.for(Object.entries(RARE_CAPTION_SCENARIOS))('every sentence is true: %s', ([name, setup]) => {
+  const checker = new ClaimChecker()
+  checker.checkRun(name, setup, { time: (setup.script.at(-1)?.at ?? 0) + millis(60) })
+  expect([...checker.failures.values()]).toEqual([])
 })
 
 test('scripted runs reach every sentence, and each is true', { tags: 'slow' }, () => {
@@ -94,7 +100,7 @@ function checkRandomRun(checker: ClaimChecker, seed: number, source = plans): nu
   return checker.checkRun(`seed ${seed}`, setup, { eventCount: world.eventCount })
 }
 
-test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, { tags: 'sized' }, () => {
+test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, { tags: 'slow' }, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, eventCount = 0; eventCount < RANDOM_EVENTS; seed++)
     eventCount += checkRandomRun(checker, seed)
@@ -122,10 +128,10 @@ test('a leader whose snapshot has passed its commitIndex can be shown', () => {
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const ONE_WAY_RUNS = byTestSize({ quick: 2, full: 60, long: 600 })
+const ONE_WAY_RUNS = byTestSize({ full: 60, long: 600 })
 
 test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and bugs`, {
-  tags: 'sized',
+  tags: 'slow',
 }, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * ONE_WAY_RUNS + 1; seed <= FUZZ_SEED * ONE_WAY_RUNS; seed++)
@@ -133,9 +139,9 @@ test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and bugs`
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const EDITED_RUNS = byTestSize({ quick: 2, full: 100, long: 3000 })
+const EDITED_RUNS = byTestSize({ full: 100, long: 3000 })
 
-test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 'sized' }, () => {
+test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 'slow' }, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * EDITED_RUNS + 1; seed <= FUZZ_SEED * EDITED_RUNS; seed++) {
     const { setup, world } = runRandomEdits(seed)
@@ -144,10 +150,10 @@ test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const REWRITTEN_RUNS = byTestSize({ quick: 3, full: 60, long: 600 })
+const REWRITTEN_RUNS = byTestSize({ full: 60, long: 600 })
 
 test(`every sentence is true in ${REWRITTEN_RUNS} runs in which edits change only commands`, {
-  tags: 'sized',
+  tags: 'slow',
 }, () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * REWRITTEN_RUNS + 1; seed <= FUZZ_SEED * REWRITTEN_RUNS; seed++) {

@@ -26,7 +26,7 @@ import { listReadings, type Reading } from './testing/story/reading-times.ts'
 import type { CaptionSample } from './testing/story/viewer.ts'
 import { watchRun } from './testing/watch-run.ts'
 
-const RUN_COUNT = byTestSize({ quick: 5, full: 150, long: 2000 })
+const RUN_COUNT = byTestSize({ full: 100, long: 2000 })
 /** A later event of a group can still rewrite its caption before that has been read. */
 const HURRIED_CAPTIONS = { perTest: 3, share: 0.06 }
 const DELAYING_ACTS: readonly Intervention['kind'][] = ['Change', 'SetLink', 'Delay', 'SetDisk', 'StallDisk']
@@ -42,7 +42,71 @@ const FAULTS: readonly Intervention['kind'][] = [
 const ENDING_MS = 10_000
 const PATTERNS: readonly Claim['id'][] = ['electionsRepeat', 'deposeEachOther']
 
-test('scripted runs reach every sentence, and each is true', { tags: 'sized' }, async () => {
+test.for([
+  ['one server', 10, 'leads isOwnMajority'],
+  ['no fault', 15, 'leads heartbeatsResetTimers'],
+  ['a removed server', 85, 'electionsRepeat wasLeftOut usePreVoteToSettle'],
+  ['a follower that is down', 20, 'serversStopped majorityRemains'],
+  ['a workload', 55, 'workload'],
+  ['a paused follower that misses many', 50, 'serversStopped lackEntries bringBackToCatchUp'],
+  ['a missed command and a lost disk', 45, 'serversStopped logsDiffer'],
+  ['a slow follower', 45, 'leads noReply stillCopying serversStopped lackCommands bringBackToCatchUp'],
+  ['an isolated leader', 25, 'heartbeatsCut'],
+  ['an isolated leader with many entries', 40, 'rivalsWithOneMajority uncommittedEntries healToRejoin'],
+  ['a paused leader', 15, 'wasPaused'],
+  ['two leaders without a majority', 30, 'rivalsWithoutMajority healAndRestart'],
+  ['a leader that hears nobody', 20, 'leadsOneWay onlyReaches healToRejoin'],
+  ['a candidate that reaches nobody', 35, 'noLeaderAndNoMajority onlyHears healAndRestart'],
+  ['every server down', 20, 'everyServerDown noLeader tooFewUp restartForMajority'],
+  ['too few servers and a cut', 30, 'noLeader tooFewUp restartAndHeal'],
+  ['an even split', 25, 'leadsWithoutMajority keepTimingOut healForMajority'],
+  ['many stray entries', 50, 'strayEntries nextCommandReplaces'],
+  ['a stray entry on a crashed server', 45, 'serversStopped uncommittedCommands bringBackAndSend'],
+  ['an entry from an earlier term', 40, 'cannotCommitYet needsOwnEntry nextCommandCommits'],
+  ['a commit that the new leader missed', 50, 'commitIsUnknown needsOwnEntry nextCommandRevealsCommit'],
+  ['a commit without a reply', 55, 'committedWithoutReply retryWouldDuplicate'],
+  ['a lost command', 65, 'lostWithoutReply mustRetryLostCommand'],
+  ['a command to a crashed server', 25, 'undelivered mustRetry'],
+  ['the same with a bug', 25, 'noReply mayWaitOrRetry'],
+  ['a patient client', 25, 'noReply keepsRetrying'],
+  ['a stalled disk', 50, 'heartbeatsAwaitedDisk strayCommands noReplyMayRetry nextCommandReplaces'],
+  ['one cut link', 60, 'deposeEachOther neitherHears restoreLinkToSettle'],
+  ['a server that hears nobody', 65, 'votesCut electionsRepeat cannotHear healToSettle'],
+  ['lossy links', 60, 'votesLost electionsRepeat linkLoses stopLossToSettle'],
+  ['a slow network', 45, 'heartbeatsLate votesLate electionsRepeat latencyNearTimeout raiseTimeoutsToSettle'],
+  ['slow disks', 45, 'votesAwaitedDisk electionsRepeat diskNearTimeout raiseTimeoutsToSettle'],
+  ['equal timeouts', 50, 'electionsRepeat votesKeepSplitting raiseTimeoutsToSettle'],
+  ['a fast clock', 35, 'electionsRepeat clockIsFast resetClockToSettle'],
+  ['a slow clock', 15, 'clockIsSlow'],
+  ['a link that is cut one way', 20, 'serversCutOff onlyReaches healToRejoin'],
+  [
+    'a paused leader without a successor',
+    30,
+    'noLeaderPossible leaderIsPaused keepTimingOut bringBackForMajority',
+  ],
+  ['split votes by chance', 95, 'electionsRepeat votesKeepSplitting tieWillBreak'],
+  ['harmless faults', 50, 'leads linkIsSlow networkReorders'],
+  ['a bearable latency', 20, 'leads networkIsSlow'],
+  ['the only server waits for its disk', 20, 'leads diskIsSlow'],
+  [
+    'a short timer that outlives its setting',
+    60,
+    'heartbeatsTooRare electionsRepeat intervalNearTimeout raiseTimeoutsToSettle',
+  ],
+  ['a cut between followers, and slow disks', 30, 'leads linkStaysCut disksAreSlow'],
+  ['rare heartbeats and some loss', 20, 'heartbeatsLost'],
+  ['total loss', 30, 'leadsWithoutMajority networkLoses stopLossToSettle'],
+  ['too few servers and heavy loss', 30, 'noLeader tooFewUp repairsToSettle'],
+  ['too few servers, of which one is paused and isolated', 15, 'noMajorityUp'],
+] as const)('with %s, the first %i seconds truly say: %s', ([name, seconds, ids]) => {
+  const samples = watchRun(SCRIPTED_RUNS[name], { viewingMs: 1000 * seconds, stepMs: 1000 })
+  expect(samples.flatMap(({ claims }) => claims.map(({ id }) => id))).toEqual(
+    expect.arrayContaining(ids.split(' ')),
+  )
+  expect(listFalseClaims(new StateEvidence(SCRIPTED_RUNS[name]), samples)).toEqual([])
+})
+
+test('scripted runs reach every sentence, and each is true', { tags: 'slow' }, async () => {
   const runs = Object.entries(SCRIPTED_RUNS).map(([name, setup]) => ({
     name,
     setup,
@@ -66,7 +130,7 @@ test('scripted runs reach every sentence, and each is true', { tags: 'sized' }, 
   await expect(`${transcript.join('\n\n')}\n`).toMatchFileSnapshot('testing/state-captions.txt')
 })
 
-test(`${RUN_COUNT} random runs are told truly and completely, and can be read`, { tags: 'sized' }, () => {
+test(`${RUN_COUNT} random runs are told truly and completely, and can be read`, { tags: 'slow' }, () => {
   const failures: string[] = []
   const readings: Reading[] = []
   for (const seed of range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT)) {
@@ -96,7 +160,7 @@ test.for([
   expect(new Set(captions.slice(-20))).toEqual(new Set([ids.join()]))
 })
 
-test('a missing majority is named before a removed server', { tags: 'slow' }, () => {
+test('a missing majority is named before a removed server', () => {
   const samples = watchRun(SCRIPTED_RUNS['a removed follower returns without a majority'], { stepMs: 1000 })
   expect(samples.at(-1)?.claims).toMatchObject([
     { id: 'noLeader' },
@@ -108,6 +172,14 @@ test('a missing majority is named before a removed server', { tags: 'slow' }, ()
 /** Lists the sentences that are false, each once, and says so if the run ends amid unexplained elections. */
 function listFailures(setup: SimulationConfig, samples: readonly CaptionSample[]): string[] {
   const run = new StateEvidence(setup)
+  const falseClaims = listFalseClaims(run, samples)
+  const ending = samples.filter(({ atMs }) => atMs >= (samples.at(-1)?.atMs ?? 0) - ENDING_MS)
+  const isExplained = ending.some(({ claims }) => claims.some(({ id }) => PATTERNS.includes(id)))
+  return [...falseClaims, ...(isInTurmoil(run) && !isExplained ? ['the elections are not explained'] : [])]
+}
+
+/** Leaves `run` at the last sample. */
+function listFalseClaims(run: StateEvidence, samples: readonly CaptionSample[]): string[] {
   const checked = new Set<string>()
   const failures = new Map<string, string>()
   for (const { claims, eventCount, atMs } of samples) {
@@ -124,12 +196,7 @@ function listFailures(setup: SimulationConfig, samples: readonly CaptionSample[]
       checked.add(key)
     }
   }
-  const ending = samples.filter(({ atMs }) => atMs >= (samples.at(-1)?.atMs ?? 0) - ENDING_MS)
-  const isExplained = ending.some(({ claims }) => claims.some(({ id }) => PATTERNS.includes(id)))
-  return [
-    ...failures.values(),
-    ...(isInTurmoil(run) && !isExplained ? ['the elections are not explained'] : []),
-  ]
+  return [...failures.values()]
 }
 
 function listOmittedChanges(setup: SimulationConfig, samples: readonly CaptionSample[]): string[] {

@@ -68,7 +68,7 @@ function checkLeadership({ id, values }: Claim, { servers, cuts }: Frame): void 
 }
 
 const SCENARIO_IDS = byTestSize({
-  quick: ['minority-leader'],
+  quick: ['leader-crash'],
   full: SCENARIO_LIBRARY.map(({ id }) => id),
   long: SCENARIO_LIBRARY.map(({ id }) => id),
 })
@@ -102,23 +102,27 @@ test.for([
   ],
   ['a split vote', findScenario('split-vote')],
   ['a repair', findScenario('figure-7')],
-] as const)('in %s, each step describes its own event, forward and backward', ([, scenario]) => {
-  const playback = new HeadlessPlayback(scenario, { pacing: 'wholeEvents' })
-  const { schedule, records } = playback
-  const stepTo = (eventCount: number) => {
-    const frame = playback.frameAt({ kind: 'events', eventCount })
-    const viewingMs = schedule.viewingTimeOf(frame)
-    const moment = createPlaybackMoment({ frame, now: frame.at, viewingMs, records, schedule })
-    const subject = findCaptionSubject(moment, { schedule, isPaused: true })
-    expect(subject?.record.event).toBe(eventCount - 1)
-    const text = subject && buildCaptionText(subject, moment)
-    expect(text?.isIdle).toBeUndefined()
-    return text?.headline
-  }
-  const steps = Array.from({ length: 150 }, (_, i) => i + 1)
-  const headlines = steps.map(stepTo)
-  expect(steps.toReversed().map(stepTo)).toEqual(headlines.toReversed())
-})
+] as const)(
+  'in %s, each step describes its own event, forward and backward',
+  { tags: 'sized' },
+  ([, scenario]) => {
+    const playback = new HeadlessPlayback(scenario, { pacing: 'wholeEvents' })
+    const { schedule, records } = playback
+    const stepTo = (eventCount: number) => {
+      const frame = playback.frameAt({ kind: 'events', eventCount })
+      const viewingMs = schedule.viewingTimeOf(frame)
+      const moment = createPlaybackMoment({ frame, now: frame.at, viewingMs, records, schedule })
+      const subject = findCaptionSubject(moment, { schedule, isPaused: true })
+      expect(subject?.record.event).toBe(eventCount - 1)
+      const text = subject && buildCaptionText(subject, moment)
+      expect(text?.isIdle).toBeUndefined()
+      return text?.headline
+    }
+    const steps = Array.from({ length: byTestSize({ quick: 40, full: 150 }) }, (_, i) => i + 1)
+    const headlines = steps.map(stepTo)
+    expect(steps.toReversed().map(stepTo)).toEqual(headlines.toReversed())
+  },
+)
 
 test('the voters share one caption, and a quiet cluster says who leads', () => {
   const headlines = listHeadlines(DEFAULT_SCENARIO)

@@ -76,7 +76,7 @@ test('halfway through an action, the caption names only what has happened', () =
   })
 })
 
-test('playback tells all the links that are cut at one instant in one sentence', { tags: 'slow' }, () => {
+test('playback tells all the links that are cut at one instant in one sentence', () => {
   const servers = [1, 2, 4, 5]
   const setup = shortRun({ servers: 5 }, [1, timeOut(3)], [100, ...servers.map((id) => cut(id, 3))])
   const captions = watchRun(setup, { viewingMs: 20_000, stepMs: 1000 }).map(({ claims }) => claims)

@@ -16,6 +16,7 @@ import { listHurriedCaptions } from './testing/story/reading-times.ts'
 import {
   formatSequence,
   listSequences,
+  type PressSequence,
   SERVER_COUNTS,
   TIMINGS,
   watchSequence,
@@ -23,9 +24,12 @@ import {
 import { makesStatement } from './testing/story/statements.ts'
 import type { CaptionSample, Viewing } from './testing/story/viewer.ts'
 
-const BREADTH = byTestSize({ quick: 1, full: 2, long: Infinity })
-/** A sample leaves out the short sequences, with which its long ones begin. */
-const MIN_PRESSES = byTestSize({ quick: 4, long: 1 })
+const BREADTH = byTestSize({ full: 2, long: Infinity })
+/** A sample leaves out the short sequences, with which its long ones begin, and tries only one last button. */
+const isSampled = byTestSize<(sequence: PressSequence, index: number) => boolean>({
+  full: ({ presses }, i) => presses.length === 4 && i % BREADTH === 0,
+  long: () => true,
+})
 /** A few captions are rewritten before they can be read, as when a second server catches up. A viewing has about 17. */
 const HURRIED_CAPTIONS = { perTest: 2, perViewing: 1 } as const
 
@@ -39,11 +43,11 @@ describe.each(SERVER_COUNTS)(
   'with %i servers, the captions tell every change, explain the ending and can be read',
   (servers) => {
     for (const [i, [name, timing]] of Object.entries(TIMINGS).entries())
-      test(`moments of the presses: ${name}`, { tags: 'sized' }, async () => {
+      test(`moments of the presses: ${name}`, { tags: 'slow' }, async () => {
         const failures: string[] = []
         const hurried: string[][] = []
         const sequences = await listSequences({ servers, timing, seed: FUZZ_SEED + i, breadth: BREADTH })
-        for (const sequence of sequences.filter(({ presses }) => presses.length >= MIN_PRESSES)) {
+        for (const sequence of sequences.filter(isSampled)) {
           const viewing = await watchSequence(sequence)
           if (!hasBurstOfCommands(viewing)) hurried.push(listHurriedCaptions(viewing.samples))
           const omissions = listOmissions(viewing).map(formatOmission)
@@ -56,27 +60,42 @@ describe.each(SERVER_COUNTS)(
   },
 )
 
-describe('the oracle', () => {
-  const SEND = { kind: 'send' } as const
-  const CRASH = { kind: 'crashLeader' } as const
-  const SPLIT = { kind: 'split' } as const
-  const HEAL = { kind: 'heal' } as const
-  const RETRY = { kind: 'retry', command: { kind: 'Put', key: 'x', value: '1' } } as const
-  const SEND_TO_S3 = { kind: 'sendTo', server: serverId(3) } as const
-  const RESTART_S3 = { kind: 'restart', server: serverId(3) } as const
+const SEND = { kind: 'send' } as const
+const CRASH = { kind: 'crashLeader' } as const
+const SPLIT = { kind: 'split' } as const
+const HEAL = { kind: 'heal' } as const
+const RETRY = { kind: 'retry', command: { kind: 'Put', key: 'x', value: '1' } } as const
+const SEND_TO_S3 = { kind: 'sendTo', server: serverId(3) } as const
+const RESTART_S3 = { kind: 'restart', server: serverId(3) } as const
 
-  const watch = (buttons: readonly BarButton[], servers = 5) =>
-    watchSequence({ servers, presses: buttons.map((button) => ({ afterMs: 20_000, button })) })
+const watch = (buttons: readonly BarButton[], servers = 5) =>
+  watchSequence({ servers, presses: buttons.map((button) => ({ afterMs: 20_000, button })) })
 
-  /** Lists the kinds of omission in a viewing whose captions have been rewritten. */
-  function listOmittedKinds(
-    { scenario, samples }: Viewing,
-    rewrite: (sample: CaptionSample) => readonly Claim[],
-  ) {
-    const rewritten = samples.map((sample) => ({ ...sample, claims: rewrite(sample) }))
-    return listOmissions({ scenario, samples: rewritten }).map(({ kind }) => kind)
-  }
+/** Lists the kinds of omission in a viewing whose captions have been rewritten. */
+function listOmittedKinds(
+  { scenario, samples }: Viewing,
+  rewrite: (sample: CaptionSample) => readonly Claim[],
+) {
+  const rewritten = samples.map((sample) => ({ ...sample, claims: rewrite(sample) }))
+  return listOmissions({ scenario, samples: rewritten }).map(({ kind }) => kind)
+}
 
+test.each([
+  ['candidacy victory commit crash restart catchUp', 5, [CRASH, SEND, RESTART_S3]],
+  ['stepDown erasure loss', 5, [SPLIT, SEND_TO_S3, HEAL, SEND]],
+  ['duplicate', 3, [CRASH, SPLIT, SEND, RETRY, HEAL, SEND]],
+  ['twoLeaders strayEntry noReply', 5, [SPLIT, SEND_TO_S3]],
+  ['missingEntries uncommittedEntry noMajority repeatedElections', 3, [CRASH, SEND, SPLIT, SEND]],
+])('the captions tell: %s', async (kinds, servers, buttons) => {
+  const viewing = await watch(buttons, servers)
+  expect(listOmissions(viewing).map(formatOmission)).toEqual([])
+  expect(
+    listOmittedKinds(viewing, () => []),
+    'without captions',
+  ).toEqual(expect.arrayContaining(kinds.split(' ')))
+})
+
+describe('the oracle', { tags: 'slow' }, () => {
   test('notices a caption that is removed, too brief, too late or about another server', async () => {
     const viewing = await watch([CRASH])
     const crash = { kind: 'crash', server: 'S3' } as const
@@ -99,17 +118,6 @@ describe('the oracle', () => {
       claims.filter(({ id }) => id !== 'bringBackToCatchUp')
     expect(listOmittedKinds(viewing, withoutRemedy)).toEqual(['suggestRestart'])
     expect(listOmittedKinds(viewing, ({ claims }) => claims)).toEqual([])
-  })
-
-  test.each([
-    ['candidacy victory commit crash restart catchUp', 5, [CRASH, SEND, RESTART_S3]],
-    ['stepDown erasure loss', 5, [SPLIT, SEND_TO_S3, HEAL, SEND]],
-    ['duplicate', 3, [CRASH, SPLIT, SEND, RETRY, HEAL, SEND]],
-    ['twoLeaders strayEntry noReply', 5, [SPLIT, SEND_TO_S3]],
-    ['missingEntries uncommittedEntry noMajority repeatedElections', 3, [CRASH, SEND, SPLIT, SEND]],
-  ])('without captions, reports: %s', { tags: 'slow' }, async (kinds, servers, buttons) => {
-    const omitted = listOmittedKinds(await watch(buttons, servers), () => [])
-    expect(omitted).toEqual(expect.arrayContaining(kinds.split(' ')))
   })
 
   test('finds a split vote, and the candidates that give up after it', () => {

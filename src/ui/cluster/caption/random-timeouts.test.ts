@@ -1,4 +1,3 @@
-// @module-tag slow
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'

@@ -1,5 +1,3 @@
-// @module-tag slow
-
 import { expect, test } from 'vitest'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {

@@ -1,3 +1,5 @@
+// @module-tag long/content
+
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import {
@@ -47,7 +49,7 @@ test('a conflict stays in the picture, above the log that results', () => {
   ])
 })
 
-test('a failed consistency check and a conflict have different reasons (§5.3)', { tags: 'slow' }, () => {
+test('a failed consistency check and a conflict have different reasons (§5.3)', () => {
   const reasons = range(24)
     .flatMap((seed) => generatePracticeQuestion('append', seed).decision ?? [])
     .filter(({ message, server }) => message.term >= server.currentTerm)
@@ -85,10 +87,30 @@ test('an audience gets buttons for the answers that a learner picks in the log',
   expect(list('commit', 1, true).slice(-3)).toEqual([2, 3, 4])
 })
 
+const isTelling = (decision: Decision) =>
+  JSON.stringify(build(decision, false)) !==
+  JSON.stringify(build({ ...decision, answer: 99, after: decision.server, evaluations: [] }, false))
+
+test.for([
+  ['vote', 0, false],
+  ['vote', 2, true],
+  ['append', 1, false],
+  ['append', 4, true],
+  ['commit', 0, false],
+  ['commit', 1, true],
+] as const)(
+  'whether the %s of question %i passes is %s, which an open board hides',
+  ([kind, seed, isPassed]) => {
+    const decision = generatePracticeQuestion(kind, seed).decision ?? expect.unreachable()
+    expect(build(decision, true).verdict?.isPassed).toBe(isPassed)
+    expect(isTelling(decision)).toBe(false)
+  },
+)
+
 test('in random runs, the verdict agrees with the answer, and an open board does not depend on it', {
-  tags: 'sized',
+  tags: 'slow',
 }, () => {
-  const decisions = listRandomDecisions(byTestSize({ quick: 6, full: 100 }))
+  const decisions = listRandomDecisions(byTestSize({ full: 40, long: 300 }))
   const isPassed = ({ kind, answer, server }: Decision) =>
     ({
       vote: answer === VOTE_ANSWERS.grant,
@@ -100,9 +122,6 @@ test('in random runs, the verdict agrees with the answer, and an open board does
   expect(
     decisions.find((decision) => build(decision, true).verdict?.isPassed !== isPassed(decision)),
   ).toBeUndefined()
-  const isTelling = (decision: Decision) =>
-    JSON.stringify(build(decision, false)) !==
-    JSON.stringify(build({ ...decision, answer: 99, after: decision.server, evaluations: [] }, false))
   expect(decisions.find(isTelling)).toBeUndefined()
 })
 

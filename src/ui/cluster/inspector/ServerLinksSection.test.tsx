@@ -1,4 +1,3 @@
-// @module-tag slow
 import { render, screen } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'

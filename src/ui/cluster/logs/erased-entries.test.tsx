@@ -76,7 +76,7 @@ function* findUnreadable(scene: LogsScene): Generator<string> {
   }
 }
 
-const CASES = byTestSize({ quick: [2, 3, 5, 9], long: range(2, 10) }).flatMap((servers) =>
+const CASES = byTestSize({ full: [2, 3, 5, 9], long: range(2, 10) }).flatMap((servers) =>
   (['wholeEvents', 'auto'] as const).map((pacing) => ({ servers, pacing })),
 )
 

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'

@@ -65,7 +65,7 @@ const ANSWER_FILES = await vi.hoisted(async () => {
   return files
 })
 
-const RUNS = byTestSize({ quick: 5, full: 60, long: 2000 })
+const RUNS = byTestSize({ full: 60, long: 2000 })
 const SAMPLES_PER_RUN = 20
 const ORACLE_IDS = [STATUS_ORACLES, CANDIDATE_ORACLES, ENTRY_ORACLES].flatMap(Object.keys)
 
@@ -96,7 +96,7 @@ test('scripted states reach every oracle, and each verdict is true', () => {
   ).toEqual([])
 })
 
-test(`verdicts agree with the oracle in ${RUNS * SAMPLES_PER_RUN} random states`, { tags: 'sized' }, () => {
+test(`verdicts agree with the oracle in ${RUNS * SAMPLES_PER_RUN} random states`, { tags: 'slow' }, () => {
   const checker = new VerdictChecker()
   for (let seed = 1, samples = 0; samples < RUNS * SAMPLES_PER_RUN; seed++) samples += checkRun(seed, checker)
   expect(checker.failures).toEqual([])

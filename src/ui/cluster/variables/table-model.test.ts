@@ -70,7 +70,7 @@ test('in random runs, the table marks exactly what each event changed, however t
 }, () => {
   const seen = new Set<string>()
   const plans = [safeFuzzPlans, bugFuzzPlans].flatMap((all) =>
-    fc.sample(all, { seed: 27, numRuns: byTestSize({ quick: 5, long: 20 }) }),
+    fc.sample(all, { seed: 27, numRuns: byTestSize({ full: 5, long: 20 }) }),
   )
   for (const plan of plans) {
     const { setup } = runFuzzPlan(plan, { mayBreak: true })

@@ -287,6 +287,7 @@ test.for([
   [true, 'goalAttemptFailed'],
 ] as const)(
   'a step’s dead end is announced with its hint until a reset (impossible: %s)',
+  { tags: 'slow' },
   async ([isImpossible, status]) => {
     const question = buildGoal({
       goal: { down: [2, 4] },

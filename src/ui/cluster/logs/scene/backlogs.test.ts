@@ -2,11 +2,17 @@
 
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { Random } from '../../ring/testing/oracle-run.ts'
-import { buildRunScene, libraryRun, type NamedRun, PAGE_LOG_WINDOW, playRun } from '../testing/logs-runs.ts'
+import {
+  buildRunScene,
+  libraryRun,
+  listMoments,
+  type NamedRun,
+  PAGE_LOG_WINDOW,
+} from '../testing/logs-runs.ts'
 
 const SLOW_NETWORK = {
   latencyMin: millis(100),
@@ -32,14 +38,11 @@ function loadedRun(seed: number): NamedRun {
   return { name: `seed ${seed}`, scenario: { ...DEFAULT_SCENARIO, seed, servers, settings } }
 }
 
-const SEEDS = Array.from(
-  { length: byTestSize({ quick: 1, full: 8, long: 40 }) },
-  (_, i) => 100 * FUZZ_SEED + i,
-)
+const SEEDS = Array.from({ length: byTestSize({ full: 8, long: 40 }) }, (_, i) => 100 * FUZZ_SEED + i)
 
 test.for(SEEDS.map(loadedRun))(
   'load alone shows no repair and moves no row: $name',
-  { tags: 'sized' },
+  { tags: 'slow' },
   (run) => {
     const playback = new HeadlessPlayback(run.scenario, { window: PAGE_LOG_WINDOW, pacing: 'wholeEvents' })
     const end = playback.frameAt({ kind: 'time', at: millis(4000) })
@@ -57,13 +60,14 @@ test.for(SEEDS.map(loadedRun))(
   },
 )
 
-test.for(['long-absent', 'long-absent-snapshot'].map(libraryRun))(
+test.for(splitByTestSize(['long-absent-snapshot', 'long-absent'], 2).map(libraryRun))(
   'a server that returns is followed for every batch that it missed: $name',
+  { tags: 'sized' },
   (run) => {
     const unfollowed: number[] = []
     let lastIndex = Infinity
     let batches = 0
-    for (const moment of playRun(run, 200)) {
+    for (const moment of listMoments(run)) {
       const { followed, rows } = buildRunScene(run, moment)
       const server = rows.at(-1)?.server
       if (server !== undefined && server.lastIndex > lastIndex + 1) {

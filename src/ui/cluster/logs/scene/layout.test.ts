@@ -1,82 +1,24 @@
-// @module-tag long/logs
-
-import { afterEach, describe, expect, test } from 'vitest'
-import { messages } from '#content/locales/zh-CN.po'
+import { describe, expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
-import { activateCatalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
+import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
 import { initialDiskState } from '#core/simulation/model/script-builders.ts'
 import type { Pacing } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { NO_SUBJECT } from '../../scene/subject.ts'
 import {
-  ALL_LIBRARY_IDS,
   buildRunScene,
+  growingRun,
   libraryRun,
   PAGE_LOG_WINDOW,
+  PANES,
   playRun,
-  randomRun,
 } from '../testing/logs-runs.ts'
-import {
-  findClipped,
-  findDroppedValues,
-  findOverlaps,
-  findProblemsAtRest,
-} from '../testing/scene-problems.ts'
 import { buildLogsScene, createLogsSceneBuilder, type LogsScene, listShapeGroups } from './logs-scene.ts'
-import { estimateLogLength, type LogsSceneOptions } from './options.ts'
+import type { LogsSceneOptions } from './options.ts'
 
-const PANES = {
-  laptop: { width: 745, height: 420 },
-  phone: { width: 390, height: 230 },
-  zoomed: { width: 376, height: 181 },
-  zoomedWide: { width: 528, height: 327 },
-  debugger: { width: 480, height: 260, hasIndexMarkers: true },
-  timeline: { width: 551, height: 113, hasIndexMarkers: true },
-  presentation: { width: 590, height: 520, minFontSize: 20 },
-}
-const LIBRARY_RUNS = byTestSize({
-  quick: ['figure-7', 'minority-leader', 'long-absent-snapshot'],
-  full: ALL_LIBRARY_IDS,
-}).map(libraryRun)
-const RANDOM_RUNS = Array.from({ length: byTestSize({ quick: 1, full: 12, long: 60 }) }, (_, i) =>
-  randomRun(2000 * FUZZ_SEED + i, 3 + 2 * (i % 4)),
-)
-
-const PACINGS = byTestSize<readonly Pacing[]>({ quick: ['auto'], full: ['auto', 'wholeEvents'] })
+const PACINGS: readonly Pacing[] = ['auto', 'wholeEvents']
 const withEachPacing = <Case>(cases: readonly Case[]) =>
   PACINGS.flatMap((pacing) => cases.map((one) => ({ ...one, pacing })))
-
-afterEach(() => activateCatalog(SOURCE_CATALOG))
-
-describe('nothing is clipped, and what stands still does not overlap', () => {
-  test.for(withEachPacing([...LIBRARY_RUNS, ...RANDOM_RUNS]))('$name, $pacing', { tags: 'sized' }, (run) => {
-    const problems = new Set<string>()
-    let count = 0
-    for (const moment of playRun(run, byTestSize({ quick: 3700, full: 1900, long: 700 }), run.pacing)) {
-      activateCatalog(count++ % 2 === 0 ? SOURCE_CATALOG : { locale: 'zh-CN', messages })
-      for (const [pane, options] of Object.entries(PANES)) {
-        const scene = buildRunScene(run, moment, options)
-        const found = [
-          ...findClipped(scene),
-          ...findDroppedValues(scene),
-          ...findProblemsAtRest(
-            buildRunScene(run, moment, {
-              ...options,
-              plannedLength: estimateLogLength(run.scenario),
-              isAtRest: true,
-            }),
-            NO_SUBJECT,
-          ).map((problem) => `at rest, ${problem}`),
-          ...(moment.transition === 1 ? findOverlaps(scene) : []),
-        ]
-        for (const problem of found) problems.add(`${pane}, event ${moment.frame.eventCount}: ${problem}`)
-      }
-    }
-    expect([...problems].slice(0, 5)).toEqual([])
-  })
-})
 
 describe('between two frames, no entry jumps or vanishes', () => {
   /** In CSS pixels at 40 frames per second. It is less than a column, but allows for a quick scroll. */
@@ -147,8 +89,9 @@ function locateEntries({ rows, erasures, stageMarks }: LogsScene) {
   return new Map(all.map((one) => [`S${one.server}[${one.index}] of term ${one.term}`, one]))
 }
 
-test.for(['figure-7', 'figure-8', 'minority-leader'].map(libraryRun))(
+test.for(splitByTestSize(['figure-7', 'figure-8', 'minority-leader'], 3).map(libraryRun))(
   'scrubbing back through $name equals playing it',
+  { tags: 'sized' },
   (run) => {
     const stepMs = 1730
     const played = [...mapLazily(playRun(run, stepMs), (moment) => describeScene(buildRunScene(run, moment)))]
@@ -166,20 +109,19 @@ function* mapLazily<T, U>(items: Iterable<T>, convert: (item: T) => U): Generato
 const describeScene = (scene: LogsScene) => JSON.stringify([scene.rows, listShapeGroups(scene)])
 
 test.for(
-  splitByTestSize(
-    [
-      { name: 'minority-leader', minReused: 0.5 },
-      { name: 'long-absent-snapshot', minReused: 0.5 },
+  byTestSize({
+    quick: [{ run: growingRun(1, 3), minReused: 0.3 }],
+    full: [
+      { run: libraryRun('minority-leader'), minReused: 0.5 },
+      { run: libraryRun('long-absent-snapshot'), minReused: 0.5 },
       // Here, some repair is moving most of the time.
-      { name: 'figure-7', minReused: 0.3 },
+      { run: libraryRun('figure-7'), minReused: 0.3 },
     ],
-    3,
-  ),
+  }),
 )(
-  'a scene of $name is reused for $minReused of the frames, and only if a new one would equal it',
+  'a scene of $run.name is reused for $minReused of the frames, and only if a new one would equal it',
   { tags: 'sized' },
-  ({ name, minReused }) => {
-    const run = libraryRun(name)
+  ({ run, minReused }) => {
     const buildMemoized = createLogsSceneBuilder()
     const scenes: LogsScene[] = []
     for (const moment of playRun(run, 70)) {

@@ -1,74 +1,122 @@
 // @module-tag long/logs
 
-import { describe, expect, test } from 'vitest'
+import { range } from 'd3-array'
+import { afterEach, describe, expect, test } from 'vitest'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
+import { messages } from '#content/locales/zh-CN.po'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
-import { BUG_IDS, formatBugName } from '#core/bugs/bugs.ts'
+import { activateCatalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { REPLICATION_BUG_TEXT } from '#core/scenario/bugs/replication.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { entriesOf } from '../../ring/testing/oracle-run.ts'
+import { NO_SUBJECT } from '../../scene/subject.ts'
 import { LogOracle } from '../testing/log-oracle.ts'
 import {
   ALL_LIBRARY_IDS,
   buildRunScene,
   editedRun,
   libraryRun,
+  type NamedRun,
+  PANES,
   playRun,
   randomRun,
   TYPICAL_LIBRARY_IDS,
 } from '../testing/logs-runs.ts'
+import {
+  findClipped,
+  findDroppedValues,
+  findOverlaps,
+  findProblemsAtRest,
+} from '../testing/scene-problems.ts'
 import type { LogsScene } from './logs-scene.ts'
+import { estimateLogLength } from './options.ts'
 import { type EntryShape, formatEntryLabel, type Shape } from './shapes.ts'
 import { layOutSnapshotFace } from './snapshot-face.ts'
 
-const SEEDS = Array.from(
-  { length: byTestSize({ quick: 1, full: 30, long: 150 }) },
-  (_, i) => 1000 * FUZZ_SEED + i,
-)
-const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ quick: 1, full: 15, long: 60 }))
-const LIBRARY_IDS = byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS })
-const DEMONSTRATION_IDS = byTestSize({
-  quick: ['append-duplicates', 'commit-past-last-new-entry', 'count-minority', 'match-own-last-index'],
-  full: BUG_IDS.filter((id) => id in REPLICATION_BUG_TEXT).map(formatBugName),
-})
-const BROKEN_RUNS = DEMONSTRATION_RUNS.filter(({ id }) => DEMONSTRATION_IDS.includes(id)).map(
-  ({ id, scenario }) => ({ name: id, scenario }),
-)
+const SEEDS = range(byTestSize({ full: 30, long: 150 })).map((i) => 1000 * FUZZ_SEED + i)
+const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ full: 15, long: 60 }))
+const CLUSTERS = range(byTestSize({ full: 4, long: 60 })).map((i) => ({
+  seed: 2000 * FUZZ_SEED + i,
+  servers: 3 + 2 * (i % 4),
+}))
+const BROKEN_RUNS = DEMONSTRATION_RUNS.filter(({ key }) => key in REPLICATION_BUG_TEXT)
+const STEP_MS = byTestSize({ full: 475, long: 175 })
+/** The layout is checked in every pane, which takes much longer, and so only once in this many steps. */
+const STEPS_PER_LAYOUT = byTestSize({ quick: 24, full: 4 })
 
 const entryShapes = (shapes: readonly Shape[], look: EntryShape['look']) =>
   shapes.filter((shape): shape is EntryShape => shape.kind === 'entry' && shape.look === look)
 const isShown = ({ columns }: LogsScene, index: number) => index >= columns.first && index <= columns.last
 const hostOf = ({ world }: LogOracle, id: number) => world.hosts[id - 1] as Host
 
-describe('the picture agrees with the simulation', () => {
-  test.for([
-    ...LIBRARY_IDS.map(libraryRun),
-    ...SEEDS.map((seed) => randomRun(seed)),
-    ...EDIT_SEEDS.map(editedRun),
-    ...BROKEN_RUNS,
-  ])('$name', { tags: 'sized' }, (run) => {
-    const oracle = new LogOracle(run.scenario)
-    let checked = -1
-    for (const moment of playRun(run, byTestSize({ quick: 450, long: 150 }))) {
-      // The states between two events differ only in where things are, so look at each state once.
-      if (moment.frame.eventCount === checked || moment.transition < 1) continue
-      checked = moment.frame.eventCount
-      oracle.advanceTo(checked)
-      const scene = buildRunScene(run, moment)
-      checkRows(scene, oracle)
-      checkSnapshots(scene, oracle)
-      checkTallies(scene, oracle)
-      checkForgottenCommit(scene, oracle)
-      checkRequest(scene, oracle)
-      checkMarks(scene, oracle)
-      checkConsistencyCheck(scene, oracle)
-      checkErasures(scene, oracle, moment)
-    }
-    expect(checked).toBeGreaterThan(0)
-  })
+afterEach(() => activateCatalog(SOURCE_CATALOG))
+
+describe('the picture agrees with the simulation, nothing is clipped, and what stands still does not overlap', () => {
+  test.for(byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS }))(
+    'in %s',
+    { tags: 'sized' },
+    (id) => checkWithEachPacing(libraryRun(id)),
+  )
+  test.for(CLUSTERS)('with seed $seed and $servers servers', { tags: 'slow' }, ({ seed, servers }) =>
+    checkWithEachPacing(randomRun(seed, servers)),
+  )
+
+  function checkWithEachPacing(run: NamedRun): void {
+    checkRun(run, (moment, step) => {
+      if (step % STEPS_PER_LAYOUT === 0) checkLayout(run, moment, step / STEPS_PER_LAYOUT)
+    })
+    // Auto speed stops inside events, where the oracle has no state to compare.
+    let count = 0
+    for (const moment of playRun(run, STEP_MS * STEPS_PER_LAYOUT, 'auto')) checkLayout(run, moment, count++)
+  }
 })
+
+describe('the picture agrees with the simulation', { tags: 'slow' }, () => {
+  test.for(SEEDS)('with seed %i', (seed) => checkRun(randomRun(seed)))
+  test.for(EDIT_SEEDS)('after edits with seed %i', (seed) => checkRun(editedRun(seed)))
+  test.for(BROKEN_RUNS)('with the bug $id', ({ id, scenario }) => checkRun({ name: id, scenario }))
+})
+
+/** Plays a run and compares its pictures with the simulation. `onStep` can check more in the same pass. */
+function checkRun(run: NamedRun, onStep?: (moment: PlaybackMoment, step: number) => void): void {
+  const oracle = new LogOracle(run.scenario)
+  let checked = -1
+  let step = 0
+  for (const moment of playRun(run, STEP_MS)) {
+    onStep?.(moment, step++)
+    // The states between two events differ only in where things are, so look at each state once.
+    if (moment.frame.eventCount === checked || moment.transition < 1) continue
+    checked = moment.frame.eventCount
+    oracle.advanceTo(checked)
+    const scene = buildRunScene(run, moment)
+    checkRows(scene, oracle)
+    checkSnapshots(scene, oracle)
+    checkTallies(scene, oracle)
+    checkForgottenCommit(scene, oracle)
+    checkRequest(scene, oracle)
+    checkMarks(scene, oracle)
+    checkConsistencyCheck(scene, oracle)
+    checkErasures(scene, oracle, moment)
+  }
+  expect(checked).toBeGreaterThan(0)
+}
+
+/** Checks a moment in every pane: in English if `count` is even, and otherwise in Chinese. */
+function checkLayout(run: NamedRun, moment: PlaybackMoment, count: number): void {
+  if (count % 2 === 1) activateCatalog({ locale: 'zh-CN', messages })
+  const atRest = { plannedLength: estimateLogLength(run.scenario), isAtRest: true }
+  for (const [pane, options] of Object.entries(PANES)) {
+    const where = `${pane}, event ${moment.frame.eventCount}`
+    const scene = buildRunScene(run, moment, options)
+    const overlaps = moment.transition === 1 ? findOverlaps(scene) : []
+    expect([...findClipped(scene), ...findDroppedValues(scene), ...overlaps], where).toEqual([])
+    const resting = buildRunScene(run, moment, { ...options, ...atRest })
+    expect(findProblemsAtRest(resting, NO_SUBJECT), `${where}, at rest`).toEqual([])
+  }
+  activateCatalog(SOURCE_CATALOG)
+}
 
 function checkRows(scene: LogsScene, oracle: LogOracle): void {
   const drawn = scene.rows.map(({ isLeader, cells, snapshot, machine }) => ({

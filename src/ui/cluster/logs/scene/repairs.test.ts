@@ -7,7 +7,7 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import { boxesOverlap } from '../../scene/geometry.ts'
-import { buildRunScene, libraryRun, playRun, WATCH_STEP_MS, watchScenes } from '../testing/logs-runs.ts'
+import { buildRunScene, libraryRun, playRun, watchScenes } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'
 
 const readCheck = ({ check }: LogsScene) =>
@@ -41,7 +41,7 @@ test.for([
   { width: 390, height: 230 },
   { width: 480, height: 260 },
   { width: 590, height: 520, minFontSize: 20 },
-])('all of Figure 7 fits into $width × $height', (size) => {
+])('all of Figure 7 fits into $width × $height', { tags: 'slow' }, (size) => {
   expect(
     watchScenes(libraryRun('figure-7'), ({ columns }) => columns.first === 1 && columns.last >= 12, size),
   ).toEqual([true])
@@ -68,7 +68,7 @@ test('Figure 8 says when a commit takes an earlier entry with it', () => {
 test('a commit that only the crashed leader knew of is explained, unless a trace lacks the commitIndex', () => {
   const run = libraryRun('old-tail')
   const indexes = new Set<number>()
-  for (const moment of playRun(run, 5 * WATCH_STEP_MS)) {
+  for (const moment of playRun(run, 1000)) {
     const { forgottenCommit } = buildRunScene(run, moment)
     if (forgottenCommit === null) continue
     indexes.add(forgottenCommit.index)

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type HighlightTarget, highlightEntry, highlightServers } from '#core/scenario/step.ts'
 import { getStepSubject } from '../../scene/subject.ts'
-import { buildRunScene, libraryRun, playRun, watchScenes } from '../testing/logs-runs.ts'
+import { buildRunScene, libraryRun, listMoments, watchScenes } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'
 
 const about = (targets: readonly HighlightTarget[]) => ({
@@ -36,7 +36,7 @@ test('a step about an entry counts only its copies, and keeps the count that com
 
 test('a refusal stays in a step about its follower, however long the leader takes to try again', () => {
   const run = libraryRun('figure-7')
-  for (const moment of playRun(run, 200)) {
+  for (const moment of listMoments(run)) {
     if (buildRunScene(run, moment).check?.matches !== false) continue
     const later = {
       ...moment,

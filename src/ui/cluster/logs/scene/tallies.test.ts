@@ -3,7 +3,7 @@ import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { buildRunScene, libraryRun, playRun, watchScenes } from '../testing/logs-runs.ts'
+import { buildRunScene, libraryRun, listMoments, playRun, watchScenes } from '../testing/logs-runs.ts'
 import { buildLogsScene, listShapeGroups } from './logs-scene.ts'
 
 test('a joint configuration names the servers of each of its two majorities (§6)', () => {
@@ -58,7 +58,7 @@ test.for([
 test('side by side on a phone, each tally follows the name of its entry', () => {
   const run = libraryRun('minority-leader')
   const labels = new Set<string>()
-  for (const moment of playRun(run, 200)) {
+  for (const moment of listMoments(run)) {
     const { tallies } = buildRunScene(run, moment, { width: 390, height: 230 })
     if (tallies.length < 2) continue
     for (const { shapes } of tallies) {
@@ -127,7 +127,7 @@ test.for([false, true])(
 test('a deposed leader’s tally says so once another entry is committed at its index', () => {
   const run = libraryRun('minority-leader')
   let tooLate = 0
-  for (const moment of playRun(run, 200)) {
+  for (const moment of listMoments(run)) {
     const count = buildRunScene(run, moment, { width: 1400 }).tallies.find(({ leader }) => leader === 1)
     if (count?.status !== 'waiting') continue
     const termAt = ({ entries }: (typeof moment.frame.servers)[number]) =>
@@ -147,7 +147,7 @@ test('a deposed leader’s tally says so once another entry is committed at its 
 test('no tally says how many copies an entry from an earlier term needs (§5.4.2)', () => {
   const run = libraryRun('figure-8-overwritten')
   const statuses = new Set<string>()
-  for (const moment of playRun(run, 200))
+  for (const moment of listMoments(run))
     for (const { leader, tallies, status } of buildRunScene(run, moment).tallies)
       if (tallies[0]?.term !== moment.frame.servers[leader - 1]?.currentTerm) statuses.add(status)
   expect([...statuses]).toEqual(['held'])

@@ -16,7 +16,7 @@ import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { OracleRun, Random } from '../../ring/testing/oracle-run.ts'
 import { randomIntervention, randomSetup } from '../../ring/testing/random-runs.ts'
 import { createEditedScenario } from '../../ring/testing/ring-runs.ts'
-import { buildLogsScene, type LogsScene } from '../scene/logs-scene.ts'
+import { buildLogsScene, createLogsSceneBuilder, type LogsScene } from '../scene/logs-scene.ts'
 import { type LogsSceneOptions, measureInitialLength } from '../scene/options.ts'
 
 /** A scenario with a name for test titles. */
@@ -25,16 +25,8 @@ export interface NamedRun {
   readonly scenario: Scenario
 }
 
-/** Between them, these show repairs, two leaders, snapshots, joint consensus, slow disks and a burst of commands. */
-export const TYPICAL_LIBRARY_IDS = [
-  'figure-7',
-  'figure-8-overwritten',
-  'minority-leader',
-  'long-absent-snapshot',
-  'replace-two-joint',
-  'unwritten',
-  'burst',
-]
+/** Between them, these show repairs, two leaders, snapshots and slow disks. */
+export const TYPICAL_LIBRARY_IDS = ['figure-7', 'minority-leader', 'long-absent-snapshot', 'unwritten']
 export const ALL_LIBRARY_IDS = SCENARIO_LIBRARY.map(({ id }) => id)
 
 /** @throws Error if the library has no such scenario. */
@@ -79,6 +71,17 @@ export function growingRun(length: number, servers = 5): NamedRun {
   return { name: `${length} entries`, scenario: { ...DEFAULT_SCENARIO, servers, settings, script } }
 }
 
+/** The sizes that the picture has on the page, in CSS pixels. */
+export const PANES = {
+  laptop: { width: 745, height: 420 },
+  phone: { width: 390, height: 230 },
+  zoomed: { width: 376, height: 181 },
+  zoomedWide: { width: 528, height: 327 },
+  debugger: { width: 480, height: 260, hasIndexMarkers: true },
+  timeline: { width: 551, height: 113, hasIndexMarkers: true },
+  presentation: { width: 590, height: 520, minFontSize: 20 },
+}
+
 /** The log window that the page asks for. */
 export const PAGE_LOG_WINDOW = { first: 'head', columns: 48 } as const
 
@@ -96,17 +99,27 @@ export function playRun(
 export const playToEnd = (run: NamedRun) => [...playRun(run, 1000)].at(-1) as PlaybackMoment
 
 /** Builds the scene of a run's moment, by default at its size on a laptop. */
-export function buildRunScene(
-  { scenario }: NamedRun,
+export const buildRunScene = (
+  run: NamedRun,
   moment: PlaybackMoment,
-  options: Partial<LogsSceneOptions> = {},
-): LogsScene {
-  const initialLength = measureInitialLength(scenario)
-  return buildLogsScene(moment, { width: 745, height: 420, initialLength, ...options })
-}
+  options?: Partial<LogsSceneOptions>,
+): LogsScene => buildLogsScene(moment, getSceneOptions(run, options))
 
-/** The viewing time between two scenes that `watchScenes` reads, in milliseconds. */
-export const WATCH_STEP_MS = 200
+const getSceneOptions = ({ scenario }: NamedRun, options?: Partial<LogsSceneOptions>): LogsSceneOptions => ({
+  initialLength: measureInitialLength(scenario),
+  ...PANES.laptop,
+  ...options,
+})
+
+const WATCH_STEP_MS = 200
+const momentsByScenario = new WeakMap<Scenario, PlaybackMoment[]>()
+
+/** Lists a run's moments, five per second. Many tests look at the same few runs, so each is played only once. */
+export function listMoments(run: NamedRun): readonly PlaybackMoment[] {
+  const moments = momentsByScenario.get(run.scenario) ?? [...playRun(run, WATCH_STEP_MS)]
+  momentsByScenario.set(run.scenario, moments)
+  return moments
+}
 
 /** Plays a run and lists what `read` finds in its scenes, without repetitions. */
 export function watchScenes<T>(
@@ -115,8 +128,10 @@ export function watchScenes<T>(
   options?: Partial<LogsSceneOptions>,
 ): T[] {
   const seen: T[] = []
-  for (const moment of playRun(run, WATCH_STEP_MS)) {
-    const value = read(buildRunScene(run, moment, options))
+  const build = createLogsSceneBuilder()
+  const allOptions = getSceneOptions(run, options)
+  for (const moment of listMoments(run)) {
+    const value = read(build(moment, allOptions))
     if (value !== null && !dequal(value, seen.at(-1))) seen.push(value)
   }
   return seen

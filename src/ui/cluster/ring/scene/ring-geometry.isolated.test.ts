@@ -1,11 +1,12 @@
 // @module-tag long/verdicts
 
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { millis, serverId } from '#core/base/ids.ts'
-import { byTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { cutLink, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import {
   type Box,
@@ -26,6 +27,7 @@ import { areServersMoving, type RingScene } from './shapes.ts'
 
 const inChinese = await importInChinese(() => import('./ring-scene.ts'))
 
+const SERVER_COUNTS = splitByTestSize([5, 3, 9], 3)
 const LAPTOP = { width: 620, height: 480 }
 const PANES = {
   laptop: LAPTOP,
@@ -86,63 +88,67 @@ function findDefects(scene: RingScene): string[] {
   ]
 }
 
-describe.for(['en', 'zh-CN'])('in %s', (locale) => {
-  test.for(byTestSize({ quick: [5], full: [3, 5, 9] }))(
-    'no label of %i servers overlaps or is cut off',
-    { tags: 'sized' },
-    (servers) => {
-      const build = locale === 'en' ? buildRingScene : inChinese.buildRingScene
-      const runs = byTestSize({ quick: 1, full: 2, long: 40 })
-      for (let seed = servers; seed < servers + runs; seed++)
-        for (const moment of playMoments(createRandomScenario(seed, servers), {
-          stepMs: byTestSize({ quick: 2330, full: 930, long: 430 }),
-          until: millis(byTestSize({ quick: 600, full: 900 })),
-        }))
-          for (const [name, pane] of Object.entries(PANES))
-            expect(findDefects(build(moment, pane)), `${name}, seed ${seed}, ${moment.now} µs`).toEqual([])
-    },
-  )
+function expectNoDefects(moments: Iterable<PlaybackMoment>, run: string): void {
+  for (const moment of moments)
+    for (const [name, pane] of Object.entries(PANES))
+      for (const build of [buildRingScene, inChinese.buildRingScene])
+        expect(findDefects(build(moment, pane)), `${name}, ${run}, ${moment.now} µs`).toEqual([])
+}
+
+test('no label of a partition with two leaders overlaps or is cut off, in either language', () => {
+  const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 13_000, until: millis(900) })
+  expectNoDefects(moments, 'minority-leader')
 })
 
-test.for([3, 5, 9])('the latencies of %i servers stand on their links and overlap nothing', (servers) => {
-  const ids = Array.from({ length: servers }, (_, i) => serverId(i + 1))
-  const latencyOf = (from: number, to: number) => (from === 1 && to === 2 ? 7 : 5 * (from + to))
-  const script = ids
-    .flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })))
-    .map(({ from, to }, skip) => {
-      const latency = millis(latencyOf(from, to))
-      const settings = { latencyMin: latency, latencyMax: latency, loss: 0, duplicate: 0, reorder: 0 }
-      return { at: millis(0), skip, act: { kind: 'SetLink', from, to, settings } } as const
-    })
-  const labeled = new Set<string>()
-  for (const moment of playMoments(
-    { ...DEFAULT_SCENARIO, servers, script },
-    { stepMs: 1900, until: millis(400) },
-  ))
-    for (const [name, pane] of Object.entries(PANES)) {
-      const scene = buildRingScene(moment, pane)
-      expect(findDefects(scene), name).toEqual([])
-      if (moment.frame.links.length < script.length) continue
-      for (const { ends, label, box } of scene.linkLabels) {
-        const [a, b] = ends
-        const [from, to] = [getNodePosition(scene.layout, a), getNodePosition(scene.layout, b)]
-        const center = centerOf(box)
-        expect(distanceBetween(from, center) + distanceBetween(center, to)).toBeCloseTo(
-          distanceBetween(from, to),
-        )
-        expect(label.rows.flat().map((part) => part.kind === 'text' && part.text)).toEqual(
-          b === 2 ? ['S1→S2 7 ms', 'S2→S1 15 ms'] : [`${latencyOf(a, b)} ms`],
-        )
-        if (pane === LAPTOP) labeled.add(ends.join())
+test.for([3, 5, 9])('nor does one in random runs of %i servers', { tags: 'slow' }, (servers) => {
+  const options = { stepMs: byTestSize({ full: 930, long: 430 }), until: millis(900) }
+  for (let seed = servers; seed < servers + byTestSize({ full: 2, long: 40 }); seed++)
+    expectNoDefects(playMoments(createRandomScenario(seed, servers), options), `seed ${seed}`)
+})
+
+test.for(SERVER_COUNTS)(
+  'the latencies of %i servers stand on their links and overlap nothing',
+  { tags: 'sized' },
+  (servers) => {
+    const ids = Array.from({ length: servers }, (_, i) => serverId(i + 1))
+    const latencyOf = (from: number, to: number) => (from === 1 && to === 2 ? 7 : 5 * (from + to))
+    const script = ids
+      .flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })))
+      .map(({ from, to }, skip) => {
+        const latency = millis(latencyOf(from, to))
+        const settings = { latencyMin: latency, latencyMax: latency, loss: 0, duplicate: 0, reorder: 0 }
+        return { at: millis(0), skip, act: { kind: 'SetLink', from, to, settings } } as const
+      })
+    const labeled = new Set<string>()
+    for (const moment of playMoments(
+      { ...DEFAULT_SCENARIO, servers, script },
+      { stepMs: 1900, until: millis(400) },
+    ))
+      for (const [name, pane] of Object.entries(PANES)) {
+        const scene = buildRingScene(moment, pane)
+        expect(findDefects(scene), name).toEqual([])
+        if (moment.frame.links.length < script.length) continue
+        for (const { ends, label, box } of scene.linkLabels) {
+          const [a, b] = ends
+          const [from, to] = [getNodePosition(scene.layout, a), getNodePosition(scene.layout, b)]
+          const center = centerOf(box)
+          expect(distanceBetween(from, center) + distanceBetween(center, to)).toBeCloseTo(
+            distanceBetween(from, to),
+          )
+          expect(label.rows.flat().map((part) => part.kind === 'text' && part.text)).toEqual(
+            b === 2 ? ['S1→S2 7 ms', 'S2→S1 15 ms'] : [`${latencyOf(a, b)} ms`],
+          )
+          if (pane === LAPTOP) labeled.add(ends.join())
+        }
       }
-    }
-  // The short links between neighbors on a ring of nine have little room.
-  expect(labeled.size).toBeGreaterThanOrEqual(servers === 9 ? 27 : script.length / 2)
-})
+    // The short links between neighbors on a ring of nine have little room.
+    expect(labeled.size).toBeGreaterThanOrEqual(servers === 9 ? 27 : script.length / 2)
+  },
+)
 
-test('scrubbing to a position gives the same scene as playing to it', { tags: 'sized' }, () => {
+test('scrubbing to a position gives the same scene as playing to it', { tags: 'slow' }, () => {
   const scenario = createRandomScenario(2, 5)
-  const stepMs = byTestSize({ quick: 3970, full: 770 })
+  const stepMs = 770
   const played = Array.from(playMoments(scenario, { stepMs, until: millis(800) }), (moment) =>
     buildRingScene(moment, LAPTOP),
   )
@@ -152,8 +158,9 @@ test('scrubbing to a position gives the same scene as playing to it', { tags: 's
     expect(buildRingScene(scrubbed.momentAt(i * stepMs), LAPTOP)).toEqual(scene)
 })
 
-test.for([3, 5, 9])(
+test.for(SERVER_COUNTS)(
   'the tally of each of %i servers lies across none of its links and under no chip',
+  { tags: 'sized' },
   (servers) => {
     for (const id of Array.from({ length: servers }, (_, i) => serverId(i + 1))) {
       const script = [{ at: millis(1), skip: 0, act: { kind: 'TimeOut', server: id } }] as const
@@ -187,7 +194,7 @@ test('nothing that happens in a run moves a server, except a partition', () => {
   expect(Array.from(layouts, ({ sides }) => sides.length)).toEqual([0, 2])
 })
 
-test('a message changes its label only a few times on its way', () => {
+test('a message changes its label only a few times on its way', { tags: 'slow' }, () => {
   const widths = new Map<number, number[]>()
   for (const moment of playMoments(getLibraryScenario('split-vote'), { stepMs: 33, until: millis(500) }))
     for (const { flight, box } of buildRingScene(moment, LAPTOP).messages) {
@@ -212,7 +219,7 @@ test('a click on a label picks its message, or a mark that is drawn over it', ()
   expect(new Set(clicks)).toEqual(new Set([true]))
 })
 
-test('under heavy load, messages are dots', () => {
+test('under heavy load, messages are dots', { tags: 'slow' }, () => {
   const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 1000, pipeline: 16 }
   const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 9, settings })
   playback.frameAt({ kind: 'time', at: millis(700) })
@@ -253,9 +260,12 @@ test('of two messages that cover each other, one is a shape and fades, unless a 
   expect(Math.max(...prominences)).toBeLessThan(0.25)
 })
 
-test('the label of another message does not hide a vote', () => {
+test('the label of another message does not hide a vote', { tags: 'sized' }, () => {
   const prominences: number[] = []
-  for (const moment of playMoments(getLibraryScenario('split-vote'), { stepMs: 100, until: millis(500) }))
+  for (const moment of playMoments(getLibraryScenario('split-vote'), {
+    stepMs: 100,
+    until: millis(byTestSize({ quick: 200, full: 500 })),
+  }))
     for (const pane of [LAPTOP, PANES.phone]) {
       const { messages } = buildRingScene(moment, pane)
       const front = listFrontMessages(messages)
@@ -293,16 +303,20 @@ test('a new server appears only once the others have made room', () => {
   expect(appearing).toBeGreaterThan(0)
 })
 
-test.for([3, 5, 9])('below two chips, each of %i candidates still has a tally', (servers) => {
-  for (const id of Array.from({ length: servers }, (_, i) => serverId(i + 1))) {
-    const script = [{ at: millis(1), skip: 0, act: { kind: 'TimeOut', server: id } }] as const
-    const [moment = expect.unreachable()] = stepThrough({ ...DEFAULT_SCENARIO, servers, script }, 1)
-    for (const [name, pane] of Object.entries(PANES))
-      expect
-        .soft(findDefects(buildRingScene(moment, { ...pane, chips: measureChips(2, pane) })), name)
-        .toEqual([])
-  }
-})
+test.for(SERVER_COUNTS)(
+  'below two chips, each of %i candidates still has a tally',
+  { tags: 'sized' },
+  (servers) => {
+    for (const id of Array.from({ length: servers }, (_, i) => serverId(i + 1))) {
+      const script = [{ at: millis(1), skip: 0, act: { kind: 'TimeOut', server: id } }] as const
+      const [moment = expect.unreachable()] = stepThrough({ ...DEFAULT_SCENARIO, servers, script }, 1)
+      for (const [name, pane] of Object.entries(PANES))
+        expect
+          .soft(findDefects(buildRingScene(moment, { ...pane, chips: measureChips(2, pane) })), name)
+          .toEqual([])
+    }
+  },
+)
 
 test.for([1, 2, 3, 4, 5, 6, 7, 8, 9])('the chips cover none of %i servers or their crowns', (count) => {
   for (const [name, pane] of Object.entries({ ...PANES, 'lesson on a phone': { width: 360, height: 200 } })) {
@@ -321,7 +335,7 @@ test('chips that cover nothing do not move the servers', () => {
   expect(computeRingLayout(5, { ...pane, chips: measureChips(2, pane) })).toEqual(computeRingLayout(5, pane))
 })
 
-test('no label lies under the chips', () => {
+test('no label lies under the chips', { tags: 'slow' }, () => {
   const chips = measureChips(2, LAPTOP)
   const moments = Array.from(stepThrough(getLibraryScenario('replace-two-joint'), 250))
   const listCovered = (options: RingOptions) =>

@@ -316,20 +316,16 @@ const OTHER_SCENARIOS = SCENARIO_LIBRARY.map(({ id }) => id).filter((id) =>
   VARIED_SCENARIOS.every((varied) => varied.id !== id),
 )
 
-test.for(byTestSize({ quick: ['slow-disks'], full: OTHER_SCENARIOS }))(
-  'they agree in %s',
-  { tags: 'sized' },
-  (id) => {
-    expect.hasAssertions()
-    check(getLibraryScenario(id), new Set())
-  },
-)
+test.for(OTHER_SCENARIOS)('they agree in %s', { tags: 'slow' }, (id) => {
+  expect.hasAssertions()
+  check(getLibraryScenario(id), new Set())
+})
 
 const ELECTION_RUNS = DEMONSTRATION_RUNS.filter(({ key }) => key in ELECTION_BUG_TEXT)
 
-test.for(ELECTION_RUNS)('they agree in the demonstration of $id', { tags: 'sized' }, ({ scenario }) => {
+test.for(ELECTION_RUNS)('they agree in the demonstration of $id', { tags: 'slow' }, ({ scenario }) => {
   expect.hasAssertions()
-  check(scenario, new Set(), 24)
+  check(scenario, new Set())
 })
 
 test.for([
@@ -364,19 +360,18 @@ test('a leader that is cut off is seen asking each follower once to confirm a re
   expect([...receivers.values()].sort()).toEqual([2, 3, 4, 5])
 })
 
-test('in random runs, they agree too', { tags: 'sized' }, () => {
+test('in random runs, they agree too', { tags: 'slow' }, () => {
   const seen = new Set<string>()
   const upTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1)
-  for (const seed of byTestSize({ quick: [4, 7], full: upTo(16), long: upTo(400) }))
-    check(createRandomScenario(seed), seen)
+  for (const seed of byTestSize({ full: upTo(16), long: upTo(400) })) check(createRandomScenario(seed), seen)
   expect([...seen]).toEqual(
     expect.arrayContaining(['as up-to-date', 'has a leader', 'entries', 'joint tally']),
   )
 })
 
-const EDIT_SEEDS = Array.from({ length: byTestSize({ quick: 2, full: 15, long: 400 }) }, (_, i) => i + 1)
+const EDIT_SEEDS = Array.from({ length: byTestSize({ full: 15, long: 400 }) }, (_, i) => i + 1)
 
-test.for(EDIT_SEEDS)('after random edits with seed %i, they agree too', { tags: 'sized' }, (seed) => {
+test.for(EDIT_SEEDS)('after random edits with seed %i, they agree too', { tags: 'slow' }, (seed) => {
   expect.hasAssertions()
   check(createEditedScenario(seed), new Set())
 })

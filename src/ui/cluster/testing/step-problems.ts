@@ -1,18 +1,14 @@
-// Goes through every step of every built-in lesson and scenario, and checks the picture that it rests on.
-
-import { describe, expect, test } from 'vitest'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
-import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { CLOSE_UP_IDS } from '#core/scenario/step.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
-import { buildLogsScene } from './logs/scene/logs-scene.ts'
-import { estimateLogLength, measureInitialLength } from './logs/scene/options.ts'
-import { findEmptyBands, findProblemsAtRest } from './logs/testing/scene-problems.ts'
-import { listCards } from './ring/scene/decision-cards.ts'
-import { buildRingScene, type RingOptions } from './ring/scene/ring-scene.ts'
-import type { RingScene } from './ring/scene/shapes.ts'
-import { type Box, boxesOverlap } from './scene/geometry.ts'
-import { BUILT_IN_LESSONS, listRestingPictures, type RestingPicture } from './testing/resting-pictures.ts'
+import { buildLogsScene } from '../logs/scene/logs-scene.ts'
+import { estimateLogLength, measureInitialLength } from '../logs/scene/options.ts'
+import { findEmptyBands, findProblemsAtRest } from '../logs/testing/scene-problems.ts'
+import { listCards } from '../ring/scene/decision-cards.ts'
+import { buildRingScene, type RingOptions } from '../ring/scene/ring-scene.ts'
+import type { RingScene } from '../ring/scene/shapes.ts'
+import { type Box, boxesOverlap } from '../scene/geometry.ts'
+import type { RestingPicture } from './resting-pictures.ts'
 
 type Pane = Pick<RingOptions, 'width' | 'height' | 'minFontSize'>
 
@@ -42,17 +38,14 @@ const SIDEWAYS_PHONE = {
   logs: { width: 282, height: 342 },
 }
 
-describe.for(splitByTestSize(BUILT_IN_LESSONS, 5))('$id', ({ id, steps }) => {
-  const screens = id === 'raft-in-ten-minutes' ? { ...SCREENS, 'sideways phone': SIDEWAYS_PHONE } : SCREENS
-  test('every step rests on a finished picture of its subject', { tags: 'sized' }, () => {
-    const problems = listRestingPictures(steps).flatMap((picture) =>
-      Object.entries(screens).flatMap(([screen, panes]) =>
-        findProblems(picture, panes).map((problem) => `${picture.name}, on a ${screen}: ${problem}`),
-      ),
-    )
-    expect(problems).toEqual([])
-  })
-})
+/** Lists what keeps a step of a lesson from resting on a finished picture of its subject, on any screen. */
+export function findStepProblems(picture: RestingPicture, lessonId: string): string[] {
+  const screens =
+    lessonId === 'raft-in-ten-minutes' ? { ...SCREENS, 'sideways phone': SIDEWAYS_PHONE } : SCREENS
+  return Object.entries(screens).flatMap(([screen, panes]) =>
+    findProblems(picture, panes).map((problem) => `${picture.name}, on a ${screen}: ${problem}`),
+  )
+}
 
 function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]): string[] {
   const { scenario, step, moment, subject } = picture
