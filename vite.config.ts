@@ -91,6 +91,7 @@ export default defineConfig({
     tags: TEST_TAGS,
     // Generous, because speed is measured by the benchmarks.
     testTimeout: testSize === 'long' ? 3_600_000 : 120_000,
+    hookTimeout: 120_000,
     expect: { poll: { timeout: 30_000 } },
     // By default one processor is left idle.
     maxWorkers: '100%',

@@ -1,3 +1,4 @@
+// @module-tag long/content
 // @module-tag slow
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -17,7 +18,7 @@ function runOnFile(text: string) {
 test('the example in the documentation runs and prints one summary per series', () => {
   const docs = readFileSync(new URL('../../docs/experiments.md', import.meta.url), 'utf8')
   const example = JSON.parse(/```json\n(.*?)```/s.exec(docs)?.[1] ?? '')
-  const runs = byTestSize({ quick: 20, full: example.runs })
+  const runs = byTestSize({ full: 20, long: example.runs })
   const { series } = JSON.parse(runOnFile(JSON.stringify({ ...example, runs })).stdout)
   expect(series).toMatchObject(
     ['150-300', '150-175', '7 servers'].map((label) => ({ label, runs, unfinished: 0 })),

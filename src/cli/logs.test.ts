@@ -10,7 +10,7 @@ function logs(...args: string[]) {
   return { status, stdout: stdout.trim(), stderr: stderr.trim() }
 }
 
-test('--json prints the analysis and a link to a run that produces the logs', async () => {
+test('--json prints the analysis and a link to a run that produces the logs', { tags: 'slow' }, async () => {
   const { link, ...rest } = JSON.parse(logs('1,1,2', '1,1', '-', '--down', '3', '--json').stdout)
   expect(rest).toEqual({
     readAs: ['S1: 1 1 2', 'S2: 1 1', 'S3: - down'],
@@ -35,7 +35,7 @@ test('--json prints the analysis and a link to a run that produces the logs', as
   expect(world.hosts.map(({ up }) => up)).toEqual([true, true, false])
 })
 
-test('unreachable logs have no link, electable servers or commit statuses', () => {
+test('unreachable logs have no link, electable servers or commit statuses', { tags: 'slow' }, () => {
   const { status, stdout } = logs('1', '2', '3', '--json')
   expect(status).toBe(1)
   expect(JSON.parse(stdout)).toMatchObject({ reachable: false, link: null, electable: [], committed: [] })

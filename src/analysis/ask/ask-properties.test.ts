@@ -52,12 +52,12 @@ interface Moment {
   readonly isIntact: boolean
 }
 
-const RUNS = byTestSize({ quick: 3, full: 60, long: 900 })
+const RUNS = byTestSize({ full: 60, long: 900 })
 const PLANS = [oneWayCutFuzzPlans, oneWayCutAndBugFuzzPlans, anyBugFuzzPlans, editFuzzPlans, unsafeFuzzPlans]
 
 test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))(
   'every answer is true in the random run with seed %i',
-  { tags: 'sized' },
+  { tags: 'slow' },
   (seed) => {
     for (const moment of listMoments(seed)) {
       checkElections(moment)

@@ -6,6 +6,7 @@ import {
   explainWhetherEntryCanBeLost,
 } from '#content/narration/futures/answers.ts'
 import { logIndex, type Micros, millis, serverId, term } from '#core/base/ids.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
@@ -211,26 +212,25 @@ test('simulates a given server’s election, whether it wins or loses', () => {
   expect(simulateElection(fork, serverId(4)).wins).toBe(false)
 })
 
-test.for(['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-server', 'bug-of-2015-mended'])(
-  'in %s, replaying each future produces the claimed outcome',
-  (id) => {
-    for (const ms of [60, 220, 410]) {
-      const { hosts } = at(id, ms).state
-      const lasts = hosts.flatMap(({ server: { log } }) =>
-        log.buffer.slice(0, log.length - log.base).slice(-1),
-      )
-      for (const name of lasts) {
-        const fork = at(id, ms)
-        const lost = analyzeEntryLoss(fork, name).lossExample
-        if (lost !== null)
-          expect(getEntryCommitOutcome(replayFuture(fork, lost.future), name)).toBe('replaced')
-        const committed = analyzeEntryCommit(fork, name).recoveryPlan
-        if (committed !== null)
-          expect(getEntryCommitOutcome(replayFuture(fork, committed.future), name)).toBe('committed')
-      }
+test.for(
+  splitByTestSize(
+    ['minority-leader', 'figure-7', 'figure-8', 'lossy-network', 'new-server', 'bug-of-2015-mended'],
+    3,
+  ),
+)('in %s, replaying each future produces the claimed outcome', { tags: 'sized' }, (id) => {
+  for (const ms of [60, 220, 410]) {
+    const { hosts } = at(id, ms).state
+    const lasts = hosts.flatMap(({ server: { log } }) => log.buffer.slice(0, log.length - log.base).slice(-1))
+    for (const name of lasts) {
+      const fork = at(id, ms)
+      const lost = analyzeEntryLoss(fork, name).lossExample
+      if (lost !== null) expect(getEntryCommitOutcome(replayFuture(fork, lost.future), name)).toBe('replaced')
+      const committed = analyzeEntryCommit(fork, name).recoveryPlan
+      if (committed !== null)
+        expect(getEntryCommitOutcome(replayFuture(fork, committed.future), name)).toBe('committed')
     }
-  },
-)
+  }
+})
 
 describe('with a bug', () => {
   test('a committed entry can be lost to a candidate that wins by the length of its log', () => {

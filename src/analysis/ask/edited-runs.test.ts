@@ -1,3 +1,5 @@
+// @module-tag long/ask
+
 import { expect, it } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
@@ -11,9 +13,9 @@ import { forecastElections } from './elections.ts'
 import { SimulationForkPoint } from './forked-simulation.ts'
 import { analyzeEntryLoss } from './loss.ts'
 
-const SEEDS = Array.from({ length: byTestSize({ quick: 5, full: 50 }) }, (_, i) => i + 1)
+const SEEDS = Array.from({ length: byTestSize({ full: 25, long: 200 }) }, (_, i) => i + 1)
 
-it.for(SEEDS)('every question has an answer after random edits with seed %i', { tags: 'sized' }, (seed) => {
+it.for(SEEDS)('every question has an answer after random edits with seed %i', { tags: 'slow' }, (seed) => {
   const { setup, world: end } = runRandomEdits(seed)
   const history = createSafetyCheckedHistory(setup)
   history.goTo({ kind: 'time', at: end.now })

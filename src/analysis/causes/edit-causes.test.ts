@@ -1,3 +1,5 @@
+// @module-tag long/blame
+
 import { expect, it } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -67,10 +69,10 @@ it.for<[SafetyPropertyId, Act[]]>([
 })
 
 it('every violation of a Figure 3 property or of durability is blamed on an unsafe edit, and Why? leads to one', {
-  tags: 'sized',
+  tags: 'slow',
 }, () => {
   let blamed = 0
-  for (let seed = 1; seed <= byTestSize({ quick: 15, full: 300 }); seed++) {
+  for (let seed = 1; seed <= byTestSize({ full: 150, long: 1000 }); seed++) {
     const { setup, world } = runRandomEdits(seed)
     const { history, facts, notes } = record(setup, world.now)
     for (const violation of listViolations(notes)) {

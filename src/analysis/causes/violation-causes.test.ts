@@ -152,14 +152,13 @@ const UNSAFE_RUNS = [
   })),
 ]
 const ADDED_FAULTS = byTestSize<readonly (keyof Settings)[]>({
-  quick: ['commitOldTerms'],
   full: ['commitOldTerms', 'truncateAlways', 'forgetVote', 'compareLengthOnly', 'replyBeforeFsync'],
   long: [...BUG_IDS, 'replyBeforeFsync'],
 })
 
 test.for(ADDED_FAULTS)(
   '%s is not blamed for a violation that it does not affect',
-  { tags: 'sized' },
+  { tags: 'slow' },
   (key) => {
     const add = (setup: SimulationConfig) => ({ ...setup, settings: { ...setup.settings, [key]: true } })
     for (const { id, scenario, until } of UNSAFE_RUNS) {

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test } from 'vitest'
 import { logIndex, micros, type ServerId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
@@ -9,12 +9,13 @@ import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import { DECISION_KINDS } from '#core/scenario/step.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
+import { generatePracticeQuestion } from '../practice/practice.ts'
 import { APPEND_ANSWERS, acceptAndErase, REPLY_ANSWERS, SNAPSHOT_ANSWERS, VOTE_ANSWERS } from './answers.ts'
 import { type Decision, findBug, isDecidedByBug } from './decision.ts'
 import { findNextDecision } from './next-decision.ts'
 import { listRandomDecisions } from './testing/random-decisions.ts'
 
-const RUNS = byTestSize({ quick: 50, full: 300 })
+const RUNS = byTestSize({ full: 300 })
 
 /** Figures 2 and 13, written without the core. Returns the answer and the name of the case. */
 function answerByPaper({ kind, server, message }: Decision): readonly [answer: number, situation: string] {
@@ -66,10 +67,29 @@ function answerByPaper({ kind, server, message }: Decision): readonly [answer: n
   }
 }
 
-describe('in random runs', () => {
-  const decisions = listRandomDecisions(RUNS)
+test.for([
+  ['vote', 0, 'behind', 'compareLengthOnly'],
+  ['vote', 1, 'voted', 'voteTwice'],
+  ['vote', 2, 'grant', 'compareLengthOnly'],
+  ['append', 0, 'accept'],
+  ['append', 1, 'mismatch'],
+  ['append', 4, 'erase'],
+  ['commit', 0, 'leader waits'],
+  ['commit', 1, 'leader advances'],
+] as const)('the %s of practice question %i has the paper’s answer: %s', ([kind, seed, situation, bug]) => {
+  const decision = generatePracticeQuestion(kind, seed).decision ?? expect.unreachable()
+  expect([decision.answer, situation]).toEqual(answerByPaper(decision))
+  expect([isDecidedByBug(decision), findBug(decision, decision.answer)]).toEqual([false, null])
+  if (bug !== undefined) expect(findBug(decision, 1 - decision.answer)).toBe(bug)
+})
 
-  test('the right answer is the one that the paper gives', { tags: 'sized' }, () => {
+describe('in random runs', () => {
+  let decisions: Decision[]
+  beforeAll(() => {
+    decisions = listRandomDecisions(RUNS)
+  })
+
+  test('the right answer is the one that the paper gives', { tags: 'slow' }, () => {
     expect(decisions.find((decision) => decision.answer !== answerByPaper(decision)[0])).toBeUndefined()
     const listSituations = (kind: string) =>
       [...new Set(decisions.flatMap((one) => (one.kind === kind ? answerByPaper(one)[1] : [])))].sort()
@@ -82,13 +102,13 @@ describe('in random runs', () => {
     ])
   })
 
-  test('no bug is blamed', { tags: 'sized' }, () => {
+  test('no bug is blamed', { tags: 'slow' }, () => {
     expect(decisions.find(isDecidedByBug)).toBeUndefined()
     expect(decisions.find((decision) => findBug(decision, decision.answer) !== null)).toBeUndefined()
   })
 
   test('a vote that is wrongly granted is traced to the rule that forbids it, and a wrong refusal to none', {
-    tags: 'sized',
+    tags: 'slow',
   }, () => {
     const expected: Record<string, unknown[]> = {
       'old term': ['voteInOldTerm', null],
@@ -108,7 +128,7 @@ const withOwnEntries = ({ log, ...server }: Server) => ({
 })
 
 test('a step stops where the server is as the decision found it, and finds the same decision from there', {
-  tags: 'sized',
+  tags: 'slow',
 }, () => {
   let found = 0
   for (const plan of fc.sample(safeFuzzPlans, { seed: 2, numRuns: RUNS / 5 })) {

@@ -19,7 +19,7 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Episode } from './episode.ts'
 import { findEpisodes } from './find-episodes.ts'
 
-const RANDOM_EVENTS = byTestSize({ quick: 3_000, full: 30_000, long: 800_000 })
+const RANDOM_EVENTS = byTestSize({ full: 30_000, long: 800_000 })
 
 /** What the oracle saw. `sentIn` is the event that sent the message that caused it. */
 interface Observations {
@@ -231,13 +231,13 @@ test.for([
   { seed: 372, situation: 'a repair begins with a hurried message' },
   { seed: 521, situation: 'a client gives up an unsent request while an equal one is open' },
   { seed: 611, situation: 'the message that deposes a leader overtakes the first probe' },
-])('episodes agree with the servers when $situation', ({ seed }) => {
+])('episodes agree with the servers when $situation', { tags: 'slow' }, ({ seed }) => {
   const { setup, world } = runFuzzPlan(fc.sample(safeFuzzPlans, { seed, numRuns: 1 })[0] as FuzzPlan)
   checkAgainstOracle(observe(setup, { eventCount: world.eventCount }))
 })
 
 test(`episodes agree with the servers' states in ${RANDOM_EVENTS} events of random runs`, {
-  tags: 'sized',
+  tags: 'slow',
 }, () => {
   const kinds = new Set<Episode['kind']>()
   for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, eventCount = 0; eventCount < RANDOM_EVENTS; seed++) {

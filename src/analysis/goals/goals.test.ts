@@ -216,7 +216,7 @@ describe('the check of a goal', () => {
     expect(check({}, { script: [scriptItemAtMs(305, crashServer(1))] })).toEqual(['scriptInterferes'])
   })
 
-  test('tries an impossible goal at random, and succeeds with a bug', () => {
+  test('tries an impossible goal at random, and succeeds with a bug', { tags: 'slow' }, () => {
     const goal = {
       goal: { violations: { atLeast: ['ElectionSafety'] } },
       allow: ['time-out'],

@@ -11,8 +11,12 @@ import {
 } from './practice.ts'
 
 const SEEDS = Array.from({ length: 300 }, (_, seed) => seed)
-const QUESTIONS = PRACTICE_KINDS.flatMap((kind) => SEEDS.map((seed) => generatePracticeQuestion(kind, seed)))
-const questionsOf = (kind: PracticeKind) => QUESTIONS.filter((question) => question.kind === kind)
+const questionsByKind: Partial<Record<PracticeKind, PracticeQuestion[]>> = {}
+
+function questionsOf(kind: PracticeKind): PracticeQuestion[] {
+  questionsByKind[kind] ??= SEEDS.map((seed) => generatePracticeQuestion(kind, seed))
+  return questionsByKind[kind]
+}
 
 const summarizeQuestions = () =>
   PRACTICE_KINDS.flatMap((kind) =>
@@ -52,7 +56,7 @@ describe.each([
   ['commit', 5 * 2],
   // `noShortcut` always has five servers.
   ['winners', 4 * 2 + 1],
-] as const)('%s questions', (kind, groupCount) => {
+] as const)('%s questions', { tags: 'slow' }, (kind, groupCount) => {
   test('cover every situation with three and with five servers, and rarely repeat', () => {
     const groups = questionsOf(kind).map(({ situation, cluster }) => `${situation} ${cluster.length}`)
     expect(new Set(groups).size).toBe(groupCount)
@@ -66,7 +70,7 @@ describe.each([
   })
 })
 
-describe('a blind strategy does little better than a guess', () => {
+describe('a blind strategy does little better than a guess', { tags: 'slow' }, () => {
   const scoreOf = (kind: PracticeKind, guess: (question: PracticeQuestion) => readonly number[]) =>
     questionsOf(kind).filter((question) => `${guess(question)}` === `${question.solution}`).length /
     SEEDS.length

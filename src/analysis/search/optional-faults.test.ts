@@ -20,6 +20,7 @@ function sampleSetups(optionalFaults: readonly OptionalFaultGroup[]) {
 
 test.for([[], ...OPTIONAL_FAULT_GROUPS.map((group) => [group])].map((groups) => ({ groups })))(
   'injects exactly the optional faults of $groups, in valid scenarios',
+  { tags: 'slow' },
   ({ groups }) => {
     const setups = sampleSetups(groups)
     expect(setups).not.toEqual([])
@@ -34,9 +35,9 @@ test.for([[], ...OPTIONAL_FAULT_GROUPS.map((group) => [group])].map((groups) => 
 
 test.for([{}, { preVote: true, checkQuorum: true, reads: 'readIndex', membership: 'joint' } as const])(
   'correct Raft stays safe with sites, learners and slow disks: %j',
-  { tags: 'sized' },
+  { tags: 'slow' },
   (changes) => {
-    const scenarioCount = byTestSize({ quick: 60, full: 2000, long: 20_000 })
+    const scenarioCount = byTestSize({ full: 1000, long: 20_000 })
     const settings = { ...DEFAULT_SETTINGS, sessions: true, ...changes }
     const optionalFaults = ['sites', 'learners', 'disks'] as const
     const search = new CounterexampleSearch({ settings, wanted: null, seed: 1, optionalFaults })

@@ -51,11 +51,9 @@ test.for(BLOCKING)(
     const options = prepareSearch(name)
     const { found } = new RecoverySearch(options).step(1000)
     if (found === null) throw new Error('nothing is found')
-    const maxRuns = byTestSize({ quick: 3, full: 300, long: 3000 })
+    const maxRuns = byTestSize({ full: 300, long: 3000 })
     const { setup, failure } = finishShrinking(shrinkRecoveryFailureStepwise(found, { ...options, maxRuns }))
-    expect(setup.script.length).toBeLessThanOrEqual(
-      byTestSize({ quick: found.setup.script.length, full: 12 }),
-    )
+    expect(setup.script.length).toBeLessThanOrEqual(12)
     const leavesMinorityDown = failure.leftDown.length > 0
     expect(checkRecovery(setup, { leavesMinorityDown }).kind).toBe('stuck')
     if (leavesMinorityDown) expect(checkRecovery(setup).kind).toBe('recovered')

@@ -180,7 +180,7 @@ describe('checkRecovery', () => {
 })
 
 describe('RecoverySearch', () => {
-  const scenarioCount = byTestSize({ quick: 3, full: 150, long: 1500 })
+  const scenarioCount = byTestSize({ full: 150, long: 1500 })
   test.for<Partial<Settings>>([
     {},
     { noOp: false, backUp: 'one', maxEntries: 1 },
@@ -203,7 +203,7 @@ describe('RecoverySearch', () => {
       latencyMin: micros(500),
       latencyMax: millis(1),
     },
-  ])('raises no false alarm on correct Raft with %j', { tags: 'sized' }, (changes) => {
+  ])('raises no false alarm on correct Raft with %j', { tags: 'slow' }, (changes) => {
     const settings = { ...DEFAULT_SETTINGS, ...changes }
     const search = new RecoverySearch({ settings, seed: 1, optionalFaults: ['sites', 'learners', 'disks'] })
     expect(search.step(scenarioCount)).toMatchObject({ scenarioCount, found: null })

@@ -7,7 +7,7 @@ import {
   formatCounterexampleName,
   summarizeFoundViolation,
 } from '#content/counterexample/counterexample-scenario.ts'
-import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { BUG_IDS, type BugIdWithHarm, type BugNameOf } from '#core/bugs/bugs.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
@@ -150,31 +150,33 @@ const CASES: Readonly<Record<SafetyBugName, Case>> = {
   'faulty-disks': [500, CORE_PROPERTIES],
 }
 
+const QUICK_CASE = 'stale-follower-reads'
+
 describe('the search finds a counterexample for each bug', () => {
-  test.for(splitByTestSize(Object.entries(CASES), 14))(
-    '%s',
-    { tags: 'sized' },
-    async ([name, [limit, kinds, seed = 1]]) => {
-      const { found, settings } = find(name, seed, limit)
-      expect(kinds).toContain(found.finding.kind)
-      expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
-        found.finding,
-      )
-      const minimized = shrinkCounterexample(found, { settings })
-      const { kind, event } = minimized.finding
-      expect(kind).toBe(found.finding.kind)
-      expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
-      expect(replay(minimized)).toEqual({ kind, event })
-      expectCausedByBug(getBug(name), minimized)
-      const opened = buildCounterexampleScenario(minimized, getBug(name).label)
-      expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
-      expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
-        ok: true,
-        scenario: opened.scenario,
-      })
-      expect(opened.captions.at(-1)?.event).toBe(event)
-    },
-  )
+  test.for(
+    Object.entries(CASES).filter(([name]) =>
+      byTestSize({ quick: name === QUICK_CASE, full: name !== QUICK_CASE, long: true }),
+    ),
+  )('%s', { tags: 'sized' }, async ([name, [limit, kinds, seed = 1]]) => {
+    const { found, settings } = find(name, seed, limit)
+    expect(kinds).toContain(found.finding.kind)
+    expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
+      found.finding,
+    )
+    const minimized = shrinkCounterexample(found, { settings })
+    const { kind, event } = minimized.finding
+    expect(kind).toBe(found.finding.kind)
+    expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
+    expect(replay(minimized)).toEqual({ kind, event })
+    expectCausedByBug(getBug(name), minimized)
+    const opened = buildCounterexampleScenario(minimized, getBug(name).label)
+    expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
+    expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
+      ok: true,
+      scenario: opened.scenario,
+    })
+    expect(opened.captions.at(-1)?.event).toBe(event)
+  })
 
   it('covers every bug that harms safety', () => {
     const names = BUGS.map(({ name }) => name)
@@ -210,27 +212,23 @@ describe('in a cluster without sessions', () => {
     ['read-locally', 3],
     ['read-locally', 4],
   ]
-  test.for(splitByTestSize(cases, 4))(
-    'does not blame %s for a duplicate command (seed %i)',
-    { tags: 'sized' },
-    ([name, seed]) => {
-      const settings = { ...DEFAULT_SETTINGS, ...getBug(name).unsafeSettings }
-      const { found } = searchIn(settings, seed).step(20_000)
-      if (found === null) throw new Error('nothing is found')
-      expectCausedByBug(getBug(name), shrinkCounterexample(found, { settings }))
-    },
-  )
+  test.for(cases)('does not blame %s for a duplicate command (seed %i)', { tags: 'slow' }, ([name, seed]) => {
+    const settings = { ...DEFAULT_SETTINGS, ...getBug(name).unsafeSettings }
+    const { found } = searchIn(settings, seed).step(20_000)
+    if (found === null) throw new Error('nothing is found')
+    expectCausedByBug(getBug(name), shrinkCounterexample(found, { settings }))
+  })
 })
 
 describe('the search finds no violation in a correct cluster', () => {
-  const tries = byTestSize({ quick: 15, full: 500, long: 20_000 })
+  const tries = byTestSize({ full: 500, long: 20_000 })
   test.for<Partial<Settings>>([
     {},
     { preVote: true, checkQuorum: true, membership: 'joint', snapshotAt: 3 },
     { sessions: true },
     { reads: 'readIndex', pipeline: 3, parallelWrite: true, diskLatency: DEFAULT_SETTINGS.latencyMin },
     { reads: 'lease', noOp: false, snapshotAt: 1, mostSessions: 1 },
-  ])('%j', { tags: 'sized' }, (settings) => {
+  ])('%j', { tags: 'slow' }, (settings) => {
     const search = new CounterexampleSearch({
       settings: { ...DEFAULT_SETTINGS, ...settings },
       wanted: null,

@@ -8,6 +8,7 @@ const settings = { ...DEFAULT_SETTINGS, sessions: true, reads: 'local' } as cons
 
 test.each([156, 214, 285])(
   'blames a stale read on the server that answered, not the one contacted last: seed %i',
+  { tags: 'slow' },
   (seed) => {
     const search = new CounterexampleSearch({ settings, wanted: ['Linearizability'], seed })
     const { found } = search.step(2000)

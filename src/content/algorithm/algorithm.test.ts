@@ -62,7 +62,7 @@ const PLANS = [
 type Run = (trace: (world: World) => SimulationObserver) => World
 
 const RANDOM_RUNS = PLANS.flatMap(([plans, runs]) =>
-  fc.sample(plans, { numRuns: byTestSize<number>({ quick: runs, long: 60 }), seed: 27 }),
+  fc.sample(plans, { numRuns: byTestSize<number>({ full: runs, long: 60 }), seed: 27 }),
 ).map(
   (plan): Run =>
     (trace) =>

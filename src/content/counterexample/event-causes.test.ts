@@ -190,7 +190,7 @@ test('in random runs, every election timeout has a cause, and each cause agrees 
   tags: 'slow',
 }, () => {
   const seen = new Set<string>()
-  for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: byTestSize({ quick: 25, full: 60 }) })) {
+  for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: byTestSize({ full: 60 }) })) {
     const history = simulate(runFuzzPlan(plan).setup)
     history.seek(1500)
     const timeouts = history.recording.facts.filter(({ fact }) => isTimeout(fact))

@@ -210,7 +210,7 @@ test('does not blame one follower’s crash for what happens at another', () => 
 })
 
 test('in random runs, each state is traced to an earlier intervention of the right kind', {
-  tags: 'sized',
+  tags: 'slow',
 }, () => {
   const ORIGINS: Readonly<Record<string, RegExp>> = {
     Down: /^Crash/,
@@ -222,7 +222,7 @@ test('in random runs, each state is traced to an earlier intervention of the rig
     Cut: /./,
   }
   const seen = new Set<string>()
-  for (const plan of fc.sample(unsafeFuzzPlans, { seed: 1, numRuns: byTestSize({ quick: 4, full: 30 }) })) {
+  for (const plan of fc.sample(unsafeFuzzPlans, { seed: 1, numRuns: byTestSize({ full: 30 }) })) {
     const history = createSafetyCheckedHistory(runFuzzPlan(plan, { mayBreak: true }).setup)
     for (let event = 0; event < 600; event += 7) {
       const executed = replayEvent(history, event)

@@ -78,7 +78,7 @@ function playChecked(scenario: Scenario, until: number) {
 describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s', (_, entry) => {
   const { title, description, violatesSafety, scenario } = entry
 
-  it('runs for ten seconds, and violates safety only if it is meant to', () => {
+  it('runs for ten seconds, and violates safety only if it is meant to', { tags: 'slow' }, () => {
     const { world, violation, notes } = playChecked(scenario, 10_000_000)
     expect(world.eventCount).toBeLessThan(20_000)
     expect(world.halted).toBeNull()
@@ -93,7 +93,7 @@ describe.each(SCENARIO_LIBRARY.map((entry) => [entry.id, entry] as const))('%s',
     expect(notes).toEqual([])
   })
 
-  it('is deterministic', () => {
+  it('is deterministic', { tags: 'slow' }, () => {
     expect(hashWorldState(playChecked(scenario, 3_000_000).world)).toBe(
       hashWorldState(playChecked(scenario, 3_000_000).world),
     )

@@ -1,3 +1,5 @@
+// @module-tag long/content
+
 // Checks generated questions against the simulator, and against Figure 2 as the situations restate it.
 
 import { expect, test } from 'vitest'
@@ -16,10 +18,10 @@ import { World } from '#core/simulation/world.ts'
 import { explainDecision } from '../decisions/explanation.ts'
 import { buildPracticeLesson } from './practice-lesson.ts'
 
-const questionsOf = (kind: PracticeKind) =>
-  Array.from({ length: byTestSize({ quick: 40, full: 1000 }) }, (_, seed) =>
-    generatePracticeQuestion(kind, seed),
-  )
+const QUESTION_COUNT = byTestSize({ quick: 6, full: 300, long: 3000 })
+
+const questionsOf = (kind: PracticeKind, count = QUESTION_COUNT) =>
+  Array.from({ length: count }, (_, seed) => generatePracticeQuestion(kind, seed))
 
 /** Opens a question's lesson at its step, and checks that the logs are those of the question. */
 function open(question: PracticeQuestion) {
@@ -61,15 +63,17 @@ test('the core gives the answer that each situation was drawn for', { tags: 'siz
     expect(questions.filter(({ situation }) => found.has(situation)).every(passes)).toBe(true)
     return [...found].sort().join(' ')
   }
-  const appends = questionsOf('append')
-  expect(situationsWith(questionsOf('vote'), (answer) => answer === VOTE_ANSWERS.grant)).toBe(
+  // Enough for every situation to occur.
+  const count = Math.max(QUESTION_COUNT, 40)
+  const appends = questionsOf('append', count)
+  expect(situationsWith(questionsOf('vote', count), (answer) => answer === VOTE_ANSWERS.grant)).toBe(
     'equal longer repeatedRequest shorterButNewer',
   )
   expect(situationsWith(appends, (answer) => answer === APPEND_ANSWERS.reject)).toBe(
     'missingEntry olderTerm termMismatch',
   )
   expect(situationsWith(appends, (answer) => getFirstErasedIndex(answer) !== null)).toBe('conflict')
-  expect(situationsWith(questionsOf('commit'), (answer, before) => answer === before)).toBe(
+  expect(situationsWith(questionsOf('commit', count), (answer, before) => answer === before)).toBe(
     'minority olderTerm',
   )
 })

@@ -156,7 +156,7 @@ test.each([
   ['steps: [uses]'],
 ])(
   'a link, which loads only what it includes, reads “%s” as the editor does',
-  { tags: 'slow' },
+
   async (...fields) => {
     const text = `---\ntitle: A\n---\n${include(...fields)}`
     expect(await loadLessonFile(text)).toEqual(parseLessonFile(text))

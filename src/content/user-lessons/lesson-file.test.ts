@@ -254,7 +254,7 @@ describe('a copy', () => {
   const copySteps = (name: string, steps: readonly ScenarioStep[]) =>
     parse(formatLesson(toLesson({ ...DEFAULT_SCENARIO, name, steps })))
 
-  test.for(splitByTestSize(COURSE_LESSONS, 6))(
+  test.for(splitByTestSize(COURSE_LESSONS, 12))(
     'of the lesson $id plays the same',
     { tags: 'sized' },
     (lesson) => {
@@ -263,7 +263,7 @@ describe('a copy', () => {
     },
   )
 
-  test('of each library scenario plays the same', () => {
+  test('of each library scenario plays the same', { tags: 'slow' }, () => {
     for (const { scenario } of SCENARIO_LIBRARY.slice(1)) {
       const { name: _, view: __, steps: ___, ...run } = scenario
       const lesson = toLesson(scenario)

@@ -1,3 +1,5 @@
+// @module-tag long/properties
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
@@ -47,7 +49,10 @@ test('with crashes, pauses and duplicated messages, a lost write never takes eff
   tags: 'sized',
 }, () => {
   const seen = { lost: 0, appliedWithoutReply: 0 }
-  for (const plan of fc.sample(plans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 8, full: 600 }) })) {
+  for (const plan of fc.sample(plans, {
+    seed: FUZZ_SEED,
+    numRuns: byTestSize({ quick: 8, full: 300, long: 3000 }),
+  })) {
     const { seed, steps, ...settings } = plan
     const script = [...steps.map((step, i) => scriptItemAt(300 + 40 * i, toAct(step, i))), ...RECOVERY]
     const { run, violations } = runChecked({ seed, servers: 5, settings, script }, 5500)

@@ -20,7 +20,7 @@ import { anyBugFuzzPlans, bugFuzzPlans, safeFuzzPlans, unsafeFuzzPlans } from '.
 import { type FuzzPlan, type FuzzRun, runFuzzPlan } from './testing/fuzz-run.ts'
 
 const RUNS = byTestSize({ quick: 50, full: 200, long: 10_000 })
-const UNSAFE_RUNS = byTestSize({ quick: 200, long: 4000 })
+const UNSAFE_RUNS = byTestSize({ full: 200, long: 4000 })
 
 /**
  * Restarts every server and restores normal timing, links, clocks and disks. Logs and enabled protocol
@@ -276,7 +276,7 @@ describe('under random interventions', () => {
 })
 
 /** Every nth run is replayed to check determinism. */
-const REPLAY_INTERVAL = byTestSize({ quick: 5, long: 1 })
+const REPLAY_INTERVAL = byTestSize({ full: 5, long: 1 })
 
 /** Runs plans that may violate safety and returns how they ended. Asserts that replays end in the same state. */
 function collectOutcomes(

@@ -33,7 +33,7 @@ describe('encoded frames', () => {
     expect(flights).toBeGreaterThan(8)
   })
 
-  test('carry each message, entry and command once, and evict unused ones', () => {
+  test('carry each message, entry and command once, and evict unused ones', { tags: 'slow' }, () => {
     const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 200 }
     session.load({ scenario: { ...DEFAULT_SCENARIO, settings }, epoch: 2 })
     const [encoder, decoder] = [new WorkerResponseEncoder(), new WorkerResponseDecoder()]

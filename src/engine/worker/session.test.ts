@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
-import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { SafetyChecker } from '#core/check/safety-checker.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -230,17 +229,39 @@ const ACTIONS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
   ...EDITS,
 ]
 
+test.for([
+  ['all records', undefined],
+  ['a small memory budget', { keyframes: 100_000, records: 200 }],
+] as const)(
+  'with %s, seeking, editing the past and undoing match a simulation from scratch',
+  ([, budget]) => {
+    const settings = { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 }
+    const ui = new FakeUi({ ...DEFAULT_SCENARIO, servers: 3, settings }, budget)
+    const seekTo = (ms: number) => () => ui.show({ kind: 'time', at: millis(ms) })
+    const crash = () => ui.intervene({ kind: 'Crash', server: serverId(1) })
+    for (const action of [
+      seekTo(900),
+      seekTo(400),
+      crash,
+      seekTo(800),
+      () => ui.undo(),
+      () => ui.redo(),
+      () => ui.rename(),
+    ]) {
+      action()
+      ui.check()
+    }
+  },
+)
+
 describe('random seeks and edits match a simulation from scratch', () => {
-  test.each(
-    splitByTestSize(
-      Array.from({ length: 60 }, (_, i) => i + 1),
-      10,
-    ),
-  )('seed %i', { tags: 'sized' }, (seed) => runRandomActions(seed))
+  test.each(Array.from({ length: 60 }, (_, i) => i + 1))('seed %i', { tags: 'slow' }, (seed) =>
+    runRandomActions(seed),
+  )
   // A small budget forces the evictions of a long run.
-  test.each(splitByTestSize([61, 62, 63, 64, 65, 66, 67, 68], 4))(
+  test.each([61, 62, 63, 64, 65, 66, 67, 68])(
     'seed %i, with a small memory budget',
-    { tags: 'sized' },
+    { tags: 'slow' },
     (seed) => runRandomActions(seed, { keyframes: 100_000, records: 200 }),
   )
 })

@@ -1,4 +1,3 @@
-// @module-tag slow
 import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { Run } from '#engine/client/run/run.ts'

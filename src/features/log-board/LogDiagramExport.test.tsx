@@ -1,4 +1,3 @@
-// @module-tag slow
 import { render, screen } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { LogDiagramExport } from './LogDiagramExport.tsx'

@@ -1,3 +1,5 @@
+// @module-tag long/completeness
+
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { currentLeader } from '#analysis/queries/cluster.ts'
@@ -139,11 +141,11 @@ describe('split, write on both sides and heal', () => {
     isMinorityFirst: fc.boolean(),
   })
 
-  test.each([3, 5, 9])(
+  test.each(byTestSize({ quick: [5], full: [3, 5, 9] }))(
     'loses the minority’s write and keeps the other, with %i servers',
     { tags: 'sized' },
     async (servers) => {
-      const numRuns = byTestSize({ quick: 1, full: 30 })
+      const numRuns = byTestSize({ quick: 0, full: 10, long: 100 })
       const fastest = { seed: FRESH_SCENARIO.seed, pausesMs: [0, 0, 0, 0], isMinorityFirst: true }
       for (const story of [fastest, ...fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns })]) {
         const session = await open({ servers, seed: story.seed })

@@ -117,13 +117,13 @@ describe.for(BUGS)('the demonstration of $name', (bug) => {
 })
 
 describe('in random runs', { tags: 'slow' }, () => {
-  const numRuns = byTestSize({ quick: 6, long: 60 })
+  const numRuns = byTestSize({ full: 6, long: 60 })
   const plansFor = (rule: BugId) =>
     fc.sample(safeFuzzPlans, { numRuns, seed: 1000 * FUZZ_SEED + BUG_TRAITS[rule].number })
 
   // Some rules take hundreds of plans to reach. At the smaller sizes, their demonstrations show that they are reported.
   const rulesToReach = byTestSize<readonly BugId[]>({
-    quick: ['voteTwice', 'countMinority'],
+    full: ['voteTwice', 'countMinority'],
     long: BUG_IDS,
   })
   it.for(rulesToReach)('%s is reached', (rule) => {

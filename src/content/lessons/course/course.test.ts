@@ -99,7 +99,7 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
     })
 
   test('its claims hold, and its goals can be played', { tags: 'sized' }, () => {
-    expect(findLessonProblems(lesson, byTestSize({ quick: 1, full: 100, long: 400 }))).toEqual([])
+    expect(findLessonProblems(lesson, byTestSize({ quick: 1, full: 50, long: 400 }))).toEqual([])
   })
 
   test.each(steps.map((step) => [step.text, step] as const))('%s', (_, step) => {

@@ -37,7 +37,7 @@ function factsOfRun(seed: number) {
   return new RecordingTestSimulation({ seed, servers: 5, settings, script }).until(2000).facts
 }
 
-it('every sentence from a simulated run is well formed', () => {
+it('every sentence from a simulated run is well formed', { tags: 'slow' }, () => {
   const kinds = new Set<string>()
   const texts = new Set<string>()
   for (let seed = 1; seed <= 8; seed++) {

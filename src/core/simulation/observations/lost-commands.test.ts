@@ -1,3 +1,5 @@
+// @module-tag long/properties
+
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { millis } from '../../base/ids.ts'
@@ -93,7 +95,10 @@ test('in random runs, exactly the appended commands that are never applied are r
     snapshotAt: fc.constantFrom(0, 3),
   })
   let losses = 0
-  for (const plan of fc.sample(plans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 15, full: 1000 }) })) {
+  for (const plan of fc.sample(plans, {
+    seed: FUZZ_SEED,
+    numRuns: byTestSize({ quick: 15, full: 500, long: 5000 }),
+  })) {
     const { seed, steps, ...settings } = plan
     const faults = steps.map(({ n, server }, i) => {
       const command = { kind: 'Put', key: `k${i}`, value: '1' } as const

@@ -1,6 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { InProcessSimulationWorker } from '../../worker/testing/in-process-worker.ts'
@@ -63,34 +64,43 @@ const summarize = ({ frame, now, transition, facts, factCount, ageOf }: Playback
 })
 
 // A multiple of Auto makes the same steps as a lower frame rate.
-test.for([
-  ['figure-7', 3],
-  ['figure-7', 25],
-  ['split-vote', 7],
-  ['burst', 11],
-] as const)('playing %s at %i× shows the moments that scrubbing and exporting do', async ([id, autoRate]) => {
-  const scenario = libraryScenario(id)
-  const run = await open(scenario)
-  run.state.setState({ autoRate })
-  const played = new Map<number, ReturnType<typeof summarize>>()
-  await playUntil(() => {
-    played.set(run.player.getViewingTime(), summarize(momentOf(run)))
-    return run.player.getViewingTime() > 20_000
-  })
-  const reference = new HeadlessPlayback(scenario)
-  for (const [ms, moment] of played) expect(moment).toEqual(summarize(reference.momentAt(ms)))
-  expect([...played.values()].some(({ transition }) => Number(transition) < 1)).toBe(true)
+test.for(
+  splitByTestSize(
+    [
+      ['figure-7', 25],
+      ['figure-7', 3],
+      ['split-vote', 7],
+      ['burst', 11],
+    ] as const,
+    4,
+  ),
+)(
+  'playing %s at %i× shows the moments that scrubbing and exporting do',
+  { tags: 'sized' },
+  async ([id, autoRate]) => {
+    const scenario = libraryScenario(id)
+    const run = await open(scenario)
+    run.state.setState({ autoRate })
+    const played = new Map<number, ReturnType<typeof summarize>>()
+    await playUntil(() => {
+      played.set(run.player.getViewingTime(), summarize(momentOf(run)))
+      return run.player.getViewingTime() > 20_000
+    })
+    const reference = new HeadlessPlayback(scenario)
+    for (const [ms, moment] of played) expect(moment).toEqual(summarize(reference.momentAt(ms)))
+    expect([...played.values()].some(({ transition }) => Number(transition) < 1)).toBe(true)
 
-  const [scrubbed, exported] = [await open(scenario, false), await open(scenario, false)]
-  for (const [ms, moment] of [...played].filter((_, i) => i % 9 === 0).reverse()) {
-    void scrubbed.player.seekToViewingTime(ms)
-    const fetched = exported.momentAt(ms, { first: 'head', columns: 10 })
-    await respond()
-    expect(summarize(momentOf(scrubbed))).toEqual(moment)
-    expect(summarize((await fetched) ?? expect.unreachable())).toEqual(moment)
-  }
-  expect(exported.player.now).toBe(0)
-})
+    const [scrubbed, exported] = [await open(scenario, false), await open(scenario, false)]
+    for (const [ms, moment] of [...played].filter((_, i) => i % 9 === 0).reverse()) {
+      void scrubbed.player.seekToViewingTime(ms)
+      const fetched = exported.momentAt(ms, { first: 'head', columns: 10 })
+      await respond()
+      expect(summarize(momentOf(scrubbed))).toEqual(moment)
+      expect(summarize((await fetched) ?? expect.unreachable())).toEqual(moment)
+    }
+    expect(exported.player.now).toBe(0)
+  },
+)
 
 test('pausing freezes a transition, resuming continues it, and a seek finishes it', async () => {
   const run = await open(FRESH_SCENARIO)

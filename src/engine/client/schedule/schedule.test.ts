@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { DEFAULT_SCENARIO, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
@@ -40,46 +40,57 @@ const LIBRARY_RUNS = SCENARIO_LIBRARY.map(({ id, scenario }) => ({
   scenario,
   until: scenario.steps.at(-1)?.at ?? millis(500),
 }))
-const RANDOM_RUNS = fc
-  .sample(safeFuzzPlans, { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 12, full: 100, long: 1000 }) })
-  .map((plan, i) => {
-    const { setup, world } = runFuzzPlan(plan)
-    return { id: `random run ${i}`, scenario: { ...DEFAULT_SCENARIO, ...setup }, until: world.now }
-  })
-
 const isLoss = (fact: Fact): boolean =>
   ['EntriesErased', 'SteppedDown', 'ServerCrashed', 'CommandLost'].includes(fact.kind) ||
   (fact.kind === 'TermAdopted' && fact.role === 'leader')
 
-describe.for([...LIBRARY_RUNS, ...RANDOM_RUNS])('in $id', { tags: 'sized' }, ({ scenario, until }) => {
-  test('key events stay two seconds, and every loss is seen happening', () => {
-    const { schedule, records } = simulate(scenario, until)
-    const starts = schedule.keyEventGroups.map(({ viewingMs }) => viewingMs)
-    const gaps = starts.slice(1).map((ms, i) => ms - (starts[i] ?? 0))
-    expect(Math.min(...gaps)).toBeGreaterThan(MIN_CAPTION_MS - ROUNDING_MS)
-    for (const record of records.facts.filter(({ fact }) => isLoss(fact))) {
-      const point = schedule.positionAt(schedule.viewingTimeOfEvent(record) + TRANSITION_MS / 2)
-      expect(point).toMatchObject({
-        at: record.at,
-        eventCount: record.event + 1,
-        transition: expect.closeTo(0.5),
-      })
-    }
-  })
+test.for(splitByTestSize(LIBRARY_RUNS, 8))(
+  'the schedule of $id is sound',
+  { tags: 'sized' },
+  ({ scenario, until }) => checkSchedule(scenario, until),
+)
 
-  test('events keep their order, and their times do not depend on later records', () => {
-    const { schedule, records } = simulate(scenario, until)
-    const growing = new PlaybackSchedule(scenario)
-    const sampled = records.facts.filter((_, i) => i % Math.ceil(records.facts.length / 40) === 0)
-    const times = sampled.map((record) => {
-      const isKnown = ({ event }: { event: number }) => event <= record.event
-      growing.extend({ facts: records.facts.filter(isKnown), messages: records.messages.filter(isKnown) })
-      return growing.viewingTimeOfEvent(record)
-    })
-    expect(times).toEqual(sampled.map((record) => expect.closeTo(schedule.viewingTimeOfEvent(record), 5)))
-    expect(times).toEqual(times.toSorted((a, b) => a - b))
+test('the schedules of random runs are sound', { tags: 'slow' }, () => {
+  const isSound = fc.property(safeFuzzPlans, (plan) => {
+    const { setup, world } = runFuzzPlan(plan)
+    checkSchedule({ ...DEFAULT_SCENARIO, ...setup }, world.now)
   })
+  fc.assert(isSound, { seed: FUZZ_SEED, numRuns: byTestSize({ full: 100, long: 1000 }), endOnFailure: true })
 })
+
+function checkSchedule(scenario: Scenario, until: number): void {
+  const playback = simulate(scenario, until)
+  checkHolds(playback)
+  checkOrder(playback, scenario)
+}
+
+/** Key events stay two seconds, and every loss is seen happening. */
+function checkHolds({ schedule, records }: HeadlessPlayback): void {
+  const starts = schedule.keyEventGroups.map(({ viewingMs }) => viewingMs)
+  const gaps = starts.slice(1).map((ms, i) => ms - (starts[i] ?? 0))
+  expect(Math.min(...gaps)).toBeGreaterThan(MIN_CAPTION_MS - ROUNDING_MS)
+  for (const record of records.facts.filter(({ fact }) => isLoss(fact))) {
+    const point = schedule.positionAt(schedule.viewingTimeOfEvent(record) + TRANSITION_MS / 2)
+    expect(point).toMatchObject({
+      at: record.at,
+      eventCount: record.event + 1,
+      transition: expect.closeTo(0.5),
+    })
+  }
+}
+
+/** Events keep their order, and their times do not depend on later records. */
+function checkOrder({ schedule, records }: HeadlessPlayback, scenario: Scenario): void {
+  const growing = new PlaybackSchedule(scenario)
+  const sampled = records.facts.filter((_, i) => i % Math.ceil(records.facts.length / 40) === 0)
+  const times = sampled.map((record) => {
+    const isKnown = ({ event }: { event: number }) => event <= record.event
+    growing.extend({ facts: records.facts.filter(isKnown), messages: records.messages.filter(isKnown) })
+    return growing.viewingTimeOfEvent(record)
+  })
+  expect(times).toEqual(sampled.map((record) => expect.closeTo(schedule.viewingTimeOfEvent(record), 5)))
+  expect(times).toEqual(times.toSorted((a, b) => a - b))
+}
 
 describe('the pace', () => {
   test('a fresh cluster holds at a timeout, the first vote and the new leader, within eight seconds', () => {

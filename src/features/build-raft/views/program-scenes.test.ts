@@ -35,7 +35,7 @@ class Raft extends Base {
   }
 }`
 
-const SEEDS = Array.from({ length: byTestSize({ quick: 4, full: 10 }) }, (_, i) => i + 1)
+const SEEDS = Array.from({ length: byTestSize({ full: 10 }) }, (_, i) => i + 1)
 
 test.for(SEEDS)(
   'the picture can draw states that Raft never reaches (seed %i)',

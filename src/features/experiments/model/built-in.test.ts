@@ -127,7 +127,9 @@ test('PreVote keeps a flaky link from causing elections (Thesis §9.6)', { tags:
 const medians = (name: string, runs: number): number[] =>
   summarize(builtIn(name, runs)).map(({ median }) => median)
 
-test('a narrow range of timeouts takes many elections, and shorter timeouts end sooner (§9.3)', () => {
+test('a narrow range of timeouts takes many elections, and shorter timeouts end sooner (§9.3)', {
+  tags: 'slow',
+}, () => {
   const vary = [figure16Variation(150, 155), figure16Variation(150, 300), figure16Variation(50, 100)]
   const [narrow = 0, wide = 0, short = 0] = summarize(
     resolveExperiment({ ...DEFAULT_EXPERIMENT, vary, runs: 60 }),
@@ -149,13 +151,15 @@ test('each step of message loss lowers the share of commands that are answered i
   expect(shares).toEqual([...new Set(shares)].sort((a, b) => b - a))
 })
 
-test('batching and pipelining each save messages, and together they halve them', () => {
+test('batching and pipelining each save messages, and together they halve them', { tags: 'slow' }, () => {
   const [neither = 0, batching = 0, pipelining = 0, both = 0] = medians('batching', 3)
   expect(Math.max(batching, pipelining)).toBeLessThan(0.85 * neither)
   expect(both / neither).toBeCloseTo(0.5, 1)
 })
 
-test('pipelining brings the latency down to two round trips, and batching adds to it', () => {
+test('pipelining brings the latency down to two round trips, and batching adds to it', {
+  tags: 'slow',
+}, () => {
   const [neither = 0, , pipelining = 0, both = 0] = medians('pipelining', 3)
   expect(neither).toBeGreaterThan(120)
   expect(Math.abs(pipelining - 60)).toBeLessThan(3)

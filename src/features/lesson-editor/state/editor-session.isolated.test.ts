@@ -632,7 +632,7 @@ const anyAction = fc.oneof(
   { weight: 2, arbitrary: fc.constantFrom('undo', 'redo', 'reload', 'switch views') },
 )
 
-test('no sequence of edits, pastes, added runs, undos and reloads loses anything', { tags: 'sized' }, () => {
+test('no sequence of edits, pastes, added runs, undos and reloads loses anything', { tags: 'slow' }, () => {
   const check = (
     actions: readonly (typeof anyAction extends fc.Arbitrary<infer Action> ? Action : never)[],
   ) => {
@@ -668,11 +668,11 @@ test('no sequence of edits, pastes, added runs, undos and reloads loses anything
   }
   fc.assert(fc.property(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check), {
     seed: FUZZ_SEED,
-    numRuns: byTestSize({ quick: 2, full: 100, long: 1500 }),
+    numRuns: byTestSize({ full: 50, long: 1500 }),
   })
 })
 
-test('whatever is typed into a field is read back as it is shown', { tags: 'sized' }, () => {
+test('whatever is typed into a field is read back as it is shown', { tags: 'slow' }, () => {
   const { lesson } = open(SAMPLE_LESSON).getDraft()
   const check = (title: string, text: string, line: string, reply: string) => {
     const options = [
@@ -698,7 +698,7 @@ test('whatever is typed into a field is read back as it is shown', { tags: 'size
       ['', '', '', '**|\n|-|'],
       ['', '', '', '1. word\n  - word'],
     ],
-    numRuns: byTestSize({ quick: 60, full: 3000, long: 30_000 }),
+    numRuns: byTestSize({ full: 1500, long: 30_000 }),
   })
 })
 

@@ -1,5 +1,3 @@
-// @module-tag slow
-
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'

@@ -291,9 +291,9 @@ const randomScenes = fc
   })
 
 test('after random presses, a lesson tells every change in order and ends at rest', {
-  tags: 'sized',
+  tags: 'slow',
 }, async () => {
-  const numRuns = byTestSize({ quick: 5, full: 200, long: 3000 })
+  const numRuns = byTestSize({ full: 200, long: 3000 })
   for (const scene of fc.sample(randomScenes, { seed: FUZZ_SEED, numRuns }))
     checkAgainstStates(scene, (await narrate(scene)).steps)
 })

@@ -121,8 +121,8 @@ test('a commit index that no run ends with is pointed out', () => {
   )
 })
 
-test('any of the servers of a simulated run get a run that ends in their state', { tags: 'sized' }, () => {
-  for (let seed = 1; seed <= byTestSize({ quick: 1, full: 24 }); seed++) {
+test('any of the servers of a simulated run get a run that ends in their state', { tags: 'slow' }, () => {
+  for (let seed = 1; seed <= byTestSize({ full: 24 }); seed++) {
     const world = createFaultyWorld(seed)
     advanceWorldTo(world, millis(600 + 300 * (seed % 5)))
     const servers = readServers(world)

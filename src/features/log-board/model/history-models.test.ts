@@ -20,7 +20,7 @@ const LARGE_TERM_MODELS = [
   { until: [2, 2, 3, 3, 4], entries: 3, written: 4 },
 ]
 
-test.each(byTestSize({ quick: SMALL_TERM_MODELS, long: LARGE_TERM_MODELS }))(
+test.each(byTestSize({ full: SMALL_TERM_MODELS, long: LARGE_TERM_MODELS }))(
   'matches the term model: last terms $until, $entries entries, written up to term $written',
   { tags: 'slow' },
   ({ until, entries, written }) => {
@@ -30,7 +30,7 @@ test.each(byTestSize({ quick: SMALL_TERM_MODELS, long: LARGE_TERM_MODELS }))(
 
 test.each(
   byTestSize({
-    quick: [
+    full: [
       { servers: 2, entries: 2, terms: 3 },
       { servers: 2, entries: 3, terms: 3 },
       { servers: 3, entries: 1, terms: 2 },
@@ -49,6 +49,6 @@ test.each(
 )
 
 test('accepts every board that a random walk reaches', { tags: 'slow' }, () => {
-  const seeds = Array.from({ length: byTestSize({ quick: 300, long: 40_000 }) }, (_, i) => i + 1)
+  const seeds = Array.from({ length: byTestSize({ full: 300, long: 40_000 }) }, (_, i) => i + 1)
   expect(checkLogBoardAgainstRandomRuns(seeds)).toEqual([])
 })

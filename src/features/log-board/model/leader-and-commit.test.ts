@@ -139,10 +139,10 @@ test('the leader and the commit index narrow down what is committed', () => {
 })
 
 test('in random runs, the true leader and commit index are accepted, and the simulator continues from them', {
-  tags: 'sized',
+  tags: 'slow',
 }, () => {
   let leaders = 0
-  const runs = byTestSize({ quick: 25, full: 400 })
+  const runs = byTestSize({ full: 400 })
   for (let seed = 1; seed <= runs; seed++) {
     const run = runRandomRaftModel(seed, 2 + (seed % 4), 8, 6)
     const commitIndex = seed % (run.committed.length + 1)

@@ -17,9 +17,9 @@ import {
 } from './testing/transforms.ts'
 import type { TraceOutputLine } from './writing/trace-writer.ts'
 
-const RUNS = byTestSize({ quick: 4, full: 20, long: 2000 })
+const RUNS = byTestSize({ full: 20, long: 2000 })
 /** Each of these runs is checked in eight trace variants. */
-const REWRITTEN = byTestSize({ quick: 8, long: 1000 })
+const REWRITTEN = byTestSize({ full: 8, long: 1000 })
 
 function traceOf(plan: FuzzPlan, whole: boolean): readonly TraceOutputLine[] {
   const writers: InMemoryTraceWriter[] = []
@@ -77,7 +77,7 @@ type Whole = readonly TraceOutputLine[]
 const PLANS = { 'under random faults': safeFuzzPlans, 'under repeated crashes': crashFuzzPlans }
 
 describe.each(Object.entries(PLANS))('no false positives for a correct cluster %s', (_, plans) => {
-  test('in the original trace', { tags: 'sized' }, () => {
+  test('in the original trace', { tags: 'slow' }, () => {
     let events = 0
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, false)

@@ -148,7 +148,7 @@ test.for(['voteTwice', 'forgetVote', 'a vote compares only terms', 'a leader cou
 )
 
 // A detection rate needs every bug and hundreds of runs, so only the long suite claims one.
-if (byTestSize({ quick: false, long: true }))
+if (byTestSize({ full: false, long: true }))
   test('at least 95% of the bugs that show in a trace are reported where they first show', async () => {
     const tallies: Tally[] = []
     for (const { measure } of BUGS) tallies.push(await measure(10))

@@ -125,7 +125,7 @@ const LINES_PER_RUN = 13
 const WRONG_VOTE = sourceText('traceVotedForStaleLog', { server: 'S2', candidate: 'S3' })
 const BUILD_TIMEOUT_MS = 300_000
 
-const languages = byTestSize({ quick: QUICK, long: { ...QUICK, ...EXTERNAL } })
+const languages = byTestSize({ full: QUICK, long: { ...QUICK, ...EXTERNAL } })
 for (const [name, language] of Object.entries(languages)) {
   describe(`the ${name} snippet`, () => {
     let folder = ''

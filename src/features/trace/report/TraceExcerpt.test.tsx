@@ -1,4 +1,3 @@
-// @module-tag slow
 import { cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
 import type { TraceCheckResult } from '../worker/protocol.ts'

@@ -4,6 +4,7 @@ import { diffClusterStates } from '#analysis/compare/state-diff.ts'
 import { BLANK_STEP } from '#content/lessons/lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
+import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import { entriesBetween, firstIndex, lastIndex } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
@@ -93,21 +94,23 @@ async function compareWithS1Isolated(scenario: Scenario): Promise<RunComparison>
 const bucketOf = (i: number) => Math.floor((i * 20) / SCENARIO_LIBRARY.length)
 const SCENARIOS = SCENARIO_LIBRARY.filter((_, i) => bucketOf(i) !== bucketOf(i - 1))
 
-test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
-  'a comparison does not affect the original run of %s',
-  async ([, scenario]) => {
-    const alone = await runOf(scenario)
-    const hashes = [await hashOf(alone, 700), await hashOf(alone, 1000)]
-    alone.close()
-    const { original, variant } = await compareWithS1Isolated(scenario)
-    expect(original.state.getState().scenario.script).toEqual(scenario.script)
-    expect(variant.state.getState().scenario.script).toHaveLength(scenario.script.length + 1)
-    seekToTime(original, millis(1000))
-    await settle()
-    expect(variant.player.now).toBe(original.player.now)
-    expect([await hashOf(original, 700), await hashOf(original, 1000)]).toEqual(hashes)
-  },
-)
+test.for(
+  splitByTestSize(
+    SCENARIOS.map(({ id, scenario }) => [id, scenario] as const),
+    20,
+  ),
+)('a comparison does not affect the original run of %s', { tags: 'sized' }, async ([, scenario]) => {
+  const alone = await runOf(scenario)
+  const hashes = [await hashOf(alone, 700), await hashOf(alone, 1000)]
+  alone.close()
+  const { original, variant } = await compareWithS1Isolated(scenario)
+  expect(original.state.getState().scenario.script).toEqual(scenario.script)
+  expect(variant.state.getState().scenario.script).toHaveLength(scenario.script.length + 1)
+  seekToTime(original, millis(1000))
+  await settle()
+  expect(variant.player.now).toBe(original.player.now)
+  expect([await hashOf(original, 700), await hashOf(original, 1000)]).toEqual(hashes)
+})
 
 test('wherever playback is paused, the marked entries are those of the two frames on screen', {
   tags: 'slow',
@@ -224,50 +227,52 @@ function statesAt({ scenario }: RunState, ms: number) {
   return { servers, logs, flights, cuts }
 }
 
-test.for(SCENARIOS.map(({ id, scenario }) => [id, scenario] as const))(
-  'the differences marked in %s are exactly the differences in state',
-  async ([, scenario]) => {
-    const { original, variant, differences } = await compareWithS1Isolated(scenario)
-    for (const ms of [150, 170, 400, 1000]) {
-      seekToTime(original, millis(ms))
-      await settle()
-      // The UI ends a run at a safety violation, whereas a bare World continues.
-      if (hasRunEnded(original) || hasRunEnded(variant)) continue
-      const [a, b] = [statesAt(original.state.getState(), ms), statesAt(variant.state.getState(), ms)]
-      const { servers, entries, messages, links } = differences.getState().stateDiff
-      const ids = (a.servers.length > b.servers.length ? a : b).servers.map((_, i) => i + 1)
-      expect(servers.map(({ server }) => server)).toEqual(
-        ids.filter((id) => a.servers[id - 1] !== b.servers[id - 1]),
-      )
-      const firstShown = Math.max(
-        ...[original, variant].map(({ state }) => state.getState().frame?.firstLogIndex ?? 1),
-      )
-      expect(entries.map(({ server, index }) => `${server}/${index}`)).toEqual(
-        ids.flatMap((id) => {
-          const [here = [], there = []] = [a.logs[id - 1], b.logs[id - 1]]
-          const longer = here.length > there.length ? here : there
-          return longer.flatMap((_, i) =>
-            i + 1 >= firstShown && here[i] !== there[i] && ![here[i], there[i]].includes(COMPACTED)
-              ? [`${id}/${i + 1}`]
-              : [],
-          )
-        }),
-      )
-      const alone = (these: typeof a, others: typeof b) =>
-        these.flights
-          .filter(({ text }) => !others.flights.some((other) => other.text === text))
-          .map(({ name }) => JSON.stringify(name))
-          .sort()
-      const marked = messages.map((names) => names.map((name) => JSON.stringify(name)).sort())
-      expect(marked).toEqual([alone(a, b), alone(b, a)])
-      const differingCuts = [...a.cuts, ...b.cuts].filter(
-        (cut) => a.cuts.includes(cut) !== b.cuts.includes(cut),
-      )
-      const sorted = differingCuts.map((cut) => cut.split('>').sort().join())
-      expect(links.map(String).sort()).toEqual([...new Set(sorted)].sort())
-    }
-  },
-)
+test.for(
+  splitByTestSize(
+    SCENARIOS.map(({ id, scenario }) => [id, scenario] as const),
+    20,
+  ),
+)('the differences marked in %s are exactly the differences in state', async ([, scenario]) => {
+  const { original, variant, differences } = await compareWithS1Isolated(scenario)
+  for (const ms of [150, 170, 400, 1000]) {
+    seekToTime(original, millis(ms))
+    await settle()
+    // The UI ends a run at a safety violation, whereas a bare World continues.
+    if (hasRunEnded(original) || hasRunEnded(variant)) continue
+    const [a, b] = [statesAt(original.state.getState(), ms), statesAt(variant.state.getState(), ms)]
+    const { servers, entries, messages, links } = differences.getState().stateDiff
+    const ids = (a.servers.length > b.servers.length ? a : b).servers.map((_, i) => i + 1)
+    expect(servers.map(({ server }) => server)).toEqual(
+      ids.filter((id) => a.servers[id - 1] !== b.servers[id - 1]),
+    )
+    const firstShown = Math.max(
+      ...[original, variant].map(({ state }) => state.getState().frame?.firstLogIndex ?? 1),
+    )
+    expect(entries.map(({ server, index }) => `${server}/${index}`)).toEqual(
+      ids.flatMap((id) => {
+        const [here = [], there = []] = [a.logs[id - 1], b.logs[id - 1]]
+        const longer = here.length > there.length ? here : there
+        return longer.flatMap((_, i) =>
+          i + 1 >= firstShown && here[i] !== there[i] && ![here[i], there[i]].includes(COMPACTED)
+            ? [`${id}/${i + 1}`]
+            : [],
+        )
+      }),
+    )
+    const alone = (these: typeof a, others: typeof b) =>
+      these.flights
+        .filter(({ text }) => !others.flights.some((other) => other.text === text))
+        .map(({ name }) => JSON.stringify(name))
+        .sort()
+    const marked = messages.map((names) => names.map((name) => JSON.stringify(name)).sort())
+    expect(marked).toEqual([alone(a, b), alone(b, a)])
+    const differingCuts = [...a.cuts, ...b.cuts].filter(
+      (cut) => a.cuts.includes(cut) !== b.cuts.includes(cut),
+    )
+    const sorted = differingCuts.map((cut) => cut.split('>').sort().join())
+    expect(links.map(String).sort()).toEqual([...new Set(sorted)].sort())
+  }
+})
 
 test('when one run ends, the clock keeps running for the other', async () => {
   const ends = SCENARIO_LIBRARY.find(({ id }) => id === 'lost-vote')?.scenario as Scenario

@@ -1,3 +1,5 @@
+// @module-tag long/build-raft
+
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
@@ -14,8 +16,8 @@ const check = (source: string) => checkStages(source, (runTest) => runTest())
 const lineOf = (source: string, text: string) =>
   source.split('\n').findIndex((line) => line.includes(text)) + 1
 
+/** The command line's test checks the solution itself. */
 const CORRECT_PROGRAMS = [
-  ['the solution', () => SOLUTION],
   [
     'no-ops, one entry at a time, no repeated votes, and a leader that saves only before it commits',
     () =>
@@ -96,7 +98,11 @@ test.for(splitByTestSize([1, 2, 3, 4, 5, 6, 7], 7))(
   },
 )
 
-// A bug in a late stage takes seconds to reach, because the program must first pass the earlier ones.
+/**
+ * The stages from this one on are slow, so a bug of a later stage skips them, except at the long size. The
+ * test above shows that they need nothing from a later stage.
+ */
+const FIRST_SKIPPED_STAGE = byTestSize({ full: 4, long: Infinity })
 const EARLY_BUGS = PLANTED_BUGS.filter(([stage], i) => stage <= 3 && i % 16 === 0)
 
 test.for(byTestSize({ quick: EARLY_BUGS, full: PLANTED_BUGS }))(
@@ -105,7 +111,10 @@ test.for(byTestSize({ quick: EARLY_BUGS, full: PLANTED_BUGS }))(
   async ([stage, rule, from, to, culprit, hasNoEffect]) => {
     const choices = hasNoEffect && LEGAL_CHOICES.find((each) => !hasNoEffect(each))
     const source = edit(from, to, choices && writeProgramWith(choices))
-    expect(await check(source)).toMatchObject({ stage, finding: { rule, line: lineOf(source, culprit) } })
+    const verdict = await checkStages(source, (runTest, test) =>
+      test.stage >= FIRST_SKIPPED_STAGE && test.stage < stage ? (null as never) : runTest(),
+    )
+    expect(verdict).toMatchObject({ stage, finding: { rule, line: lineOf(source, culprit) } })
   },
 )
 

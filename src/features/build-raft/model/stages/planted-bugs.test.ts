@@ -14,9 +14,9 @@ const CASES = PLANTED_BUGS.flatMap(([stage, , from, to, , hasNoEffect]) =>
 )
 const sample = (stride: number) => CASES.filter((_, i) => i % stride === 0)
 
-test.for(byTestSize({ quick: sample(997), full: sample(199), long: CASES }))(
+test.for(byTestSize({ full: sample(199), long: CASES }))(
   'stage %i fails when “%s” becomes “%s” in a program with %j',
-  { tags: 'sized' },
+  { tags: 'slow' },
   async ([stage, from, to, choices]) => {
     expect(await failsStage(edit(from, to, writeProgramWith(choices)), stage)).toBe(true)
   },
