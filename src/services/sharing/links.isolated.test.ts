@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import type { StoreApi } from 'zustand/vanilla'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { includeSteps } from '#content/lessons/include.ts'
 import { BLANK_LESSON, BLANK_STEP, type Lesson } from '#content/lessons/lesson.ts'
@@ -37,7 +38,8 @@ afterEach(() => {
   vi.restoreAllMocks().unstubAllGlobals()
   setPageDocument(null)
   history.replaceState(null, '', '/')
-  uiStore.setState(uiStore.getInitialState())
+  const store = uiStore as StoreApi<unknown>
+  store.setState(store.getInitialState(), true)
 })
 
 describe('the QR code of a scenario', () => {

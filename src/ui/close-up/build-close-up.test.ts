@@ -1,19 +1,12 @@
 import { expect, test } from 'vitest'
-import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { crash, ELECT_S1, get, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
-import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildCloseUp, type StepCloseUpId } from './build-close-up.ts'
 import { replayToStep } from './replay.ts'
 import { link, stepAt } from './testing/close-up-lesson.ts'
-
-function playTo(ms: number, setup: SimulationConfig) {
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
-  const { eventCount } = playback.frameAt({ kind: 'time', at: millis(ms) })
-  return playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms), eventCount }))
-}
 
 function draw(id: StepCloseUpId, setup: SimulationConfig, step: ScenarioStep, ms: number) {
   const moment = playTo(ms, setup)

@@ -203,6 +203,9 @@ describe('the live cluster', () => {
     expect(list(session, 'needsReview').map(Boolean)).toEqual([false, true])
     uiStore.getState().toast?.action?.run()
     expect(run.state.getState().scenario.script).toHaveLength(2)
+    session.select(1)
+    await run.player.settled()
+    expect(run.player.now, 'selecting a step still seeks').toBe(millis(120))
   })
 
   test('is captured at its exact event, with the logs once they have entries', async () => {

@@ -1,6 +1,4 @@
 import { expect, test } from 'vitest'
-import { millis } from '#core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   crash,
@@ -12,14 +10,8 @@ import {
   shortRun,
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
-import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import { listResets, listTransitions } from './transitions.ts'
-
-function playTo(ms: number, setup: SimulationConfig) {
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
-  const { eventCount } = playback.frameAt({ kind: 'time', at: millis(ms) })
-  return playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms), eventCount }))
-}
 
 const election = (...steps: Step[]) => shortRun({}, ELECT_S1, ...steps)
 

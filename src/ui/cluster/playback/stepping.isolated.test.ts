@@ -24,6 +24,7 @@ import {
   pausePlayback,
   resumePlayback,
   seekToStart,
+  seekToViewingTime,
   stepPlayback,
 } from '#services/actions/playback.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
@@ -133,6 +134,21 @@ test('a minute of idle time passes within three seconds', async () => {
   await stepPlayback(run, 1)
   await play(3000)
   expect([isPlaying(), readHeadline()]).toEqual([false, 'isDown'])
+})
+
+test('one press reaches the last of several actions, after a long silence', async () => {
+  reduceMotion()
+  await open(shortRun({}, ELECT_S1, [5000, crash(2)]), 200)
+  await press(1)
+  expect(run.player.now).toBe(millis(5000))
+})
+
+test('a click on the seek bar drops the presses that are still waiting', async () => {
+  reduceMotion()
+  await open()
+  await Promise.all([stepPlayback(run, 1), stepPlayback(run, 1), seekToViewingTime(run, 0)])
+  await run.player.settled()
+  expect(run.player.now).toBe(0)
 })
 
 test('one press reaches the end of a disk stall that outlasts many election timeouts', async () => {

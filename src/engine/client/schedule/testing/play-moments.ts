@@ -1,5 +1,7 @@
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { millis } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Frame, LogWindow } from '../../../protocol/protocol.ts'
 import { SimulationWorkerSession } from '../../../worker/session.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '../../run/moment.ts'
@@ -84,4 +86,11 @@ export function* playMoments(scenario: Scenario, options: PlayMomentsOptions): G
     yield moment
     if (moment.frame.end !== null && moment.transition === 1 && moment.position.stage === undefined) return
   }
+}
+
+/** Returns the moment of a run at the simulated time `ms`, at a lesson's pace. */
+export function playTo(ms: number, setup: SimulationConfig): PlaybackMoment {
+  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
+  const { eventCount } = playback.frameAt({ kind: 'time', at: millis(ms) })
+  return playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms), eventCount }))
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { logIndex, millis, serverId } from '#core/base/ids.ts'
+import { logIndex, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
@@ -16,18 +16,12 @@ import {
   shortRun,
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
-import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import { getStepSubject } from '../../scene/subject.ts'
 import { describeErasure } from './erased-entries.ts'
 import { buildLogsScene } from './logs-scene.ts'
 import { estimateLogLength, type LogsSceneOptions } from './options.ts'
 import type { Shape } from './shapes.ts'
-
-function playTo(ms: number, setup: SimulationConfig) {
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
-  const { eventCount } = playback.frameAt({ kind: 'time', at: millis(ms) })
-  return playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms), eventCount }))
-}
 
 type Options = Partial<LogsSceneOptions>
 const draw = (ms: number, setup: SimulationConfig, options: Options = {}) =>
@@ -61,6 +55,13 @@ test.for<[string, Act[], number]>([
 ])('an entry in flight is expected by %s', ([, acts, count]) => {
   const { marks } = draw(63, write([59, ...acts]))
   expect(marks.filter(({ kind }) => kind === 'entry')).toHaveLength(count)
+})
+
+test('an entry in flight is not expected after a last entry that conflicts', () => {
+  const setup = shortRun({ servers: 4, logs: ['2', '2', '1', '1'], settings: { noOp: true } }, ELECT_S1)
+  const { marks, rows } = draw(25, setup)
+  const expected = marks.filter((shape) => shape.kind === 'entry')
+  expect(expected.map(({ box }) => box.y)).toEqual([rows[1]?.nameBox.y])
 })
 
 const inherited = () => shortRun({ logs: ['1', '1', '1'] }, ELECT_S1)

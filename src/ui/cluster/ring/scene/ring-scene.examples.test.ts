@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Unbranded } from '#core/raft/testing/server-test-bench.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   type Act,
   crash,
@@ -17,7 +16,7 @@ import {
   timeOut,
   transfer,
 } from '#core/simulation/testing/short-scripts.ts'
-import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { IDLE_LEADER_STATE } from '../../testing/fixtures.ts'
 import { collectVotes, countAnswers } from './counts.ts'
@@ -27,12 +26,6 @@ import { buildRingScene, type RingOptions } from './ring-scene.ts'
 import { findCrown, listServerLabelSources, listTimers } from './servers.ts'
 import { getShownCount } from './shown-count.ts'
 import { findOpenVote, listStatusLabels } from './statuses.ts'
-
-function playTo(ms: number, setup: SimulationConfig) {
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
-  const { eventCount } = playback.frameAt({ kind: 'time', at: millis(ms) })
-  return playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms), eventCount }))
-}
 
 const afterElection = (ms: number, ...steps: Step[]) => playTo(ms, shortRun({}, ELECT_S1, ...steps))
 const draw = (moment: ReturnType<typeof playTo>, options: Partial<RingOptions> = {}) =>

@@ -1,0 +1,32 @@
+import { fireEvent, render, screen } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { EditorSession } from '../state/editor-session.ts'
+import { EditorContext, useEditorState } from './editor-context.ts'
+import { QuestionFields } from './QuestionFields.tsx'
+
+const SCENE = '```scenario\nservers: 3\nscript:\n  - 10 ms: time-out S1\n```'
+
+function FirstQuestion() {
+  const step = useEditorState(({ draft }) => draft?.lesson.steps[0])
+  return step && <QuestionFields step={step} />
+}
+
+test('choosing another decision keeps what the author wrote', () => {
+  const session = new EditorSession({ text: `---\ntitle: A\n---\n\n${SCENE}\n\n## a\n> at: 10 ms\n` }, 1)
+  render(
+    <EditorContext value={session}>
+      <FirstQuestion />
+    </EditorContext>,
+  )
+  fireEvent.change(screen.getByRole('combobox', { name: 'Question' }), { target: { value: 'decide' } })
+  for (const field of screen.getAllByRole('textbox')) fireEvent.change(field, { target: { value: 'Mine' } })
+  const decisions = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Decision' })
+  fireEvent.focus(decisions)
+  const { value } = [...decisions.options].find(({ selected }) => !selected) ?? expect.unreachable()
+  fireEvent.change(decisions, { target: { value } })
+  expect(decisions.value).toBe(value)
+  expect(session.state.getState().draft?.lesson.steps[0]?.question).toMatchObject({
+    text: 'Mine',
+    reply: 'Mine',
+  })
+})
