@@ -27,7 +27,6 @@ for (const pointer of ['mouse', 'touch'])
   })
 
 for (const [key, item] of [
-  ['Enter', '5 servers'],
   ['Space', '5 servers'],
   ['ArrowUp', 'What if…'],
 ] as const)

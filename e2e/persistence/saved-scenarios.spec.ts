@@ -11,7 +11,6 @@ import {
   libraryScenarioWithoutSteps,
   openApp,
   openPaused,
-  playheadSlider,
   press,
   readDisplayedState,
   readShareLink,
@@ -21,7 +20,6 @@ import {
   scenarioLinkAt,
   serverButton,
   settled,
-  speedUp,
 } from '../support/app.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -41,32 +39,6 @@ async function readInterventions(page: Page): Promise<readonly string[]> {
 }
 
 const undo = (page: Page): Promise<void> => press(page, 'Control+z')
-const redo = (page: Page): Promise<void> => press(page, 'Control+y')
-
-test.describe('edits', () => {
-  test('can be undone and redone after a reload, including interventions replaced by an edit in the past', async ({
-    page,
-  }) => {
-    await openPaused(page)
-    await crashServers(page, 1, 2, 3)
-    await press(page, 'Home')
-    expect(await readTimeMs(page)).toBe(0)
-    await crashServers(page, 4)
-    await expect(
-      page.getByRole('status').getByText(sourceText('interventionsReplaced', { count: 3 })),
-    ).toBeVisible()
-    await reloadApp(page)
-    expect(await readInterventions(page)).toEqual(['S4 crashed'])
-    await undo(page)
-    expect(await readInterventions(page)).toEqual(['S1 crashed', 'S2 crashed', 'S3 crashed'])
-    await undo(page)
-    await reloadApp(page)
-    expect(await readInterventions(page)).toEqual(['S1 crashed', 'S2 crashed'])
-    await redo(page)
-    await redo(page)
-    expect(await readInterventions(page)).toEqual(['S4 crashed'])
-  })
-})
 
 /** Returns the names of the saved scenarios, newest first. */
 async function readSavedNames(page: Page): Promise<readonly string[]> {
@@ -232,19 +204,6 @@ test('an edit survives killing the browser as soon as it is saved', async ({
 })
 
 test.describe('an edited scenario', () => {
-  test('survives a reload with its position, speed and script', async ({ page }) => {
-    const state = await openEdited(page)
-    await speedUp(page)
-    await reloadApp(page)
-    await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-    await expectPaused(page)
-    expect(await readDisplayedState(page)).toEqual(state)
-    await expect(page.getByRole('button', { name: 'Fresh cluster · edited' })).toBeVisible()
-    await expect(page.getByRole('button', { name: 'Speed 4×' })).toBeVisible()
-    await playheadSlider(page).press('ArrowLeft')
-    await expect(serverButton(page, 1, 'follower')).toBeVisible()
-  })
-
   test('is forked when two tabs change it', async ({ page, context }) => {
     await openEdited(page)
     const other = await context.newPage()

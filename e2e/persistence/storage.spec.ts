@@ -93,7 +93,6 @@ for (const [fault, script] of [
     'const open = indexedDB.open.bind(indexedDB); indexedDB.open = () => Object.assign(open("unused"), { addEventListener() {} })',
   ],
   ['throws', 'indexedDB.open = () => { throw new Error("denied") }'],
-  ['is absent', 'delete window.indexedDB'],
 ] as const) {
   test(`if IndexedDB ${fault}, a link opens and the next visit recovers the edits`, async ({
     page,

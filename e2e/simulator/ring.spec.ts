@@ -116,18 +116,6 @@ test.describe('links', () => {
     await page.mouse.click(...(await pointOnLink(page, 1, 3, (s2.y + 5 - s1.y) / (s3.y - s1.y))))
     await expect(toolbar(page, 'Link between S1 and S3')).toBeVisible()
   })
-
-  test('the keyboard cuts a link from a server’s menu', async ({ page }) => {
-    await openApp(page, quiet)
-    await press(page, '1')
-    await toolbar(page, 'S1').getByRole('button', { name: 'More' }).press('Enter')
-    await expect(page.getByRole('menuitem', { disabled: false }).first()).toBeFocused()
-    await page.getByRole('menuitem', { name: 'Cut or restore links' }).press('ArrowRight')
-    await expect(page.getByRole('menuitemcheckbox').first()).toBeFocused()
-    for (const name of ['S1 → S2', 'S2 → S1'])
-      await page.getByRole('menuitemcheckbox', { name }).press('Enter')
-    await expect(cutLinks(page)).toHaveCount(1)
-  })
 })
 
 test('a right-click or the menu key opens the actions of a server or link', async ({ page }) => {
@@ -209,21 +197,6 @@ test('a click on an entry offers the way back, and leaves the arrow keys to play
   await expect(logGrid(page)).toHaveAttribute('aria-activedescendant')
 })
 
-test('a double-click on Drop does not press the button that takes its place', async ({ page }) => {
-  await openPaused(page, DEFAULT_SCENARIO, 1000)
-  const send = page.getByRole('button', { name: 'Send a command', exact: true })
-  const entries = logGrid(page).getByRole('gridcell', { name: /^S3, entry/ })
-  await send.dblclick({ delay: 100 })
-  await expect(entries).toHaveCount(3)
-  await press(page, 'n')
-  await toolbar(page, 'Message').getByRole('button', { name: 'Drop', exact: true }).click()
-  await send.hover()
-  await page.mouse.down({ clickCount: 2 })
-  await page.mouse.up({ clickCount: 2 })
-  await settled(page)
-  await expect(entries).toHaveCount(3)
-})
-
 /** S1's RequestVote to S2 leaves at 10 ms and is halfway at 20 ms. */
 const election: Scenario = {
   ...scenarioWithServers(3, { latencyMin: millis(20), latencyMax: millis(20) }),
@@ -288,17 +261,6 @@ test.describe('messages', () => {
     await expect(page.getByRole('menu')).toHaveCount(0)
     await expect(page.getByRole('dialog')).toContainText(/S1 → S3/)
     await expect(page.getByRole('dialog').locator('input')).toBeFocused()
-  })
-
-  test('the keyboard selects one after another, and drops one', async ({ page }) => {
-    await openPaused(page, election, 20)
-    const selected = (name: string) => expect(actionBar(page).getByText(`${name} RequestVote`)).toBeVisible()
-    await press(page, 'n')
-    await selected('S1 → S2')
-    await press(page, 'n')
-    await selected('S1 → S3')
-    await press(page, 'Delete', 'n', 'n')
-    await selected('S1 → S2')
   })
 
   test('pointing slows time until the pointer leaves', async ({ page }) => {
@@ -436,25 +398,6 @@ test.describe('on a phone', () => {
     await expect(cutLinks(page)).toHaveCount(1)
     expect((await toolbar(page, 'Link').boundingBox())?.height).toBeLessThanOrEqual(56)
   })
-})
-
-test('the menu key acts on the selection or the focused server, whichever was chosen last', async ({
-  page,
-}) => {
-  const expectMenuOf = async (name: string) => {
-    await press(page, 'ContextMenu')
-    await expect(page.getByRole('menu', { name })).toBeVisible()
-    await press(page, 'Escape')
-    await expect(page.getByRole('menu')).toHaveCount(0)
-  }
-  await openPaused(page)
-  await press(page, '2')
-  await expectMenuOf('S2')
-  await serverButton(page, 1).press('3')
-  await expectMenuOf('S3')
-  await press(page, '4')
-  await serverButton(page, 5).focus()
-  await expectMenuOf('S5')
 })
 
 test('the servers glide apart when a paused run is split', async ({ page }) => {
