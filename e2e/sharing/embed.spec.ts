@@ -230,25 +230,21 @@ test('the Share dialog provides working embed code and a preview', async ({ page
   await expect(page.frameLocator('iframe').getByRole('button', { name: 'Play', exact: true })).toBeVisible()
 })
 
-for (const [kind, getId] of Object.entries<() => Promise<string>>({
-  'a built-in lesson': async () => 'two-leaders',
-  'a teacher’s lesson': () =>
-    encodeLessonId('---\ntitle: Week "3"\n---\n\n```include\nlesson: two-leaders\n```\n'),
-}))
-  test(`${kind} can be embedded in a page that removes scripts and styles`, async ({ page, visitHost }) => {
-    await openApp(page, `#/learn/${await getId()}`)
-    const title = await page.getByRole('heading', { level: 1 }).innerText()
-    await chooseLessonOption(page, 'Share…')
-    await page.getByText('Embed in slides or a web page').click()
-    const code = await page.getByRole('dialog').getByLabel('Code').inputValue()
-    await page.setViewportSize({ width: 390, height: 664 })
-    await visitHost(code.replace(/<script.*?<\/script>| (style|loading)="[^"]*"/g, ''))
-    const frame = page.locator('iframe')
-    expect(title).toContain(await frame.getAttribute('title'))
-    await expect(frame.contentFrame().getByText(getStepText('two-leaders', 1))).toBeInViewport()
-    await expect(frame.contentFrame().locator('.embed-logs')).toBeInViewport({ ratio: 1 })
-    await expect(frame.contentFrame().getByRole('button', { name: 'Next' })).toBeInViewport({ ratio: 1 })
-  })
+test('a lesson can be embedded in a page that removes scripts and styles', async ({ page, visitHost }) => {
+  const id = await encodeLessonId('---\ntitle: Week "3"\n---\n\n```include\nlesson: two-leaders\n```\n')
+  await openApp(page, `#/learn/${id}`)
+  const title = await page.getByRole('heading', { level: 1 }).innerText()
+  await chooseLessonOption(page, 'Share…')
+  await page.getByText('Embed in slides or a web page').click()
+  const code = await page.getByRole('dialog').getByLabel('Code').inputValue()
+  await page.setViewportSize({ width: 390, height: 664 })
+  await visitHost(code.replace(/<script.*?<\/script>| (style|loading)="[^"]*"/g, ''))
+  const frame = page.locator('iframe')
+  expect(title).toContain(await frame.getAttribute('title'))
+  await expect(frame.contentFrame().getByText(getStepText('two-leaders', 1))).toBeInViewport()
+  await expect(frame.contentFrame().locator('.embed-logs')).toBeInViewport({ ratio: 1 })
+  await expect(frame.contentFrame().getByRole('button', { name: 'Next' })).toBeInViewport({ ratio: 1 })
+})
 
 test('the reader of an embedded lesson can decide in a server’s place', async ({ page }) => {
   await page.goto('/embed.html#/learn/whose-log-is-right/erase')

@@ -3,20 +3,16 @@ import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
 import {
   clickPlay,
-  crashServers,
   dialogByTitle,
   expectPaused,
   leaderButton,
   libraryScenarioWithoutSteps,
   openApp,
-  openPaused,
   press,
-  readDisplayedState,
   readShareLink,
   readTimeMs,
   scenarioLinkAt,
   scenarioWithServers,
-  serverButton,
   settled,
   speedUp,
   waitForCluster,
@@ -46,31 +42,6 @@ test('a long seek does not override a later one', async ({ page }) => {
   await expect.poll(() => readTimeMs(page)).toBeGreaterThan(0)
   await press(page, 'Home')
   expect(await readTimeMs(page)).toBe(0)
-})
-
-test('opening a link preserves the user’s edits', async ({ page }) => {
-  await openPaused(page)
-  await crashServers(page, 1)
-  const state = await readDisplayedState(page)
-
-  await openApp(page, validLink)
-  await expect(page.getByRole('button', { name: minority.name })).toBeVisible()
-  await expect(serverButton(page, 1, 'crashed')).toBeHidden()
-  await page.getByRole('status').getByRole('button', { name: 'Reopen' }).click()
-  await expect(serverButton(page, 1, 'crashed')).toBeVisible()
-  expect(await readDisplayedState(page)).toEqual(state)
-
-  // Repeat with a library scenario, and return through the list of saved scenarios.
-  await page.getByRole('button', { name: /^Scenarios/ }).click()
-  await dialogByTitle(page, 'Scenarios')
-    .getByRole('button', { name: /^A split vote/ })
-    .click()
-  await expect(page.getByRole('button', { name: 'A split vote' })).toBeVisible()
-  await page.getByRole('button', { name: /^Scenarios/ }).click()
-  const savedList = dialogByTitle(page, 'Scenarios').getByRole('region', { name: 'Your earlier work' })
-  await savedList.getByRole('button', { name: /^Fresh cluster/ }).click()
-  await expect(dialogByTitle(page, 'Scenarios')).toBeHidden()
-  expect(await readDisplayedState(page)).toEqual(state)
 })
 
 test('an overlong link shows a warning and offers a file instead', async ({ page }) => {

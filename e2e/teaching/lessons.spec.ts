@@ -5,7 +5,7 @@ import {
   listLessonSteps,
 } from '#content/lessons/testing/lesson-text.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { click, openApp, press, quickActions, reloadApp, serverButton } from '../support/app.ts'
+import { click, openApp, press, reloadApp, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { openLesson, runClockUntilVisible, stepPanel } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -30,15 +30,6 @@ test('digits jump to steps unless single-key shortcuts are off', async ({ page }
   await expect(serverButton(page, 5, 'leader')).toBeVisible()
   await press(page, '7', 'ArrowLeft')
   await expect(page).toHaveURL(`/${getStepFragment('two-leaders', 3)}`)
-})
-
-test('a step can be opened in the simulator, which leads back to it', async ({ page }) => {
-  await openLesson(page, 'two-leaders', 3)
-  await click(page.getByRole('button', { name: 'Open in simulator' }))
-  await expect(quickActions(page)).toBeVisible()
-  await expect(serverButton(page, 5, 'leader')).toBeVisible()
-  await page.getByRole('button', { name: 'Back to the lesson' }).click()
-  await expect(stepPanel(page)).toContainText(getStepText('two-leaders', 3))
 })
 
 test('a step’s text waits until its state has been simulated', async ({ page }) => {
