@@ -43,7 +43,9 @@ test('a link of over 1 MB shows an error and falls back to a fresh cluster', { t
   expect(run.state.getState().scenario).toEqual(FRESH_SCENARIO)
 })
 
-test('an invalid link leaves the current scenario unchanged, and its error can be closed', async () => {
+test('an invalid link leaves the current scenario unchanged, and its error can be closed', {
+  tags: 'slow',
+}, async () => {
   const run = await renderApp(link)
   await press('1x')
   navigate('#w9.AAAA')
@@ -53,7 +55,9 @@ test('an invalid link leaves the current scenario unchanged, and its error can b
   expect(run.state.getState().scenario.script).toMatchObject([{ act: { kind: 'Crash', server: 1 } }])
 })
 
-test('a link with a different state hash reports a replay mismatch and its time', async () => {
+test('a link with a different state hash reports a replay mismatch and its time', {
+  tags: 'slow',
+}, async () => {
   const run = await renderApp(await linkTo('Mismatch', 12345))
   const warning = sourceText('replayMismatch', { time: 90 })
   await screen.findByText(warning)
@@ -76,7 +80,9 @@ test('each link saves the work before it, and older work is not evicted', { tags
   expect(saved.getAllByText(/^Work \d+$/).map(({ textContent }) => textContent)).toEqual(names.toReversed())
 })
 
-test('a lesson link opens despite appended text, and one to a missing step says so', async () => {
+test('a lesson link opens despite appended text, and one to a missing step says so', {
+  tags: 'slow',
+}, async () => {
   await renderApp('#/learn/is-a-majority-enough/2）。?utm_source=chat')
   const [step, count] = document.querySelector('.lesson-count')?.textContent.split(' / ') ?? []
   expect(step).toBe('2')

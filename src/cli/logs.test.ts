@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
@@ -10,7 +11,7 @@ function logs(...args: string[]) {
   return { status, stdout: stdout.trim(), stderr: stderr.trim() }
 }
 
-test('--json prints the analysis and a link to a run that produces the logs', { tags: 'slow' }, async () => {
+test('--json prints the analysis and a link to a run that produces the logs', async () => {
   const { link, ...rest } = JSON.parse(logs('1,1,2', '1,1', '-', '--down', '3', '--json').stdout)
   expect(rest).toEqual({
     readAs: ['S1: 1 1 2', 'S2: 1 1', 'S3: - down'],
@@ -35,15 +36,13 @@ test('--json prints the analysis and a link to a run that produces the logs', { 
   expect(world.hosts.map(({ up }) => up)).toEqual([true, true, false])
 })
 
-test('unreachable logs have no link, electable servers or commit statuses', { tags: 'slow' }, () => {
+test('unreachable logs have no link, electable servers or commit statuses', () => {
   const { status, stdout } = logs('1', '2', '3', '--json')
   expect(status).toBe(1)
   expect(JSON.parse(stdout)).toMatchObject({ reachable: false, link: null, electable: [], committed: [] })
 })
 
-test('logs that need more servers get a larger cluster, with runs to and from its state', {
-  tags: 'slow',
-}, async () => {
+test('logs that need more servers get a larger cluster, with runs to and from its state', async () => {
   const { why, impossibleInAnyCluster, largerCluster } = JSON.parse(
     logs('Leader: 1 1 3', 'Follower: 1 1 2 2', '--json').stdout,
   )
@@ -54,7 +53,7 @@ test('logs that need more servers get a larger cluster, with runs to and from it
     expect(await decodeScenarioLink(link)).toMatchObject({ scenario: { servers: 3 } })
 })
 
-test('the output uses the labels and indexes of the input', { tags: 'slow' }, () => {
+test('the output uses the labels and indexes of the input', () => {
   const { status, stdout } = logs('index 10 11', 'a: 1 2', 'b: 1 2', 'c: 1', '--down', 'c', '--down', '1')
   expect(status).toBe(0)
   expect(stdout).toContain('  index 10 11\n  a: 1 2 down\n  b: 1 2\n  c: 1 down')
@@ -62,7 +61,7 @@ test('the output uses the labels and indexes of the input', { tags: 'slow' }, ()
   expect(stdout).not.toMatch(/\bS\d\b/)
 })
 
-test('a link is read without the punctuation after it, as on the page', { tags: 'slow' }, () => {
+test('a link is read without the punctuation after it, as on the page', () => {
   const { readAs } = JSON.parse(logs('https://example.org/#/board/112.11.0).', '--json').stdout)
   expect(readAs).toEqual(['S1: 1 1 2', 'S2: 1 1', 'S3: -'])
 })
@@ -75,7 +74,7 @@ test('ambiguous logs get no answer, but the arguments for each reading', () => {
   })
 })
 
-test('invalid arguments print a usage error', { tags: 'slow' }, () => {
+test('invalid arguments print a usage error', () => {
   expect(logs('1,x')).toEqual({
     status: 2,
     stdout: '',

@@ -124,7 +124,9 @@ test('the name of a variable or an RPC leads first to the step that teaches it',
 const formatMarks = (parts: Excerpt = []) =>
   parts.map(({ text, isMarked }) => (isMarked ? `[${text}]` : text)).join('')
 
-test('an excerpt is the sentence that matches best, with the words and their synonyms marked', () => {
+test('an excerpt is the sentence that matches best, with the words and their synonyms marked', {
+  tags: 'slow',
+}, () => {
   expect(formatMarks(searchCourse('what gets saved to disk')[0]?.excerpt)).toMatch(
     /^A server keeps its .*\[stable storage\], such as a \[disk\]: .* log\.$/,
   )

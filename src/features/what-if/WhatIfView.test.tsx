@@ -117,6 +117,7 @@ test('an edit and its undo apply only to the what-if run', async () => {
 
 test.for(['up', 'cancel'] as const)(
   'each drag of a handle is one undo step, if it ends with pointer%s',
+  { tags: 'slow' },
   async (end) => {
     await renderComparison(10, { ...ORIGINAL, script: [...ORIGINAL.script, crashAt(50, 2)] })
     const query = (selector: string) => document.querySelector(selector) ?? expect.unreachable(selector)

@@ -191,6 +191,7 @@ test.each([
   [5, 11_000],
 ])(
   'of %i servers, a write to the minority alone is overwritten by a command %i ms after healing',
+  { tags: 'slow' },
   async (servers, ms) => {
     const { run, frame, act, click, wait, waitUntil, script } = await open({ servers })
     await click('split')

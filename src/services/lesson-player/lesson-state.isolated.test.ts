@@ -231,19 +231,23 @@ describe('an intervention in present mode', () => {
     expect(uiStore.getState().toast).toBeNull()
   })
 
-  test.for([1, -1] as const)('is reverted, with all other edits, by a step of %i', async (by) => {
-    addIntervention(run, crash)
-    await settle()
-    const leader = run.state.getState().frame?.servers.find(({ role }) => role === 'leader')
-    addIntervention(run, { kind: 'Crash', server: leader?.id ?? serverId(2) })
-    run.state.setState({ playing: false })
-    await settle()
-    expect(isSuspended()).toBe(true)
-    expect(goToAdjacentStep(run, by)).toBe(true)
-    await settle()
-    expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
-    expect([isSuspended(), isDown()]).toEqual([false, false])
-  })
+  test.for([1, -1] as const)(
+    'is reverted, with all other edits, by a step of %i',
+    { tags: 'slow' },
+    async (by) => {
+      addIntervention(run, crash)
+      await settle()
+      const leader = run.state.getState().frame?.servers.find(({ role }) => role === 'leader')
+      addIntervention(run, { kind: 'Crash', server: leader?.id ?? serverId(2) })
+      run.state.setState({ playing: false })
+      await settle()
+      expect(isSuspended()).toBe(true)
+      expect(goToAdjacentStep(run, by)).toBe(true)
+      await settle()
+      expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
+      expect([isSuspended(), isDown()]).toEqual([false, false])
+    },
+  )
 
   test('preserves the given answer, and can be redone', { tags: 'slow' }, async () => {
     getLessonStore(run).setState({ isAnswerRevealed: true, chosenAnswers: [2] })

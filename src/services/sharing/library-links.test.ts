@@ -19,7 +19,7 @@ const scenarioAt = async (fragment: string): Promise<Scenario> => {
 
 const entriesWithSteps = SCENARIO_LIBRARY.filter(({ scenario }) => scenario.steps.length > 0)
 
-test('every library step round-trips through its fragment', async () => {
+test('every library step round-trips through its fragment', { tags: 'slow' }, async () => {
   expect(entriesWithSteps.length).toBeGreaterThan(30)
   for (const { id, scenario } of entriesWithSteps) {
     for (const [i, { at, skip }] of scenario.steps.entries()) {
@@ -77,7 +77,7 @@ test('an oversized fragment is rejected without backtracking', async () => {
   expect((await loadFragment(scenarioUrlFragment(`${'-'.repeat(1_000_000)}!x`))).ok).toBe(false)
 })
 
-test('every link from the library to a lesson opens an existing step', async () => {
+test('every link from the library to a lesson opens an existing step', { tags: 'slow' }, async () => {
   for (const fragment of SCENARIO_LIBRARY.flatMap(({ lessonFragment }) => lessonFragment ?? []))
     expect(await loadRouteContent(parseRoute(fragment)), fragment).toMatchObject({
       kind: 'lesson',

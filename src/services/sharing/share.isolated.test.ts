@@ -212,7 +212,7 @@ describe('a link with an introduction', () => {
     expect(run.player.now).toBeLessThan(listEpisodes(run)[0]?.start.at ?? 0)
   })
 
-  test('waits for Play with reduced motion, and still pauses at its moment', async () => {
+  test('waits for Play with reduced motion, and still pauses at its moment', { tags: 'slow' }, async () => {
     await shareAndOpen(3000, { reducesMotion: true })
     expect(run.state.getState().playing).toBe(false)
     expect(run.player.now).toBeLessThan(3_000_000)

@@ -98,8 +98,8 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
       )
     })
 
-  test('its claims hold, and its goals can be played', { tags: 'sized' }, () => {
-    expect(findLessonProblems(lesson, byTestSize({ quick: 1, full: 50, long: 400 }))).toEqual([])
+  test('its claims hold, and its goals can be played', { tags: 'slow' }, () => {
+    expect(findLessonProblems(lesson, byTestSize({ full: 50, long: 400 }))).toEqual([])
   })
 
   test.each(steps.map((step) => [step.text, step] as const))('%s', (_, step) => {

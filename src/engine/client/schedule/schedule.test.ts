@@ -215,7 +215,7 @@ describe('the pace', () => {
     ],
     ['endless split votes', scenarioWith(endlessSplit), 15],
     ['a constant workload', scenarioWith({ clientRate: 100 }), 25],
-  ] as const)('a simulated second passes quickly despite %s', ([, scenario, seconds]) => {
+  ] as const)('a simulated second passes quickly despite %s', { tags: 'slow' }, ([, scenario, seconds]) => {
     const { schedule } = simulate(scenario, millis(3000))
     const durationMs =
       schedule.viewingTimeOf({ at: millis(3000) }) - schedule.viewingTimeOf({ at: millis(2000) })

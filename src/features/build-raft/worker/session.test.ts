@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
-import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
@@ -190,9 +189,9 @@ async function findCounterexamples(source: string) {
   return found as [ProgramCounterexample, ProgramCounterexample]
 }
 
-test.for(splitByTestSize(BUGGY_PROGRAMS, 8))(
+test.for(BUGGY_PROGRAMS)(
   'planted bug %$ opens as a short run that can be shared, and ends at the line',
-  { tags: 'sized' },
+  { tags: 'slow' },
   async (source) => {
     const [original, { setup, eventCount, finding, hint }] = await findCounterexamples(source)
     expect(eventCount).toBeLessThanOrEqual(Math.min(original.eventCount, 40))

@@ -138,7 +138,7 @@ describe('a round trip', () => {
   test('covers the whole course', () =>
     expect(Object.keys(FILES)).toHaveLength(COURSE_LESSONS.length + COURSE_CHALLENGES.length))
 
-  test.for(splitByTestSize(Object.entries(FILES), 8))('keeps the file %s', { tags: 'sized' }, ([, text]) => {
+  test.for(splitByTestSize(Object.entries(FILES), 20))('keeps the file %s', { tags: 'sized' }, ([, text]) => {
     const { session, getText } = open(text)
     const original = parse(text)
     session.edit((draft) => ({ ...draft }))
