@@ -144,7 +144,7 @@ describe('two runs', () => {
       ).toEqual({ times: [], lags: [] })
   })
 
-  test('never diverge before the change in library scenarios', () => {
+  test('never diverge before the change in library scenarios', { tags: 'slow' }, () => {
     for (const { scenario } of SCENARIO_LIBRARY.filter((_, i) => i % 3 === 0)) {
       const at = millis(400)
       const item: ScriptItem = { at, skip: 0, act: { kind: 'Isolate', server: serverId(1) } }

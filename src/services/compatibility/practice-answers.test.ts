@@ -26,7 +26,9 @@ function formatMessage({ cluster, decision }: PracticeQuestion): string {
 const upgrade = (question: PracticeQuestion, digits: string) =>
   upgradePracticeAnswer(question, [...digits].map(Number))
 
-test('a seed gives the question that it gave in version 0.1, and the answers of that time get the same marks', () => {
+test('a seed gives the question that it gave in version 0.1, and the answers of that time get the same marks', {
+  tags: 'slow',
+}, () => {
   expect(ROWS).toHaveLength(160)
   for (const [kind, seed, logs, message, right = '', wrong = ''] of ROWS) {
     const question = generatePracticeQuestion(kind as PracticeKind, Number(seed))

@@ -62,7 +62,7 @@ test('a tour whose edits were all undone is not converted', async () => {
   expect((await visit()).listTitles()).not.toContain(WITH_TOUR.name)
 })
 
-test('two tabs that convert at once make one copy', async () => {
+test('two tabs that convert at once make one copy', { tags: 'slow' }, async () => {
   const tabs = [await openTab(), await openTab()]
   await Promise.all(tabs.map((tab) => tab.loadSavedLessons()))
   for (const tab of tabs) expect(tab.listTitles()).toEqual(CONVERTED_TITLES)
@@ -76,7 +76,9 @@ test('deleted lessons do not come back, even after their scenario is saved again
   expect((await visit()).list()).toEqual([])
 })
 
-test('a conversion that is repeated, because it was interrupted, keeps the edits made since', async () => {
+test('a conversion that is repeated, because it was interrupted, keeps the edits made since', {
+  tags: 'slow',
+}, async () => {
   const tab = await visit()
   tab.updateLesson(LECTURE.id, 'Edited')
   await tab.loadSavedLessons()
@@ -86,7 +88,9 @@ test('a conversion that is repeated, because it was interrupted, keeps the edits
   expect(next.list()).toHaveLength(CONVERTED_TITLES.length)
 })
 
-test('what a tab with the earlier version saves later is converted too, beside any edits', async () => {
+test('what a tab with the earlier version saves later is converted too, beside any edits', {
+  tags: 'slow',
+}, async () => {
   const saveInEarlierTab = (name: string, delay: number) =>
     put('whitewater-lectures', {
       ...LECTURE,

@@ -1,3 +1,4 @@
+// @module-tag slow
 // Builds a miniature app, runs it, and looks at the text that it shows. A translation that the plugin has missed shows
 // in English, as it would on the page.
 

@@ -52,7 +52,7 @@ function listDrawnEntries(picture: RestingPicture) {
   return [...inLogs, ...inFigure, ...inCloseUp]
 }
 
-test.for(splitByTestSize(BUILT_IN_LESSONS, 12))(
+test.for(splitByTestSize(BUILT_IN_LESSONS, BUILT_IN_LESSONS.length))(
   'in $id, each step rests on a finished picture of its subject, where solid means known to be committed',
   { tags: 'sized' },
   ({ id, steps }) => {

@@ -197,7 +197,7 @@ describe('a press on a server', () => {
   })
 })
 
-describe('the context menu', () => {
+describe('the context menu', { tags: 'slow' }, () => {
   test('of a server acts on that server, lets the run play on, and ends the selection', async () => {
     const run = await renderRing(10, { servers: 3 })
     await press('Space')
@@ -942,7 +942,7 @@ test('the timeline leaves a click on a marker to the marker', () => {
   expect(seek).toHaveBeenCalledOnce()
 })
 
-describe('a drag of the playhead to the edge of the timeline', () => {
+describe('a drag of the playhead to the edge of the timeline', { tags: 'slow' }, () => {
   /** Renders a timeline that shows about 125 ms and paints nothing. jsdom has neither a canvas nor fonts. */
   async function renderTimeline(): Promise<Run> {
     const context = { measureText: () => ({ width: 0 }) }

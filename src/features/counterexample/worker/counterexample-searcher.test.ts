@@ -134,7 +134,7 @@ describe('CounterexampleSearcher', { timeout: 60_000 }, () => {
     expect(validateScenario(last('shrunk')?.found.scenario)).toMatchObject({ ok: true })
   })
 
-  test('finds, shrinks and reports a run that does not recover', async () => {
+  test('finds, shrinks and reports a run that does not recover', { tags: 'slow' }, async () => {
     const worker = createSearcher()
     worker.handleRequest(task({ heartbeatInterval: millis(400) }, { wanted: 'recovery' }))
     expect(runSlices(worker, 5)).toBe(false)

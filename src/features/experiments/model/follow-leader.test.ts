@@ -26,7 +26,9 @@ const adapt = (script: readonly ScriptItem[], options: Options) =>
 
 const FIRST = leaderAt(900, {})
 
-test('two crashes of the leader and a restart reach the right servers with every seed', () => {
+test('two crashes of the leader and a restart reach the right servers with every seed', {
+  tags: 'slow',
+}, () => {
   const crash = at(900, { kind: 'Crash', server: FIRST })
   const second = at(2000, { kind: 'Crash', server: leaderAt(2000, { script: [crash] }) })
   const written = [crash, second, at(2500, { kind: 'Restart', server: FIRST })]

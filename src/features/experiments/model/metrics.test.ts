@@ -110,32 +110,38 @@ test('a command that was only just sent does not lower the commit latency', () =
   expect(observe('commit-latency', options, 1000).measured).toEqual({ value: 40, isFinished: true })
 })
 
-test.for(SEEDS)('the command metrics agree with the messages of a lossy run (seed %i)', (seed) => {
-  const quiet = at(1500, { kind: 'Change', settings: { clientRate: 0, loss: 0 } })
-  const settings = { clientRate: 20, loss: 100_000, duplicate: 200_000 }
-  const options = { seed, settings, script: ledByS1(quiet) }
-  const { measured, recorded } = observe('commit-latency', options)
-  const took = new Map<number, number>()
-  for (const { at: time, flight, how } of recorded.ends) {
-    const { message } = flight
-    if (message.kind !== 'ClientReply' || how !== 'arrived' || message.result === null) continue
-    const request = recorded.flights.find(
-      (other) => other.message.kind === 'ClientRequest' && other.message.serial === message.serial,
+test.for(SEEDS)(
+  'the command metrics agree with the messages of a lossy run (seed %i)',
+  { tags: 'slow' },
+  (seed) => {
+    const quiet = at(1500, { kind: 'Change', settings: { clientRate: 0, loss: 0 } })
+    const settings = { clientRate: 20, loss: 100_000, duplicate: 200_000 }
+    const options = { seed, settings, script: ledByS1(quiet) }
+    const { measured, recorded } = observe('commit-latency', options)
+    const took = new Map<number, number>()
+    for (const { at: time, flight, how } of recorded.ends) {
+      const { message } = flight
+      if (message.kind !== 'ClientReply' || how !== 'arrived' || message.result === null) continue
+      const request = recorded.flights.find(
+        (other) => other.message.kind === 'ClientRequest' && other.message.serial === message.serial,
+      )
+      if (!took.has(message.serial)) took.set(message.serial, time - (request?.sentAt ?? NaN))
+    }
+    const times = [...took.values()]
+    expect(measured.isFinished).toBe(true)
+    expect(measured.value).toBeCloseTo(times.reduce((a, b) => a + b) / times.length / 1000)
+    const inTime = times.filter((time) => time <= recorded.world.settings.clientTimeout)
+    expect(observe('commands-answered', options).measured.value).toBeCloseTo(
+      (100 * inTime.length) / times.length,
     )
-    if (!took.has(message.serial)) took.set(message.serial, time - (request?.sentAt ?? NaN))
-  }
-  const times = [...took.values()]
-  expect(measured.isFinished).toBe(true)
-  expect(measured.value).toBeCloseTo(times.reduce((a, b) => a + b) / times.length / 1000)
-  const inTime = times.filter((time) => time <= recorded.world.settings.clientTimeout)
-  expect(observe('commands-answered', options).measured.value).toBeCloseTo(
-    (100 * inTime.length) / times.length,
-  )
-  const originals = recorded.flights.filter(
-    ({ message, name }) => !/^Client/.test(message.kind) && !name.copy,
-  )
-  expect(observe('messages-per-command', options).measured.value).toBeCloseTo(originals.length / times.length)
-})
+    const originals = recorded.flights.filter(
+      ({ message, name }) => !/^Client/.test(message.kind) && !name.copy,
+    )
+    expect(observe('messages-per-command', options).measured.value).toBeCloseTo(
+      originals.length / times.length,
+    )
+  },
+)
 
 /** Checks that a follower gets the entries that S1 had at `fromMs` at exactly the measured time. */
 function expectRepaired(options: Options, follower: number, fromMs: number): void {

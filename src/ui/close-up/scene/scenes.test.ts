@@ -219,7 +219,7 @@ const STEPS = BUILT_IN_LESSONS.flatMap(({ id, steps }) =>
   steps.map((step, i) => ({ step, name: `${id}/${i + 1}` })),
 )
 
-test('every field that a lesson or scenario highlights is drawn', () => {
+test('every field that a lesson or scenario highlights is drawn', { tags: 'slow' }, () => {
   for (const { step, name } of STEPS) {
     const names = step.targets.flatMap((one) =>
       one.kind === 'field' || one.kind === 'blank' ? [one.name] : [],
@@ -235,7 +235,7 @@ test('every field that a lesson or scenario highlights is drawn', () => {
   }
 })
 
-test('on the slides of all lessons, no text overlaps or is cut short', () => {
+test('on the slides of all lessons, no text overlaps or is cut short', { tags: 'slow' }, () => {
   const problems = STEPS.flatMap(({ step, name }) => {
     // Beside the ring or the logs, a close-up has only a part of the slide.
     const width = step.shows.includes('ring')

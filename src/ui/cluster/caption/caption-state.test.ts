@@ -153,7 +153,7 @@ test.for([
   ['a removed server', ['electionsRepeat', 'wasLeftOut', 'usePreVoteToSettle']],
   ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'repairsToSettle']],
   ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],
-] as const)('with %s, one caption names the cause and stays', ([name, ids]) => {
+] as const)('with %s, one caption names the cause and stays', { tags: 'slow' }, ([name, ids]) => {
   const captions = watchRun(SCRIPTED_RUNS[name], { viewingMs: 110_000, stepMs: 1000 }).map(({ claims }) =>
     claims.map(({ id }) => id).join(),
   )

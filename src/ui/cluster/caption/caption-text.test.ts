@@ -67,15 +67,11 @@ function checkLeadership({ id, values }: Claim, { servers, cuts }: Frame): void 
   if (id === 'leadsWithoutMajority') expect([named, isHeardByMajority]).toEqual([names, [false]])
 }
 
-const SCENARIO_IDS = byTestSize({
-  quick: ['leader-crash'],
-  full: SCENARIO_LIBRARY.map(({ id }) => id),
-  long: SCENARIO_LIBRARY.map(({ id }) => id),
-})
+const SCENARIO_IDS = SCENARIO_LIBRARY.map(({ id }) => id)
 
 test.for(SCENARIO_IDS)(
   'in %s, a subject stays for two seconds, and scrubbing gives the same caption',
-  { tags: 'sized' },
+  { tags: 'slow' },
   (id) => {
     const { playback, shown } = play(findScenario(id))
     const changes = shown.filter((caption, i) => caption.id !== shown[i - 1]?.id && caption.id !== undefined)
@@ -136,7 +132,7 @@ test('a commit names its command', () => {
   )
 })
 
-test('at Auto speed, the caption samples a steady workload slowly enough to read', () => {
+test('at Auto speed, the caption samples a steady workload slowly enough to read', { tags: 'slow' }, () => {
   const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 20 }
   const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, settings })
   const shownSince = new Map<number | undefined, number>()

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { BarButton } from '#services/actions/bar-buttons.ts'
@@ -80,13 +80,18 @@ function listOmittedKinds(
   return listOmissions({ scenario, samples: rewritten }).map(({ kind }) => kind)
 }
 
-test.each([
-  ['candidacy victory commit crash restart catchUp', 5, [CRASH, SEND, RESTART_S3]],
-  ['stepDown erasure loss', 5, [SPLIT, SEND_TO_S3, HEAL, SEND]],
-  ['duplicate', 3, [CRASH, SPLIT, SEND, RETRY, HEAL, SEND]],
-  ['twoLeaders strayEntry noReply', 5, [SPLIT, SEND_TO_S3]],
-  ['missingEntries uncommittedEntry noMajority repeatedElections', 3, [CRASH, SEND, SPLIT, SEND]],
-])('the captions tell: %s', async (kinds, servers, buttons) => {
+test.each(
+  splitByTestSize(
+    [
+      ['candidacy victory commit crash restart catchUp', 5, [CRASH, SEND, RESTART_S3]],
+      ['stepDown erasure loss', 5, [SPLIT, SEND_TO_S3, HEAL, SEND]],
+      ['duplicate', 3, [CRASH, SPLIT, SEND, RETRY, HEAL, SEND]],
+      ['twoLeaders strayEntry noReply', 5, [SPLIT, SEND_TO_S3]],
+      ['missingEntries uncommittedEntry noMajority repeatedElections', 3, [CRASH, SEND, SPLIT, SEND]],
+    ] as const,
+    3,
+  ),
+)('the captions tell: %s', { tags: 'sized' }, async (kinds, servers, buttons) => {
   const viewing = await watch(buttons, servers)
   expect(listOmissions(viewing).map(formatOmission)).toEqual([])
   expect(

@@ -39,7 +39,7 @@ test.for<[string, SimulationConfig, object[]]>([
   ],
   ['an entry for a server that crashes', shortRun({}, ...WRITE, [60, drop(1, 2, 3), crash(2)]), []],
   ['an empty heartbeat', shortRun({}, ELECT_S1, [25, drop(1, 2, 2)]), []],
-])('after dropping %s, the captions tell what is sent again', ([name, setup, expected]) => {
+])('after dropping %s, the captions tell what is sent again', { tags: 'slow' }, ([name, setup, expected]) => {
   const samples = watchRun(setup, { viewingMs: 40_000 })
   const isRetry = ({ id }: { id: string | null }) =>
     [asks, repeats, resends()].some((retry) => retry.id === id)

@@ -129,7 +129,7 @@ test('messages start moving at once, and take their usual time', async () => {
   expect(getMoment().transition).toBe(1)
 })
 
-test('a minute of idle time passes within three seconds', async () => {
+test('a minute of idle time passes within three seconds', { tags: 'slow' }, async () => {
   await open({ ...FRESH_SCENARIO, script: [scriptItemAt(60_000, { kind: 'Crash', server: 1 })] }, 500)
   await stepPlayback(run, 1)
   await play(3000)

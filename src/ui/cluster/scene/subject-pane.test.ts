@@ -40,7 +40,7 @@ describe.each(['auto', 'stepping'] as const)('with the %s pacing', (pacing) => {
     expect(captions.at(-1)?.pane).toBe('logs')
   })
 
-  test('under load, the ring has the room once for a whole election', () => {
+  test('under load, the ring has the room once for a whole election', { tags: 'slow' }, () => {
     expect(listTurns(underLoad({ kind: 'Crash', server: 1 }), pacing)).toEqual([
       'ring',
       'logs',
@@ -49,7 +49,7 @@ describe.each(['auto', 'stepping'] as const)('with the %s pacing', (pacing) => {
     ])
   })
 
-  test('the futile elections of a minority do not take turns with the load', () => {
+  test('the futile elections of a minority do not take turns with the load', { tags: 'slow' }, () => {
     const captions = listCaptions(
       underLoad({
         kind: 'Partition',

@@ -73,7 +73,7 @@ test.for([
   expect(onSelect).not.toHaveBeenCalled()
 })
 
-describe('in an open menu', () => {
+describe('in an open menu', { tags: 'slow' }, () => {
   beforeEach(async () => {
     renderTrigger()
     await userEvent.keyboard('[Enter]')

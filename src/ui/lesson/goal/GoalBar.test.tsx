@@ -111,7 +111,7 @@ const TWO_LEADERS = buildGoal({
   solution: buildMoves(expireElectionTimer(1), expireElectionTimer(2)),
 })
 
-test('moves that belong together but were made apart lead to a reset', async () => {
+test('moves that belong together but were made apart lead to a reset', { tags: 'slow' }, async () => {
   const { click, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await actOnServer(4)
   await click('Play')

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { Random } from '../../ring/testing/oracle-run.ts'
@@ -60,9 +60,9 @@ test.for(SEEDS.map(loadedRun))(
   },
 )
 
-test.for(splitByTestSize(['long-absent-snapshot', 'long-absent'], 2).map(libraryRun))(
+test.for(['long-absent', 'long-absent-snapshot'].map(libraryRun))(
   'a server that returns is followed for every batch that it missed: $name',
-  { tags: 'sized' },
+  { tags: 'slow' },
   (run) => {
     const unfollowed: number[] = []
     let lastIndex = Infinity

@@ -22,7 +22,6 @@ import {
   PANES,
   playRun,
   randomRun,
-  TYPICAL_LIBRARY_IDS,
 } from '../testing/logs-runs.ts'
 import {
   findClipped,
@@ -54,7 +53,7 @@ const hostOf = ({ world }: LogOracle, id: number) => world.hosts[id - 1] as Host
 afterEach(() => activateCatalog(SOURCE_CATALOG))
 
 describe('the picture agrees with the simulation, nothing is clipped, and what stands still does not overlap', () => {
-  test.for(byTestSize({ quick: TYPICAL_LIBRARY_IDS, full: ALL_LIBRARY_IDS }))(
+  test.for(byTestSize({ quick: ['minority-leader'], full: ALL_LIBRARY_IDS }))(
     'in %s',
     { tags: 'sized' },
     (id) => checkWithEachPacing(libraryRun(id)),

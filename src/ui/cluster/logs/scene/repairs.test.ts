@@ -47,7 +47,9 @@ test.for([
   ).toEqual([true])
 })
 
-test('Figure 8 shows an entry from an earlier term past the majority line, but not committed (§5.4.2)', () => {
+test('Figure 8 shows an entry from an earlier term past the majority line, but not committed (§5.4.2)', {
+  tags: 'slow',
+}, () => {
   const held = watchScenes(libraryRun('figure-8-overwritten'), ({ tallies, rows }) => {
     const count = tallies.find(({ status }) => status === 'held')
     return count
@@ -57,7 +59,7 @@ test('Figure 8 shows an entry from an earlier term past the majority line, but n
   expect(held).toContainEqual([2, 3, 'stored'])
 })
 
-test('Figure 8 says when a commit takes an earlier entry with it', () => {
+test('Figure 8 says when a commit takes an earlier entry with it', { tags: 'slow' }, () => {
   const commits = watchScenes(
     libraryRun('figure-8'),
     ({ tallies }) => tallies.find(({ commitsEarlier }) => commitsEarlier)?.index ?? null,
@@ -79,7 +81,7 @@ test('a commit that only the crashed leader knew of is explained, unless a trace
   expect([...indexes]).toEqual([1])
 })
 
-test('the key explains an entry that is not on disk only while there is one', () => {
+test('the key explains an entry that is not on disk only while there is one', { tags: 'slow' }, () => {
   const states = watchScenes(libraryRun('unwritten'), ({ rows, titles }) => [
     rows.some(({ cells }) => cells.some(({ look }) => look === 'unwritten')),
     titles.some((shape) => shape.kind === 'rect' && shape.style === 'unwritten'),

@@ -22,12 +22,14 @@ test('a duplicate and a command of an expired session are struck through once a 
   expect(skipped).toEqual(['step 6: S2[3]', 'step 6: S3[3]', 'step 8: S1[5]'])
 })
 
-test('a highlighted entry that a log lacks is marked in its place (Figure 7)', () => {
+test('a highlighted entry that a log lacks is marked in its place (Figure 7)', { tags: 'slow' }, () => {
   const scene = listScenes('raft-in-90-minutes').find(({ rows }) => rows.length === 7)
   expect(scene?.rows.map(({ missing }) => missing.length)).toEqual([0, 1, 6, 0, 0, 3, 0])
 })
 
-test('a leader that lacks a committed entry is marked with its gap, and no other server is', () => {
+test('a leader that lacks a committed entry is marked with its gap, and no other server is', {
+  tags: 'slow',
+}, () => {
   const scene = listScenes('raft-in-90-minutes').find(({ rows }) => rows.some((row) => row.isInViolation))
   const marks = scene?.rows.map(({ isInViolation, cells, missing }) => [
     isInViolation,

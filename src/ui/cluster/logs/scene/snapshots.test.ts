@@ -28,7 +28,7 @@ test('a snapshot travels with the state that the follower then loads (§7)', () 
   ])
 })
 
-test('the chunks of a snapshot add up', () => {
+test('the chunks of a snapshot add up', { tags: 'slow' }, () => {
   const sizes = watchScenes(libraryRun('long-absent-chunks'), (scene) => readNumbers(scene)[2] ?? null)
   expect(sizes).toEqual([
     [0, 44],

@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest'
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { millis, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildRunScene, libraryRun, listMoments, playRun, watchScenes } from '../testing/logs-runs.ts'
 import { buildLogsScene, listShapeGroups } from './logs-scene.ts'
 
-test('a joint configuration names the servers of each of its two majorities (§6)', () => {
+test('a joint configuration names the servers of each of its two majorities (§6)', { tags: 'slow' }, () => {
   const names = watchScenes(libraryRun('replace-two-joint'), ({ tallies }) => {
     const joint = tallies.find((count) => count.tallies.length === 2)
     return joint?.shapes.flatMap((shape) => (shape.kind === 'text' ? [shape.text] : [])).slice(-2) ?? null
@@ -14,7 +15,7 @@ test('a joint configuration names the servers of each of its two majorities (§6
   expect(names).toEqual([['old S1–3', 'new S1,4,5']])
 })
 
-test('a tally fades before it gives way to that of the next entry', () => {
+test('a tally fades before it gives way to that of the next entry', { tags: 'slow' }, () => {
   const run = libraryRun('minority-leader')
   const opacities: number[] = []
   let before: { index: number; opacity: number } | undefined
@@ -33,6 +34,7 @@ test.for([
   { scrollOffset: 0, pointer: (index: number) => `Entry ${index} »` },
 ])(
   'a tally points to an entry that is out of view (scrolled to $scrollOffset)',
+  { tags: 'slow' },
   ({ scrollOffset, pointer }) => {
     const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 1000, pipeline: 16 }
     const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, settings })
@@ -55,7 +57,7 @@ test.for([
   },
 )
 
-test('side by side on a phone, each tally follows the name of its entry', () => {
+test('side by side on a phone, each tally follows the name of its entry', { tags: 'slow' }, () => {
   const run = libraryRun('minority-leader')
   const labels = new Set<string>()
   for (const moment of listMoments(run)) {
@@ -72,11 +74,11 @@ test('side by side on a phone, each tally follows the name of its entry', () => 
   expect([...labels].filter((label) => !/←|Entry \d/.test(label))).toEqual([])
 })
 
-test('a lesson can leave out commitment and the names of Figure 2', () => {
+test('a lesson can leave out commitment and the names of Figure 2', { tags: 'sized' }, () => {
   const run = libraryRun('minority-leader')
   const countMentions = (omitted: readonly OmittableDetail[]) => {
     const counts = { commitment: 0, names: 0 }
-    for (const moment of playRun(run, 300))
+    for (const moment of playRun(run, byTestSize({ quick: 1500, full: 300 })))
       for (const { shapes } of listShapeGroups(
         buildRunScene(run, moment, { omitted, hasIndexMarkers: true }),
       ))
@@ -144,7 +146,7 @@ test('a deposed leader’s tally says so once another entry is committed at its 
   expect(tooLate).toBeGreaterThan(0)
 })
 
-test('no tally says how many copies an entry from an earlier term needs (§5.4.2)', () => {
+test('no tally says how many copies an entry from an earlier term needs (§5.4.2)', { tags: 'slow' }, () => {
   const run = libraryRun('figure-8-overwritten')
   const statuses = new Set<string>()
   for (const moment of listMoments(run))

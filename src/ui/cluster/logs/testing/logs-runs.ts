@@ -25,8 +25,6 @@ export interface NamedRun {
   readonly scenario: Scenario
 }
 
-/** Between them, these show repairs, two leaders, snapshots and slow disks. */
-export const TYPICAL_LIBRARY_IDS = ['figure-7', 'minority-leader', 'long-absent-snapshot', 'unwritten']
 export const ALL_LIBRARY_IDS = SCENARIO_LIBRARY.map(({ id }) => id)
 
 /** @throws Error if the library has no such scenario. */

@@ -186,7 +186,7 @@ test.for(SERVER_COUNTS)(
   },
 )
 
-test('nothing that happens in a run moves a server, except a partition', () => {
+test('nothing that happens in a run moves a server, except a partition', { tags: 'slow' }, () => {
   const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 900, until: millis(1200) })
   const layouts = new Set(
     Array.from(moments, (moment) => buildRingScene(moment, { ...LAPTOP, reducedMotion: true }).layout),
@@ -260,11 +260,11 @@ test('of two messages that cover each other, one is a shape and fades, unless a 
   expect(Math.max(...prominences)).toBeLessThan(0.25)
 })
 
-test('the label of another message does not hide a vote', { tags: 'sized' }, () => {
+test('the label of another message does not hide a vote', { tags: 'slow' }, () => {
   const prominences: number[] = []
   for (const moment of playMoments(getLibraryScenario('split-vote'), {
     stepMs: 100,
-    until: millis(byTestSize({ quick: 200, full: 500 })),
+    until: millis(500),
   }))
     for (const pane of [LAPTOP, PANES.phone]) {
       const { messages } = buildRingScene(moment, pane)

@@ -302,7 +302,9 @@ const VARIED_SCENARIOS = [
   { id: 'disruptive-rejoin-pre-vote', eventCount: 20, shows: ['pre-vote won'] },
 ]
 
-test.for(VARIED_SCENARIOS)(
+const SHORT_SCENARIOS = VARIED_SCENARIOS.filter(({ eventCount }) => eventCount <= 100)
+
+test.for(byTestSize({ quick: SHORT_SCENARIOS, full: VARIED_SCENARIOS }))(
   'in $id, tallies, comparisons, reasons and entries agree with the simulation',
   { tags: 'sized' },
   ({ id, eventCount, shows }) => {
