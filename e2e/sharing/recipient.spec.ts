@@ -75,17 +75,15 @@ for (const way of ['hosted link', 'saved page'] as const) {
     expect(await readDisplayedState(recipient)).toEqual(shown)
   })
 
-  // `hosted-page.spec.ts` opens the saved page of an edited lecture.
-  if (way === 'hosted link')
-    test(`an edited lecture arrives by ${way}`, async ({ page, sender }) => {
-      await sender.open('#/write/raft-in-45-minutes/3')
-      await page.getByRole('textbox', { name: 'Title', exact: true }).fill('Our own third slide')
-      await click(button(page, 'Share'))
-      const recipient = await sender.send()
-      await recipient.evaluate(() => location.assign(`${location.hash.replace(/\/\d+$/, '')}/3`))
-      await expect(recipient.getByRole('heading', { name: 'Our own third slide' })).toBeVisible()
-      await expect(recipient.getByText('3 / 45')).toBeVisible()
-    })
+  test(`an edited lecture arrives by ${way}`, async ({ page, sender }) => {
+    await sender.open('#/write/raft-in-45-minutes/3')
+    await page.getByRole('textbox', { name: 'Title', exact: true }).fill('Our own third slide')
+    await click(button(page, 'Share'))
+    const recipient = await sender.send()
+    await recipient.evaluate(() => location.assign(`${location.hash.replace(/\/\d+$/, '')}/3`))
+    await expect(recipient.getByRole('heading', { name: 'Our own third slide' })).toBeVisible()
+    await expect(recipient.getByText('3 / 45')).toBeVisible()
+  })
 
   test(`an assignment arrives by ${way}, and its result is graded`, async ({
     page,

@@ -192,37 +192,42 @@ test('a saved scenario keeps its recipient’s edits over a reload, and opens in
   expect(await readDisplayedState(app)).toEqual(shown)
 })
 
-test('a saved page runs in a sandboxed frame with srcdoc, and says that it cannot store work', async ({
-  page,
-  newIsolatedPage,
-}) => {
-  await openPaused(page)
-  const leader = await leaderButton(page).getAttribute('aria-label')
-  await click(button(page, 'Share'))
-  const path = await saveWebPage(page)
-  const site = await startStaticServer(dirname(path))
-  const outer = await newIsolatedPage()
-  await outer.route(site.url, (route) => route.fulfill({ contentType: 'text/html', body: '<body></body>' }))
-  await outer.goto(site.url)
-  await outer.evaluate(async (name) => {
-    const frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 680 })
-    frame.sandbox = 'allow-scripts'
-    frame.srcdoc = await (await fetch(name)).text()
-    document.body.append(frame)
-  }, basename(path))
-  const frame = outer.frameLocator('iframe')
-  await expect(frame.getByText(sourceText('sandboxWarning'))).toBeVisible()
-  await expect(frame.getByRole('button', { name: leader ?? '' })).toBeVisible()
-  await frame.getByRole('button', { name: 'Crash the leader' }).click()
-  await expect(frame.getByText(sourceText('storageUnavailable'))).toBeVisible()
-  await frame.getByRole('button', { name: /^Scenarios/ }).click()
-  await frame.getByRole('form', { name: 'New cluster' }).getByRole('button', { name: 'Start' }).click()
-  await expect(frame.getByRole('dialog')).toBeHidden()
-  await frame.getByRole('link', { name: 'Learn' }).click()
-  await frame.getByRole('link', { name: /Raft in ten minutes/ }).click()
-  await expect(frame.getByRole('region', { name: 'Current step' })).toBeVisible()
-  site.close()
-})
+for (const source of ['src', 'srcdoc'] as const) {
+  test(`a saved page runs in a sandboxed frame with ${source}, and says that it cannot store work`, async ({
+    page,
+    newIsolatedPage,
+  }) => {
+    await openPaused(page)
+    const leader = await leaderButton(page).getAttribute('aria-label')
+    await click(button(page, 'Share'))
+    const path = await saveWebPage(page)
+    const site = await startStaticServer(dirname(path))
+    const outer = await newIsolatedPage()
+    await outer.route(site.url, (route) => route.fulfill({ contentType: 'text/html', body: '<body></body>' }))
+    await outer.goto(site.url)
+    await outer.evaluate(
+      async ([attribute, name]) => {
+        const frame = Object.assign(document.createElement('iframe'), { width: 1200, height: 680 })
+        frame.sandbox = 'allow-scripts'
+        frame[attribute] = attribute === 'src' ? name : await (await fetch(name)).text()
+        document.body.append(frame)
+      },
+      [source, basename(path)] as const,
+    )
+    const frame = outer.frameLocator('iframe')
+    await expect(frame.getByText(sourceText('sandboxWarning'))).toBeVisible()
+    await expect(frame.getByRole('button', { name: leader ?? '' })).toBeVisible()
+    await frame.getByRole('button', { name: 'Crash the leader' }).click()
+    await expect(frame.getByText(sourceText('storageUnavailable'))).toBeVisible()
+    await frame.getByRole('button', { name: /^Scenarios/ }).click()
+    await frame.getByRole('form', { name: 'New cluster' }).getByRole('button', { name: 'Start' }).click()
+    await expect(frame.getByRole('dialog')).toBeHidden()
+    await frame.getByRole('link', { name: 'Learn' }).click()
+    await frame.getByRole('link', { name: /Raft in ten minutes/ }).click()
+    await expect(frame.getByRole('region', { name: 'Current step' })).toBeVisible()
+    site.close()
+  })
+}
 
 test.describe(() => {
   test.use({ expectedErrors: /can escape its sandboxing|allow-downloads/ })
