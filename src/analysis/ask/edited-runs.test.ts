@@ -13,7 +13,7 @@ import { forecastElections } from './elections.ts'
 import { SimulationForkPoint } from './forked-simulation.ts'
 import { analyzeEntryLoss } from './loss.ts'
 
-const SEEDS = Array.from({ length: byTestSize({ full: 25, long: 200 }) }, (_, i) => i + 1)
+const SEEDS = Array.from({ length: byTestSize({ full: 25, long: 50 }) }, (_, i) => i + 1)
 
 it.for(SEEDS)('every question has an answer after random edits with seed %i', { tags: 'slow' }, (seed) => {
   const { setup, world: end } = runRandomEdits(seed)

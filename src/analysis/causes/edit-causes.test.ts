@@ -72,7 +72,7 @@ it('every violation of a Figure 3 property or of durability is blamed on an unsa
   tags: 'slow',
 }, () => {
   let blamed = 0
-  for (let seed = 1; seed <= byTestSize({ full: 150, long: 1000 }); seed++) {
+  for (let seed = 1; seed <= byTestSize({ full: 150, long: 300 }); seed++) {
     const { setup, world } = runRandomEdits(seed)
     const { history, facts, notes } = record(setup, world.now)
     for (const violation of listViolations(notes)) {

@@ -7,7 +7,7 @@ import {
   formatCounterexampleName,
   summarizeFoundViolation,
 } from '#content/counterexample/counterexample-scenario.ts'
-import { byTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { BUG_IDS, type BugIdWithHarm, type BugNameOf } from '#core/bugs/bugs.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
@@ -101,6 +101,8 @@ type SafetyBugName = Exclude<SearchableBug['name'], BugNameOf<BugIdWithHarm<'pro
 type Case = readonly [limit: number, kinds: readonly SearchableViolationKind[], seed?: number]
 
 const CASES: Readonly<Record<SafetyBugName, Case>> = {
+  // The first case is the quick one.
+  'stale-follower-reads': [1000, ['Linearizability']],
   'vote-without-comparing': [200, ['LeaderCompleteness']],
   'vote-twice': [200, ['ElectionSafety']],
   'forget-vote': [3000, ['ElectionSafety'], 8],
@@ -143,40 +145,37 @@ const CASES: Readonly<Record<SafetyBugName, Case>> = {
   'jump-between-configurations': [1000, CORE_PROPERTIES],
   'change-before-own-entry': [20_000, CORE_PROPERTIES, 6],
   'read-locally': [1000, ['Linearizability']],
-  'stale-follower-reads': [1000, ['Linearizability']],
   'drifting-clocks': [20_000, ['Linearizability']],
   'reply-before-fsync': [500, ['LeaderCompleteness', 'StateMachineSafety'], 2],
   'no-sessions': [500, ['ExactlyOnce', 'Linearizability']],
   'faulty-disks': [500, CORE_PROPERTIES],
 }
 
-const QUICK_CASE = 'stale-follower-reads'
-
 describe('the search finds a counterexample for each bug', () => {
-  test.for(
-    Object.entries(CASES).filter(([name]) =>
-      byTestSize({ quick: name === QUICK_CASE, full: name !== QUICK_CASE, long: true }),
-    ),
-  )('%s', { tags: 'sized' }, async ([name, [limit, kinds, seed = 1]]) => {
-    const { found, settings } = find(name, seed, limit)
-    expect(kinds).toContain(found.finding.kind)
-    expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
-      found.finding,
-    )
-    const minimized = shrinkCounterexample(found, { settings })
-    const { kind, event } = minimized.finding
-    expect(kind).toBe(found.finding.kind)
-    expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
-    expect(replay(minimized)).toEqual({ kind, event })
-    expectCausedByBug(getBug(name), minimized)
-    const opened = buildCounterexampleScenario(minimized, getBug(name).label)
-    expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
-    expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
-      ok: true,
-      scenario: opened.scenario,
-    })
-    expect(opened.captions.at(-1)?.event).toBe(event)
-  })
+  test.for(splitByTestSize(Object.entries(CASES), Infinity))(
+    '%s',
+    { tags: 'sized' },
+    async ([name, [limit, kinds, seed = 1]]) => {
+      const { found, settings } = find(name, seed, limit)
+      expect(kinds).toContain(found.finding.kind)
+      expect(reproduceViolation(found.setup, found.filter, found.finding.event + 2)?.finding).toEqual(
+        found.finding,
+      )
+      const minimized = shrinkCounterexample(found, { settings })
+      const { kind, event } = minimized.finding
+      expect(kind).toBe(found.finding.kind)
+      expect(minimized.setup.script.length).toBeLessThanOrEqual(Math.min(found.setup.script.length, 16))
+      expect(replay(minimized)).toEqual({ kind, event })
+      expectCausedByBug(getBug(name), minimized)
+      const opened = buildCounterexampleScenario(minimized, getBug(name).label)
+      expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
+      expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
+        ok: true,
+        scenario: opened.scenario,
+      })
+      expect(opened.captions.at(-1)?.event).toBe(event)
+    },
+  )
 
   it('covers every bug that harms safety', () => {
     const names = BUGS.map(({ name }) => name)

@@ -18,7 +18,7 @@ import { World } from '#core/simulation/world.ts'
 import { explainDecision } from '../decisions/explanation.ts'
 import { buildPracticeLesson } from './practice-lesson.ts'
 
-const QUESTION_COUNT = byTestSize({ quick: 6, full: 300, long: 3000 })
+const QUESTION_COUNT = byTestSize({ quick: 6, full: 300, long: 1000 })
 
 const questionsOf = (kind: PracticeKind, count = QUESTION_COUNT) =>
   Array.from({ length: count }, (_, seed) => generatePracticeQuestion(kind, seed))

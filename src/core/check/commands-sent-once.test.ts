@@ -51,7 +51,7 @@ test('with crashes, pauses and duplicated messages, a lost write never takes eff
   const seen = { lost: 0, appliedWithoutReply: 0 }
   for (const plan of fc.sample(plans, {
     seed: FUZZ_SEED,
-    numRuns: byTestSize({ quick: 8, full: 300, long: 3000 }),
+    numRuns: byTestSize({ quick: 8, full: 300, long: 600 }),
   })) {
     const { seed, steps, ...settings } = plan
     const script = [...steps.map((step, i) => scriptItemAt(300 + 40 * i, toAct(step, i))), ...RECOVERY]

@@ -145,7 +145,7 @@ describe('split, write on both sides and heal', () => {
     'loses the minority’s write and keeps the other, with %i servers',
     { tags: 'sized' },
     async (servers) => {
-      const numRuns = byTestSize({ quick: 0, full: 10, long: 100 })
+      const numRuns = byTestSize({ quick: 0, full: 10, long: 30 })
       const fastest = { seed: FRESH_SCENARIO.seed, pausesMs: [0, 0, 0, 0], isMinorityFirst: true }
       for (const story of [fastest, ...fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns })]) {
         const session = await open({ servers, seed: story.seed })

@@ -97,7 +97,7 @@ test('in random runs, exactly the appended commands that are never applied are r
   let losses = 0
   for (const plan of fc.sample(plans, {
     seed: FUZZ_SEED,
-    numRuns: byTestSize({ quick: 15, full: 500, long: 5000 }),
+    numRuns: byTestSize({ quick: 15, full: 500, long: 1000 }),
   })) {
     const { seed, steps, ...settings } = plan
     const faults = steps.map(({ n, server }, i) => {

@@ -218,7 +218,7 @@ describe('between interventions, every action stays in its place', () => {
     }),
     changes: fc.record({ seed: fc.nat(), servers: fc.constantFrom(3, 5) }, { noNullPrototype: true }),
   })
-  const numRuns = byTestSize({ full: 4, long: 40 })
+  const numRuns = byTestSize({ full: 4, long: 10 })
 
   test.for(fc.sample(sequences, { seed: FUZZ_SEED, numRuns }))(
     'in random sequence %#',

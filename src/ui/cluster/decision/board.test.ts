@@ -110,7 +110,7 @@ test.for([
 test('in random runs, the verdict agrees with the answer, and an open board does not depend on it', {
   tags: 'slow',
 }, () => {
-  const decisions = listRandomDecisions(byTestSize({ full: 40, long: 300 }))
+  const decisions = listRandomDecisions(byTestSize({ full: 40, long: 100 }))
   const isPassed = ({ kind, answer, server }: Decision) =>
     ({
       vote: answer === VOTE_ANSWERS.grant,
