@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import { byTestSize } from '#core/base/testing/test-size.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
 import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
@@ -35,7 +34,7 @@ class Raft extends Base {
   }
 }`
 
-const SEEDS = Array.from({ length: byTestSize({ full: 10 }) }, (_, i) => i + 1)
+const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1)
 
 test.for(SEEDS)(
   'the picture can draw states that Raft never reaches (seed %i)',

@@ -12,9 +12,9 @@ const CASES = PLANTED_BUGS.flatMap(([stage, , from, to, , hasNoEffect]) =>
     (choices) => [stage, from, to, choices] as const,
   ),
 )
-const sample = (stride: number) => CASES.filter((_, i) => i % stride === 0)
+const sample = (...strides: number[]) => CASES.filter((_, i) => strides.some((stride) => i % stride === 0))
 
-test.for(byTestSize({ full: sample(199), long: CASES }))(
+test.for(byTestSize({ full: sample(199, 997), long: CASES }))(
   'stage %i fails when “%s” becomes “%s” in a program with %j',
   { tags: 'slow' },
   async ([stage, from, to, choices]) => {

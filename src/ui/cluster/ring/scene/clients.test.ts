@@ -1,4 +1,3 @@
-import { dequal } from 'dequal'
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { scenarioFromJson } from '#core/scenario/file.ts'
@@ -10,11 +9,8 @@ import { buildRingScene } from './ring-scene.ts'
 
 test('a client names or counts every command that has had no reply', () => {
   let mostOpen = 0
-  let lastOpen: unknown
   for (const moment of stepThrough(getLibraryScenario('minority-leader'), 200)) {
     const open = moment.frame.clients[0]?.open ?? []
-    if (dequal(open, lastOpen)) continue
-    lastOpen = open
     const [client] = buildRingScene(moment, { width: 620, height: 480 }).clients
     const texts = (client?.label.rows.flat() ?? []).flatMap((part) => ('text' in part ? part.text : []))
     const named = open.filter(({ command }) => texts.some((text) => text.includes(formatCommand(command))))
