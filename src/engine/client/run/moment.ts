@@ -4,6 +4,7 @@
 // Animations run in *viewing time*, the milliseconds that playback takes at the default speed. Viewing time keeps
 // running while playback stops the simulated clock to show an important event.
 
+import type { InnerStage, Stage } from '#analysis/episodes/stages.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
@@ -12,7 +13,6 @@ import type { PlaybackPosition } from '../schedule/playback-position.ts'
 import { MAX_READING_MS } from '../schedule/reading-time.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import { TRANSITION_MS } from '../schedule/schedule.ts'
-import type { InnerStage, Stage } from '../schedule/stages.ts'
 import { countFactsAfter, getFrameAfterStage } from './partial-frame.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 

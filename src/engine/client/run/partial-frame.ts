@@ -3,11 +3,11 @@
 // runs whole events, so this file takes the state after the event (a *frame*) and undoes the *facts*, or
 // recorded changes, that belong to later stages.
 
+import type { InnerStage } from '#analysis/episodes/stages.ts'
 import { logIndex, type Term } from '#core/base/ids.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
-import type { InnerStage } from '../schedule/stages.ts'
 
 /**
  * An `InnerStage` is a stage after which playback can stop inside an event. For each, this lists the kinds of fact that

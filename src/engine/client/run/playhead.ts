@@ -9,6 +9,7 @@
 
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
+import type { InnerStage } from '#analysis/episodes/stages.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { type RunPosition, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
@@ -20,7 +21,6 @@ import {
   type PlaybackPosition,
   toSeekPosition,
 } from '../schedule/playback-position.ts'
-import type { InnerStage } from '../schedule/stages.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { requestRedraw } from './frame-loop.ts'
 import type { PlaybackMoment } from './moment.ts'

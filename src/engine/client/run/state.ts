@@ -1,10 +1,10 @@
 // The state that the views of a run (one open simulation) subscribe to, and its initial values.
 
+import type { InnerStage } from '#analysis/episodes/stages.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { Scenario, SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import type { InnerStage } from '../schedule/stages.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
 /** The playback speeds that the user can choose, as multiples of the default speed, Auto. */

@@ -6,6 +6,7 @@
 //
 // The input is each event's *facts*: records of what happened in it, such as `EntriesErased`.
 
+import { INNER_STAGES, type InnerStage, type Stage } from '#analysis/episodes/stages.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -19,7 +20,6 @@ import {
   type KeyEventTopic,
 } from './key-event-topics.ts'
 import { type RepairEvent, RepairTracker } from './repair-tracker.ts'
-import { INNER_STAGES, type InnerStage, type Stage } from './stages.ts'
 
 /** What playback shows of an event under one caption. */
 export interface EventPart {

@@ -3,10 +3,10 @@
 // `commit`, that sets how playback treats it. Similar key events, such as a round of votes, form a group
 // with one caption.
 
+import type { Stage } from '#analysis/episodes/stages.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import type { Stage } from './stages.ts'
 
 /** How playback treats the key events of one topic. */
 interface KeyEventTraits {

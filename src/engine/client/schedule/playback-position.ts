@@ -2,10 +2,10 @@
 // number of events, which the page requests from the simulation worker. It is valid from `frame.at` until
 // `frame.until`.
 
+import { INNER_STAGES, type InnerStage } from '#analysis/episodes/stages.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import { INNER_STAGES, type InnerStage } from './stages.ts'
 
 /** A position of playback. Unlike a `RunPosition`, it can lie inside an event, and be compared with another. */
 export interface PlaybackPosition {

@@ -3,10 +3,10 @@
 // has the same timing in every language.
 
 import { sum } from 'd3-array'
+import type { Stage } from '#analysis/episodes/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { isEssentialFact, type KeyEventCategory, type KeyEventTopic } from './key-event-topics.ts'
-import type { Stage } from './stages.ts'
 
 /** The least time from the start of one caption to the start of the next. */
 export const MIN_CAPTION_MS = 2000

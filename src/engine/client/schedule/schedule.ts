@@ -10,6 +10,7 @@
 //
 // The schedule also works out where *stepping*, with the ‹ and › buttons, stops for each group: `group.rest`.
 
+import { INNER_STAGES } from '#analysis/episodes/stages.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { FactRecord, MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
@@ -20,7 +21,6 @@ import { getKeyEventTraits, type KeyEventCategory, needsCaption } from './key-ev
 import { Pace, type Stretch } from './pace.ts'
 import { comparePositions, type PlaybackPosition } from './playback-position.ts'
 import { estimateReadingMs } from './reading-time.ts'
-import { INNER_STAGES } from './stages.ts'
 
 /** The viewing time in which a key event's change to the picture is animated, at the start of its hold. */
 export const TRANSITION_MS = 600

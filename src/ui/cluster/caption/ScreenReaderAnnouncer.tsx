@@ -3,12 +3,12 @@
 // `announce…` function starts one of them, and returns a function that ends it.
 
 import { useEffect, useState } from 'react'
+import type { Stage } from '#analysis/episodes/stages.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
-import type { Stage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import type { CaptionText } from './caption-text.ts'

@@ -3,6 +3,7 @@
 // Playback gathers similar important events into *groups*, such as one round of votes, and the subject is
 // normally the latest group. An event is described by its *facts*, records such as "S2 voted for S1".
 
+import type { Stage } from '#analysis/episodes/stages.ts'
 import { listServersWithQuorum } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -15,7 +16,6 @@ import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import { ELECTION_TOPICS, isEssentialFact, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
 import { comparePositions } from '#engine/client/schedule/playback-position.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
-import type { Stage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
 import { canShareSentence } from './similar-facts.ts'

@@ -11,6 +11,7 @@
 
 import { greatest } from 'd3-array'
 import { dequal } from 'dequal'
+import type { Stage } from '#analysis/episodes/stages.ts'
 import { canServerReachQuorum, countVotersTowardQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
 import { CAPTION_UPDATES, describeErasedMajority } from '#content/narration/facts/caption-updates.ts'
 import { type Claim, stageClaim } from '#content/narration/facts/claim.ts'
@@ -22,7 +23,6 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
-import type { Stage } from '#engine/client/schedule/stages.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { doGuaranteesHold } from './status/cluster-status.ts'
 

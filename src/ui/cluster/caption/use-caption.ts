@@ -4,10 +4,10 @@
 
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
+import type { Stage } from '#analysis/episodes/stages.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
-import type { Stage } from '#engine/client/schedule/stages.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'

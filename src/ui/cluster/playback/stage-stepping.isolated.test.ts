@@ -3,6 +3,7 @@
 import { pairs } from 'd3-array'
 import { dequal } from 'dequal'
 import { describe, expect, test } from 'vitest'
+import { isRepairStage, type Stage } from '#analysis/episodes/stages.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import {
@@ -17,7 +18,6 @@ import {
 } from '#core/simulation/testing/short-scripts.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
-import { isRepairStage, type Stage } from '#engine/client/schedule/stages.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { crashServers } from '#services/actions/cluster.ts'
 import { resumePlayback, setPausedStatusSource, stepPlaybackByEvent } from '#services/actions/playback.ts'

@@ -2,6 +2,7 @@
 // decides which of the two panes gets the space, from what the latest captions were about. Each caption
 // describes one *group of key events*, which are similar events that are important enough to be described.
 
+import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import {
@@ -11,7 +12,6 @@ import {
 } from '#engine/client/schedule/key-event-topics.ts'
 import type { PlaybackPosition } from '#engine/client/schedule/playback-position.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
-import { isRepairStage } from '#engine/client/schedule/stages.ts'
 
 /** One of the two pictures of a cluster. */
 export type PicturePane = 'ring' | 'logs'

@@ -1,11 +1,11 @@
 // Playback can show a command or a log repair (§5.3) one stage at a time. A stage is one rule's share of the
 // work, such as the rejection, the deletion or the copying, and has its own caption. This file works out
-// which servers and entries the logs picture should mark for a stage. `engine/client/schedule/stages.ts`
+// which servers and entries the logs picture should mark for a stage. `analysis/episodes/stages.ts`
 // lists the stages.
 
+import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ShownStage } from '#engine/client/run/moment.ts'
-import { isRepairStage } from '#engine/client/schedule/stages.ts'
 
 /** A stage whose marks are visible. */
 export interface StageInView extends Pick<ShownStage, 'kind' | 'facts'> {

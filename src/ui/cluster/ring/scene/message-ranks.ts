@@ -4,10 +4,10 @@
 // - the *stage*, which is the part of a command or log repair that the caption is describing, such as the
 //   commit
 
+import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
 import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.ts'
-import { isRepairStage } from '#engine/client/schedule/stages.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { PictureSubject } from '../../scene/subject.ts'
 import { listUndelivered } from '../../selectors/messages.ts'
