@@ -1,0 +1,38 @@
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+
+/** The links of runs that version 1.3 told badly. Append one to the app's address to see it. */
+export const REPORTED_LINKS = {
+  'split-write-heal':
+    '#w0.SKrKknMBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwTYixcJAgIDBAMBAgUBAXEEAQF4ATHQ8SJxAgEBeQEy3rkHDQiXz4IBAAAACcWSNTI',
+  'nine-servers':
+    '#w0.Trq-dsQBBgIfAAAAAwkEDkEgY2x1c3RlciBvZiA5BwSSjRcJAgQDBAUGBQECBwgJAQFxBAEBeAEx_KAYcQkBAXkBMtykCA0It7w4AgAACe04ceI',
+  'catch-up-first':
+    '#w1.WqyNn-djZGOSZ2BgYOF1K0otzlBIziktLkktYmefMUlcacMrmUJWRsYKRsOmNTXat66HcTIxsbAyMzIxH1qjDJKpZDRaM4GpkAWkxvjTvFhejqtHHzIDjeNkDC73BwA',
+  'second-repair':
+    '#w1.eUcJE7FjZGOSZ2BgYOF1K0otzlBIziktLkktYueeMUlcacMrmUJWRsYKRsOmNTXat66HcTIxsbAyMzIxH1qjDJKpZDRaM4GpkAWkxvjTvFjeCy_DgWqYWYBqWDd0MIJkKhlNruy0KGQDqTF91MDBy7Hy_RIWJgYGTuO-ZhkA',
+  'quick-commands':
+    '#w1.PHezT5BjZGOSZ2BgYOF1K0otzlBIziktLkktYmde8SKkkIWRsYLRkJERxKhkNFqmBREx5lh8OIqJgYGz-sXZEwA',
+  'three-followers':
+    '#w1.owFdwhykY2RjkmdgYGBmZ-FzVEjOKS0uSS1SyE9TMGcXe9UaXsjCyFjBaMjIKLmIiZEJxKtkNGJkllzEwsgCkTNmZJVcxMbIBpEzYWSXXMRx6qQuJxMzMwsrCyMTG3vfKU-IUlOQMVwwY8xAxvDAjDEHGcM3bRlTIRNI0uLDrAQQq4LREqhpAdAcsDiToQFQ1wK2KaccXeft9ublWDt3KgvQ9Zzz-dxlAQ',
+  lossy: '#w0.PEix01cBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwPak2cUAQeAtRgBAXEEAQF4ATEBAhmiAgibprsBAgAACfW-_Oo',
+  'members-on-a-phone':
+    '#w0.UJf2czgBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwbU9k9xBAEBeAExAQEZogIBAnEEAQF5ATIBAxmiBKK_Lh0BBgCivBAdAAEDCKvavQEAAAAJ8sWMbQ',
+  'figure-8-by-hand':
+    '#w0.gQFvspI-AQYCHwAAAAQNRnJlc2ggY2x1c3RlcgcS_aAWAQkCAgMEAwECBQECcQQBAXgBMQEDGaICi_kBASKDtBUBcQYBAXkBMgECGaQCAQMWQggBBBZDBgEFFkAGAQYWQQYBByQBCA0BCSvwvSkiAQEtAQJIAQNIAQRICJOUXwEAAAmI334M',
+  'for-slides':
+    '#w1.WHEdIiZjZGOSZ2BgYOF1K0otzlBIziktLkktYmc7MC2qkIWRsYLRcEcLGycTEzMLMyMT66vZciDRSkajFQuYIPLG086qFbKBxEzufGLn5Tg7Yz4T0EDOhS922wMA',
+  'skipped-duplicate':
+    '#w1.XtGSimZjZGOSZ2BgYFFyVChKLSmqVMhJzEspVkhKzcjMS1FIVMhLLU8tUigvyixJZeeYMlFOhFGCkZGRj4WRsYLRiJFJchHTzh_cUL4xiM_W5CGmxbKmy1OBkVGT4w0n0HAA',
+  'three-changes-at-once':
+    '#w0.XGfVGhkBBgIfAAAABC5UaHJlZSBtZW1iZXJzaGlwIGNoYW5nZXMgYXJlIHJlcXVlc3RlZCBhdCBvbmNlBwTewRkOBAEBeAExAQEdAQYAAQIdAQcAAQMdAAEBCN_BGQUAAA',
+  'three-disks-stall':
+    '#w1.UZfc-0pjZGOSZ2BgYJEJyShKTVVIy8_JyS9PLSpWSE7My8svUSgvyixJZWc9s1i-gLGhfTkfI2MBE5hmKmAB08yFLIyMFYyGjCySi5g4zi6WZ2NgAAA',
+}
+
+/** Decodes one of `REPORTED_LINKS`. Its `view` is where the link opens. */
+export async function loadReportedRun(name: keyof typeof REPORTED_LINKS): Promise<Scenario> {
+  const decoded = await decodeScenarioLink(REPORTED_LINKS[name])
+  if (!decoded.ok) throw new Error(decoded.sentence)
+  return decoded.scenario
+}
