@@ -3,6 +3,7 @@
 // The picture beside the text is usually the ring, the diagram of the servers and their messages.
 
 import { dequal } from 'dequal'
+import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { msg } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -113,7 +114,7 @@ export interface LessonSource {
 }
 
 /** A step of a lesson. It shows a position in a run, an experiment, or only its text and perhaps an image. */
-export interface LessonStep extends ScenarioStep, StepDetails {
+export interface LessonStep extends ScenarioStep, StepPosition, StepDetails {
   /** The run that the step shows, or `null` if it shows none. The steps of one run share the object. */
   readonly scene: Scenario | null
   /** The ID or encoding of the experiment that the step shows. */
@@ -278,6 +279,10 @@ function findRunStretch(
 /** Whether a step shows neither a run nor an experiment. */
 export const isTextStep = ({ scene, experiment }: LessonStep): boolean =>
   scene === null && experiment === undefined
+
+/** A goal or a decision continues the run from its step, which must therefore lie between two events. */
+export const canStopAtStage = ({ question }: Pick<ScenarioStep, 'question'>): boolean =>
+  question?.kind !== 'goal' && question?.kind !== 'decide'
 
 /** Whether two steps are included from the same lesson, or are both the lesson's own. */
 export const haveSameOrigin = ({ origin: a }: LessonStep, { origin: b }: LessonStep): boolean =>

@@ -2,8 +2,9 @@
 // Thumbnails and exported slides draw many of them with the ordinary components. One live run simulates each
 // position in turn, and `freezeRun` copies what it shows.
 
+import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { attachStep, type LessonPosition } from './lesson-state.ts'
 
@@ -22,13 +23,9 @@ export function startRunToFreeze(): Run {
 }
 
 /** Seeks to a position in a scenario, after opening that scenario if the run holds another. */
-export async function seekInScenario(
-  run: Run,
-  scenario: Scenario,
-  { at, skip }: StoredPosition,
-): Promise<void> {
+export async function seekInScenario(run: Run, scenario: Scenario, position: StepPosition): Promise<void> {
   if (run.state.getState().scenario !== scenario) await run.open(scenario)
-  await run.player.seek(toRunPosition({ at, skip }))
+  await run.player.seek(toRunPosition(position), position.stage)
 }
 
 /**
@@ -39,7 +36,7 @@ export async function seekInScenario(
  */
 export async function freezeRun(run: Run, step: LessonPosition | null): Promise<Run> {
   const { state, player, records } = run
-  const { frame: displayedFrame, scenario } = state.getState()
+  const { frame: displayedFrame, scenario, stepping, stage } = state.getState()
   const position = displayedFrame && toRunPosition(player.currentPosition(displayedFrame))
   // Request the frame again, because a seek resolves before all the records up to that frame have arrived.
   const frame = position && (await run.frameAt(position, FROZEN_LOG_WINDOW))
@@ -58,9 +55,9 @@ export async function freezeRun(run: Run, step: LessonPosition | null): Promise<
     messages,
     statusChanges,
   })
-  frozenRun.state.setState({ frame, playing: false })
-  frozenRun.player.now = player.now
-  // Draw the last event as complete, rather than at one of the stages in which playback explains it.
+  frozenRun.state.setState({ frame, playing: false, stepping, stage })
+  frozenRun.player.copyTimeFrom(player)
+  // Unless the run is at a rest, draw its last event as complete.
   frozenRun.player.skipStagesWhile(() => true)
   if (step !== null) attachStep(frozenRun, step)
   return frozenRun

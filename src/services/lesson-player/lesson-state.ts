@@ -10,6 +10,7 @@
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
+import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import {
   BLANK_LESSON,
   findMomentInsertionIndex,
@@ -28,6 +29,7 @@ import {
 } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
+import { comparePositions } from '#engine/client/schedule/playback-position.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
@@ -314,7 +316,7 @@ export function returnToStep(run: Run): Promise<void> {
  * during an attempt at a goal, while the step idles, and for a step without a scene.
  */
 export function isAtStep(run: Run, state: LessonState): boolean {
-  const { frame, playing, stepping } = run.state.getState()
+  const { frame, playing, stepping, stage } = run.state.getState()
   const { now } = run.player
   const step = getCurrentStep(state)
   if (isLessonSuspended(run, state)) return false
@@ -328,14 +330,16 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   if (question?.kind === 'decide' && state.isAnswerRevealed) return now >= at && now <= question.until.at
 
   // Otherwise playback must be paused at the step's position, or at the end of a run that stops short of it.
-  const isMoving = playing || stepping !== null
-  if (isMoving) return false
+  if (playing) return false
   const hasRunEndedBeforeStep = frame.end !== null && at > frame.end.at
-  if (hasRunEndedBeforeStep) return true
+  if (hasRunEndedBeforeStep) return stepping === null
   if (now !== at) return false
   // Several events can share the step's time. `skip`, if set, says how many of them must have run.
   const displayed = getWorldPosition({ now: frame.at, eventCountNow: frame.eventCountNow }, at)
-  return skip === null || displayed.skip === skip
+  const eventCount = skip === null ? undefined : frame.eventCount - displayed.skip + skip
+  const rest = step.stage && run.player.findStageRest({ at, eventCount }, step.stage)
+  if (!rest) return stepping === null && (skip === null || displayed.skip === skip)
+  return stepping !== null && comparePositions(rest, { at, eventCount: frame.eventCount, stage }) === 0
 }
 
 /** Whether playback is paused at the current step, or seeking to it. */
@@ -343,7 +347,10 @@ export function isAtOrSeekingStep(run: Run, state: LessonState): boolean {
   const { seekTarget } = run.player
   const step = getCurrentStep(state)
   const isSeekingStep = step !== undefined && dequal(seekTarget, toRunPosition(step))
-  return isSeekingStep || isAtStep(run, state)
+  // A seek to a stage ends with a seek to its rest.
+  const isSeekingRest =
+    step?.stage !== undefined && run.player.isSeeking() && run.state.getState().stepping !== null
+  return isSeekingStep || isSeekingRest || isAtStep(run, state)
 }
 
 /**
@@ -441,10 +448,10 @@ async function showStep(run: Run, step: LessonStep): Promise<void> {
   // After an attempt at a goal, keep showing the attempt instead of seeking back to the step.
   if (attempt !== null) return
   const { question } = step
-  const { at, skip } = isAnswerRevealed && question?.kind === 'decide' ? question.until : step
+  const position: StepPosition = isAnswerRevealed && question?.kind === 'decide' ? question.until : step
   await (isSceneOpen(run, step)
-    ? run.player.seek(toRunPosition({ at, skip }))
-    : openScene(run, step, { at, skip }))
+    ? run.player.seek(toRunPosition(position), position.stage)
+    : openScene(run, step, position))
 }
 
 /** Makes step `index` the current one, and plays the simulation up to it. */
@@ -460,7 +467,7 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
   // Slides have tighter limits on playback. A *deck* is a lesson that is written as slides.
   const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
-  await run.player.playTo(toRunPosition(step), getTransitionLimits(step, isSlide))
+  await run.player.playTo(toRunPosition(step), { ...getTransitionLimits(step, isSlide), stage: step.stage })
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isAnimating: false })
 }
 
@@ -473,17 +480,18 @@ function isSceneOpen(run: Run, { scene }: LessonStep): boolean {
 }
 
 /** Opens a step's scene at a position. A step without one leaves the run as it is. */
-function openScene(run: Run, { scene }: LessonStep, { at, skip }: StoredPosition): Promise<void> {
+function openScene(run: Run, { scene }: LessonStep, { at, skip, stage }: StepPosition): Promise<void> {
   if (scene === null) return Promise.resolve()
   const scenario = { ...scene, view: { ...scene.view, at, skip } }
   getLessonStore(run).setState({ opened: { scene, scenario } })
-  return run.open(scenario)
+  return run.open(scenario, null, stage)
 }
 
 /** Opens a step's scene at the time from which playback leads to the step. */
 function transitionToScene(run: Run, step: LessonStep): Promise<void> {
   const at = findTransitionStart(run.state.getState().scenario, run.player.now, step)
-  return openScene(run, step, afterEventsAt(at))
+  const wouldPassStage = at === step.at && step.stage !== undefined
+  return openScene(run, step, wouldPassStage ? step : afterEventsAt(at))
 }
 
 /** Marks the lesson as completed, when the user advances past its last step. */

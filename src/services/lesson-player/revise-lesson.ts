@@ -82,6 +82,5 @@ function findRevisedIndex(position: LessonPosition, { steps }: Lesson): number {
   return matches.find((index) => index !== -1) ?? Math.min(position.index, steps.length - 1)
 }
 
-/** A position is a scenario (`scene`), a time (`at`), and how many events at that time have run (`skip`). */
 const haveSamePositionAndQuestion = (a: LessonStep, b: LessonStep): boolean =>
-  dequal([a.scene, a.at, a.skip, a.question], [b.scene, b.at, b.skip, b.question])
+  dequal([a.scene, a.at, a.skip, a.stage, a.question], [b.scene, b.at, b.skip, b.stage, b.question])

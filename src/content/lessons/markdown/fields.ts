@@ -2,6 +2,7 @@
 // (one page) are in a block quote below its `##` heading. A `Syntax` reads and writes one kind of value. The fields are
 // described for authors in docs/lessons.md.
 
+import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
@@ -23,6 +24,7 @@ import {
 import { assertionsSyntax, conditionsSyntax } from './conditions.ts'
 import { MarkdownError } from './error.ts'
 import { QUESTION_FIELD_SYNTAXES, type QuestionFields } from './questions.ts'
+import { stageSyntax } from './stage.ts'
 import {
   booleanSyntax,
   choiceSyntax,
@@ -107,6 +109,8 @@ export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
 export interface StepFields extends QuestionFields {
   /** Where in the run the step pauses. By default, that is where the previous step ended. */
   readonly at?: StoredPosition
+  /** The stage at which the step stops there. By default, it shows whole events. */
+  readonly stage?: StepStage
   /** The pictures to show, or `text` for none. */
   readonly focus?: readonly PictureId[] | 'text'
   /** The ID or encoding of the experiment to show in place of a cluster. */
@@ -143,6 +147,7 @@ const experimentSyntax: Syntax<string> = {
 
 const STEP_FIELD_SYNTAXES: FieldSyntaxes<StepFields> = {
   at: positionSyntax,
+  stage: stageSyntax,
   focus: focusSyntax,
   experiment: experimentSyntax,
   highlight: highlightSyntax,

@@ -256,11 +256,12 @@ const formatSceneCached = memoize(formatScene)
 /** Formats one of a lesson's own steps, without the fields that have default values. See `StepFields` for each. */
 const formatStep = memoize((step: LessonStep): string => {
   const { id, title, claims, rules, teaches, isPrediction, omits, deadEnd, experiment, needsReview } = step
-  const { scene, at, skip, text, targets, shows, question, notes, image = null } = step
+  const { scene, at, skip, stage, text, targets, shows, question, notes, image = null } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
   const position = { at, skip }
   const fields = stepFieldsSyntax.write({
     ...(scene !== null && { at: position }),
+    ...(scene !== null && stage !== undefined && { stage }),
     ...(shows.length > 0 && { focus: shows }),
     ...(isTextStep(step) && image === null && { focus: 'text' }),
     ...(experiment !== undefined && { experiment }),

@@ -12,7 +12,7 @@ import { moveStepToDecision } from '../../decisions/decision-step.ts'
 import { MAX_LESSON_IMAGES } from '../image-text.ts'
 import { makeUniqueStepId } from '../include.ts'
 import type { Lesson, LessonStep } from '../lesson.ts'
-import { BLANK_LESSON, listImages } from '../lesson.ts'
+import { BLANK_LESSON, canStopAtStage, listImages } from '../lesson.ts'
 import { checkStep } from './check-step.ts'
 import { createSlug, type MarkdownDocument, rejectUnusedScenario } from './document.ts'
 import { MarkdownError } from './error.ts'
@@ -196,7 +196,7 @@ function readSteps(sections: readonly Section[]): PlacedStep[] {
 /** Returns the fields that a lesson's step has in addition to those of a `ScenarioStep`, apart from its scene. */
 function readStepDetails({ id, title, group, image }: Section, fields: StepFields) {
   const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
-  const { omit: omits, deadEnd, experiment, review } = fields
+  const { stage, omit: omits, deadEnd, experiment, review } = fields
   return {
     id,
     title,
@@ -205,6 +205,7 @@ function readStepDetails({ id, title, group, image }: Section, fields: StepField
     rules,
     teaches,
     isPrediction,
+    ...(stage && { stage }),
     ...(omits && { omits }),
     ...(deadEnd && { deadEnd }),
     ...(experiment && { experiment }),
@@ -272,6 +273,11 @@ function readStep(section: Section, fields: StepFields, scene: OpenScene): Scena
       : null,
     notes: section.notes,
   })
+  if (fields.stage !== undefined && !canStopAtStage(step))
+    throw new MarkdownError(
+      (readMap(section.fields).get('stage') ?? section).line,
+      t('A step with a goal or a decision cannot stop at a stage. Remove “stage”.'),
+    )
   const solution = listSolutionItems(step)
   if (solution.length > 0) scene.scenario = { ...scenario, script: mergeScripts(scenario.script, solution) }
   scene.last = step

@@ -82,7 +82,11 @@ export class PlaybackAdvancer {
    * Returns the advance while playback heads for a given position, `end`. It runs `speedup` times as fast as usual.
    * With `hurriesWhenQuiet`, it also fast-forwards wherever nothing important happens.
    */
-  measureApproachAdvance({ end, speedup, hurriesWhenQuiet }: ApproachingMode, elapsedRealMs: number): number {
+  measureApproachAdvance(
+    { destination, end, speedup, hurriesWhenQuiet }: ApproachingMode,
+    elapsedRealMs: number,
+  ): number {
+    if (destination.stage !== undefined) return this.measureSteppingAdvance(elapsedRealMs * speedup)
     if (!hurriesWhenQuiet) return elapsedRealMs * speedup
     const { schedule } = this.clock
     const { userSpeed } = this

@@ -1,7 +1,7 @@
 // The states of a `Player`, which say what moves it while its run is playing.
 
+import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
-import type { Frame } from '../../protocol/protocol.ts'
 import type { PlaybackPosition } from '../schedule/playback-position.ts'
 import type { SharedClockFollower } from './shared-clock.ts'
 
@@ -24,8 +24,8 @@ export type PlayerMode =
 export interface ApproachingMode {
   readonly kind: 'approaching'
   readonly destination: Destination
-  /** The destination's simulated time and event count. */
-  readonly end: Pick<Frame, 'at' | 'eventCount'>
+  /** Where the destination lies in the schedule. */
+  readonly end: PlaybackPosition
   /** How many times as fast as usual playback runs. It is at least 1. */
   readonly speedup: number
   /** Whether to fast-forward through long stretches in which nothing important happens. */
@@ -35,6 +35,7 @@ export interface ApproachingMode {
 /** The position that a `playTo` call is playing to. */
 export interface Destination {
   readonly position: RunPosition
+  readonly stage?: StepStage | undefined
   /** Whether ordinary playback takes over on arrival, instead of a pause. */
   readonly playsOn: boolean
   /** Resolves the promise that `playTo` returned. */

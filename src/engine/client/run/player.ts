@@ -10,6 +10,7 @@
 // milliseconds that playback takes to reach them at the default speed, Auto, including pauses at important events.
 
 import type { StoreApi } from 'zustand/vanilla'
+import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import {
   beforeEventsAt,
@@ -20,6 +21,7 @@ import {
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import { type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
 import type { Pacing, PlaybackSchedule } from '../schedule/schedule.ts'
+import { findStageRest } from '../schedule/stage-rests.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { PlaybackAdvancer } from './advancer.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
@@ -106,7 +108,8 @@ export class Player {
     // `state.stepping` stays set while paused at a rest, but the mode is `stepping` only on the way there.
     const isHeadingForRest = this.mode.kind === 'stepping'
     const hasInterruptedStepping = hasPaused && isHeadingForRest
-    const hasStartedOtherPlayback = hasResumed && !isHeadingForRest
+    const hasStartedOtherPlayback =
+      hasResumed && !isHeadingForRest && this.getDestination()?.stage === undefined
     if (hasInterruptedStepping || hasStartedOtherPlayback) this.stopStepping()
     requestRedraw()
   }
@@ -258,9 +261,39 @@ export class Player {
     requestRedraw()
   }
 
-  /** Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed. */
-  seek(position: RunPosition): Promise<void> {
-    return this.queueSeek(() => this.requestPosition(position))
+  /**
+   * Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed.
+   * @param stage Pauses at this stage's rest, if it occurs at the position.
+   */
+  seek(position: RunPosition, stage?: StepStage): Promise<void> {
+    if (stage === undefined) return this.queueSeek(() => this.requestPosition(position))
+    return new Promise((resolve) =>
+      this.run.afterQueuedActions(() => resolve(this.pauseAtStage(position, stage))),
+    )
+  }
+
+  private pauseAtStage(position: RunPosition, stage: StepStage): Promise<void> {
+    this.dropPlayTo()
+    this.state.setState({ playing: false })
+    return this.playhead.requestVia(position, ({ time, eventCount }) => {
+      this.clock.followServer(null)
+      const reached = { at: time, eventCount }
+      const rest = this.findStageRest(reached, stage)
+      // Playback may have started in the meantime, and then continues from the stage.
+      if (!this.state.getState().playing) this.state.setState({ stepping: rest && 'keyEvents' })
+      void (rest === null || rest === reached ? this.requestPosition(position) : this.requestRest(rest))
+    })
+  }
+
+  /** Returns the rest of a stage at a position that has been simulated, or `null` if the stage does not occur there. */
+  findStageRest(position: PlaybackPosition, stage: StepStage): PlaybackPosition | null {
+    return findStageRest(this.clock.getSchedule('stepping'), position, stage)
+  }
+
+  /** Takes over the displayed time of another player, whose frame and records this run has copied. */
+  copyTimeFrom({ now, clock }: Player): void {
+    this.now = now
+    this.clock.displayed = clock.displayed
   }
 
   /** Like `seek`, but to a viewing time in milliseconds. It can stop in the middle of a transition. */
@@ -300,12 +333,14 @@ export class Player {
    */
   playTo(position: RunPosition, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
-    const { playsOn = false } = options
-    this.dropDestination()
+    const { playsOn = false, stage } = options
+    // Leaving a stage for the next must not show the whole event in between.
+    if (stage === undefined) this.stopStepping()
+    this.dropPlayTo()
     return new Promise((resolve) => {
-      const destination = { position, playsOn, resolve }
+      const destination = { position, stage, playsOn, resolve }
       this.mode = { kind: 'planning', destination }
-      this.state.setState({ playing: true })
+      this.state.setState({ playing: true, stepping: stage === undefined ? null : 'keyEvents' })
       void this.planApproach(destination, options)
     })
   }
@@ -333,6 +368,10 @@ export class Player {
     if (this.mode.kind === 'stepping') this.mode = { kind: 'ordinary' }
     this.companion?.finishTransition()
     this.state.setState({ playing: false, stepping: kind })
+    return this.requestRest(rest)
+  }
+
+  private requestRest(rest: PlaybackPosition): Promise<void> {
     // A seek shows a whole event. To stop at a stage inside it, or some time after it, pass the viewing time too.
     // That works only where the schedule pauses. Elsewhere, the viewing time could stand for another event.
     const schedule = this.currentSchedule
@@ -375,13 +414,14 @@ export class Player {
    */
   private async planApproach(destination: Destination, options: PlayToOptions): Promise<void> {
     const { maxMs = Infinity, maxSpeedup = Infinity, hurriesWhenQuiet = false } = options
-    const { position } = destination
+    const { position, stage } = destination
     const isDropped = () => this.getDestination() !== destination
     await this.settled()
     const frame = await this.run.frameAt(position, this.playhead.window, isDropped)
     if (isDropped()) return
     if (frame === null) return this.jumpToDestination()
-    const end = { at: position.kind === 'time' ? position.at : frame.at, eventCount: frame.eventCount }
+    const afterEvent = { at: position.kind === 'time' ? position.at : frame.at, eventCount: frame.eventCount }
+    const end = (stage && this.findStageRest(afterEvent, stage)) ?? afterEvent
     const endMs = this.currentSchedule.viewingTimeOf(end)
     const maxDistanceMs = maxMs * maxSpeedup
     if (endMs - this.advancer.currentMs > maxDistanceMs) {
@@ -436,7 +476,10 @@ export class Player {
     this.mode = { kind: 'ordinary' }
     this.state.setState({ playing: false })
     this.companion?.finishTransition()
-    void this.playhead.requestPosition(destination.position).then(destination.resolve)
+    const { position, stage, resolve } = destination
+    const arrival =
+      stage === undefined ? this.playhead.requestPosition(position) : this.pauseAtStage(position, stage)
+    void arrival.then(resolve)
   }
 
   /** Abandons any `playTo` or stepping, without moving. */

@@ -49,6 +49,8 @@ interface PositionRequest {
   readonly position: RunPosition
   /** The viewing time that `position` is the schedule's best guess for, if any. */
   readonly time?: ViewingTime | undefined
+  /** See `requestVia`. */
+  readonly redirect?: (frame: Frame) => void
 }
 
 /** The viewing time that a request was made for, and where the schedule puts it, given the latest records. */
@@ -124,6 +126,14 @@ export class Playhead {
    */
   requestPosition(position: RunPosition, time?: ViewingTime): Promise<void> {
     return this.request({ kind: 'seek', position, time })
+  }
+
+  /**
+   * Starts a seek whose target depends on the records up to `position`. The frame there is not displayed, but passed
+   * to `redirect`, which must request the target.
+   */
+  requestVia(position: RunPosition, redirect: (frame: Frame) => void): Promise<void> {
+    return this.request({ kind: 'seek', position, redirect })
   }
 
   /** Seeks to the position that an edit or a newly loaded scenario opens at. */
@@ -318,6 +328,12 @@ export class Playhead {
   private applyFrame(frame: Frame, request: PositionRequest | null): void {
     if (request === null) return this.applyRefresh(frame)
     if (!frame.reached && this.isSeeking()) this.setSeekProgressFrame(frame)
+    // Until a seek has been redirected, any frame could lie past its target.
+    if (request.redirect !== undefined || this.pending?.redirect !== undefined) {
+      if (request === this.pending && frame.reached && !frame.recordDelta.unfinished)
+        request.redirect?.(frame)
+      return
+    }
     if (!this.isWorthDisplaying(frame, request)) return
 
     const target = this.findScheduleTarget(request)

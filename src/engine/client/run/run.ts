@@ -5,6 +5,7 @@
 
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
+import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { type RunPosition, toRunPosition } from '#core/simulation/history/position.ts'
@@ -98,8 +99,9 @@ export class Run {
   /**
    * Replaces the scenario. Pass `edits` to resume a saved edit history. Resolves when the scenario's initial
    * position is displayed.
+   * @param stage The stage to pause at there, as in `Player.seek`.
    */
-  open(scenario: Scenario, edits: EditHistory | null = null): Promise<void> {
+  open(scenario: Scenario, edits: EditHistory | null = null, stage?: StepStage): Promise<void> {
     this.dropQueuedActions()
     this.state.setState({
       ...(edits ?? createEditHistory(scenario)),
@@ -108,7 +110,9 @@ export class Run {
       selection: scenario.view.selection,
       ...INITIAL_TOOL_STATE,
     })
-    return this.load(scenario, toRunPosition(scenario.view))
+    const position = toRunPosition(scenario.view)
+    const loaded = this.load(scenario, position)
+    return stage === undefined ? loaded : this.player.seek(position, stage)
   }
 
   /** Sends `scenario` to the worker and seeks to `position`, without touching the edit history. */

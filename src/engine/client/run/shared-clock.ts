@@ -3,6 +3,7 @@
 // following it.
 
 import { dequal } from 'dequal'
+import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
@@ -19,6 +20,8 @@ export interface PlayToOptions {
   readonly hurriesWhenQuiet?: boolean
   /** Whether to keep playing after reaching the position. By default, playback pauses there. */
   readonly playsOn?: boolean
+  /** The stage to stop at, as in `Player.seek`. Playback then moves as it does while stepping. */
+  readonly stage?: StepStage | undefined
 }
 
 /** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */

@@ -33,18 +33,20 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
    * time `at`, after `skip` of the events at that time. `selectCallCount` rises each time that a step is selected, so
    * selecting the shown step again rewinds the run to it.
    */
-  let lastShown: (Pick<LessonStep, 'id' | 'at' | 'skip'> & Pick<EditorState, 'selectCallCount'>) | null = null
+  let lastShown:
+    | (Pick<LessonStep, 'id' | 'at' | 'skip' | 'stage'> & Pick<EditorState, 'selectCallCount'>)
+    | null = null
 
   function goTo(step: LessonStep): void {
-    const { scene, at, skip } = step
+    const { scene, at, skip, stage } = step
     pausePlayback(run)
     // Go back from a tool such as Crash to plain selecting.
     resetRingTool(run)
     setSelection(run, null)
     if (scene === null) return
-    if (scene === openScene) return void run.player.seek(toRunPosition(step))
+    if (scene === openScene) return void run.player.seek(toRunPosition(step), stage)
     openScene = scene
-    void run.open({ ...scene, view: { at, skip, selection: null } }).then(simulateAhead)
+    void run.open({ ...scene, view: { at, skip, selection: null } }, null, stage).then(simulateAhead)
   }
 
   /** Simulates up to the scene's last step or scripted action, so that the seek bar can mark the events until then. */
@@ -61,7 +63,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
   function show({ draft, selectCallCount }: EditorState): void {
     if (draft === null) return
     const step = getShownStep(draft) ?? BLANK_STEP
-    const nowShown = { selectCallCount, id: step.id, at: step.at, skip: step.skip }
+    const nowShown = { selectCallCount, id: step.id, at: step.at, skip: step.skip, stage: step.stage }
     const hasOtherScene = step.scene !== null && step.scene !== openScene
     if (hasOtherScene || (!isRecordingAction && !dequal(nowShown, lastShown))) goTo(step)
     lastShown = nowShown

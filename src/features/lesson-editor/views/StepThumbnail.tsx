@@ -4,10 +4,10 @@
 
 import { ChartScatter } from 'lucide-react'
 import { createContext, memo, type ReactNode, use, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import type { Lesson, LessonStep, TitleSlideFields } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { freezeRun, seekInScenario, startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
@@ -18,7 +18,7 @@ import { Slide } from '#ui/slide/Slide.tsx'
 import { EditorContext } from './editor-context.ts'
 
 /** Resolves to a frozen run at a moment, or to `null` if simulating fails or `signal` aborts before it starts. */
-type Capture = (scene: Scenario, moment: StoredPosition, signal: AbortSignal) => Promise<Run | null>
+type Capture = (scene: Scenario, moment: StepPosition, signal: AbortSignal) => Promise<Run | null>
 
 const CaptureContext = createContext<Capture | null>(null)
 
@@ -81,7 +81,7 @@ const FONT_SIZE_PX = 17
 
 /** Memoized, so that typing redraws only the thumbnail of the step that is edited. */
 const FrozenSlide = memo(function FrozenSlide({ step, lesson: source }: Props) {
-  const { id, scene, at, skip } = step
+  const { id, scene, at, skip, stage } = step
   const session = use(EditorContext)
   const capture = use(CaptureContext)
   // Start with a run that is never simulated, so that the slide shows only its text until the frozen run arrives.
@@ -90,11 +90,11 @@ const FrozenSlide = memo(function FrozenSlide({ step, lesson: source }: Props) {
     if (scene === null) return undefined
     const controller = new AbortController()
     const { signal } = controller
-    void capture?.(scene, { at, skip }, signal).then((frozen) => {
+    void capture?.(scene, { at, skip, stage }, signal).then((frozen) => {
       if (frozen !== null && !signal.aborted) setRun(frozen)
     })
     return () => controller.abort()
-  }, [capture, scene, at, skip])
+  }, [capture, scene, at, skip, stage])
   // `Slide` reads its step from the run, so attach the latest version of the step after every render.
   useLayoutEffect(() => {
     const lesson = source ?? session?.state.getState().draft?.lesson

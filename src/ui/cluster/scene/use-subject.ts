@@ -42,7 +42,8 @@ export function usePointedSubject(): PictureSubject | null {
 /**
  * Returns the subject of the current run's pictures:
  * - At a lesson's step, it is what the step highlights, or the outcome of its question.
- * - While the user moves through the run with the ‹ and › buttons, it is what the caption describes.
+ * - While the user moves through the run with the ‹ and › buttons, it is what the caption describes. The same
+ *   goes for a step that stops at a stage and highlights nothing.
  * - After an ordinary pause, it is the last event.
  *
  * The last two also include any log entries that Raft compared in the last event, as in a consistency check.
@@ -64,10 +65,14 @@ export function useSubject(): PictureSubject {
   const shownRule = isCaptionAboutLastEvent && !isPausedAtStage ? lastEventRule : null
 
   return useMemo(() => {
-    if (isAtLessonStep && lessonStep !== undefined) {
+    const leavesSubjectToStage =
+      lessonStep?.stage !== undefined && lessonStep.targets.length === 0 && caption !== null
+    if (isAtLessonStep && lessonStep !== undefined && !leavesSubjectToStage) {
       if (questionPhase === 'pursuing-goal') return NO_SUBJECT
       const outcome = questionPhase === 'answered' ? getOutcomeSubject(lessonStep) : null
-      return outcome ?? getStepSubject(lessonStep, evidence)
+      return (
+        outcome ?? { ...getStepSubject(lessonStep, evidence), caption: lessonStep.stage ? caption : null }
+      )
     }
     const targets = [
       ...(pausedAtFact === null ? [] : findHighlightTargetsForFact(pausedAtFact.fact)),

@@ -1,0 +1,34 @@
+import type { StepStage } from '#analysis/episodes/step-stages.ts'
+import { type Syntax, textSyntax, unknownName } from './syntax.ts'
+
+/** How a lesson writes each stage. Saved lessons contain these names, so they must never change. */
+export const STAGE_NAMES: Readonly<Record<StepStage, string>> = {
+  append: 'append',
+  send: 'send',
+  store: 'store',
+  commit: 'commit',
+  reply: 'reply',
+  learn: 'learn',
+  stepDown: 'step down',
+  reject: 'reject',
+  backUp: 'back up',
+  match: 'match',
+  delete: 'delete',
+  apply: 'apply',
+  otherRepair: 'other repair',
+  roleChange: 'role change',
+  event: 'event',
+}
+
+const normalize = (name: string): string => name.toLowerCase().replace(/[ -]/g, '')
+
+/** A stage, such as `back up`. Capitals, spaces and hyphens make no difference. */
+export const stageSyntax: Syntax<StepStage> = {
+  read(node) {
+    const text = textSyntax.read(node)
+    const stages = Object.keys(STAGE_NAMES) as StepStage[]
+    const stage = stages.find((stage) => normalize(STAGE_NAMES[stage]) === normalize(text))
+    return stage ?? unknownName(node.line, text, Object.values(STAGE_NAMES))
+  },
+  write: (stage) => STAGE_NAMES[stage],
+}
