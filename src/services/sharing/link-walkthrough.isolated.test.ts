@@ -10,7 +10,7 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
-import { estimateReadingMs } from '#engine/client/schedule/reading-time.ts'
+import { estimateReadingMs, MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
@@ -171,20 +171,21 @@ test('stepping shows each stage of the shared event before it ends', async () =>
   expectPausedAt(110)
 })
 
-test('the arrival is marked until the playhead moves', async () => {
-  const hasArrived = () => getWalkthroughStore(run).getState().hasArrived
-  await open(200)
-  expect(hasArrived()).toBe(false)
-  for (const leave of [() => playWalkthrough(run), () => seekToTime(run, millis(100))]) {
+test.for(['from the start', 'from inside it'])(
+  'playing %s leaves time to read each stage of the shared event',
+  async (start) => {
+    await open(110, { ...DEFAULT_SCENARIO, ...shortRun({}, ELECT_S1, [100, put()]) })
+    const isAtAppend = () => run.state.getState().stage === 'append'
     playWalkthrough(run)
+    for (let i = 0; i < 10_000 && !isAtAppend(); i++) await advance(1)
+    if (start === 'from inside it') void run.player.seekToViewingTime(run.player.getViewingTime())
+    let shownMs = 0
+    for (; isAtAppend(); shownMs += 16) await advance(1)
+    expect(shownMs).toBeGreaterThan(MIN_CAPTION_MS)
     await playOut()
-    await advance(10)
-    expect(hasArrived()).toBe(true)
-    leave()
-    await advance()
-    expect(hasArrived()).toBe(false)
-  }
-})
+    expectPausedAt(110)
+  },
+)
 
 test('steps that are still queued at the moment are dropped', async () => {
   await open(400)

@@ -5,6 +5,7 @@ import { createStore } from 'zustand/vanilla'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import { countEventsShownAt } from '#engine/client/schedule/playback-position.ts'
 import {
   cancelQueuedMoves,
   isPlayingOn,
@@ -16,13 +17,8 @@ import {
 import { activeComparison } from '../ui-state/ui-store.ts'
 import { findWalkthroughEnd } from './link-introduction.ts'
 
-/**
- * Returns the store with the recipient's progress. `isFollowing` is true while the walkthrough is in
- * progress. `hasArrived` is true from its end until playback leaves the shared position.
- */
-export const getWalkthroughStore = memoizePerRun(() =>
-  createStore(() => ({ isFollowing: false, hasArrived: false })),
-)
+/** Returns the store that says whether the walkthrough is in progress. */
+export const getWalkthroughStore = memoizePerRun(() => createStore(() => ({ isFollowing: false })))
 
 /** Plays the walkthrough from the start, and pauses at its end. Does nothing if there is no walkthrough. */
 export function playWalkthrough(run: Run): void {
@@ -54,7 +50,7 @@ export function followWalkthrough(run: Run): void {
   const store = getWalkthroughStore(run)
   const sharedView = findWalkthroughEnd(run)
   if (sharedView === null || store.getState().isFollowing) return
-  store.setState({ isFollowing: true, hasArrived: false })
+  store.setState({ isFollowing: true })
   // `onTick` calls its listener in every animation frame, until the listener returns 'done'.
   run.player.onTick(() => {
     const isCanceled = findWalkthroughEnd(run) !== sharedView || activeComparison() !== null
@@ -72,21 +68,17 @@ function steerToEnd(run: Run, sharedView: ScenarioViewState): 'underWay' | 'over
   const { player, state } = run
   // Leave playback alone while it seeks, or while an earlier `playTo` is still under way.
   if (player.isSeeking() || player.hasDestination()) return 'underWay'
-  const { frame, stepping } = state.getState()
-
-  // Before the shared position. `frame.end` is something else: it is set if the simulation has halted.
-  const canRunContinue = frame?.end === null
-  if (player.now < sharedView.at && canRunContinue) {
+  if (isBeforeEnd(run, sharedView)) {
     // Turn continuous playback, but not stepping, into playback that stops at the shared position.
     // `hurriesWhenQuiet` fast-forwards through long stretches in which nothing important happens.
     if (isPlayingOn(run)) void player.playTo(toRunPosition(sharedView), { hurriesWhenQuiet: true })
     return 'underWay'
   }
 
+  const { playing, stepping } = state.getState()
   const isStepping = stepping !== null
-  const isSteppingThroughLastEvents =
-    isStepping && player.now === sharedView.at && hasMoreToShowAtEnd(run, sharedView)
-  if (isSteppingThroughLastEvents) return 'underWay'
+  const isAnimatingLastStep = isStepping && playing && player.now === sharedView.at
+  if (isAnimatingLastStep) return 'underWay'
   // A recipient who seeks beyond the shared position stays there.
   const hasJumpedPastEnd = !isStepping && player.now > sharedView.at
   if (hasJumpedPastEnd) return 'over'
@@ -96,17 +88,16 @@ function steerToEnd(run: Run, sharedView: ScenarioViewState): 'underWay' | 'over
 }
 
 /**
- * Whether stepping has reached the time of the shared position, but not yet shown all that precedes it.
- * Several events can share that time, and one event can be shown in several stages.
+ * Whether anything before the shared position is still to be shown. Several events can share its time, and each can
+ * have several stages.
  */
-function hasMoreToShowAtEnd(run: Run, sharedView: ScenarioViewState): boolean {
-  const { frame, playing, stage } = run.state.getState()
+function isBeforeEnd({ player, state }: Run, { at, skip }: ScenarioViewState): boolean {
+  const { frame, stage } = state.getState()
+  if (frame === null || player.now > at) return false
   const isInsideEvent = stage !== undefined
-  // Both counts are of events at exactly that time. `eventCountNow` is how many have run, and `skip` is how
-  // many come before the shared position.
-  const hasEventsLeft =
-    frame?.at === sharedView.at && sharedView.skip !== null && frame.eventCountNow < sharedView.skip
-  return playing || isInsideEvent || hasEventsLeft
+  const hasEventsLeft = frame.until <= at && (countEventsShownAt(frame, at) ?? 0) < (skip ?? Infinity)
+  const canRunContinue = frame.end === null
+  return isInsideEvent || (canRunContinue && (player.now < at || hasEventsLeft))
 }
 
 /** Pauses at exactly the shared position, with the sender's selection. */
@@ -116,20 +107,4 @@ function stopAtEnd(run: Run, sharedView: ScenarioViewState): void {
   pausePlayback(run)
   void player.seek(toRunPosition(sharedView))
   state.setState({ selection: sharedView.selection })
-  markArrival(run, sharedView)
-}
-
-/** Sets `hasArrived`, and clears it once playback leaves the end. The seek to the end may be unfinished. */
-function markArrival(run: Run, sharedView: ScenarioViewState): void {
-  const store = getWalkthroughStore(run)
-  store.setState({ hasArrived: true })
-  let eventCountAtEnd: number | undefined
-  run.player.onTick((now, frame) => {
-    if (run.player.isSeeking()) return
-    eventCountAtEnd ??= frame.eventCount
-    const isAtEnd = now === sharedView.at && frame.eventCount === eventCountAtEnd
-    if (isAtEnd && findWalkthroughEnd(run) === sharedView) return
-    store.setState({ hasArrived: false })
-    return 'done'
-  })
 }

@@ -1,9 +1,8 @@
-import { act, fireEvent, render, screen } from '@testing-library/react'
+import { act, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { useStore } from 'zustand'
 import {
   click,
-  isDisabled,
   isPlaying,
   playUntilPaused,
   press,
@@ -16,33 +15,14 @@ import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
-import { Run } from '#engine/client/run/run.ts'
 import { parseScenarioLink } from '#services/routing/routes.ts'
 import { getLinkIntroductionStore, offerWalkthrough } from '#services/sharing/link-introduction.ts'
-import { getWalkthroughStore } from '#services/sharing/link-walkthrough.ts'
 import { openScenarioLink } from '#services/sharing/open-link.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
-import { RunContext, useRun } from '../hooks/run-context.ts'
+import { useRun } from '../hooks/run-context.ts'
 import { useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
 import { LinkNote } from './LinkNote.tsx'
 import { WalkthroughButtons } from './WalkthroughButtons.tsx'
-
-test('at the end of the walkthrough, one more click on the step button does not rewind', () => {
-  const run = new Run()
-  getLinkIntroductionStore(run).setState({ walkthroughEnd: { at: millis(400), skip: null, selection: null } })
-  getWalkthroughStore(run).setState({ hasArrived: true })
-  render(
-    <RunContext value={run}>
-      <WalkthroughButtons />
-    </RunContext>,
-  )
-  const step = screen.getByText('Step through')
-  expect(step.getAttribute('aria-disabled')).toBe('true')
-  fireEvent.click(step)
-  expect(getWalkthroughStore(run).getState().isFollowing).toBe(false)
-  fireEvent.click(screen.getByText('Play from the start'))
-  expect(getWalkthroughStore(run).getState()).toEqual({ isFollowing: true, hasArrived: false })
-})
 
 function Page() {
   useKeyboardCommands()
@@ -103,17 +83,15 @@ test('the walkthrough plays from the start and pauses at the shared position, al
   expect(readTimeMs()).toBe(15)
 })
 
-test('stepping through the walkthrough ends at the shared position, and can start over once the playhead has left it', async () => {
+test('stepping through the walkthrough ends at the shared position, and then starts over', async () => {
   setReducedMotion(true)
   await renderLink(ELECTION, 15)
   const times: number[] = []
-  for (const label of ['Step through', 'Next step', 'Next step']) {
+  for (const label of ['Step through', 'Next step', 'Next step', 'Step through']) {
     await click(label)
     times.push(readTimeMs())
   }
-  expect([times, isDisabled('Step through')]).toEqual([[1, 11, 15], true])
-  await press('Home')
-  expect(isDisabled('Step through')).toBe(false)
+  expect(times).toEqual([1, 11, 15, 1])
 })
 
 test('an edit withdraws the walkthrough, and Undo offers it again', async () => {

@@ -18,7 +18,7 @@ import './walkthrough-buttons.css'
 export function WalkthroughButtons() {
   const run = useRun()
   const isOffered = useRunState(() => findWalkthroughEnd(run) !== null)
-  const { isFollowing: isInProgress, hasArrived } = useStore(getWalkthroughStore(run))
+  const { isFollowing: isInProgress } = useStore(getWalkthroughStore(run))
   // Keep an empty row in place of the buttons. On a phone, the picture would otherwise grow into that space.
   if (!isOffered) return <div className="walkthrough-buttons" />
   return (
@@ -30,11 +30,7 @@ export function WalkthroughButtons() {
       >
         <Play aria-hidden="true" /> {t('Play from the start')}
       </Button>
-      <Button
-        variant="quiet"
-        disabledReason={hasArrived ? t('You have reached the shared moment.') : null}
-        onClick={() => advanceWalkthrough(run)}
-      >
+      <Button variant="quiet" onClick={() => advanceWalkthrough(run)}>
         {isInProgress ? t('Next step') : t('Step through')}
       </Button>
     </div>
