@@ -12,6 +12,32 @@ import { QUORUM_MESSAGES } from '../quorum.ts'
 
 export type StateClaimId = keyof typeof STATE_MESSAGES
 
+/** The sentences that ask the user to do something about a problem. */
+export const ADVICE_MESSAGES = {
+  bringBackToCatchUp: msg(
+    '{state, select, down {Restart} other {Resume}} {servers} to let {count, plural, one {it} other {them}} catch up.',
+  ),
+  bringBackAndSend: msg(
+    'Send a command and {state, select, down {restart} other {resume}} {servers} to make the logs match.',
+  ),
+  bringBackForMajority: msg('Resume or restart servers to restore the majority.'),
+  restartForMajority: msg(
+    /* id: restartForMajority */ 'Restart {count, plural, one {a server} other {# servers}} to restore the majority.',
+  ),
+  restartAndHeal: msg('Restart {count, plural, one {a server} other {# servers}} and heal the network.'),
+  healAndRestart: msg('Heal the network, and restart {servers}.'),
+  healForMajority: msg('Heal the network so that a majority can communicate.'),
+  healToRejoin: msg(/* id: healToRejoin */ 'Heal the network so that {servers} can rejoin.'),
+  // These let the cluster settle on one leader when elections keep repeating.
+  healToSettle: msg('Heal the network to end this.'),
+  restoreLinkToSettle: msg('Restore the link to end this.'),
+  stopLossToSettle: msg('Set the loss to 0% to end this.'),
+  usePreVoteToSettle: msg('Turn on PreVote to end this.'),
+  resetClockToSettle: msg('Set its speed to 100% to end this.'),
+  raiseTimeoutsToSettle: msg('Try election timeouts of {timeout} to {longestTimeout}.'),
+  repairsToSettle: msg('Try {repairs}.'),
+}
+
 /**
  * The sentences that `stateClaim` can return, by ID. `count` usually selects singular or plural for the list in
  * `servers` or `commands`, and `state` is `down` or `paused`.
@@ -115,31 +141,10 @@ export const STATE_MESSAGES = {
   intervalNearTimeout: msg('Heartbeats are {delay} apart, and a timer can run out in {timeout}.'),
   votesKeepSplitting: msg('Servers time out together and split the vote.'),
 
-  // Advice on how to end a problem described above
+  // What would end a problem described above
   nextCommandReplaces: msg('The next command will replace {count, plural, one {{commands}} other {them}}.'),
   nextCommandCommits: msg('The next command will commit {count, plural, one {{commands}} other {them}} too.'),
   nextCommandRevealsCommit: msg('It will find out with the next command.'),
-  bringBackToCatchUp: msg(
-    '{state, select, down {Restart} other {Resume}} {servers} to let {count, plural, one {it} other {them}} catch up.',
-  ),
-  bringBackAndSend: msg(
-    'Send a command and {state, select, down {restart} other {resume}} {servers} to make the logs match.',
-  ),
-  bringBackForMajority: msg('Resume or restart servers to restore the majority.'),
-  restartForMajority: msg(
-    /* id: restartForMajority */ 'Restart {count, plural, one {a server} other {# servers}} to restore the majority.',
-  ),
-  restartAndHeal: msg('Restart {count, plural, one {a server} other {# servers}} and heal the network.'),
-  healAndRestart: msg('Heal the network, and restart {servers}.'),
-  healForMajority: msg('Heal the network so that a majority can communicate.'),
-  healToRejoin: msg(/* id: healToRejoin */ 'Heal the network so that {servers} can rejoin.'),
   tieWillBreak: msg('Random timeouts will break the tie.'),
-  // These let the cluster settle on one leader when elections keep repeating.
-  healToSettle: msg('Heal the network to end this.'),
-  restoreLinkToSettle: msg('Restore the link to end this.'),
-  stopLossToSettle: msg('Set the loss to 0% to end this.'),
-  usePreVoteToSettle: msg('Turn on PreVote to end this.'),
-  resetClockToSettle: msg('Set its speed to 100% to end this.'),
-  raiseTimeoutsToSettle: msg('Try election timeouts of {timeout} to {longestTimeout}.'),
-  repairsToSettle: msg('Try {repairs}.'),
+  ...ADVICE_MESSAGES,
 }

@@ -94,6 +94,10 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   ruleStop: null,
 })
 
+/** Whether the script goes on after the displayed frame. Acting on the cluster would replace that part. */
+export const hasInterventionsAhead = ({ frame, scenario }: RunState): boolean =>
+  (frame?.scriptDone ?? 0) < scenario.script.length
+
 /** What playback shows at a rest, which is a position at which the ‹ and › buttons stop. */
 export type RestKind =
   /** The important events that share one caption, such as a round of votes. */

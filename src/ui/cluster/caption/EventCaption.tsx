@@ -69,7 +69,7 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
   const text = useCaptionOrOpening()
   if (text === null) return <div className="live-caption-text" aria-busy="true" />
   const { headline, event: technicalLine, rule: paperSection } = text
-  const detail = invitesAction && text.invitation ? text.invitation : text.detail
+  const detail = invitesAction && text.idleDetail ? text.idleDetail : text.detail
   return (
     <div
       className="live-caption-text"

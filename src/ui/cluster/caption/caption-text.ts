@@ -29,7 +29,12 @@ import { describeStage, describeStuckWrite } from './describe-stage.ts'
 import { describeSubject } from './describe-subject.ts'
 import { explainByRandomTimeouts } from './random-timeouts.ts'
 import { canShareSentence } from './similar-facts.ts'
-import { type Caption, describeClusterStatus, describeRepeatedElections } from './status/cluster-status.ts'
+import {
+  type Caption,
+  describeClusterStatus,
+  describeRepeatedElections,
+  isAdvice,
+} from './status/cluster-status.ts'
 import { describeObstacle } from './status/election-causes.ts'
 import { isElectionDue } from './status/unsettled.ts'
 
@@ -39,8 +44,8 @@ export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
   readonly headline: string
   /** What else happened with the headline's event, or a sentence that elaborates on it. May be empty. */
   readonly detail: string
-  /** Set for an idle cluster, whose `detail` is empty: a suggestion to act, for views that have the controls. */
-  readonly invitation?: string
+  /** Set for an idle cluster, whose `detail` is empty: what is going on and what to try, for the main view. */
+  readonly idleDetail?: string
   /** The technical line: the event's time and its description in Raft terminology. */
   readonly event: string
   /** The relevant section of the Raft paper or thesis, such as `§5.2`, if any. */
@@ -54,7 +59,7 @@ export interface ChosenCaption extends Caption {
 }
 
 /** Where a run and its events come from, which limits what can be said about them. */
-interface RunSource {
+export interface RunSource {
   /**
    * Whether the run is an imported trace. It may lack some servers' roles, so playback does not switch to the
    * status.
@@ -67,6 +72,8 @@ interface RunSource {
    * the caption leaves out "It was forced to time out."
    */
   readonly isScripted?: boolean
+  /** Whether the viewer cannot act on the cluster, or would discard the rest of the script by doing so. */
+  readonly omitsAdvice?: boolean
 }
 
 /**
@@ -116,7 +123,7 @@ export function buildCaptionText(
   return {
     ...caption,
     headline,
-    ...(caption.isIdle ? { detail: '', invitation: detail } : { detail }),
+    ...(caption.isIdle ? { detail: '', idleDetail: detail } : { detail }),
     ...formatTechnicalLine(record.at, sentence),
   }
 }
@@ -140,7 +147,12 @@ export function chooseCaption(
   const status = subject.isStuck
     ? describeStuckState(record, subject, moment)
     : chooseStatus(record, subject, moment, source)
-  if (status) return { ...status, isStatus: true }
+  if (status)
+    return {
+      ...status,
+      claims: status.claims.filter((claim) => appliesToSource(claim, source)),
+      isStatus: true,
+    }
   const caption = describeEvents(record, neighbors, moment, source)
   // A command or a log repair is shown in *stages*, one Raft rule at a time, and each has its own wording.
   const { stage } = subject
@@ -285,7 +297,9 @@ function findElectionCause(
 }
 
 /** Whether a sentence may be shown for a run from this source. `RunSource` gives the reasons. */
-function appliesToSource({ id }: Claim, { isTrace, hasProgram, isScripted }: RunSource): boolean {
+function appliesToSource(claim: Claim, { isTrace, hasProgram, isScripted, omitsAdvice }: RunSource): boolean {
+  if (isAdvice(claim)) return !omitsAdvice
+  const { id } = claim
   // "Raft guarantees it will never be lost."
   if (id === 'neverLost') return !isTrace && !hasProgram
   return !(id === 'wasForcedToTimeOut' && isScripted)

@@ -5,15 +5,16 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import type { Stage } from '#analysis/episodes/stages.ts'
-import { memoizePerRun } from '#engine/client/run/run.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
+import { hasInterventionsAhead } from '#engine/client/run/state.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
-import type { CaptionText } from './caption-text.ts'
+import type { CaptionText, RunSource } from './caption-text.ts'
 
 /** What the caption describes, and its text. The fields are `null` until something worth a caption happens. */
 interface Caption {
@@ -64,16 +65,10 @@ export const getCaptionStore = memoizePerRun((run) => {
       stepping,
     })
     const { record = null, firstEvent = null, stage } = subject ?? {}
-    // `neighbors` are the records of all the events that share the caption.
-    const subjectRecords = subject === null ? [] : [subject.record, ...subject.neighbors]
-    // A lesson's script may force a timeout to pick who starts an election. The caption then words it as a timer
-    // that ran out by itself.
-    const isScripted = subjectRecords.some(
-      (item) => 'fact' in item && isScriptedTimeout(getLessonStore(run).getState(), item),
-    )
-    // `hasProgram` means that the servers run the user's own implementation of Raft.
-    const source = { isTrace: run.isRecorded, hasProgram: run.hasProgram, isScripted }
-    const text = subject && wordingModule ? wordingModule.buildCaptionText(subject, moment, source) : null
+    const text =
+      subject && wordingModule
+        ? wordingModule.buildCaptionText(subject, moment, getRunSource(run, subject))
+        : null
     const before = caption.getState()
     const isSame = record === before.record && firstEvent === before.firstEvent && shallow(text, before.text)
     if (!isSame || before.isLoading) caption.setState({ record, firstEvent, stage, text, isLoading: false })
@@ -86,3 +81,14 @@ export const getCaptionStore = memoizePerRun((run) => {
   })
   return caption
 })
+
+/** Returns what limits the caption about a subject in this run. */
+export function getRunSource(run: Run, { record, neighbors }: CaptionSubject): RunSource {
+  const lesson = getLessonStore(run).getState()
+  return {
+    isTrace: run.isRecorded,
+    hasProgram: run.hasProgram,
+    isScripted: [record, ...neighbors].some((item) => 'fact' in item && isScriptedTimeout(lesson, item)),
+    omitsAdvice: hasInterventionsAhead(run.state.getState()),
+  }
+}

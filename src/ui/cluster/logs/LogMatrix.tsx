@@ -5,6 +5,7 @@
 import { type CSSProperties, memo, type PointerEvent, useEffect, useId, useRef, useState } from 'react'
 import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { hasInterventionsAhead } from '#engine/client/run/state.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
@@ -58,7 +59,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   const ownScrollState = useState<number | null>(null)
   const scrollState = comparison?.position ?? ownScrollState
   const [scrollOffset] = scrollState
-  const canSendCommands = !run.isRecorded && comparison === undefined
+  const invitesCommand = !useRunState(hasInterventionsAhead) && !run.isRecorded && comparison === undefined
   const label = comparison?.label ?? t('Logs')
   const options: LogsSceneOptions = {
     ...size,
@@ -77,7 +78,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
     scrollOffset,
-    emptyText: describeEmptyLogs({ hasEnded, canSendCommands }),
+    emptyText: describeEmptyLogs({ hasEnded, invitesCommand }),
   }
   return (
     <section
@@ -94,13 +95,13 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
 
 function describeEmptyLogs({
   hasEnded,
-  canSendCommands,
+  invitesCommand,
 }: {
   hasEnded: boolean
-  canSendCommands: boolean
+  invitesCommand: boolean
 }): string {
   if (hasEnded) return t('No entries were appended.')
-  return canSendCommands ? t('Send a command to add the first entry.') : t('No entries yet.')
+  return invitesCommand ? t('Send a command to add the first entry.') : t('No entries yet.')
 }
 
 /**

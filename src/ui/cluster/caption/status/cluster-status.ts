@@ -15,6 +15,7 @@ import {
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
+import { ADVICE_MESSAGES } from '#content/narration/facts/state-claims.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { canElectLeader } from '#services/actions/quick-actions.ts'
@@ -39,6 +40,12 @@ export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
    */
   readonly isIdle?: true
 }
+
+const INVITATION = remark('Try sending a command.')
+
+/** Whether a sentence asks the user to act on the cluster. */
+export const isAdvice = (claim: Claim): boolean =>
+  claim === INVITATION || (claim.id !== null && claim.id in ADVICE_MESSAGES)
 
 /** With the headline, this many sentences come to about 25 words. */
 const DETAILS_PER_CAPTION = 2
@@ -111,7 +118,7 @@ function describeQuietCluster(cluster: Cluster): Caption[] {
   const claims = absence
     ? [absence, stateClaim('majorityRemains', { leader: leader.id })]
     : [leadership, explanation]
-  return [{ claims: [...claims, remark('Try sending a command.')], isIdle: true }]
+  return [{ claims: [...claims, INVITATION], isIdle: true }]
 }
 
 /** Says who leads and who is paused, or else who is down. `null` if every member is running. */
