@@ -12,7 +12,7 @@ import {
 } from './image-renderer.tsx'
 import { canEncodeVideo } from './video.ts'
 
-const SECTION_LABELS = { ring: t('Servers'), logs: t('Logs') } as const
+const CONTENT_LABELS = { ring: t('Servers'), logs: t('Logs'), captions: t('Captions') } as const
 const THEME_LABELS = { light: t('Light'), dark: t('Dark'), black: t('Black on white') } as const
 const FORMATS = ['svg', 'png', 'video', 'gif'] as const
 const FORMAT_LABELS = { svg: 'SVG', png: 'PNG', video: t('Video'), gif: 'GIF' } as const
@@ -26,7 +26,12 @@ export interface ExportOptions {
   readonly format: (typeof FORMATS)[number]
   /** PNG pixels per SVG unit. */
   readonly scale: (typeof SCALES)[number]
+  /** Applies only to a video or GIF. */
+  readonly hasCaptions: boolean
 }
+
+/** Whether a format shows a range of time, and not one moment. */
+export const isVideoFormat = (format: ExportOptions['format']) => format === 'video' || format === 'gif'
 
 interface Props {
   readonly options: ExportOptions
@@ -37,15 +42,21 @@ interface Props {
 
 /** The fields for an export's contents, colors, format and size. */
 export function ExportOptionFields({ options, image, onChange }: Props) {
-  const { sections, theme, format, scale } = options
+  const { sections, theme, format, scale, hasCaptions } = options
+  const isVideo = isVideoFormat(format)
+  const chooseContents = (chosen: readonly (keyof typeof CONTENT_LABELS)[]) => {
+    const pictures = chosen.filter((content) => content !== 'captions')
+    if (pictures.length > 0)
+      onChange({ sections: pictures, ...(isVideo && { hasCaptions: chosen.includes('captions') }) })
+  }
   return (
     <>
       <CheckboxGroupField
         title={t('Show')}
-        options={EXPORT_IMAGE_SECTIONS}
-        labels={SECTION_LABELS}
-        value={sections}
-        onChange={(chosen) => chosen.length > 0 && onChange({ sections: chosen })}
+        options={isVideo ? [...EXPORT_IMAGE_SECTIONS, 'captions'] : EXPORT_IMAGE_SECTIONS}
+        labels={CONTENT_LABELS}
+        value={hasCaptions ? [...sections, 'captions'] : sections}
+        onChange={chooseContents}
       />
       <RadioGroupField
         title={t('Colors')}

@@ -19,22 +19,27 @@ import { formatMillisWithoutUnit } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { rasterizeToPng, type SvgImage, svgToDataUrl } from '#ui/images/svg-image.ts'
 import { loadExportFonts } from '#ui/images/svg-text.ts'
-import { ExportOptionFields, type ExportOptions } from './ExportOptionFields.tsx'
+import { getVideoCaption } from './caption-band.ts'
+import { ExportOptionFields, type ExportOptions, isVideoFormat } from './ExportOptionFields.tsx'
 import {
   copyImageToClipboard,
   EXPORT_LOG_WINDOW,
-  type ExportImageSection,
-  type ExportImageTheme,
   ImageRenderer,
   layOutExportImage,
 } from './image-renderer.tsx'
 import { useSimulateRange, VideoRangeFields } from './VideoRangeFields.tsx'
 import { renderVideo, type VideoExportOptions } from './video.ts'
-import { getDefaultVideoRange, type VideoRange, validateVideoRange } from './video-range.ts'
+import { getDefaultVideoRange, getVideoSchedule, type VideoRange, validateVideoRange } from './video-range.ts'
 import './export-panel.css'
 
 /** The most recently chosen export options, restored when the dialog reopens. */
-let lastOptions: ExportOptions = { sections: ['ring', 'logs'], theme: 'light', format: 'svg', scale: 2 }
+let lastOptions: ExportOptions = {
+  sections: ['ring', 'logs'],
+  theme: 'light',
+  format: 'svg',
+  scale: 2,
+  hasCaptions: true,
+}
 
 /** The part of the Share dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
 export function ExportPanel() {
@@ -42,19 +47,18 @@ export function ExportPanel() {
   const paused = usePausedState(run)
   const [options, updateOptions] = useExportOptions()
   const [chosenRange, setRange] = useState<VideoRange | null>(null)
-  const { sections, theme, format, scale } = options
-  const { image, isOutdated } = useRenderedImage(run, paused?.moment ?? null, sections, theme)
+  const { sections, theme, format, scale, hasCaptions } = options
+  const { image, isOutdated } = useRenderedImage(run, paused?.moment ?? null, options)
   const { progress, exportVideo } = useVideoExport(run)
   const baseName = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
-  const isVideo = format === 'video' || format === 'gif'
-  const { schedule } = run.player
+  const isVideo = isVideoFormat(format)
   const range = chosenRange ?? paused?.defaultRange ?? null
   useSimulateRange(isVideo ? range : null)
   const isChoosingRange = isVideo && progress === null && range !== null
-  const rangeError = isChoosingRange ? validateVideoRange(range, schedule) : null
+  const rangeError = isChoosingRange ? validateVideoRange(range, getVideoSchedule(range, run.player)) : null
   const save = () => {
     if (image === null || range === null) return
-    if (isVideo) void exportVideo({ ...range, sections, theme, format }, baseName)
+    if (isVideo) void exportVideo({ ...range, sections, theme, format, hasCaptions }, baseName)
     else void downloadImage(image, `${baseName}.${format}`, format === 'png' ? scale : null)
   }
   return (
@@ -189,14 +193,14 @@ function usePausedState(run: Run): PausedState | null {
 function useRenderedImage(
   run: Run,
   moment: PlaybackMoment | null,
-  sections: readonly ExportImageSection[],
-  theme: ExportImageTheme,
+  { sections, theme, format, hasCaptions }: ExportOptions,
 ): { image: SvgImage | null; isOutdated: boolean } {
   const [image, setImage] = useState<SvgImage | null>(null)
   const [isOutdated, setOutdated] = useState(true)
   // The image emphasizes the same servers, entries and messages (the `subject`) as the page, and in the same way.
   const subject = useSubject()
   const isAtRest = useIsAtRest()
+  const showsCaption = hasCaptions && isVideoFormat(format)
   useLayoutEffect(() => {
     if (moment === null) return
     setOutdated(true)
@@ -208,12 +212,13 @@ function useRenderedImage(
         time: formatMillisWithoutUnit(moment.now),
       })
       const layout = layOutExportImage(sections, moment.frame)
-      setImage(renderer.render(layout, moment, title, { subject, isAtRest }))
+      const caption = showsCaption ? getVideoCaption(run, moment, run.player.currentSchedule) : null
+      setImage(renderer.render(layout, moment, { title, focus: { subject, isAtRest }, caption }))
       setOutdated(false)
       renderer.dispose()
     })
     return () => clearTimeout(timer)
-  }, [run, moment, sections, theme, subject, isAtRest])
+  }, [run, moment, sections, theme, showsCaption, subject, isAtRest])
   return { image, isOutdated }
 }
 

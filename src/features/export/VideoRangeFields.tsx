@@ -2,6 +2,7 @@
 // which is a stretch of the run such as an election or a log repair. The fields show simulated milliseconds, while a
 // `VideoRange` holds microseconds.
 
+import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { formatEpisodeLabel } from '#content/narration/episodes.ts'
@@ -15,6 +16,7 @@ import { EXPORT_LOG_WINDOW } from './image-renderer.tsx'
 import {
   getEpisodeRange,
   getVideoDurationSeconds,
+  getVideoSchedule,
   type VideoRange,
   validateVideoRange,
 } from './video-range.ts'
@@ -32,18 +34,16 @@ const CUSTOM_RANGE = -1
 /** Form fields for a video's episode or times and its speed, with the resulting duration or a validation error. */
 export function VideoRangeFields({ range, onChange }: Props) {
   const run = useRun()
-  const { schedule } = run.player
+  const schedule = getVideoSchedule(range, run.player)
   const [episodes] = useState(() => listEpisodes(run).slice(-MAX_LISTED_EPISODES))
-  const [episodeIndex, setEpisodeIndex] = useState(CUSTOM_RANGE)
   // The time inputs are uncontrolled, so that they keep what the user types. Choosing an episode changes this key,
   // which remounts them with the episode's times.
   const [fieldsKey, setFieldsKey] = useState(0)
   const chooseEpisode = (index: number) => {
-    setEpisodeIndex(index)
     const episode = episodes[index]
-    if (episode === undefined) return
+    if (episode === undefined) return onChange({ ...range, episode })
     setFieldsKey(fieldsKey + 1)
-    onChange({ ...range, ...getEpisodeRange(episode, schedule) })
+    onChange({ ...range, ...getEpisodeRange(episode, run.player.getSteppingSchedule()) })
   }
   const error = validateVideoRange(range, schedule)
   const renderTimeField = (name: 'from' | 'to', label: string) => (
@@ -56,10 +56,9 @@ export function VideoRangeFields({ range, onChange }: Props) {
         step="any"
         defaultValue={toRoundedMillis(range[name])}
         aria-invalid={error !== null}
-        onChange={({ currentTarget }) => {
-          setEpisodeIndex(CUSTOM_RANGE)
-          onChange({ ...range, [name]: currentTarget.valueAsNumber * 1000 })
-        }}
+        onChange={({ currentTarget }) =>
+          onChange({ ...range, episode: undefined, [name]: currentTarget.valueAsNumber * 1000 })
+        }
       />
     </label>
   )
@@ -71,7 +70,7 @@ export function VideoRangeFields({ range, onChange }: Props) {
             {t('Episode')}
             <select
               className="field"
-              value={episodeIndex}
+              value={episodes.findIndex((episode) => dequal(episode, range.episode))}
               onChange={({ currentTarget }) => chooseEpisode(Number(currentTarget.value))}
             >
               <option value={CUSTOM_RANGE}>{t('Custom range')}</option>
@@ -138,7 +137,10 @@ export function useSimulateRange(range: VideoRange | null): void {
   const run = useRun()
   // This state exists only to trigger the re-render.
   const [, setSimulatedTo] = useState(0)
-  const to = range !== null && validateVideoRange(range, run.player.schedule) === null ? range.to : null
+  const to =
+    range !== null && validateVideoRange(range, getVideoSchedule(range, run.player)) === null
+      ? range.to
+      : null
   useEffect(() => {
     if (to === null || to <= run.player.now) return
     const end = { kind: 'time', at: micros(Math.floor(to)) } as const

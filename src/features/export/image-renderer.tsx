@@ -19,6 +19,7 @@ import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
 import type { PictureSubject } from '#ui/cluster/scene/subject.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
+import { CAPTION_BAND_HEIGHT_PX, renderCaptionBand, type VideoCaption } from './caption-band.ts'
 import '#ui/images/offscreen.css'
 import '#ui/images/black-theme.css'
 
@@ -67,6 +68,13 @@ export interface ImageFocus {
   readonly isAtRest: boolean
 }
 
+interface ImageExtras {
+  readonly title?: string
+  readonly focus?: ImageFocus
+  /** Adds a band of `CAPTION_BAND_HEIGHT_PX` below the layout. */
+  readonly caption?: VideoCaption | null
+}
+
 /** Renders states of a run as standalone SVG images, using a hidden DOM container. Call `dispose` when done. */
 export class ImageRenderer {
   private readonly run: Run
@@ -92,16 +100,18 @@ export class ImageRenderer {
   render(
     { boxes, width, height }: ImageLayout,
     moment: PlaybackMoment,
-    title = '',
-    focus?: ImageFocus,
+    { title = '', focus, caption = null }: ImageExtras,
   ): SvgImage {
     flushSync(() => this.root.render(<Drawings boxes={boxes} moment={moment} focus={focus} run={this.run} />))
-    const background = getComputedStyle(this.container).getPropertyValue('--bg')
+    const theme = getComputedStyle(this.container)
     const groups = [...this.container.children].map(
       (drawing, i) =>
         `<g transform="translate(${boxes[i]?.x} ${MARGIN_PX})">${serializeSvgElement(drawing)}</g>`,
     )
-    return toSvgImage(groups, { width, height, title, background })
+    const band = { x: 0, y: height, width, height: caption === null ? 0 : CAPTION_BAND_HEIGHT_PX }
+    if (caption !== null) groups.push(renderCaptionBand(caption, band, theme))
+    const background = theme.getPropertyValue('--bg')
+    return toSvgImage(groups, { width, height: height + band.height, title, background })
   }
 }
 

@@ -3,6 +3,7 @@ import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import { millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { estimateReadingMs } from '#engine/client/schedule/reading-time.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findLibraryEntry } from '#services/persistence/library.ts'
 import {
@@ -15,7 +16,7 @@ import {
 } from './video-range.ts'
 
 const scenario = findLibraryEntry('figure-7')?.scenario as Scenario
-const playback = new HeadlessPlayback(scenario)
+const playback = new HeadlessPlayback(scenario, { pacing: 'stepping' })
 playback.frameAt({ kind: 'time', at: millis(1500) })
 const { schedule, records } = playback
 const AUTO = { autoRate: 1 } as const
@@ -43,8 +44,26 @@ test('the video of an episode shows all of it, and each erasure in motion', () =
     ).toBeGreaterThan(5)
 })
 
+test('the video of an episode leaves time to read each caption, including the last', () => {
+  for (const episode of findEpisodes(records)) {
+    const shown = film({ ...getEpisodeRange(episode, schedule), ...AUTO }).map(({ position }) =>
+      schedule.findKeyEventGroup(position),
+    )
+    const groups = schedule.keyEventGroups.filter(
+      ({ event }) => event >= episode.start.event && event <= episode.end.event,
+    )
+    expect(groups).not.toEqual([])
+    for (const group of groups) {
+      const frameCount = shown.filter((other) => other === group).length
+      expect((frameCount + 1) / 20).toBeGreaterThanOrEqual(
+        estimateReadingMs(group, group.facts.slice(0, 1)) / 1000,
+      )
+    }
+  }
+})
+
 test('a multiple of Auto scales the duration, apart from the final second', () => {
-  const range = { from: 0, to: millis(400), ...AUTO }
+  const range = { from: 0, to: millis(1500), ...AUTO }
   expect(getVideoDurationSeconds({ ...range, autoRate: 2 }, schedule) - 1).toBeCloseTo(
     (getVideoDurationSeconds(range, schedule) - 1) / 2,
   )

@@ -5,22 +5,30 @@
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Player } from '#engine/client/run/player.ts'
 import type { RunState } from '#engine/client/run/state.ts'
+import { estimateReadingMs } from '#engine/client/schedule/reading-time.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 
 /** What a video shows: the events from `from` through `to`, in simulated µs, at one of the page's speeds. */
 export interface VideoRange extends Pick<RunState, 'autoRate'> {
   readonly from: number
   readonly to: number
+  /** Set if the video is a replay of this episode. `from` and `to` then only approximate its ends. */
+  readonly episode?: Episode | undefined
 }
+
+/** Returns the schedule by which the page plays a range. The other functions in this file expect that one. */
+export const getVideoSchedule = ({ episode }: VideoRange, player: Player): PlaybackSchedule =>
+  episode === undefined ? player.schedule : player.getSteppingSchedule()
 
 /** The longest that the default range plays for. */
 const DEFAULT_VIDEO_MS = 12_000
 /** If the default range would play for no longer than this up to the playhead, it starts at the playhead instead. */
 const MIN_DEFAULT_VIDEO_MS = DEFAULT_VIDEO_MS / 8
 const MAX_VIDEO_SECONDS = 180
-/** How long the last frame stays on screen. */
-const FINAL_HOLD_SECONDS = 1
+/** The last frame stays at least this long, and until its caption has been read. */
+const MIN_FINAL_HOLD_MS = 1000
 /** How long before an episode its video starts, in viewing time. */
 const LEAD_IN_MS = 900
 /** An event number that precedes every real one. With a time, it means "before any event at that time". */
@@ -29,7 +37,9 @@ const BEFORE_ALL_EVENTS = -1
 /** Returns a video's duration in seconds, including the pause at the end. `schedule` must cover the range. */
 export function getVideoDurationSeconds(range: VideoRange, schedule: PlaybackSchedule): number {
   const { startMs, endMs } = getViewingSpan(range, schedule)
-  return (endMs - startMs) / range.autoRate / 1000 + FINAL_HOLD_SECONDS
+  const last = schedule.findKeyEventGroup(schedule.positionAt(endMs))
+  const unreadMs = last === null ? 0 : last.viewingMs + estimateReadingMs(last, last.facts) - endMs
+  return ((endMs - startMs) / range.autoRate + Math.max(MIN_FINAL_HOLD_MS, unreadMs / range.autoRate)) / 1000
 }
 
 /** Returns the viewing time, in milliseconds of `schedule`, that a video shows after playing for `seconds`. */
@@ -42,11 +52,24 @@ export function getViewingTimeInVideo(
   return Math.min(startMs + 1000 * seconds * range.autoRate, endMs)
 }
 
-/** Returns the viewing times from before the events at `from` until after the events at `to`. */
-const getViewingSpan = ({ from, to }: VideoRange, schedule: PlaybackSchedule) => ({
-  startMs: schedule.viewingTimeOfEvent({ event: BEFORE_ALL_EVENTS, at: from }),
-  endMs: schedule.viewingTimeOf({ at: to }),
-})
+/** Returns the viewing times of a replay, or else from before the events at `from` until after those at `to`. */
+function getViewingSpan({ from, to, episode }: VideoRange, schedule: PlaybackSchedule) {
+  if (episode !== undefined) return findReplaySpan(episode, schedule)
+  return {
+    startMs: schedule.viewingTimeOfEvent({ event: BEFORE_ALL_EVENTS, at: from }),
+    endMs: schedule.viewingTimeOf({ at: to }),
+  }
+}
+
+/** Returns the viewing times from just before an episode to the rest of its last stage. */
+function findReplaySpan({ start, end }: Episode, schedule: PlaybackSchedule) {
+  const afterEnd = { at: end.at, eventCount: end.event + 1 }
+  const rest = schedule.findKeyEventGroup(afterEnd)?.rest ?? afterEnd
+  return {
+    startMs: Math.max(0, schedule.viewingTimeOfEvent(start) - LEAD_IN_MS),
+    endMs: Math.max(schedule.viewingTimeOf(afterEnd), schedule.viewingTimeOf(rest)),
+  }
+}
 
 /** Returns a user-facing error message if a range starts before 0, is empty or is too long, or else `null`. */
 export function validateVideoRange(range: VideoRange, schedule: PlaybackSchedule): string | null {
@@ -81,11 +104,9 @@ export function getDefaultVideoRange(
   return { from: now, to, autoRate }
 }
 
-/** Returns the simulated times (µs) from just before an episode, such as an election, to its end. Never empty. */
-export function getEpisodeRange(
-  { start, end }: Episode,
-  schedule: PlaybackSchedule,
-): Pick<VideoRange, 'from' | 'to'> {
-  const { at: from } = schedule.positionAt(schedule.viewingTimeOfEvent(start) - LEAD_IN_MS)
-  return { from, to: Math.max(end.at, from + 1) }
+/** Returns the range of an episode's replay, given the `stepping` schedule. It is never empty. */
+export function getEpisodeRange(episode: Episode, schedule: PlaybackSchedule): Omit<VideoRange, 'autoRate'> {
+  const { startMs, endMs } = findReplaySpan(episode, schedule)
+  const from = schedule.positionAt(startMs).at
+  return { episode, from, to: Math.max(schedule.positionAt(endMs).at, from + 1) }
 }

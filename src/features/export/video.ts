@@ -8,6 +8,7 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { drawSvgOnCanvas } from '#ui/images/svg-image.ts'
+import { CAPTION_BAND_HEIGHT_PX, getVideoCaption } from './caption-band.ts'
 import { indexChangedPixels } from './gif-frame.ts'
 import {
   EXPORT_LOG_WINDOW,
@@ -16,13 +17,19 @@ import {
   ImageRenderer,
   layOutExportImage,
 } from './image-renderer.tsx'
-import { getVideoDurationSeconds, getViewingTimeInVideo, type VideoRange } from './video-range.ts'
+import {
+  getVideoDurationSeconds,
+  getVideoSchedule,
+  getViewingTimeInVideo,
+  type VideoRange,
+} from './video-range.ts'
 
 /** The time range, content and file format of a video export. */
 export interface VideoExportOptions extends VideoRange {
   readonly sections: readonly ExportImageSection[]
   readonly theme: ExportImageTheme
   readonly format: VideoFormat
+  readonly hasCaptions: boolean
 }
 
 /** Output width in pixels. GIFs are narrower because they compress much worse. */
@@ -45,7 +52,8 @@ export async function renderVideo(
   options: VideoExportOptions,
   { canvas, signal, onProgress }: RenderJob,
 ): Promise<{ readonly blob: Blob; readonly extension: string } | null> {
-  const { from, to, sections, theme, format } = options
+  const { from, to, sections, theme, format, hasCaptions } = options
+  const getSchedule = () => getVideoSchedule(options, run.player)
   const fetchClusterState = async (timeMicros: number): Promise<Frame> => {
     const position = { kind: 'time', at: Math.floor(timeMicros) as Micros } as const
     const frame = await run.frameAt(position, EXPORT_LOG_WINDOW)
@@ -57,21 +65,22 @@ export async function renderVideo(
   await fetchClusterState(from)
   const scale = OUTPUT_WIDTH_PX[format] / layout.width
   canvas.width = roundToEven(layout.width * scale)
-  canvas.height = roundToEven(layout.height * scale)
+  canvas.height = roundToEven((layout.height + (hasCaptions ? CAPTION_BAND_HEIGHT_PX : 0)) * scale)
   // The first `getContext` call fixes the context's options. The GIF encoder reads back every frame's pixels.
   canvas.getContext('2d', { willReadFrequently: format === 'gif' })
   const encoder = format === 'gif' ? createGifEncoder(canvas) : await createVideoEncoder(canvas)
   const renderer = new ImageRenderer(run, theme)
   try {
     const frameRate = VIDEO_FRAME_RATES[format]
-    const frameCount = Math.round(getVideoDurationSeconds(options, run.player.schedule) * frameRate)
+    const frameCount = Math.round(getVideoDurationSeconds(options, getSchedule()) * frameRate)
     let previousMoment: PlaybackMoment | undefined
     for (let i = 0; i < frameCount; i++) {
-      const viewingMs = getViewingTimeInVideo(options, run.player.schedule, i / frameRate)
-      const moment = await run.momentAt(viewingMs, EXPORT_LOG_WINDOW, previousMoment)
+      const viewingMs = getViewingTimeInVideo(options, getSchedule(), i / frameRate)
+      const moment = await run.momentAt(viewingMs, getSchedule, EXPORT_LOG_WINDOW, previousMoment)
       if (moment === null) throw new Error('the simulation does not answer')
       previousMoment = moment
-      await drawSvgOnCanvas(canvas, renderer.render(layout, moment))
+      const caption = hasCaptions ? getVideoCaption(run, moment, getSchedule()) : null
+      await drawSvgOnCanvas(canvas, renderer.render(layout, moment, { caption }))
       await encoder.addFrame(i)
       if (signal.aborted) return null
       onProgress((i + 1) / frameCount)

@@ -58,18 +58,23 @@ function renderOutline(
  * viewer chooses the font, so `textLength` keeps the text to the width for which it was laid out.
  */
 function renderTextElement({ text, x, y, anchor, ...font }: SvgTextOptions, paint: string): string {
-  const context = getMeasureContext()
-  context.font = `${font.weight} ${font.size}px ${font.family}`
   const textAnchor = anchor === 'middle' || anchor === 'end' ? anchor : 'start'
   const attributes = [
     `x="${formatSvgNumber(x)}" y="${formatSvgNumber(y)}"`,
     `text-anchor="${textAnchor}"`,
-    `textLength="${formatSvgNumber(context.measureText(text).width)}" lengthAdjust="spacingAndGlyphs"`,
+    `textLength="${formatSvgNumber(measureTextWidth(text, font))}" lengthAdjust="spacingAndGlyphs"`,
     `font-family="${escapeXml(font.family.replaceAll('"', "'"))}"`,
     `font-weight="${Math.round(font.weight / 100) * 100}" font-size="${formatSvgNumber(font.size)}"`,
     `xml:lang="${activeCatalog().locale}" xml:space="preserve"`,
   ].join(' ')
   return `<text ${attributes}${paint}>${escapeXml(text)}</text>`
+}
+
+/** Returns the width of a line of text in pixels. */
+export function measureTextWidth(text: string, { weight, size, family }: FontStyle): number {
+  const context = getMeasureContext()
+  context.font = `${weight} ${size}px ${family}`
+  return context.measureText(text).width
 }
 
 /** CSS font properties. `size` is in pixels. */

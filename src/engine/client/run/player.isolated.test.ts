@@ -93,7 +93,7 @@ test.for(
     const [scrubbed, exported] = [await open(scenario, false), await open(scenario, false)]
     for (const [ms, moment] of [...played].filter((_, i) => i % 9 === 0).reverse()) {
       void scrubbed.player.seekToViewingTime(ms)
-      const fetched = exported.momentAt(ms, { first: 'head', columns: 10 })
+      const fetched = exported.momentAt(ms, () => exported.player.schedule, { first: 'head', columns: 10 })
       await respond()
       expect(summarize(momentOf(scrubbed))).toEqual(moment)
       expect(summarize((await fetched) ?? expect.unreachable())).toEqual(moment)

@@ -19,6 +19,7 @@ import {
 } from '../../protocol/protocol.ts'
 import { trackWork } from '../pending-work.ts'
 import { isFrameAt, toSeekPosition } from '../schedule/playback-position.ts'
+import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import {
   type FrameSourcePort,
   SimulationWorkerClient,
@@ -222,10 +223,12 @@ export class Run {
   /**
    * Fetches everything that is needed to draw the picture `viewingMs` into playback, without displaying it.
    * Resolves to `null` if a request fails or the scenario is edited in the meantime.
+   * @param getSchedule Returns the schedule in which `viewingMs` counts, extended with the latest records.
    * @param previous The result of an earlier call with the same window, whose frame is reused if it still applies.
    */
   async momentAt(
     viewingMs: number,
+    getSchedule: () => PlaybackSchedule,
     window: LogWindow,
     previous?: PlaybackMoment,
   ): Promise<PlaybackMoment | null> {
@@ -236,7 +239,7 @@ export class Run {
     // more records, which can reveal a pause on the way. Fetch until the frame matches the schedule's position.
     for (;;) {
       const { records } = this
-      const { schedule } = this.player
+      const schedule = getSchedule()
       const position = schedule.positionAt(viewingMs)
       if (frame !== null && (isFrameAt(frame, position) || dequal(requested, toSeekPosition(position)))) {
         // Simulated time stops once the run has ended.
