@@ -133,6 +133,18 @@ test('a time alone is enough to find a stage', async () => {
   expectStep(indexOf('delete'))
 })
 
+test('a step can stop inside a repair that stepping only sums up', async () => {
+  await openRun()
+  const step = steps[indexOf('otherRepair')] as LessonStep
+  const frozen = await freezeSlide(
+    run,
+    { ...lesson, steps: [{ ...step, stage: 'delete' }] },
+    { index: 0, kind: 'plain' },
+  )
+  expect(describePicture(frozen).position).toMatchObject({ at: step.at, stage: 'delete' })
+  expect(isAtCurrentStep(frozen)).toBe(true)
+})
+
 test.each([
   ['no stage', undefined, 0],
   ['a stage of another event', 'commit', 0],

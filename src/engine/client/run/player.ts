@@ -275,10 +275,9 @@ export class Player {
   private pauseAtStage(position: RunPosition, stage: StepStage): Promise<void> {
     this.dropPlayTo()
     this.state.setState({ playing: false })
-    return this.playhead.requestVia(position, ({ time, eventCount }) => {
-      this.clock.followServer(null)
-      const reached = { at: time, eventCount }
-      const rest = this.findStageRest(reached, stage)
+    return this.playhead.requestVia(position, (frame) => {
+      const reached = { at: frame.time, eventCount: frame.eventCount }
+      const rest = this.followStage(frame, reached, stage)
       // Playback may have started in the meantime, and then continues from the stage.
       if (!this.state.getState().playing) this.state.setState({ stepping: rest && 'keyEvents' })
       void (rest === null || rest === reached ? this.requestPosition(position) : this.requestRest(rest))
@@ -290,10 +289,24 @@ export class Player {
     return findStageRest(this.clock.getSchedule('stepping'), position, stage)
   }
 
+  /** Like `findStageRest`, but if the stage is in a repair that is not featured, stepping follows that repair. */
+  private followStage(
+    { servers }: Frame,
+    position: PlaybackPosition,
+    stage: StepStage,
+  ): PlaybackPosition | null {
+    for (const server of [null, ...servers.map(({ id }) => id)]) {
+      this.clock.followServer(server)
+      const rest = this.findStageRest(position, stage)
+      if (rest !== null) return rest
+    }
+    return null
+  }
+
   /** Takes over the displayed time of another player, whose frame and records this run has copied. */
   copyTimeFrom({ now, clock }: Player): void {
     this.now = now
-    this.clock.displayed = clock.displayed
+    this.clock.copyFrom(clock)
   }
 
   /** Like `seek`, but to a viewing time in milliseconds. It can stop in the middle of a transition. */
@@ -421,7 +434,7 @@ export class Player {
     if (isDropped()) return
     if (frame === null) return this.jumpToDestination()
     const afterEvent = { at: position.kind === 'time' ? position.at : frame.at, eventCount: frame.eventCount }
-    const end = (stage && this.findStageRest(afterEvent, stage)) ?? afterEvent
+    const end = (stage && this.followStage(frame, afterEvent, stage)) ?? afterEvent
     const endMs = this.currentSchedule.viewingTimeOf(end)
     const maxDistanceMs = maxMs * maxSpeedup
     if (endMs - this.advancer.currentMs > maxDistanceMs) {

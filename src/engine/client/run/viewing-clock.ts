@@ -87,6 +87,12 @@ export class ViewingClock {
     this.selectedServer = server
   }
 
+  /** Displays the same time as the clock of another run with the same records. */
+  copyFrom(other: ViewingClock): void {
+    this.displayed = other.displayed
+    this.followServer(other.selectedServer)
+  }
+
   /** Returns the displayed viewing time in a schedule, given the displayed frame and simulated time (µs). */
   getTime(frame: Frame, now: number, schedule = this.schedule): number {
     const { displayed } = this

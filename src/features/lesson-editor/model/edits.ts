@@ -14,6 +14,7 @@ import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/de
 import { getWrittenSection, makeUniqueStepId, moveToSection } from '#content/lessons/include.ts'
 import {
   BLANK_STEP,
+  canStopAtStage,
   findMomentInsertionIndex,
   isSameScene,
   isTextStep,
@@ -81,9 +82,17 @@ function toOwnStep(step: LessonStep): LessonStep {
   return origin === undefined ? step : { ...fields, section: getWrittenSection(step) }
 }
 
-/** Changes the shown step. An included step stays a reference, unless its run, moment or answer changes. */
+/**
+ * Changes the shown step. An included step stays a reference, unless its run, moment or answer changes. A new moment
+ * replaces the stage too.
+ */
 export function updateStep(draft: Draft, change: Partial<LessonStep>): Draft {
-  return replaceStep(draft, (step) => ({ ...step, ...change }))
+  return replaceStep(draft, (step) => {
+    const changed = { ...step, ...change }
+    const { stage: _, ...withoutStage } = changed
+    const leavesStage = change.at !== undefined && change.stage === undefined
+    return leavesStage || !canStopAtStage(changed) ? withoutStage : changed
+  })
 }
 
 function replaceStep(draft: Draft, change: (step: LessonStep) => LessonStep): Draft {

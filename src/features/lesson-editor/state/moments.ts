@@ -1,6 +1,7 @@
 // Creates the lesson steps (slides) that show a cluster. Such a step has a *scene*, which is the scenario to simulate,
 // and a *moment*, which is the position in that simulation at which the picture is taken.
 
+import type { StepPosition, StepStage } from '#analysis/episodes/step-stages.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -8,8 +9,9 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { MAX_HIGHLIGHT_TARGETS } from '#core/scenario/step.ts'
-import { afterEventsAt, type StoredPosition } from '#core/simulation/history/position.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { getStepStage } from '#engine/client/schedule/stage-rests.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCaptionStore } from '#ui/cluster/caption/use-caption.ts'
 
@@ -32,12 +34,27 @@ export const createClusterStep = (servers: number): LessonStep => ({
   shows: ['ring', 'logs'],
 })
 
-/** Returns the position of a run's playhead, rounded down to a whole microsecond. */
-export function getPlayheadPosition({ player, state }: Run): StoredPosition {
+/** Returns the position of a run's playhead, rounded down to a whole microsecond, and any stage shown there. */
+export function getPlayheadPosition(run: Run): StepPosition {
+  const { player, state } = run
   const { frame } = state.getState()
+  const stage = findShownStage(run)
+  if (frame !== null && stage !== null) return { ...player.currentPosition(frame), stage }
   const at = Math.floor(player.now) as Micros
   // If the displayed state is at this very time, only some of the events at this time may have run.
   return frame?.at === at ? { at, skip: frame.eventCountNow } : afterEventsAt(at)
+}
+
+/** Returns the stage that a run shows, or `null` if it shows whole events. */
+function findShownStage({ player, state }: Run): StepStage | null {
+  const position = player.getMoment()?.position
+  const group = position && player.currentSchedule.findKeyEventGroup(position)
+  if (!position || !group) return null
+  const stage = getStepStage(group)
+  const isInStages =
+    state.getState().stepping === 'keyEvents' || (group.stage ?? position.stage) !== undefined
+  if (!isInStages || stage === 'event') return null
+  return player.findStageRest(position, stage) && stage
 }
 
 /** Returns a step for the moment that a run shows. Its text and highlights come from the current caption. */
@@ -45,12 +62,15 @@ export function captureMoment(run: Run, scene: Scenario): LessonStep {
   const { record, text } = getCaptionStore(run).getState()
   // A caption about the cluster's state, such as that it is idle or lacks a quorum, has no event to highlight.
   const describesEvent = record !== null && 'fact' in record && !text?.isIdle && !text?.isCutOff
+  const position = getPlayheadPosition(run)
+  // A stage marks its own subject.
+  const needsTargets = describesEvent && position.stage === undefined
   return {
     ...BLANK_STEP,
-    ...getPlayheadPosition(run),
+    ...position,
     scene,
     text: joinSentences(text?.headline ?? '', text?.detail ?? ''),
-    targets: describesEvent ? findHighlightTargetsForFact(record.fact).slice(0, MAX_HIGHLIGHT_TARGETS) : [],
+    targets: needsTargets ? findHighlightTargetsForFact(record.fact).slice(0, MAX_HIGHLIGHT_TARGETS) : [],
     shows: choosePanes(run.state.getState().frame),
   }
 }

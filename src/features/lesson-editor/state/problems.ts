@@ -14,6 +14,7 @@ import {
 } from '#content/user-lessons/read-lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { listBrokenLinks } from './broken-links.ts'
+import { findStageProblems } from './stage-problems.ts'
 
 /**
  * How many random attempts are made at a goal that is said to be impossible. The course's tests make more, but this
@@ -28,15 +29,15 @@ const WORDING_FIELDS = ['text', 'reply', 'hints', 'options']
 /** Caches each step's problems, keyed by everything that they depend on. Most edits leave that key unchanged. */
 const problemCache = new Map<string, readonly LessonProblem[]>()
 
-/** Simulates a step, and lists the assertions and goals that fail. A step from a built-in lesson is not checked. */
+/** Simulates a step, and lists the stages, assertions and goals that fail. An included step is not checked. */
 export function checkStep(step: LessonStep): readonly LessonProblem[] {
-  const { id, scene, at, skip, claims: assertions, question, origin } = step
+  const { id, scene, at, skip, stage, claims: assertions, question, origin } = step
   if (origin !== undefined) return []
-  const key = JSON.stringify([id, scene, at, skip, assertions, question], (name, value) =>
+  const key = JSON.stringify([id, scene, at, skip, stage, assertions, question], (name, value) =>
     WORDING_FIELDS.includes(name) ? undefined : value,
   )
   if (problemCache.size > MAX_CACHED_STEPS) problemCache.clear()
-  const problems = problemCache.get(key) ?? simulate(step)
+  const problems = problemCache.get(key) ?? [...findStageProblems(step), ...simulate(step)]
   problemCache.set(key, problems)
   return problems
 }

@@ -3,12 +3,13 @@
 // to that copy is forwarded, and the audience window then repeats it.
 
 import { dequal } from 'dequal'
+import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#services/actions/playback.ts'
 import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
-import { getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
+import { getCurrentStep, getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import { getDebuggerStore } from '#ui/hooks/debugger-state.ts'
 import {
@@ -50,7 +51,7 @@ export function mirrorPresentation(
     }
     isSuspended = status.isSuspended
     playback = status.playback
-    showPosition(run, status)
+    showPosition(run, status, getCurrentStep(audienceState))
     getDebuggerStore(run).setState({ tab: status.debuggerTab })
     showLesson()
     onStatus(status)
@@ -108,18 +109,24 @@ const toLocalLessonState = (state: LessonState, { isSuspended }: { isSuspended: 
 })
 
 /** Brings `run` to the audience window's scenario and position. */
-function showPosition(run: Run, status: PresentationStatus): void {
+function showPosition(run: Run, status: PresentationStatus, step: LessonStep | undefined): void {
   // `newScenario` is `null` if it has not changed since the last message. `exactStop`, if not `null`, says more exactly
   // than `position` where playback has stopped, which may be partway through an event.
   const { scenario: newScenario, position, step: exactStop } = status
   const hasSameHistory =
     newScenario === null ||
     dequal(pickSimulationConfig(newScenario), pickSimulationConfig(run.state.getState().scenario))
+  // Seeking to the step's stage makes this window follow the same repair as the audience's.
+  const stage = exactStop?.at === step?.at ? step?.stage : undefined
   // The exact stop can be found only once its event has been simulated, so seek first if the run is not that far yet.
-  const needsSeek = exactStop === null || run.records.knownTo < exactStop.at
+  const needsSeek = exactStop === null || run.records.knownTo < exactStop.at || stage !== undefined
   if (!hasSameHistory)
-    void run.open({ ...newScenario, view: { ...newScenario.view, ...position, selection: null } })
-  else if (needsSeek) void run.player.seek(toRunPosition(position))
+    void run.open(
+      { ...newScenario, view: { ...newScenario.view, ...position, selection: null } },
+      null,
+      stage,
+    )
+  else if (needsSeek) void run.player.seek(toRunPosition(position), stage)
   // `withSettledFrame` waits until the opening or seek above has finished.
   if (exactStop !== null) run.withSettledFrame(() => void run.player.jumpToRest(exactStop.kind, exactStop))
 }

@@ -1,5 +1,6 @@
 // Every position at which a built-in lesson or scenario comes to rest, with what its picture is about.
 
+import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
@@ -11,6 +12,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import { toSeekPosition } from '#engine/client/schedule/playback-position.ts'
+import { findStageRest } from '#engine/client/schedule/stage-rests.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findCaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
 import {
@@ -51,14 +53,13 @@ export function listRestingPictures(steps: readonly LessonStep[]): RestingPictur
       step,
       name: `step ${i + 1}`,
       isAnswered: false,
-      subject,
-      moment: restAt(scenario, step),
+      ...(step.stage ? restAtStage(scenario, step, step.stage) : { subject, moment: restAt(scenario, step) }),
     }
     const answered = {
       ...asked,
       name: `step ${i + 1}, answered`,
       isAnswered: true,
-      subject: getOutcomeSubject(step) ?? subject,
+      subject: getOutcomeSubject(step) ?? asked.subject,
     }
     if (question?.kind === 'decide') return [asked, { ...answered, moment: restAt(scenario, question.until) }]
     if (question?.kind !== 'goal' || question.solution.length === 0) return [asked]
@@ -88,6 +89,24 @@ export function* stepToRests(scenario: Scenario, count: number) {
       caption,
       subject: { ...NO_SUBJECT, caption: toRestCaption(listDescribedFacts(caption), schedule) },
     }
+  }
+}
+
+function restAtStage(scenario: Scenario, step: LessonStep, stage: StepStage) {
+  const playback = new HeadlessPlayback(scenario, {
+    window: { first: 'head', columns: 64 },
+    pacing: 'stepping',
+  })
+  const { schedule } = playback
+  const { eventCount } = playback.frameAt(toRunPosition(step))
+  const rest = findStageRest(schedule, { at: step.at, eventCount }, stage)
+  if (rest === null) throw new Error(`the step ${step.id} is not at the stage ${stage}`)
+  const moment = playback.momentAt(schedule.viewingTimeOf(rest))
+  const caption = findCaptionSubject(moment, { schedule, isPaused: true, stepping: 'keyEvents' })
+  const subject = step.targets.length === 0 ? NO_SUBJECT : getStepSubject(step, step.claims.happened)
+  return {
+    moment,
+    subject: { ...subject, caption: caption && toRestCaption(listDescribedFacts(caption), schedule) },
   }
 }
 

@@ -1,0 +1,82 @@
+import { expect, test } from 'vitest'
+import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
+import { STAGE_NAMES } from '#content/lessons/markdown/stage.ts'
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { millis } from '#core/base/ids.ts'
+import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { sourceText } from '#tooling/testing/source-text.ts'
+import { Stepper } from '#ui/cluster/testing/stepper.ts'
+import { getShownStep, updateStep } from '../model/edits.ts'
+import { getPlayheadPosition } from './moments.ts'
+import { listProblems } from './problems.ts'
+
+stubAnimationFrames()
+
+/** S2 rejects a request at 10 ms, and replaces its second entry at 30 ms. */
+const writeLesson = (stage: string, at = '30 ms') => `---
+title: A repair
+---
+
+\`\`\`scenario
+settings: {latencyMin: 10 ms, latencyMax: 10 ms}
+initial:
+  - {currentTerm: 3, votedFor: S1, isLeader: true, log: [1, 3]}
+  - {currentTerm: 3, votedFor: S1, log: [1, 2]}
+  - {currentTerm: 3, votedFor: S1, log: [1, 3]}
+\`\`\`
+
+## Step
+> at: ${at}
+> stage: ${stage}
+`
+const STAGE_LINE = 15
+
+function read(text: string) {
+  const parsed = parseLessonFile(text)
+  return parsed.ok ? parsed.lesson : expect.unreachable(parsed.sentence)
+}
+
+test.each([...Object.entries(STAGE_NAMES), ['backUp', 'back-up']])(
+  '%s is read from “%s”, and survives saving',
+  (stage, name) => {
+    expect(read(formatLesson(read(writeLesson(name)))).steps[0]?.stage).toBe(stage)
+  },
+)
+
+test('a stage that occurs is no problem', async () => {
+  expect(await listProblems(writeLesson('append'))).toEqual([])
+})
+
+test.each([
+  [
+    'is unknown',
+    writeLesson('erase'),
+    sourceText('unknownName', { name: 'erase', choices: Object.values(STAGE_NAMES).join(', ') }),
+  ],
+  [
+    'comes later',
+    writeLesson('delete', '25 ms'),
+    sourceText('stageIsElsewhere', { name: 'delete', time: '30 ms' }),
+  ],
+  ['never occurs', writeLesson('step down'), sourceText('stageNotFound', { name: 'step down' })],
+  [
+    'has a decision',
+    `${writeLesson('back up', '20 ms')}> be: S2\n> decide: append\n\n### Well?\n`,
+    sourceText('stageWithTask'),
+  ],
+])('a stage that %s is reported at its line', async (_, text, sentence) => {
+  expect(await listProblems(text)).toEqual([{ line: STAGE_LINE, sentence }])
+})
+
+test('moving a step takes the stage at the playhead, or clears it', async () => {
+  const draft = { lesson: read(writeLesson('match')), index: 0 }
+  const stepper = await Stepper.open(getShownStep(draft)?.scene ?? expect.unreachable())
+  const { run } = stepper
+  const moveHere = () => getShownStep(updateStep(draft, getPlayheadPosition(run)))
+  await run.player.seek({ kind: 'time', at: millis(30) }, 'match')
+  await stepper.press(1, 1)
+  expect(moveHere()).toMatchObject({ at: millis(30), stage: 'delete' })
+  await run.player.seek({ kind: 'time', at: millis(35) })
+  expect(moveHere()).not.toHaveProperty('stage')
+  expect(getShownStep(updateStep(draft, { text: 'Reworded.' }))?.stage).toBe('match')
+})
