@@ -12,7 +12,7 @@ import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { ENGINE_VERSION, type Scenario } from '#core/scenario/scenario.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
-import { SimulationHistory } from '#core/simulation/history/history.ts'
+import { NULL_CHECKER, SimulationHistory } from '#core/simulation/history/history.ts'
 import { World } from '#core/simulation/world.ts'
 import { captionsToSteps } from './caption-steps.ts'
 import { type CaptionedEvent, captionCausalEvents } from './captions.ts'
@@ -81,14 +81,6 @@ function replayToViolation({ setup, finding }: Counterexample): World {
     if (!hasAdvanced) break
   }
   return world
-}
-
-/** A safety checker that does nothing, for replaying a run that has already been checked. */
-export const NULL_CHECKER = {
-  initialViolation: null,
-  afterEvent: () => null,
-  checkpoint: () => null,
-  restore: () => {},
 }
 
 /** Formats a scenario name as `Title: Summary`, or just `Summary` if `title` is empty. */

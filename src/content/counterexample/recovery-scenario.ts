@@ -11,16 +11,12 @@ import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { ENGINE_VERSION } from '#core/scenario/scenario.ts'
 import { highlightServers, type ScenarioStep } from '#core/scenario/step.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
-import { SimulationHistory } from '#core/simulation/history/history.ts'
+import { NULL_CHECKER, SimulationHistory } from '#core/simulation/history/history.ts'
 import { afterEventsAt, getWorldPosition, type StoredPosition } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { captionsToSteps, MAX_COUNTEREXAMPLE_STEPS } from './caption-steps.ts'
 import { type CaptionedEvent, captionCausalEvents } from './captions.ts'
-import {
-  type CounterexampleScenario,
-  formatCounterexampleName,
-  NULL_CHECKER,
-} from './counterexample-scenario.ts'
+import { type CounterexampleScenario, formatCounterexampleName } from './counterexample-scenario.ts'
 import {
   describeEndOfFaults,
   describeLikelyRecoveryCauses,

@@ -4,11 +4,12 @@ import { BLANK_LESSON, BLANK_STEP, type Lesson, type LessonStep } from '#content
 import { micros } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import type { Run } from '#engine/client/run/run.ts'
+import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
+import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import { getStepStage } from '#engine/client/schedule/stage-rests.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
@@ -106,6 +107,14 @@ test('the end of an event never shows while a lesson opens or moves inside it', 
   await move(-1)
   await move(1)
   expect([...shown]).toEqual(['delete', 'match'])
+})
+
+test('a lesson opens at a stage before its run has started, as from a link', async () => {
+  run = new Run()
+  const opened = startLesson(run, lesson, indexOf('delete'))
+  run.start(createDirectPort)
+  await opened
+  expectStep(indexOf('delete'))
 })
 
 test('Next works before a stage is displayed', async () => {

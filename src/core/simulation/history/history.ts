@@ -96,6 +96,14 @@ export interface SimulationChecker<Violation, Finding extends NonFatalFindingBas
   restore(checkpoint: unknown, world: World): void
 }
 
+/** A safety checker that does nothing, for replaying a run that needs no checking. */
+export const NULL_CHECKER = {
+  initialViolation: null,
+  afterEvent: () => null,
+  checkpoint: () => null,
+  restore: () => {},
+}
+
 /** When and why a run ended. `fact` is set if the simulation halted, and `verdict` if a safety check failed. */
 export interface SimulationEndInfo<Violation> {
   /** The index of the last event, or `NO_EVENT` if the initial state was already unsafe. */

@@ -53,6 +53,8 @@ export class Run {
   private makePort: (() => FrameSourcePort) | null = null
   /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
   private epoch = 0
+  /** The stage that `open` was last given. A scenario can be opened before the run is started. */
+  private openingStage: StepStage | undefined
   /** The actions that wait for an edit or a seek to finish, oldest first. */
   private queuedActions: ((frame: Frame) => void)[] = []
 
@@ -72,7 +74,7 @@ export class Run {
     this.makePort = makePort
     const { scenario } = this.state.getState()
     this.startWorker()
-    this.load(scenario, toRunPosition(scenario.view))
+    void this.loadAtView(scenario)
   }
 
   /** Recovers from a failure with a new worker and remounted views, at the same scenario and position. */
@@ -111,9 +113,14 @@ export class Run {
       selection: scenario.view.selection,
       ...INITIAL_TOOL_STATE,
     })
+    this.openingStage = stage
+    return this.loadAtView(scenario)
+  }
+
+  private loadAtView(scenario: Scenario): Promise<void> {
     const position = toRunPosition(scenario.view)
     const loaded = this.load(scenario, position)
-    return stage === undefined ? loaded : this.player.seek(position, stage)
+    return this.openingStage === undefined ? loaded : this.player.seek(position, this.openingStage)
   }
 
   /** Sends `scenario` to the worker and seeks to `position`, without touching the edit history. */
