@@ -1,59 +1,38 @@
-// Decides which scenario the simulator shows after a page load or a navigation, and saves the user's edits.
-//
-// A scenario can come from three places: a link in the URL, this tab's copy in sessionStorage, or the repository of
-// saved scenarios, which all tabs share. Each browser history entry records the ID of its scenario, so that a reload,
-// Back and Forward can bring it back. The repository may be slow, so the app waits for it only briefly, and handles a
-// late answer without replacing anything that the user has done in the meantime.
+// Connects the simulator's run to the browser: it follows navigation, and saves the user's edits.
 
 import { t } from '#core/i18n/translate.ts'
-import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { STORAGE_TIMEOUT_MS, withTimeout } from '#services/persistence/database.ts'
-import { formatScenarioTitle } from '#services/persistence/names.ts'
-import {
-  getOpenScenarioId,
-  openSavedScenario,
-  openSavedScenarioById,
-  saveOpenScenario,
-} from '#services/persistence/open-scenario.ts'
+import { getOpenScenarioId, saveOpenScenario } from '#services/persistence/open-scenario.ts'
 import { courseProgressStore, syncCourseProgress } from '#services/persistence/progress.ts'
-import {
-  isSavedScenarioOutdated,
-  type SavedScenario,
-  scenarioRepository,
-  serializeScenarioCompact,
-} from '#services/persistence/scenario-repository.ts'
-import { LAST_SCENARIO_STORAGE_KEY, shouldOpenDefaultScenario } from '#services/persistence/startup.ts'
+import { shouldOpenDefaultScenario } from '#services/persistence/startup.ts'
 import {
   keepAutoRateInTab,
-  loadScenarioFromSessionStorage,
   replaceScenarioHistoryEntry,
-  type SessionStorageScenario,
   savePresentingFlag,
   wasPresentingBeforeReload,
 } from '#services/persistence/tab-state.ts'
 import {
-  type BrowserNavigation,
   cancelNavigation,
   currentBrowserNavigation,
   currentRoute,
   currentUrlFragment,
   onNavigation,
 } from '#services/routing/navigation.ts'
-import { getScenarioLink, parseRoute, type ScenarioLink } from '#services/routing/routes.ts'
-import { loadLinkedScenario } from '#services/sharing/library-links.ts'
+import { getScenarioLink } from '#services/routing/routes.ts'
 import {
-  openLinkedComparison,
-  openScenarioLink,
-  restoreLinkIntroduction,
-} from '#services/sharing/open-link.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
-import { isPresenting, setToast, showToast, startPresenting, uiStore } from '#services/ui-state/ui-store.ts'
-import { restoreFeatureViewAfterReload } from '#ui/extensions/registry.ts'
+  isPresenting,
+  notifyChunkLoadError,
+  showToast,
+  startPresenting,
+  uiStore,
+} from '#services/ui-state/ui-store.ts'
 
-/** How long startup waits for browser storage to return a saved scenario. */
-const STARTUP_TIMEOUT_MS = 1000
+/**
+ * Downloads the code that reads links and saved work. Even a first visit, which does not wait for it, must request it:
+ * a visitor's offline cache has only the files that the page has loaded.
+ */
+const importScenarioLoader = () => import('./scenario-loader.ts').catch(() => void notifyChunkLoadError())
 
 /**
  * Opens the initial scenario, then turns on autosave and follows navigation. In order of preference, it opens
@@ -70,11 +49,15 @@ export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
   keepAutoRateInTab(run)
   enableAutosave(run)
   watchCourseProgress()
-  onNavigation((next) => void trackWork(handleNavigation(run, next)))
-  if (!looksLikeFirstVisit) return openInitialScenario(run, navigation)
-  // A browser crash may have left a saved scenario without such a record, so search for one anyway.
-  // Do not wait for the result, because creating the database would delay every real first visit.
-  void openInitialScenario(run, navigation)
+  onNavigation(
+    (next) => void trackWork(importScenarioLoader().then((loader) => loader?.handleNavigation(run, next))),
+  )
+  const opened = trackWork(importScenarioLoader()).then((loader) =>
+    loader?.openInitialScenario(run, navigation),
+  )
+  // A browser crash may have left a saved scenario without such a record, so a first visit searches for one too.
+  // It does not wait for the result, because the download and creating the database would delay it.
+  if (!looksLikeFirstVisit) await opened
 }
 
 /** Saves every edit immediately, so that a crash cannot lose it. */
@@ -109,188 +92,4 @@ function watchCourseProgress(): void {
     if (hasUnsaved && !before.hasUnsaved)
       showToast(t('Your progress could not be saved because this browser’s storage is full or turned off.'))
   })
-}
-
-/**
- * After a reload, restores what was shown with the scenario. That is a feature's view, such as a what-if comparison,
- * if one was open. Otherwise, it is the note and the comparison that come with the link in the URL, if any.
- */
-async function restoreLinkedViews(run: Run): Promise<void> {
-  const { route, signal } = currentBrowserNavigation()
-  if (route.kind !== 'cluster') return
-  if (restoreFeatureViewAfterReload()) return
-  await restoreLinkIntroduction(run, route.link, signal)
-  await openLinkedComparison(route.link, signal)
-}
-
-/** Opens the history entry's scenario if possible, or else the one in the URL or the one that was last edited. */
-async function openInitialScenario(
-  run: Run,
-  { route, scenarioId, signal }: BrowserNavigation,
-): Promise<void> {
-  try {
-    if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
-      return await restoreLinkedViews(run)
-    await openLinkOrResume(run, getScenarioLink(route), signal)
-  } catch {
-    showToast(t('Your previous scenario could not be reopened. Look for it under Scenarios.'), 'bad')
-  } finally {
-    // A new history entry has no scenario ID yet, so record whichever scenario is now open.
-    if (scenarioId === null && !signal.aborted)
-      replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
-  }
-}
-
-/** Opens the scenario that belongs to the new URL after Back, Forward or a link pasted into the address bar. */
-async function handleNavigation(run: Run, { route, scenarioId, signal }: BrowserNavigation): Promise<void> {
-  if (scenarioId === getOpenScenarioId(run)) return
-  const link = getScenarioLink(route)
-  if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
-    return restoreLinkIntroduction(run, link, signal)
-  if (link !== null && (await openScenarioLink(run, link, signal))) return
-  // Nothing else was opened, so the history entry now refers to the scenario that is still open.
-  if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
-}
-
-/**
- * Reopens the saved scenario that a browser history entry refers to. Resolves to whether the navigation needs no
- * further scenario: true if this one was opened, and also if the navigation was aborted in the meantime.
- */
-async function restoreHistoryEntry(run: Run, id: string, signal: AbortSignal): Promise<boolean> {
-  const sessionCopy = loadScenarioFromSessionStorage(id)
-  if (import.meta.env.DEV && sessionCopy !== null && (await hasLibraryFileChanged(sessionCopy))) return false
-  const newerCopyLookup = findNewerStoredCopy(id, sessionCopy)
-  const newerCopy = await withTimeout(newerCopyLookup, STARTUP_TIMEOUT_MS, () => {
-    // The repository is slow. Go on without it, and offer its copy in a toast if one arrives later.
-    void newerCopyLookup.then((copy) => copy !== null && offerSaved(run, copy))
-    return null
-  })
-  if (signal.aborted) return true
-  const copyToOpen = newerCopy ?? sessionCopy
-  return copyToOpen !== null && openSavedScenario(run, copyToOpen)
-}
-
-/**
- * Resolves to the repository's copy of a scenario, or to `null` if it has none that is newer than this tab's copy.
- * The tab's copy can be stale after a browser crash or an edit in another tab. If it is unedited, it is used as it is.
- */
-function findNewerStoredCopy(
-  id: string,
-  sessionCopy: SessionStorageScenario | null,
-): Promise<SavedScenario | null> {
-  const lookup = sessionCopy?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
-  return lookup.then((stored) =>
-    sessionCopy === null || isSavedScenarioOutdated(sessionCopy, stored) ? stored : null,
-  )
-}
-
-/**
- * Whether a tab's copy is of a built-in scenario, is unedited, and no longer matches that scenario's file. This is
- * checked only in development: a contributor who changes the file expects a reload to show the change, whereas a user
- * expects a reload to bring back the same run.
- */
-async function hasLibraryFileChanged({ edited, link, journal }: SessionStorageScenario): Promise<boolean> {
-  const source = getScenarioLink(parseRoute(link ?? ''))?.source
-  if (edited || source?.kind !== 'library') return false
-  const current = await loadLinkedScenario(source)
-  // A copy's `journal` is lines of JSON: the scenario as it was opened, and then one line for each edit, undo or redo.
-  return !current.ok || !journal.startsWith(serializeScenarioCompact(current.scenario))
-}
-
-/**
- * Opens the scenario in the URL. Reopens the user's last edited scenario instead if it started from the same
- * link, or if the URL has no valid link.
- */
-async function openLinkOrResume(run: Run, link: ScenarioLink | null, signal: AbortSignal): Promise<void> {
-  const lookup = scenarioRepository.inProgress()
-  const lastEdited = await withTimeout(lookup, STARTUP_TIMEOUT_MS, () => 'timed out' as const)
-  const editedFromFragment = lastEdited === 'timed out' ? undefined : lastEdited?.link
-  let isLinkOpen = false
-  if (link !== null && link.fragment !== editedFromFragment)
-    isLinkOpen = await openScenarioLink(run, link, signal)
-  // Opening a scenario cancels the current navigation, which aborts `signal`. So if the link was opened, take a fresh
-  // signal, which stays unaborted until the user moves on.
-  const context = { link, isLinkOpen, signal: isLinkOpen ? currentBrowserNavigation().signal : signal }
-  if (lastEdited !== 'timed out') return resumeOrOffer(run, lastEdited, context)
-  warnIfSavedWorkIsLate(lookup)
-  void lookup.then((lateAnswer) => resumeOrOffer(run, lateAnswer, context))
-}
-
-interface ResumeContext {
-  /** The link in the URL at startup, and whether its scenario was opened. */
-  readonly link: ScenarioLink | null
-  readonly isLinkOpen: boolean
-  /** Aborted once the user navigates or opens another scenario. */
-  readonly signal: AbortSignal
-}
-
-/** Reopens the user's last edited scenario, if any. If the user has moved on since startup, only offers to open it. */
-function resumeOrOffer(
-  run: Run,
-  lastEdited: SavedScenario | null,
-  { link, isLinkOpen, signal }: ResumeContext,
-): void {
-  if (lastEdited === null || lastEdited.id === getOpenScenarioId(run)) return
-  // The user asked for the linked scenario, so only an edited version of that same scenario may replace it.
-  if (isLinkOpen && lastEdited.link !== link?.fragment) return
-  const hasUserMovedOn = signal.aborted || run.state.getState().edited
-  if (hasUserMovedOn) offerSaved(run, lastEdited)
-  else resume(run, lastEdited, link)
-}
-
-/**
- * Shows a toast that says that storage is not responding, if `lookup` is still pending after `STORAGE_TIMEOUT_MS`.
- * That is done only on the home page, and only if an earlier visit left a scenario that the user expects to see there.
- */
-function warnIfSavedWorkIsLate(lookup: Promise<unknown>): void {
-  const expectsSavedWork =
-    currentUrlFragment() === '' && safeLocalStorage.get(LAST_SCENARIO_STORAGE_KEY) !== null
-  if (!expectsSavedWork) return
-  void withTimeout(lookup, STORAGE_TIMEOUT_MS, () => {
-    if (!uiStore.getState().toast) showToast(NOT_LOADED_MESSAGE)
-  })
-}
-
-const NOT_LOADED_MESSAGE = t(
-  /* id: workNotLoaded */ 'Your saved work has not loaded yet because this browser’s storage is not responding.',
-)
-
-/** Shows a toast with a button that opens a saved scenario. */
-function offerSaved(run: Run, { id, name }: SavedScenario): void {
-  showToast(t('Your saved work “{name}” is now available.', { name: formatScenarioTitle(name) }), 'plain', {
-    label: t('Open'),
-    run: () => void openSavedScenarioById(run, id),
-  })
-}
-
-/** Reopens a saved scenario at its latest position. If it started from `link`, offers the original in a toast. */
-function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void {
-  const { toast } = uiStore.getState()
-  const lastPosition = readLastPosition()
-  const hasNewerPosition = lastPosition?.id === saved.id && lastPosition.savedAt > saved.savedAt
-  // The position is stored separately. If it is corrupt, the scenario itself can still be opened.
-  const isOpen =
-    (hasNewerPosition && openSavedScenario(run, { ...saved, view: lastPosition.view })) ||
-    openSavedScenario(run, saved)
-  if (!isOpen) return
-  // Opening a scenario clears the toast. Restore it, unless it says that this very scenario has not loaded.
-  if (toast?.text !== NOT_LOADED_MESSAGE) setToast(toast)
-  if (link !== null && saved.link === link.fragment) {
-    showToast(t('You changed this scenario after you opened the link.'), 'plain', {
-      label: t('Open the original'),
-      run: () => void openScenarioLink(run, link),
-    })
-  }
-}
-
-/**
- * Returns the playback position saved when the page last closed, or `null`. Uses localStorage, because only
- * synchronous writes finish during unload.
- */
-function readLastPosition() {
-  return safeLocalStorage.getJson(LAST_SCENARIO_STORAGE_KEY) as {
-    readonly id: unknown
-    readonly savedAt: number
-    readonly view: ScenarioViewState
-  } | null
 }

@@ -2,7 +2,6 @@
 // simulation) or any other content, reading a file, and receiving files that are dropped on the window.
 
 import { t } from '#core/i18n/translate.ts'
-import { serializeScenario } from '#core/scenario/file.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport, waitForScenarioToExport } from '#engine/client/run/view-state.ts'
@@ -22,11 +21,12 @@ export function downloadScenarioBackup(run: Run): void {
 
 /** Downloads the run's scenario, set to open at the displayed position, once any pending seek has finished. */
 export async function downloadCurrentScenario(run: Run): Promise<void> {
-  downloadScenario(await waitForScenarioToExport(run))
+  await downloadScenario(await waitForScenarioToExport(run))
 }
 
 /** Downloads a scenario as a `.whitewater.json` file and confirms with a toast. */
-export function downloadScenario(scenario: Scenario): void {
+export async function downloadScenario(scenario: Scenario): Promise<void> {
+  const { serializeScenario } = await import('#core/scenario/file.ts')
   const name = toScenarioFileName(scenario.name)
   downloadFile(name, serializeScenario(scenario))
   showToast(t('Saved as {name}', { name }))

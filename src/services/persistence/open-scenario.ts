@@ -15,9 +15,9 @@ import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { isPlayingOn } from '../actions/playback.ts'
 import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
-import { setToast, showToast } from '../ui-state/ui-store.ts'
+import { CHUNK_LOAD_ERROR_MESSAGE, setToast, showToast } from '../ui-state/ui-store.ts'
 import { downloadScenario, downloadUnreadableRecords } from './files.ts'
-import { parseEditJournal } from './journal.ts'
+import type { EditJournalParseResult } from './journal.ts'
 import { formatScenarioTitle } from './names.ts'
 import { createRandomId } from './random.ts'
 import type { DocumentSaveResult, StoredDocumentListing } from './repository.ts'
@@ -109,9 +109,13 @@ function replaceScenario(
 /**
  * Reopens a saved scenario with its position and undo history. Returns false and shows a toast if it cannot
  * be parsed.
+ * @param parsed Its parsed journal. The parser is not part of the main script.
  */
-export function openSavedScenario(run: Run, saved: SavedScenario | SessionStorageScenario): boolean {
-  const parsed = parseEditJournal(saved.journal, saved.view)
+export function openSavedScenario(
+  run: Run,
+  saved: SavedScenario | SessionStorageScenario,
+  parsed: EditJournalParseResult,
+): boolean {
   if (!parsed.ok) {
     showToast(
       joinSentences(
@@ -220,9 +224,16 @@ const warnIfSaveFails = createSaveFailureNotifier(scenarioRepository, downloadSa
 async function downloadSavedScenario(id: string): Promise<void> {
   const record = await scenarioRepository.find(id)
   if (record === null) return
-  const parsed = parseEditJournal(record.journal, record.view)
-  if (parsed.ok) downloadScenario(parsed.edits.scenario)
+  const parsed = await parseSavedScenario(record)
+  if (parsed.ok) await downloadScenario(parsed.edits.scenario)
+  else downloadUnreadableRecords([record])
 }
+
+const parseSavedScenario = ({ journal, view }: SavedScenario): Promise<EditJournalParseResult> =>
+  import('./journal.ts').then(
+    ({ parseEditJournal }) => parseEditJournal(journal, view),
+    () => ({ ok: false, sentence: CHUNK_LOAD_ERROR_MESSAGE }),
+  )
 
 /**
  * Lists the saved scenarios except the open one. If storage is slow, resolves to a partial list and later
@@ -244,7 +255,7 @@ export async function listSavedScenariosExceptOpen(
 /** Loads and opens a saved scenario. Resolves to false if it is missing or unreadable. */
 export async function openSavedScenarioById(run: Run, id: string): Promise<boolean> {
   const record = await scenarioRepository.find(id)
-  return record !== null && openSavedScenario(run, record)
+  return record !== null && openSavedScenario(run, record, await parseSavedScenario(record))
 }
 
 /** Deletes a saved scenario. Resolves to false, after a warning, if storage rejects the deletion. */

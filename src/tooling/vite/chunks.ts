@@ -8,6 +8,7 @@ const STARTUP_MODULES = { start: 'app/boot/start.ts', react: 'app/boot/root.ts',
 
 /** The modules that a shared link or a lesson needs after startup, in the same form. */
 const LINK_MODULES = {
+  'scenario-loader': 'app/scenario-loader.ts',
   // Both modules below import this one. Without a chunk of its own, it would join that of the captions, and a lesson
   // would have to wait for them.
   'one-way-links': 'content/narration/one-way-links.ts',

@@ -9,6 +9,7 @@ import { listChunksOf, listStartupChunks, withStaticImports } from './chunks.ts'
 /** What a saved scenario or lesson needs right after the startup scripts, as paths relative to `src`. */
 const DOCUMENT_MODULES = [
   'app/saved-page.ts',
+  'app/scenario-loader.ts',
   'ui/cluster/caption/caption-text.ts',
   'features/course/LessonRoute.tsx',
   'services/lessons/lesson-links.ts',

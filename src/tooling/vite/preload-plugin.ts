@@ -11,6 +11,7 @@ const INLINE_SCRIPT = fileURLToPath(new URL('../../app/boot/inline.ts', import.m
 const FONT = /\.woff2$/
 /** The lazily loaded module that each kind of commonly shared link needs, by the start of its URL fragment. */
 const ROUTE_MODULES = {
+  '#': 'app/scenario-loader.ts',
   '#/learn/': 'features/course/LessonRoute.tsx',
   '#/scenario/': 'content/library/library.ts',
 }

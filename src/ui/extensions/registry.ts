@@ -25,8 +25,8 @@ export interface FeatureModule {
   readonly messageActions?: (run: Run, message: InFlightMessage) => readonly FeatureMessageAction[]
   /** Handles a click on a log entry. Returns true to prevent the default, which seeks to where it was appended. */
   readonly onLogEntryClick?: (run: Run, entry: LogEntryRef) => boolean
-  /** Restores the feature's view after a page reload. Returns whether there was anything to restore. */
-  readonly restoreSession?: () => boolean
+  /** Restores the feature's view after a page reload. Resolves to whether there was anything to restore. */
+  readonly restoreSession?: () => Promise<boolean>
 }
 
 /** Maps each slot (a place in the UI where features can render) to its props. `object` means no props. */
@@ -129,6 +129,8 @@ export function FeatureSlot<Name extends keyof FeatureSlotProps>(
   return createElement(Fragment, null, ...children)
 }
 
-/** Reopens the view that a feature was showing before the page reloaded. Returns false if there was none. */
-export const restoreFeatureViewAfterReload = (): boolean =>
-  features.some((feature) => feature.restoreSession?.())
+/** Reopens the view that a feature was showing before the page reloaded. Resolves to false if there was none. */
+export async function restoreFeatureViewAfterReload(): Promise<boolean> {
+  for (const feature of features) if (await feature.restoreSession?.()) return true
+  return false
+}

@@ -151,7 +151,7 @@ function ActiveLesson(props: ActiveLessonProps) {
   useEffect(() => {
     // Do not carry over a side-by-side comparison of two runs from another page.
     endComparison()
-    restoreFeatureViewAfterReload()
+    void restoreFeatureViewAfterReload()
     return () => endComparison()
   }, [])
   const permissions = useEnforcedPermissions(props.mode, props.answers)

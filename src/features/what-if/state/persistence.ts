@@ -3,7 +3,6 @@
 
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
-import { parseEditJournal } from '#services/persistence/journal.ts'
 import { serializeEditJournal } from '#services/persistence/scenario-repository.ts'
 import {
   COMPARISON_STORAGE_KEY,
@@ -74,11 +73,12 @@ function clearSavedComparison(): void {
   if (variantLink !== undefined) replaceUrlFragment(originalLink)
 }
 
-/** Reopens the what-if comparison saved for the current scenario and route. Returns false if there is none. */
-export function restoreSavedRunComparison(): boolean {
+/** Reopens the what-if comparison saved for the current scenario and route. Resolves to false if there is none. */
+export async function restoreSavedRunComparison(): Promise<boolean> {
   const saved = readSavedComparison()
   if (saved === null) return false
   const { place, journal, view, begun: initialView, title } = saved
+  const { parseEditJournal } = await import('#services/persistence/journal.ts')
   const parsed = parseEditJournal(journal, view)
   if (place !== currentLocationKey() || !parsed.ok) return false
   const [serializedInitialScenario = ''] = journal.split('\n', 1)
