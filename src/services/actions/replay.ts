@@ -13,10 +13,10 @@ import { isPlayingOn, pausePlayback, seekToViewingTime } from './playback.ts'
 
 /** A replay starts this long before its episode, so that the viewer can get oriented. */
 const LEAD_IN_MS = 900
-/** A replay continues this long after its episode, so that the animations can finish. */
-const SETTLE_MS = 4000
+/** A replay continues this long after its episode, so that the last caption can be read. */
+const SETTLE_MS = 5000
 /** A replay that would take longer than this is sped up. */
-const MAX_REPLAY_MS = 45_000
+const MAX_REPLAY_MS = 90_000
 
 const getEpisodeCache = memoizePerRun(() => ({
   factCount: 0,
@@ -40,7 +40,8 @@ export function listEpisodes(run: Run): readonly Episode[] {
 }
 
 /**
- * Plays from just before an episode until its animations have finished. A run that was paused then pauses
+ * Plays from just before an episode until its animations have finished, with every stage.
+ * A run that was paused then pauses
  * again, and one that was playing keeps playing. Resolves at the end of the replay, or when the replay is
  * interrupted.
  */
@@ -56,7 +57,7 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
   // drives this run (`isFollowing`), the frame lags behind the seek, so its position proves nothing.
   const isPastStart = frame === null || (frame.eventCount > start.event + 1 && !player.isFollowing())
   if (current !== scenario || isPastStart) return
-  await player.playTo(findSettledPosition(run, end), { maxMs: MAX_REPLAY_MS, playsOn })
+  await player.playTo(findSettledPosition(run, end), { maxMs: MAX_REPLAY_MS, playsOn, pacing: 'stepping' })
 }
 
 /**
@@ -64,7 +65,7 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
  * episode if that comes first. It is never before the episode's last event has run.
  */
 function findSettledPosition(run: Run, end: Episode['end']): RunPosition {
-  const { schedule } = run.player
+  const schedule = run.player.getSteppingSchedule()
   const settledAt = schedule.positionAt(schedule.viewingTimeOfLastStage(end) + SETTLE_MS).at
   const next = listEpisodes(run).find(({ start }) => start.event > end.event)
   const justBeforeNext = next === undefined ? Infinity : next.start.at - 1

@@ -3,6 +3,7 @@
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { PlaybackPosition } from '../schedule/playback-position.ts'
+import type { Pacing } from '../schedule/schedule.ts'
 import type { SharedClockFollower } from './shared-clock.ts'
 
 /** A player starts in `ordinary` mode. `Player.playTo` takes it through `planning` and `approaching`, and back. */
@@ -36,6 +37,7 @@ export interface ApproachingMode {
 export interface Destination {
   readonly position: RunPosition
   readonly stage?: StepStage | undefined
+  readonly pacing?: Pacing | undefined
   /** Whether ordinary playback takes over on arrival, instead of a pause. */
   readonly playsOn: boolean
   /** Resolves the promise that `playTo` returned. */

@@ -238,7 +238,8 @@ export class Player {
     if (stepping !== null) return 'stepping'
     // A seek to an event, as when the user moves by single events, shows that event whole.
     const isPausedAtEvent = !playing && !this.hasExactViewingTime() && this.now === frame?.at
-    return isPausedAtEvent || this.skipsStages() ? 'wholeEvents' : 'auto'
+    if (isPausedAtEvent || this.skipsStages()) return 'wholeEvents'
+    return this.getDestination()?.pacing ?? 'auto'
   }
 
   /**
@@ -346,12 +347,12 @@ export class Player {
    */
   playTo(position: RunPosition, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
-    const { playsOn = false, stage } = options
+    const { playsOn = false, stage, pacing } = options
     // Leaving a stage for the next must not show the whole event in between.
     if (stage === undefined) this.stopStepping()
     this.dropPlayTo()
     return new Promise((resolve) => {
-      const destination = { position, stage, playsOn, resolve }
+      const destination = { position, stage, pacing, playsOn, resolve }
       this.mode = { kind: 'planning', destination }
       this.state.setState({ playing: true, stepping: stage === undefined ? null : 'keyEvents' })
       void this.planApproach(destination, options)

@@ -7,6 +7,7 @@ import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
+import type { Pacing } from '../schedule/schedule.ts'
 
 /** How `Player.playTo` gets to its position. */
 export interface PlayToOptions {
@@ -18,6 +19,8 @@ export interface PlayToOptions {
   readonly maxSpeedup?: number
   /** Whether to fast-forward through long stretches in which nothing important happens. */
   readonly hurriesWhenQuiet?: boolean
+  /** Overrides the pacing on the way. */
+  readonly pacing?: Pacing
   /** Whether to keep playing after reaching the position. By default, playback pauses there. */
   readonly playsOn?: boolean
   /** The stage to stop at, as in `Player.seek`. Playback then moves as it does while stepping. */
