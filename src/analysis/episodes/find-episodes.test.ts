@@ -29,7 +29,7 @@ interface Observations {
   readonly outcomes: Map<string, { fate: string; event: number }>
   readonly mismatches: { follower: number; leader: number; event: number; sentIn: number }[]
   readonly installations: { follower: number; event: number }[]
-  /** For each event, the server that stored something new from a leader. */
+  /** For each event, the server that stored or committed something new. */
   readonly refills: Map<number, number>
 }
 
@@ -61,8 +61,10 @@ function observe(setup: SimulationConfig, limit: { eventCount?: number; ms?: num
         seen.wins.push({ winner: id, term: server.currentTerm, event, stoodIn: termChanges.get(id) ?? -1 })
       if (
         was !== undefined &&
-        server.log !== was.log &&
-        (server.log.length !== was.log.length || hasErased(was, server) || server.log.base > was.log.base)
+        (server.commitIndex > was.commitIndex ||
+          server.log.length !== was.log.length ||
+          hasErased(was, server) ||
+          server.log.base > was.log.base)
       )
         seen.refills.set(event, id)
     }

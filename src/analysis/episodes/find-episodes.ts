@@ -2,7 +2,7 @@ import type { FactRecord, MessageRecord } from '#core/simulation/history/records
 import { findCommandEpisodes } from './commands.ts'
 import { findElectionEpisodes } from './elections.ts'
 import type { Episode } from './episode.ts'
-import { findRepairEpisodes, findSnapshotEpisodes } from './repairs.ts'
+import { findRepairEpisodes } from './repair-episodes.ts'
 
 /**
  * Finds the episodes that the seek bar marks: the elections, commands, catch-ups, repairs, snapshot
@@ -20,6 +20,5 @@ export function findEpisodes(records: {
     ...findElectionEpisodes(facts),
     ...findCommandEpisodes(facts),
     ...findRepairEpisodes(facts, messages),
-    ...findSnapshotEpisodes(facts, messages),
   ].sort((a, b) => a.start.event - b.start.event)
 }

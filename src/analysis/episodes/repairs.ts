@@ -1,187 +1,302 @@
-// Finds where a leader brings followers up to date, as "episodes": stretches of a run that the seek bar
-// marks and replays. The input is the run's facts (the records of what happened) and its messages, both in
-// event order.
+// The one account of a run's log repairs (§5.3). The schedule, the episodes and the pictures all read it, so they
+// agree on what belongs to a repair, which stages it has, and whose repair is explained.
 
-import { countLeadingMatches } from '#core/base/count-while.ts'
+import { greatest } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
-import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
-import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
+import { type FactRecord, findRecord, type MessageRecord } from '#core/simulation/history/records.ts'
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
+import type { LogGap } from '#core/simulation/observations/log-gaps.ts'
+import type { RepairStage } from './stages.ts'
 
-/** An episode of kind `catchUp` (the leader appends), `repair` (it backs up or overwrites) or `snapshot`. */
-type SyncEpisode = Extract<Episode, { readonly followers: unknown }>
-
-/** A "sync" is a leader's effort to bring one follower up to date. */
-interface FollowerSync {
-  kind: SyncEpisode['kind']
+/** A leader's work to bring one follower's log in line with its own. One that deletes nothing is a catch-up. */
+export interface Repair {
   readonly leader: ServerId
   readonly follower: ServerId
-  readonly start: EpisodeBoundary
-  end: EpisodeBoundary
-  isComplete: boolean
-  /** The highest index at which the follower has failed the consistency check, or 0 if it has not. */
-  missingIndex: number
+  readonly round: RepairRound
+  /** How much there was to do at the start. See `measureRepair`. */
+  readonly size: number
+  /** Whether the follower has conflicting entries. This is usually known before it deletes them. */
+  deletes: boolean
+  /** A repair is interrupted if its follower crashes or moves on to another term. */
+  status: 'underWay' | 'complete' | 'interrupted'
 }
 
-/**
- * Finds the log repairs (§5.3). A repair starts when the leader sends the first AppendEntries that a
- * follower rejects or that erases entries. If that follower has just stepped down as leader, it starts with
- * the message that deposed it. The repair ends when the follower has the entry that it was missing.
- *
- * If a follower accepts what it missed right away, the episode is a `catchUp` instead. Overlapping repairs
- * and catch-ups by one leader form one episode.
- */
-export function findRepairEpisodes(
-  facts: readonly FactRecord[],
-  messages: readonly MessageRecord[],
-): Episode[] {
-  // Every sync starts as a plain catch-up, and becomes a repair if the follower rejects a request or erases entries.
-  const tracker = new SyncTracker('catchUp')
-  // For each leader that was just deposed, the event that sent the message that deposed it.
-  const stepDowns = new Map<ServerId, EpisodeBoundary>()
-  const startOrExtendSync = (
-    record: FactRecord,
-    { server, leader }: { server: ServerId; leader: ServerId },
-  ) => {
-    const sending = findSending(record, messages)
-    const stepDown = stepDowns.get(server) ?? sending
-    // Start at the earlier sending. The message that deposed the follower may have been sent later and
-    // overtaken this one.
-    const start = stepDown.event < sending.event ? stepDown : sending
-    return tracker.extend(record, { leader, follower: server }, start)
+/** The repairs that one leader makes at about the same time, as after a partition has healed. */
+export interface RepairRound {
+  readonly leader: ServerId
+  /** The follower whose repair is explained from start to end. The others are summed up. */
+  featured: ServerId
+  hasDeletion: boolean
+}
+
+/** What one event contributes to a repair. */
+export interface RepairEvent {
+  readonly repair: Readonly<Repair>
+  readonly isFeatured: boolean
+  /** In order, each with its facts, the main one first. The transfer of a snapshot has none. */
+  readonly stages: readonly { readonly stage: RepairStage; readonly facts: readonly FactRecord[] }[]
+}
+
+/** Which follower of a round to feature. */
+interface Preferences {
+  /** This one, if it needs repair. */
+  readonly selected?: number | null
+  /** Otherwise, the one with the most to repair. By default, it is the first to delete, if any does. */
+  readonly prefersLargest?: boolean
+}
+
+interface TrackedRepair extends Repair {
+  /** The highest index at which the follower has failed the consistency check, or 0. */
+  rejectedIndex: number
+  /** The last index that the follower has accepted, or 0. */
+  copiedUpTo: number
+  hasRequestStage: boolean
+}
+
+/** A repair that is due, according to the requests that a leader has sent. */
+interface Need extends Pick<Repair, 'leader' | 'follower'> {
+  gap: LogGap
+  /** The events that sent the first and the latest of those requests. */
+  readonly firstSentIn: number
+  lastSentIn: number
+  /** Whether the latest request is known to be on its way. */
+  isReachable: boolean
+  /** The latest round that began while the repair was due. */
+  round?: RepairRound
+}
+
+/** These facts change who can be repaired, so a repair that begins afterward belongs to a new round. */
+const ENDS_ROUND: ReadonlySet<FactKind> = new Set<FactKind>([
+  'BecameLeader',
+  'Partitioned',
+  'Isolated',
+  'Healed',
+  'LinkRestored',
+  'SiteReconnected',
+  'SiteRestarted',
+  'ServerRestarted',
+  'ServerResumed',
+])
+
+/** A deleted entry is a rarer sight than a copied one. */
+const CONFLICT_WEIGHT = 2
+
+/** Returns the size by which repairs are ranked: the entries to copy, plus twice those to delete. */
+export const measureRepair = (gap: LogGap | undefined): number =>
+  gap === undefined ? 0 : gap.missing + CONFLICT_WEIGHT * gap.conflicting
+
+/** Turns the records of a simulated run or a trace into repairs. What it says of an event never depends on later ones. */
+export class RepairTracker {
+  private readonly preferences: Preferences
+  private needs: Need[] = []
+  private readonly latestByFollower = new Map<ServerId, TrackedRepair>()
+  /** The round that new repairs can join. */
+  private round: RepairRound | null = null
+  private readonly repairsByRecord = new WeakMap<FactRecord, Repair>()
+
+  constructor(preferences: Preferences = {}) {
+    this.preferences = preferences
   }
-  for (const record of facts) {
+
+  /** Returns the repair that a fact is part of, if any. Its event must have been read. */
+  findRepairOf(record: FactRecord): Readonly<Repair> | undefined {
+    return this.repairsByRecord.get(record)
+  }
+
+  /** Reads the next event's facts, and the messages that it sent. Returns `null` if it is no part of a repair. */
+  readEvent(facts: readonly FactRecord[], sent: readonly MessageRecord[]): RepairEvent | null {
+    for (const { fact } of facts) this.readInterruption(fact)
+    const repair = facts.map((record) => this.assignToRepair(record)).findLast((found) => found !== undefined)
+    const event = repair === undefined ? null : this.advance(repair, facts)
+    for (const message of sent) this.readRequest(message)
+    return event
+  }
+
+  private readRequest({ from, to, event, gap, significantTransitTime }: MessageRecord): void {
+    if (gap === undefined) return
+    const servers = { leader: from as ServerId, follower: to as ServerId }
+    const latest = { gap, lastSentIn: event, isReachable: significantTransitTime !== undefined }
+    const need = this.findNeed(servers)
+    if (need === undefined) this.needs.push({ ...servers, ...latest, firstSentIn: event })
+    else Object.assign(need, latest)
+  }
+
+  private readInterruption(fact: Fact): void {
+    if (fact.kind === 'ServerCrashed' || fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate') {
+      const repair = this.latestByFollower.get(fact.server)
+      if (repair?.status === 'underWay') repair.status = 'interrupted'
+    }
+    if (fact.kind === 'BecameLeader') this.needs = this.needs.filter(({ leader }) => leader !== fact.server)
+    if (
+      ENDS_ROUND.has(fact.kind) ||
+      (fact.kind === 'ServerCrashed' && fact.server === this.round?.featured)
+    ) {
+      this.round = null
+      for (const need of this.needs) need.isReachable = false
+    }
+  }
+
+  private assignToRepair(record: FactRecord): TrackedRepair | undefined {
     const { fact } = record
-    tracker.endIfInterrupted(record)
+    const servers = getLeaderAndFollower(fact)
+    if (servers === null) return undefined
+    const latest = this.latestByFollower.get(servers.follower)
+    const isSame = latest?.leader === servers.leader && this.continues(latest, fact)
+    if (!isSame && !beginsRepair(record, this.findNeed(servers))) return undefined
+    const repair = isSame ? latest : this.begin(servers, record)
+    this.repairsByRecord.set(record, repair)
+    return repair
+  }
+
+  /** Replies, and the news that the copied entries are committed, can come after a repair is complete. */
+  private continues({ status, round, follower, copiedUpTo }: TrackedRepair, fact: Fact): boolean {
     switch (fact.kind) {
-      case 'TermAdopted':
-        // `role` is the server's role before it adopted the term.
-        if (fact.role === 'leader') stepDowns.set(fact.server, findSending(record, messages))
-        else stepDowns.delete(fact.server)
-        break
-      case 'ServerCrashed':
-      case 'BecameCandidate':
-        stepDowns.delete(fact.server)
-        break
-      case 'AppendRefused': {
-        const { why } = fact
-        if (why.kind === 'StaleTerm') break
-        const sync = startOrExtendSync(record, fact)
-        const index = why.kind === 'LogTooShort' ? why.prevLogIndex : why.index
-        sync.kind = 'repair'
-        sync.missingIndex = Math.max(sync.missingIndex, index)
-        break
-      }
-      case 'EntriesErased': {
-        const sync = startOrExtendSync(record, fact)
-        sync.kind = 'repair'
-        break
-      }
-      case 'EntriesAppended': {
-        const hadMissedEntries = fact.catchUp !== undefined
-        const stillLacksEntries = fact.catchUp === 'partial'
-        if (hadMissedEntries || tracker.isUnderWay(fact.leader, fact.server)) {
-          const sync = startOrExtendSync(record, fact)
-          sync.isComplete = !stillLacksEntries && fact.last >= sync.missingIndex
-        }
-        stepDowns.delete(fact.server)
-        break
-      }
-      case 'SnapshotInstalled':
-        if (tracker.isUnderWay(fact.leader, fact.server)) {
-          const sync = startOrExtendSync(record, fact)
-          sync.isComplete = true
-        }
-        stepDowns.delete(fact.server)
-        break
+      case 'NextBackedUp':
+      case 'SnapshotAcknowledged':
+        return true
+      case 'MatchAdvanced':
+        return fact.to <= copiedUpTo
+      case 'CommitLearned':
+        if (status === 'underWay') return true
+        return round === this.round && round.featured === follower && fact.last <= copiedUpTo
       default:
-        break
+        return status === 'underWay'
     }
   }
-  return joinOverlapping(tracker.all)
-}
 
-/** Finds the snapshot transfers (§7), from the sending of the first chunk that arrives to the installation. */
-export function findSnapshotEpisodes(
-  facts: readonly FactRecord[],
-  messages: readonly MessageRecord[],
-): Episode[] {
-  const transfers = new SyncTracker('snapshot')
-  for (const record of facts) {
-    const { fact } = record
-    transfers.endIfInterrupted(record)
-    if (fact.kind !== 'ChunkReceived' && fact.kind !== 'SnapshotInstalled') continue
-    const servers = { leader: fact.leader, follower: fact.server }
-    const transfer = transfers.extend(record, servers, findSending(record, messages))
-    transfer.isComplete = fact.kind === 'SnapshotInstalled'
-  }
-  return joinOverlapping(transfers.all)
-}
-
-/** Keeps track of the sync that is under way for each follower. */
-class SyncTracker {
-  readonly all: FollowerSync[] = []
-  private readonly latest = new Map<ServerId, FollowerSync>()
-  private readonly initialKind: FollowerSync['kind']
-
-  constructor(initialKind: FollowerSync['kind']) {
-    this.initialKind = initialKind
-  }
-
-  isUnderWay(leader: ServerId, follower: ServerId): boolean {
-    const latest = this.latest.get(follower)
-    return latest?.leader === leader && !latest.isComplete
-  }
-
-  /** Extends the follower's sync through `record`. If none is under way, begins one at `start`. */
-  extend(
-    record: FactRecord,
-    servers: Pick<FollowerSync, 'leader' | 'follower'>,
-    start: EpisodeBoundary,
-  ): FollowerSync {
-    const end = toEpisodeBoundary(record)
-    const latest = this.latest.get(servers.follower)
-    if (latest !== undefined && this.isUnderWay(servers.leader, servers.follower)) {
-      latest.end = end
-      return latest
+  private begin(servers: Servers, record: FactRecord): TrackedRepair {
+    const need = this.findNeed(servers)
+    const round = this.findRoundToJoin(servers.leader, need) ?? this.beginRound(servers, record)
+    if (servers.follower === this.preferences.selected) round.featured = servers.follower
+    const repair: TrackedRepair = {
+      ...servers,
+      round,
+      size: measureRepair(need?.gap),
+      deletes: need !== undefined && need.gap.conflicting > 0,
+      status: 'underWay',
+      rejectedIndex: 0,
+      copiedUpTo: 0,
+      hasRequestStage: false,
     }
-    const sync = { kind: this.initialKind, ...servers, start, end, isComplete: false, missingIndex: 0 }
-    this.all.push(sync)
-    this.latest.set(servers.follower, sync)
-    return sync
+    this.latestByFollower.set(servers.follower, repair)
+    return repair
   }
 
-  /** Stops extending the sync of a follower that crashes or moves to another term, since it has to start over. */
-  endIfInterrupted({ fact }: FactRecord): void {
-    if (fact.kind === 'ServerCrashed' || fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate')
-      this.latest.delete(fact.server)
+  /** A repair joins the current round if it was already due when that began, or if it overlaps the featured one. */
+  private findRoundToJoin(leader: ServerId, need: Need | undefined): RepairRound | null {
+    const { round } = this
+    if (round?.leader !== leader) return null
+    const featured = this.latestByFollower.get(round.featured)
+    return need?.round === round || (featured?.round === round && featured.status === 'underWay')
+      ? round
+      : null
+  }
+
+  private beginRound({ leader, follower: earliest }: Servers, { firstToDelete }: FactRecord): RepairRound {
+    const { selected, prefersLargest } = this.preferences
+    const needs = this.needs.filter((need) => need.leader === leader)
+    const reachable = [
+      earliest,
+      ...needs.flatMap(({ follower, isReachable }) => (isReachable ? follower : [])),
+    ]
+    const featured =
+      reachable.find((follower) => follower === selected) ??
+      (prefersLargest ? undefined : firstToDelete) ??
+      greatest(reachable, (follower) => measureRepair(this.findNeed({ leader, follower })?.gap))
+    this.round = { leader, featured: featured as ServerId, hasDeletion: false }
+    for (const need of needs) need.round = this.round
+    return this.round
+  }
+
+  private advance(repair: TrackedRepair, facts: readonly FactRecord[]): RepairEvent {
+    if (findRecord(facts, 'EntriesErased') !== undefined) this.noteDeletion(repair)
+    const isFeatured = repair.round.featured === repair.follower
+    const stages = listStages(facts, repair)
+    repair.hasRequestStage ||= isFeatured && stages[0]?.stage === 'request'
+    for (const { fact } of facts) noteProgress(repair, fact)
+    if (facts.some(({ fact }) => fact.kind === 'EntriesAppended' || fact.kind === 'SnapshotInstalled'))
+      this.needs = this.needs.filter(({ follower }) => follower !== repair.follower)
+    return { repair, isFeatured, stages }
+  }
+
+  /** A round's first deletion is the one to explain, even if an intervention has upset the forecast. */
+  private noteDeletion(repair: TrackedRepair): void {
+    const { selected, prefersLargest } = this.preferences
+    const { round } = repair
+    if (!round.hasDeletion && round.featured !== selected && !prefersLargest) round.featured = repair.follower
+    round.hasDeletion = true
+    // What looked like a catch-up may have been passed over so far, so name the request again.
+    repair.hasRequestStage &&= repair.deletes
+    repair.deletes = true
+  }
+
+  private findNeed({ leader, follower }: Servers): Need | undefined {
+    return this.needs.find((need) => need.leader === leader && need.follower === follower)
   }
 }
 
-/** Returns the event that sent the message behind a fact, or the fact's own event if that is not on record. */
-function findSending(record: FactRecord, messages: readonly MessageRecord[]): EpisodeBoundary {
-  const message = messages[countLeadingMatches(messages, ({ event }) => event < record.cause)]
-  return message?.event === record.cause
-    ? { event: message.event, at: message.sentAt }
-    : toEpisodeBoundary(record)
+type Servers = Pick<Repair, 'leader' | 'follower'>
+
+/** Returns `null` for a fact that is never part of a repair. */
+function getLeaderAndFollower(fact: Fact): Servers | null {
+  switch (fact.kind) {
+    case 'NextBackedUp':
+    case 'MatchAdvanced':
+    case 'SnapshotAcknowledged':
+      return { leader: fact.server, follower: fact.follower }
+    case 'AppendRefused':
+      return fact.why.kind === 'StaleTerm' ? null : { leader: fact.leader, follower: fact.server }
+    case 'EntriesErased':
+    case 'EntriesAppended':
+    case 'CommitLearned':
+    case 'ChunkReceived':
+    case 'SnapshotInstalled':
+      return { leader: fact.leader, follower: fact.server }
+    default:
+      return null
+  }
 }
 
-/** Merges consecutive syncs into one episode if they have the same leader and overlap in time. */
-function joinOverlapping(syncs: readonly FollowerSync[]): Episode[] {
-  const episodes: SyncEpisode[] = []
-  const ordered = [...syncs].sort((a, b) => a.start.event - b.start.event)
-  for (const { kind, leader, follower, start, end, isComplete } of ordered) {
-    const last = episodes.at(-1)
-    if (last?.leader !== leader || last.end.event < start.event)
-      episodes.push({ kind, leader, followers: [follower], start, end, isComplete })
-    else
-      episodes[episodes.length - 1] = {
-        ...last,
-        // One repair among plain catch-ups makes the whole episode a repair.
-        kind: kind === 'catchUp' ? last.kind : kind,
-        followers: [...new Set([...last.followers, follower])].sort((a, b) => a - b),
-        end: end.event > last.end.event ? end : last.end,
-        isComplete: isComplete && last.isComplete,
-      }
-  }
-  return episodes
+/** An append begins a repair only if the follower had missed the entries. One that merely lags under load has not. */
+function beginsRepair({ fact, cause }: FactRecord, need: Need | undefined): boolean {
+  if (fact.kind !== 'EntriesAppended') return 'leader' in fact && fact.kind !== 'CommitLearned'
+  if (fact.catchUp === 'complete') return true
+  if (need === undefined) return false
+  return fact.catchUp === 'partial' || (cause >= need.firstSentIn && cause <= need.lastSentIn)
+}
+
+function noteProgress(repair: TrackedRepair, fact: Fact): void {
+  if (fact.kind === 'AppendRefused' && fact.why.kind !== 'StaleTerm') {
+    const index = fact.why.kind === 'LogTooShort' ? fact.why.prevLogIndex : fact.why.index
+    repair.rejectedIndex = Math.max(repair.rejectedIndex, index)
+  } else if (fact.kind === 'EntriesAppended') {
+    repair.copiedUpTo = fact.last
+    if (fact.catchUp !== 'partial' && fact.last >= repair.rejectedIndex) repair.status = 'complete'
+  } else if (fact.kind === 'SnapshotInstalled') repair.status = 'complete'
+}
+
+/** Lists the stages of an event, given the repair as it was before. */
+function listStages(facts: readonly FactRecord[], repair: TrackedRepair): RepairEvent['stages'] {
+  const rejection = findRecord(facts, 'AppendRefused')
+  // A leader ignores the rejection of entries that its matchIndex covers, so nothing comes of it.
+  if (rejection?.fact.staleMatchIndex !== undefined || findRecord(facts, 'SnapshotInstalled')) return []
+  const copy = findRecord(facts, 'EntriesAppended')
+  const arrival = rejection ?? copy
+  const newLeader = findRecord(facts, 'TermAdopted') ?? findRecord(facts, 'YieldedToLeader')
+  const stepsDown = newLeader?.fact.kind === 'TermAdopted' && newLeader.fact.role === 'leader'
+  // The logs are compared once, and only if some entry precedes the new ones.
+  const hasMatch = copy !== undefined && copy.fact.first > 1 && repair.copiedUpTo === 0
+  const losses = facts.filter(({ fact }) => fact.kind === 'CommandLost')
+  const stage = (stage: RepairStage, main: FactRecord | undefined | false, others: FactRecord[] = []) =>
+    main ? [{ stage, facts: [main, ...others] }] : []
+  return [
+    ...stage('request', !repair.hasRequestStage && arrival, newLeader && !stepsDown ? [newLeader] : []),
+    ...stage('stepDown', arrival && stepsDown && newLeader),
+    ...stage('reject', rejection),
+    ...stage('backUp', findRecord(facts, 'NextBackedUp')),
+    ...stage('match', hasMatch && copy),
+    ...stage('delete', findRecord(facts, 'EntriesErased'), losses),
+    ...stage('copy', copy),
+    ...stage('apply', findRecord(facts, 'CommitLearned')),
+  ]
 }

@@ -9,21 +9,32 @@
 type CommandStage = 'append' | 'send' | 'store' | 'commit' | 'learn'
 
 /**
- * The stages of the repair of one follower's log. The follower rejects a request, and the leader backs up
- * nextIndex until the logs match. The follower then deletes its conflicting entries, copies the leader's and
- * applies them.
+ * The stages of the repair of one follower's log. The leader's request arrives, and deposes the follower if it was a
+ * leader too. The follower rejects the request, and the leader backs up nextIndex until the logs match. The follower
+ * then deletes its conflicting entries, copies the leader's and applies them.
  */
-const REPAIR_STAGES = ['reject', 'backUp', 'match', 'delete', 'copy', 'apply'] as const
+const REPAIR_STAGES = ['request', 'stepDown', 'reject', 'backUp', 'match', 'delete', 'copy', 'apply'] as const
 
-/** Of several repairs at once, only one is shown in stages. `otherRepair` sums up an event of any other. */
-export type Stage = CommandStage | (typeof REPAIR_STAGES)[number] | 'otherRepair'
+export type RepairStage = (typeof REPAIR_STAGES)[number]
+
+/** `otherRepair` sums up an event of a repair whose own stages are not shown. */
+export type Stage = CommandStage | RepairStage | 'otherRepair'
 
 /** Whether a stage belongs to a log repair, as opposed to a command. */
 export const isRepairStage = (stage: Stage): boolean =>
   stage === 'otherRepair' || REPAIR_STAGES.some((repairStage) => repairStage === stage)
 
 /** The stages after which playback can stop inside an event, in the order in which they come there. */
-export const INNER_STAGES = ['roleChange', 'append', 'commit', 'match', 'delete', 'copy', 'store'] as const
+export const INNER_STAGES = [
+  'request',
+  'roleChange',
+  'append',
+  'commit',
+  'match',
+  'delete',
+  'copy',
+  'store',
+] as const
 
 /** A stage that can be followed by another in the same event. In `roleChange`, a leader steps down, for example. */
 export type InnerStage = (typeof INNER_STAGES)[number]

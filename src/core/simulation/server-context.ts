@@ -28,7 +28,7 @@ import { lastCommittedIndexIn } from './cluster/world-state.ts'
 import { hasUnsafeEdit } from './interventions/intervention-traits.ts'
 import type { Fact, FactAnnotations, FactOfKind } from './model/facts.ts'
 import type { Settings } from './model/settings.ts'
-import { noteCatchUp } from './observations/catch-ups.ts'
+import { noteCatchUp } from './observations/log-gaps.ts'
 
 /** Connects the Raft core to the simulated network, disk and clock. One instance is reused for all servers. */
 export class SimulatedRaftContext implements ContextWithBugs {

@@ -67,8 +67,8 @@ import { NO_EVENT } from './model/event-index.ts'
 import type { Fact, MessageLossReason } from './model/facts.ts'
 import { getInitialSettingsChanges, type ScriptItem, type SimulationConfig } from './model/script.ts'
 import type { Settings } from './model/settings.ts'
-import { noteMissedEntries } from './observations/catch-ups.ts'
 import { listDuplicates } from './observations/duplicates.ts'
+import { noteMissedEntries } from './observations/log-gaps.ts'
 import { trackCommandsSentOnce } from './observations/lost-commands.ts'
 import { findSplitVote } from './observations/split-votes.ts'
 import { SimulatedRaftContext } from './server-context.ts'
@@ -200,6 +200,11 @@ export class World {
   /** The index of the current event, or `NO_EVENT` (-1) before the first one. */
   get event(): number {
     return this.eventCount - 1
+  }
+
+  /** False if the servers run a learner's program. */
+  get runsBuiltInRaft(): boolean {
+    return this.handleInput === handleInputWithBugs
   }
 
   hostOf(id: ServerId): Host | undefined {

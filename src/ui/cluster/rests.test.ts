@@ -14,7 +14,7 @@ import { createRandomRun } from './caption/testing/fault-runs.ts'
 import type { LogsScene } from './logs/scene/logs-scene.ts'
 import { ALL_LIBRARY_IDS, buildRunScene, libraryRun, type NamedRun } from './logs/testing/logs-runs.ts'
 import { findProblemsAtRest } from './logs/testing/scene-problems.ts'
-import { listCards } from './ring/scene/decision-cards.ts'
+import { listCards, listFollowingCards } from './ring/scene/decision-cards.ts'
 import { buildRingScene } from './ring/scene/ring-scene.ts'
 import type { RingScene } from './ring/scene/shapes.ts'
 import { NO_SUBJECT } from './scene/subject.ts'
@@ -83,6 +83,8 @@ describe.for([3, 5, 9])('the stages of a repair among %i servers', (servers) => 
       const places = scenes.map(({ rows }) => rows.map(({ nameBox }) => nameBox))
       expect(places).toEqual(places.map(() => places[0]))
       expect(scenes.map(listMarks)).toEqual([
+        [],
+        [],
         ['mismatch', 'mismatch'],
         ['next'],
         ['match', 'match'],
@@ -94,12 +96,13 @@ describe.for([3, 5, 9])('the stages of a repair among %i servers', (servers) => 
   })
 
   test('label no message on the ring but their own', () => {
-    const labeled = listRests().map(({ moment, subject }) =>
-      buildRingScene(moment, { ...RING, subject, isAtRest: true })
-        .messages.filter(({ label }) => label !== null)
-        .map(({ flight }) => flight.message.from),
+    const rings = listRests().map(({ moment, subject }) =>
+      buildRingScene(moment, { ...RING, subject, isAtRest: true }),
     )
-    expect(labeled).toEqual([[1], [3], [], [], [], [1]])
+    const senders = rings.map(({ request, messages }) =>
+      [request, ...messages].flatMap((message) => (message?.label ? message.flight.message.from : [])),
+    )
+    expect(senders).toEqual([[3], [3], [3, 1], [3], [3], [3], [3], [3]])
   })
 })
 
@@ -147,7 +150,9 @@ function checkCards(
     const own = told.filter(({ fact }) => 'server' in fact && fact.server === server)
     expect
       .soft(
-        own.flatMap(({ fact }) => listCards(fact)),
+        own.flatMap(({ fact }) =>
+          fact.kind === 'TermAdopted' && fact.role !== 'leader' ? listFollowingCards(fact) : listCards(fact),
+        ),
         where,
       )
       .toContainEqual(label)

@@ -112,10 +112,11 @@ function checkPartialFrame({ moment: { frame, position } }: SeenRest, events: re
     const [old, now] = [before[shown.id - 1], after[shown.id - 1]] as [WatchedServer, WatchedServer]
     const kept = old.entries.filter(({ index, term }) => findEntry(now, index)?.term === term)
     const entries =
-      stage === 'delete' ? kept : (stage === 'roleChange' || stage === 'match' ? old : now).entries
+      stage === 'delete' ? kept : (['request', 'roleChange', 'match'].includes(stage) ? old : now).entries
     expect(shown.entries).toEqual(entries.filter(({ index }) => index >= frame.firstLogIndex))
     const { store, commitIndex, lastApplied } = stage === 'commit' ? now : old
     expect(new Map(shown.store)).toEqual(store)
-    expect(shown).toMatchObject({ commitIndex, lastApplied, role: now.role })
+    const { role, currentTerm, votedFor } = stage === 'request' && old.role === 'leader' ? old : now
+    expect(shown).toMatchObject({ commitIndex, lastApplied, role, currentTerm, votedFor })
   }
 }

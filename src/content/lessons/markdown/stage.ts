@@ -9,6 +9,7 @@ export const STAGE_NAMES: Readonly<Record<StepStage, string>> = {
   commit: 'commit',
   reply: 'reply',
   learn: 'learn',
+  request: 'request',
   stepDown: 'step down',
   reject: 'reject',
   backUp: 'back up',

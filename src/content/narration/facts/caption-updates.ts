@@ -11,7 +11,7 @@ import { type Claim, claim } from './claim.ts'
 
 /** Returns the headline to show while a leader replicates a command that it has appended but not yet committed. */
 export const describeCopying = (server: ServerId, command: ClientCommand): Claim =>
-  claim('isCopyingCommand', '{server} is copying {command} to the followers.', { server, command })
+  claim('isCopyingCommand', '{server} appends {command} and replicates it.', { server, command })
 
 /** Returns the second sentence for a crashed server whose last entry, `command`, is in no other log. */
 export const describeOnlyCopy = (command: ClientCommand): Claim =>

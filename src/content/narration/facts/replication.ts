@@ -323,7 +323,7 @@ function describeDeletedEntries(
     return { summary: [headline, reason], statement, explanation: [reason] }
   }
   return {
-    summary: [headline, claim('entryConflicted', 'The leader’s log differs there.')],
+    summary: [headline, claim('entryConflicted', '{leader}’s log differs there.', { leader })],
     statement,
     explanation: [
       claim(

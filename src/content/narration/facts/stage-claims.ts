@@ -40,7 +40,14 @@ export const STAGE_MESSAGES = {
   writeIsStuck: msg('{leader} cannot commit {contents} without a majority.'),
   tooFewCopies: msg('It has counted {copyCount, plural, one {# copy} other {# copies}} and needs {needed}.'),
 
-  // A repair begins: the leader finds where the logs agree, and the follower deletes its conflicting entries.
+  // A repair begins with a request.
+  leaderSendsEntries: msg('{leader}, the leader of term {term}, sends {contents} to {server}.'),
+  leaderSendsHeartbeat: msg('{leader}, the leader of term {term}, sends a heartbeat to {server}.'),
+  followsNewerTerm: msg('{server} follows it, because that term is newer than its own.'),
+  followsOwnTerm: msg('{server} follows it, because that is its own term too.'),
+  stillLeadsOldTerm: msg('{server} still acts as the leader of term {oldTerm}.'),
+
+  // The leader finds where the logs agree, and the follower deletes its conflicting entries.
   failsCheck: msg('{server} rejects {leader}’s AppendEntries.'),
   expectsOtherTerm: msg(
     '{leader} expects entry {index} to be from term {leaderTerm}, but {server}’s is from term {term}.',

@@ -389,6 +389,7 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
 
   /** A message has been lost, or delivered if `lost` is `null`. */
   ended(flight: InFlightMessage, lost: MessageLossReason | null): void {
+    if (lost === null) (this.latestEvents.lastEvent as ExecutedEvent).delivered = flight
     if (this.isRecording) this.recording.recordMessageOutcome(flight, lost, this.world)
   }
 

@@ -7,6 +7,7 @@ import { isServer, type Micros, type ServerId } from '../../base/ids.ts'
 import type { ServerInput } from '../../raft/handle-input.ts'
 import type { RuleEvaluation, RuleId } from '../../raft/model/rules.ts'
 import type { SimulationEventTrigger } from '../cluster/event-context.ts'
+import type { InFlightMessage } from '../cluster/network.ts'
 import type { Fact, FactOfKind } from '../model/facts.ts'
 import type { FactRecord } from './records.ts'
 import type { ServerVariables } from './variables.ts'
@@ -148,6 +149,8 @@ export interface ExecutedEvent {
   readonly facts: readonly Fact[]
   /** The inputs that servers handled. Most events have one or none, but a change of settings has one per server. */
   readonly inputs: readonly HandledInput[]
+  /** The last message that the event delivered, whether on time or through an intervention. */
+  delivered?: InFlightMessage
 }
 
 /** One input that a server handled, with the rules that it evaluated, in order. */

@@ -10,6 +10,7 @@ import { findSides, type Sides } from '../cluster/partition.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 import type { World } from '../world.ts'
 import { noteErasedMajority } from './erasures.ts'
+import { noteFirstToDelete } from './first-deletion.ts'
 import { recordMessage } from './message-significance.ts'
 import { type ExecutedEvent, factImportance } from './notable-events.ts'
 import {
@@ -90,6 +91,7 @@ export class RunRecorder extends RunRecords {
 
   /** Finishes recording the current event. */
   finishEvent(world: World): void {
+    if (world.runsBuiltInRaft) noteFirstToDelete(this.facts, world)
     this.recordStatusChanges(world)
     this.end = world.eventCount
     this.evictOldest()

@@ -9,7 +9,8 @@ import type { Role } from '../../raft/model/server.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from '../cluster/message-progress.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { Sides } from '../cluster/partition.ts'
-import type { Fact, MessageLossReason } from '../model/facts.ts'
+import type { Fact, FactKind, FactOfKind, MessageLossReason } from '../model/facts.ts'
+import type { LogGap } from '../observations/log-gaps.ts'
 
 /** The minimum number of message records, and of fact records, that a recording keeps. */
 export const MIN_RETAINED_RUN_RECORDS = 20_000
@@ -116,11 +117,8 @@ export interface MessageRecord extends MessageOutcome {
    * its recipient new information, so playback slows down for it.
    */
   readonly significantTransitTime?: number
-  /**
-   * Set for an AppendEntries that repairs the log of a running follower (§5.3): the number of entries that the follower
-   * lacked when the message was sent, plus twice the number that it had to erase.
-   */
-  readonly repairSize?: number
+  /** Set for a request that finds more wrong with its recipient's log than ordinary lag, as of when it was sent. */
+  readonly gap?: LogGap
   /** The indexes of the entries that a simulated AppendEntries was sent with, if any. */
   readonly entries?: { readonly first: number; readonly last: number }
   readonly sentAt: Micros
@@ -165,6 +163,32 @@ export interface FactRecord {
   readonly fact: Fact
   /** Set if the fact began, changed or ended a partition: the groups that the network was split into until then. */
   readonly sidesBefore?: Sides
+  /** Set where repairs may begin: the first of this leader's followers that will delete entries, if nobody intervenes. */
+  readonly firstToDelete?: ServerId
+}
+
+/** The record of a fact of a given kind. */
+export type RecordOf<Kind extends FactKind> = FactRecord & { readonly fact: FactOfKind<Kind> }
+
+/** Returns the first record of a kind, if any. */
+export const findRecord = <Kind extends FactKind>(facts: readonly FactRecord[], kind: Kind) =>
+  facts.find((record): record is RecordOf<Kind> => record.fact.kind === kind)
+
+/** Yields the facts and the sent messages of each event that has either, from the event `first` on. */
+export function* groupByEvent(
+  { facts, messages }: { readonly facts: readonly FactRecord[]; readonly messages: readonly MessageRecord[] },
+  first = -Infinity,
+) {
+  let nextFact = countLeadingMatches(facts, ({ event }) => event < first)
+  let nextMessage = countLeadingMatches(messages, ({ event }) => event < first)
+  while (nextFact < facts.length || nextMessage < messages.length) {
+    const event = Math.min(facts[nextFact]?.event ?? Infinity, messages[nextMessage]?.event ?? Infinity)
+    const [firstFact, firstMessage] = [nextFact, nextMessage]
+    while (facts[nextFact]?.event === event) nextFact++
+    // The messages of a trace are not strictly in event order.
+    while ((messages[nextMessage]?.event ?? Infinity) <= event) nextMessage++
+    yield { event, facts: facts.slice(firstFact, nextFact), sent: messages.slice(firstMessage, nextMessage) }
+  }
 }
 
 /**

@@ -367,3 +367,10 @@ export const isLogTailLoss = (fact: Fact): boolean =>
 export const isForcedTimeout = (fact: Fact): boolean =>
   (fact.kind === 'BecameCandidate' && fact.why === 'Forced') ||
   (fact.kind === 'PreVoteStarted' && fact.forced)
+
+/** Whether a fact reports that a leader added an entry to its own log. */
+export const isLeaderAppend = (fact: Fact) =>
+  fact.kind === 'CommandAppended' ||
+  fact.kind === 'NoOpAppended' ||
+  fact.kind === 'ConfigurationAppended' ||
+  fact.kind === 'EntryAdded'

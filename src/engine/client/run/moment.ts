@@ -4,8 +4,11 @@
 // Animations run in *viewing time*, the milliseconds that playback takes at the default speed. Viewing time keeps
 // running while playback stops the simulated clock to show an important event.
 
+import type { Repair } from '#analysis/episodes/repairs.ts'
 import type { InnerStage, Stage } from '#analysis/episodes/stages.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { AppendEntries } from '#core/raft/model/messages.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import type { KeyEventGroup } from '../schedule/key-event-groups.ts'
@@ -48,11 +51,12 @@ export interface PlaybackMoment {
   ageOf(record: { readonly event: number; readonly at: number }): number
   /** The stages of the latest two captions, latest first. A caption that is not about a stage is left out. */
   readonly stages: readonly ShownStage[]
-  /**
-   * The simulated time before which log repairs are shown in stages, in µs. Playback may show only a run's first
-   * repair in such detail, and then this is that repair's end. It is `Infinity` for all repairs, and 0 for none.
-   */
-  readonly repairsStagedUntil: number
+  /** Whether commands and repairs can have stages. They cannot in a trace, for example. */
+  readonly hasStages: boolean
+  /** The AppendEntries of a repair that has just arrived, while playback shows what it causes. */
+  readonly request: (InFlightMessage & { readonly message: AppendEntries }) | null
+  /** Returns the repair that a fact is part of, if any. Its mutable fields may describe the future. */
+  findRepairOf(record: FactRecord): Readonly<Repair> | undefined
 }
 
 /**
@@ -94,13 +98,29 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
     now,
     transition,
     stages: listShownStages(schedule, position, viewingMs),
-    repairsStagedUntil: schedule.repairsStagedUntil,
+    hasStages: schedule.hasStages,
+    request: findHandledRequest(source, position),
+    findRepairOf: (record) => schedule.findRepairOf(record),
     facts: records.facts,
     factCount: countShownFacts(records, eventCount, stage),
     messages: records.messages,
     statusChanges: records.statusChanges,
     ageOf: (record) => Math.max(0, viewingMs - schedule.viewingTimeOfEvent(record)),
   }
+}
+
+function findHandledRequest(
+  { frame, records, schedule }: PlaybackMomentSource,
+  position: PlaybackPosition,
+): PlaybackMoment['request'] {
+  const { at, eventCount, lastEvent } = frame
+  const flight = lastEvent?.delivered
+  if (!schedule.hasStages || position.at !== at || flight?.message.kind !== 'AppendEntries') return null
+  const facts = records.facts.slice(records.factsUpTo(eventCount - 1), records.factsUpTo(eventCount))
+  const isInCaption = schedule.findKeyEventGroup(position)?.facts.some((record) => facts.includes(record))
+  return isInCaption && facts.some((record) => schedule.findRepairOf(record))
+    ? (flight as PlaybackMoment['request'])
+    : null
 }
 
 /**

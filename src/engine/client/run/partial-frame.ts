@@ -4,7 +4,7 @@
 // recorded changes, that belong to later stages.
 
 import type { InnerStage } from '#analysis/episodes/stages.ts'
-import { logIndex, type Term } from '#core/base/ids.ts'
+import { logIndex, NEVER, type Term } from '#core/base/ids.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
@@ -14,6 +14,8 @@ import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
  * can begin the next stage. The event's facts are cut just before the first fact of such a kind.
  */
 const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
+  // A repair's request arrives. Its recipient adopts the term at once, unless that deposes it as leader.
+  request: ['AppendRefused', 'EntriesErased', 'EntriesAppended'],
   // A server changes its role, as when a leader steps down.
   roleChange: [
     'VoteRefused',
@@ -37,9 +39,13 @@ const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
 
 /** Returns how many of an event's facts are still to come after a stage. */
 export function countFactsAfter(stage: InnerStage, facts: readonly Fact[]): number {
-  const firstLater = facts.findIndex(({ kind }) => NEXT_FACTS[stage].includes(kind))
+  const firstLater = facts.findIndex(
+    (fact) => NEXT_FACTS[stage].includes(fact.kind) || (stage === 'request' && isStepDown(fact)),
+  )
   return firstLater === -1 ? 0 : facts.length - firstLater
 }
+
+const isStepDown = (fact: Fact): boolean => fact.kind === 'TermAdopted' && fact.role === 'leader'
 
 /** Views compare frames by identity, so each partial frame is built once. */
 const partialFrames = new WeakMap<Frame, Partial<Record<InnerStage, Frame>>>()
@@ -47,7 +53,7 @@ const partialFrames = new WeakMap<Frame, Partial<Record<InnerStage, Frame>>>()
 /**
  * Returns the frame as it was after a stage of its last event, or `frame` itself if there is no stage. The
  * messages that the event sent are removed. Logs, commit indexes, state machines and configurations are
- * rolled back, but timers and client sessions are not.
+ * rolled back, but timers, client sessions and what a deposed leader knew of its followers are not.
  */
 export function getFrameAfterStage(frame: Frame, stage: InnerStage | undefined): Frame {
   if (stage === undefined) return frame
@@ -74,7 +80,9 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
     changes:
       stage === 'commit'
         ? frame.changes
-        : frame.changes.filter(({ name }) => name === 'currentTerm' || name === 'votedFor'),
+        : frame.changes.filter(
+            ({ name }) => !laterFacts.some(isStepDown) && (name === 'currentTerm' || name === 'votedFor'),
+          ),
     clients: laterFacts.some(({ kind }) => kind === 'EntriesErased') ? undoLosses(frame) : frame.clients,
     // Show a safety violation only once the whole event has been shown.
     violation: null,
@@ -99,6 +107,15 @@ const undoServerFacts = (server: ServerViewModel, facts: readonly Fact[], frame:
 
 function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerViewModel {
   switch (fact.kind) {
+    case 'TermAdopted':
+      return {
+        ...server,
+        role: 'leader',
+        currentTerm: fact.was,
+        votedFor: server.id,
+        leaderId: server.id,
+        electionDue: NEVER,
+      }
     case 'Applied':
       return { ...server, lastApplied: logIndex(fact.first - 1), store: getStoreBeforeEvent(frame, server) }
     case 'Committed':

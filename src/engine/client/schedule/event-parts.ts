@@ -6,12 +6,18 @@
 //
 // The input is each event's *facts*: records of what happened in it, such as `EntriesErased`.
 
-import { INNER_STAGES, type InnerStage, type Stage } from '#analysis/episodes/stages.ts'
+import { type Repair, type RepairEvent, RepairTracker } from '#analysis/episodes/repairs.ts'
+import { INNER_STAGES, type InnerStage, type RepairStage, type Stage } from '#analysis/episodes/stages.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
-import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
+import {
+  type FactRecord,
+  findRecord,
+  type MessageRecord,
+  type RecordOf,
+} from '#core/simulation/history/records.ts'
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
   findKeyEventCategory,
@@ -19,7 +25,6 @@ import {
   type KeyEventCategory,
   type KeyEventTopic,
 } from './key-event-topics.ts'
-import { type RepairEvent, RepairTracker } from './repair-tracker.ts'
 
 /** What playback shows of an event under one caption. */
 export interface EventPart {
@@ -37,8 +42,11 @@ export interface EventPart {
   readonly endsAfter?: InnerStage | undefined
 }
 
-/** Which commands and repairs are shown in stages: all, only the first of each in a run, or none. */
-export type StagedEvents = 'all' | 'first' | 'none'
+/**
+ * Which commands and repairs are shown in stages. The `instructive` ones are the user's commands until one has been
+ * committed, the first catch-up, and the repairs that delete.
+ */
+export type StagedEvents = 'all' | 'instructive' | 'none'
 
 interface Options {
   readonly staged: StagedEvents
@@ -59,6 +67,9 @@ interface TrackedCommand {
 /** The facts that the caption of a commit describes. */
 const COMMIT_FACTS: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
 
+/** The repetition limit of `instructive` stages: for one leader's commands, and for the repairs between two faults. */
+const MAX_INSTRUCTIVE = 3
+
 /** Bounds the work for each event under load. */
 const MAX_TRACKED_COMMANDS = 200
 
@@ -76,22 +87,24 @@ export class EventSplitter {
   private commands: TrackedCommand[] = []
   /** By leader, the index of the first entry of its term. From there on, its log holds no other leader's commands. */
   private readonly firstIndexOfOwnTerm = new Map<number, number>()
-  private hasSeenCommand = false
+  private hasShownCommit = false
+  private hasShownCatchUp = false
+  private deletionsSinceFault = 0
+  private readonly stagedRepairs = new WeakSet<Repair>()
   /**
    * Set if the latest append is followed by its leader's crash before the entry is sent. See
    * `crashesBeforeSending`.
    */
   private appendBeforeCrash: { readonly leader: number; readonly at: number } | null = null
 
-  constructor({ script, settings }: Pick<Scenario, 'script' | 'settings'>, options: Options) {
+  constructor({ script }: Pick<Scenario, 'script'>, options: Options) {
     this.script = script
     this.options = options
-    this.repairs = new RepairTracker(settings, options.selected)
-  }
-
-  /** The simulated time before which repairs are shown in stages, in µs. */
-  get repairsStagedUntil(): number {
-    return { all: Infinity, first: this.repairs.firstRepairEndsAt, none: 0 }[this.options.staged]
+    // Whole events tell every deletion alike, so it does not matter which comes first.
+    this.repairs = new RepairTracker({
+      selected: options.selected,
+      prefersLargest: options.staged === 'none',
+    })
   }
 
   /**
@@ -99,30 +112,52 @@ export class EventSplitter {
    * has none.
    */
   split(facts: readonly FactRecord[], messages: readonly MessageRecord[]): EventPart[] {
+    const repair = this.repairs.readEvent(facts, messages)
     // A heartbeat has no facts, but it can be the first message to carry a command.
     if (facts.length === 0) return this.listSending(facts, messages)
-    const category = findKeyEventCategory(facts)
-    const repair = this.repairs.readEvent(facts)
-    // If several followers are repaired at once, playback shows one, the "featured" follower, in detail. A
-    // rejection by any other would interrupt that, so all that is shown of such an event is a change of role.
-    const isRejectionByOtherFollower = category?.topic === 'appendRefused' && repair?.isFeatured === false
-    if (isRejectionByOtherFollower)
-      return listRoleChange(facts).map((part) => ({ ...part, endsAfter: undefined }))
     if (this.dropsUnsentEntry(facts)) return []
-
+    const category = findKeyEventCategory(facts)
     this.updateTracking(facts, category)
 
     const canHaveStages = this.options.staged !== 'none' && isDivisibleEvent(facts)
-    const stages = canHaveStages ? this.listStages(facts, messages, repair) : []
+    const isExplained = repair?.isFeatured && (!canHaveStages || this.admit(repair))
+    if (canHaveStages && repair !== null && isExplained) {
+      // A retry can be the first request with a command, which then needs no stage for its sending.
+      this.noteFirstSending(messages)
+      return this.coverWholeEvent(
+        repair.stages.map((stage) => toRepairPart(stage, facts)),
+        facts,
+      )
+    }
+    // The rejections of a repair that is only summed up would interrupt the story.
+    if (!isExplained && category?.topic === 'appendRefused' && repair?.stages.length)
+      return listRoleChange(facts).map((part) => ({ ...part, endsAfter: undefined }))
+
+    const stages = canHaveStages ? this.listStages(facts, messages) : []
     if (stages.length === 0) return category === null ? [] : [{ category, facts }]
     return this.coverWholeEvent([...listRoleChange(facts), ...stages], facts)
   }
 
+  /** Whether to show the stages that an event has in a featured repair. That is decided at the repair's request. */
+  private admit({ repair, stages: [first] }: RepairEvent): boolean {
+    if (first?.stage === 'request') {
+      const isInstructive = repair.deletes
+        ? this.deletionsSinceFault < MAX_INSTRUCTIVE
+        : !this.hasShownCatchUp
+      if (isInstructive || this.options.staged === 'all') this.stagedRepairs.add(repair)
+      if (repair.deletes) this.deletionsSinceFault++
+      else this.hasShownCatchUp = true
+    }
+    return first !== undefined && this.stagedRepairs.has(repair)
+  }
+
   /** Updates what is known about the leaders and the tracked commands after an event. */
   private updateTracking(facts: readonly FactRecord[], category: KeyEventCategory | null): void {
-    // If only the first command is shown in stages, a crash or another fault ends its stages.
-    const isFault = category !== null && isFaultTopic(category.topic)
-    if (isFault && this.options.staged === 'first') this.commands = []
+    if (category !== null && isFaultTopic(category.topic)) {
+      this.deletionsSinceFault = 0
+      // Once a commit has been explained, a fault matters more than what is left of the commands' stages.
+      if (this.hasShownCommit && this.options.staged === 'instructive') this.commands = []
+    }
     for (const { fact } of facts) {
       this.noteStartOfOwnTerm(fact)
       this.cancelObsoleteSendStages(fact)
@@ -142,21 +177,10 @@ export class EventSplitter {
     return [...earlier, { category: last.category, facts: [...new Set([...last.facts, ...remaining])] }]
   }
 
-  /** Lists an event's stages in a repair if it has any, and otherwise its stages in a command or a vote. */
-  private listStages(
-    facts: readonly FactRecord[],
-    messages: readonly MessageRecord[],
-    repair: RepairEvent | null,
-  ): EventPart[] {
-    if (repair !== null) {
-      if ((facts[0] as FactRecord).at >= this.repairsStagedUntil) return []
-      const stages = repair.isFeatured ? listRepairStages(facts, repair) : summarizeOtherRepair(facts)
-      if (stages.length > 0) {
-        // A retry can be the first request with a command, which then needs no stage for its sending.
-        this.noteFirstSending(messages)
-        return stages
-      }
-    }
+  /** Lists the stages of an event outside the repair that is being explained. */
+  private listStages(facts: readonly FactRecord[], messages: readonly MessageRecord[]): EventPart[] {
+    const summary = summarizeOtherRepair(facts)
+    if (summary.length > 0) return summary
     return [
       ...this.listLeaderStages(facts, messages),
       ...this.listFollowerStages(facts),
@@ -174,11 +198,13 @@ export class EventSplitter {
       if (this.appendBeforeCrash?.at === append.at) return parts
     }
     const commit = findRecord(facts, 'Committed')
-    if (commit !== undefined && this.includesTrackedCommand(commit.fact, commit.fact.server))
+    if (commit !== undefined && this.includesTrackedCommand(commit.fact, commit.fact.server)) {
+      this.hasShownCommit = true
       parts.push({
         ...toPart('commit', commit, { topic: 'commit', reason: toEntriesKey(commit.fact) }),
         facts: facts.filter(({ fact }) => COMMIT_FACTS.includes(fact.kind)),
       })
+    }
     return [...parts, ...this.listSending(facts, messages)]
   }
 
@@ -209,7 +235,9 @@ export class EventSplitter {
       return toPart(isStore ? 'store' : 'learn', record, {
         reason: toEntriesKey({ ...fact, server: fact.leader }),
         topic: 'followers',
-        joins: fact.server === this.options.selected ? 'latest' : 'uninterrupted',
+        // Every copy counts, but the news of a commit is told only once.
+        ...(isStore && { joins: 'uninterrupted' }),
+        ...(fact.server === this.options.selected && { joins: 'latest' }),
       })
     })
   }
@@ -218,11 +246,15 @@ export class EventSplitter {
   private track({ fact, at }: RecordOf<'CommandAppended'>, facts: readonly FactRecord[]): boolean {
     const { server: leader, index, client, command } = fact
     const isUsersCommand = client === MANUAL_CLIENT_ID && isKeyValueCommand(command)
-    const isFirst = isUsersCommand && !this.hasSeenCommand
-    this.hasSeenCommand ||= isUsersCommand
+    const isInstructive =
+      isUsersCommand &&
+      !this.hasShownCommit &&
+      this.commands.filter(
+        (other) => other.leader === leader && other.index >= (this.firstIndexOfOwnTerm.get(leader) ?? 0),
+      ).length < MAX_INSTRUCTIVE
     this.appendBeforeCrash =
       isUsersCommand && this.crashesBeforeSending(leader, at, facts) ? { leader, at } : null
-    const hasAllStages = isFirst || this.options.staged === 'all'
+    const hasAllStages = isInstructive || this.options.staged === 'all'
     // A command that the user sends while playback is paused is delivered to the leader at once.
     const wasSentInPause = isUsersCommand && findRecord(facts, 'MessageExpedited') !== undefined
     if (!hasAllStages && !wasSentInPause && this.appendBeforeCrash === null) return false
@@ -320,31 +352,26 @@ export const isDivisibleEvent = (facts: readonly FactRecord[]): boolean =>
     return topic === undefined || !(isFaultTopic(topic) || topic === 'bug' || topic === 'violation')
   })
 
-/** Lists the stages that one event has in the repair of the featured follower. */
-function listRepairStages(facts: readonly FactRecord[], { isFirstBatch }: RepairEvent): EventPart[] {
-  const stage = (kind: Stage, record: FactRecord | undefined, topic: KeyEventTopic = 'stage') =>
-    record === undefined ? [] : [toPart(kind, record, { topic, joins: 'never' })]
-  const erasure = findRecord(facts, 'EntriesErased')
-  const copy = findRecord(facts, 'EntriesAppended')
-  const losses = facts.filter(({ fact }) => fact.kind === 'CommandLost')
-  // A long log is copied in several batches. All but the last have the topic `batch`, of which playback shows
-  // only a few. The logs are compared (`match`) only for the first batch.
-  const hasMoreBatches = copy?.fact.catchUp === 'partial'
-  const copyTopic = hasMoreBatches ? 'batch' : 'stage'
-  // If the new entries start the log, there is no entry before them to compare.
-  const hasPrefix = copy !== undefined && copy.fact.first > 1
-  return [
-    ...stage('reject', findRecord(facts, 'AppendRefused'), 'appendRefused'),
-    ...stage('backUp', findRecord(facts, 'NextBackedUp'), 'backUp'),
-    ...stage('match', hasPrefix && isFirstBatch ? copy : undefined),
-    ...stage('delete', erasure, 'erasure').map((part) => ({ ...part, facts: [...part.facts, ...losses] })),
-    ...stage('copy', copy, copyTopic),
-    ...stage('apply', findRecord(facts, 'CommitLearned'), copyTopic),
-  ]
+/** The stages of a repair that have a topic of their own. */
+const REPAIR_TOPICS: Readonly<Partial<Record<RepairStage, KeyEventTopic>>> = {
+  stepDown: 'stepDown',
+  reject: 'appendRefused',
+  backUp: 'backUp',
+  delete: 'erasure',
+}
+
+function toRepairPart(
+  { stage, facts }: RepairEvent['stages'][number],
+  eventFacts: readonly FactRecord[],
+): EventPart {
+  const hasMoreBatches = findRecord(eventFacts, 'EntriesAppended')?.fact.catchUp === 'partial'
+  const isBatch = hasMoreBatches && (stage === 'copy' || stage === 'apply')
+  const topic = isBatch ? 'batch' : (REPAIR_TOPICS[stage] ?? 'stage')
+  return { ...toPart(stage, facts[0] as FactRecord, { topic, joins: 'never' }), facts }
 }
 
 /**
- * Summarizes an event in the repair of a follower that is not featured. Returns one part if the follower deletes
+ * Summarizes an event in a repair whose stages are not shown. Returns one part if the follower deletes
  * entries or finishes catching up, and otherwise none.
  */
 function summarizeOtherRepair(facts: readonly FactRecord[]): EventPart[] {
@@ -385,10 +412,5 @@ function listVoteAfterRoleChange(facts: readonly FactRecord[], staged: StagedEve
 const toPart = (stage: Stage, record: FactRecord, category: Partial<KeyEventCategory>): EventPart => ({
   category: { topic: 'stage', kind: record.fact.kind, stage, ...category },
   facts: [record],
-  endsAfter: INNER_STAGES.find((inner) => inner === stage),
+  endsAfter: stage === 'stepDown' ? 'roleChange' : INNER_STAGES.find((inner) => inner === stage),
 })
-
-type RecordOf<Kind extends FactKind> = FactRecord & { readonly fact: FactOfKind<Kind> }
-
-const findRecord = <Kind extends FactKind>(facts: readonly FactRecord[], kind: Kind) =>
-  facts.find((record): record is RecordOf<Kind> => record.fact.kind === kind)

@@ -51,6 +51,7 @@ const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   store: 3700,
   commit: 4900,
   learn: 4800,
+  request: 5000,
   reject: 4800,
   backUp: 5000,
   match: 3800,

@@ -141,7 +141,7 @@ describe('the pace', () => {
     expect(schedule.viewingTimeOf({ at: until })).toBeLessThan(43_000)
   })
 
-  test('only the first repair has stages', () => {
+  test('only the first catch-up has stages', () => {
     const missWrite = (ms: number): [number, Intervention][] => [
       [ms, { kind: 'Crash', server: s1 }],
       [ms + 10, { ...PUT, server: s3 }],
@@ -152,7 +152,7 @@ describe('the pace', () => {
       schedule.keyEventGroups
         .filter(({ at }) => at > millis(ms) && at < millis(ms + 200))
         .map(({ stage, topic }) => stage ?? topic)
-    expect([listAfter(500), listAfter(1000)]).toEqual([['copy', 'apply'], ['catchUp']])
+    expect([listAfter(500), listAfter(1000)]).toEqual([['request', 'copy', 'apply'], ['otherRepair']])
   })
 
   test.for([0.1, 1, 15, 40])(

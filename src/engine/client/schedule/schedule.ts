@@ -10,10 +10,16 @@
 //
 // The schedule also works out where *stepping*, with the ‹ and › buttons, stops for each group: `group.rest`.
 
-import { INNER_STAGES } from '#analysis/episodes/stages.ts'
+import type { Repair } from '#analysis/episodes/repairs.ts'
+import { INNER_STAGES, type Stage } from '#analysis/episodes/stages.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { FactRecord, MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
+import {
+  type FactRecord,
+  groupByEvent,
+  type MessageRecord,
+  type RunRecords,
+} from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { type EventPart, EventSplitter, type StagedEvents } from './event-parts.ts'
 import { type KeyEventGroup, KeyEventGrouper, ROUND_MS } from './key-event-groups.ts'
@@ -40,6 +46,9 @@ const IDLE_SKIP_MS = 200
 /** The end of the last segment, which never ends. It is finite because speedups are computed from it. */
 const END_OF_SCHEDULE_MS = Number.MAX_SAFE_INTEGER
 
+/** The stages with which a follower can finish handling a repair's request. */
+const ANSWERING_STAGES: readonly (Stage | undefined)[] = ['reject', 'copy', 'apply']
+
 /** The fraction of its path that a message has covered when stepping stops to show it in flight. */
 const UNDER_WAY_FRACTION = 0.45
 /** The shortest wait before a new caption while stepping. See `waitForReader`. */
@@ -48,9 +57,9 @@ const MIN_STEPPING_WAIT_MS = 1
 /**
  * How a schedule paces a run. One event can be shown in several *stages*, each with a caption: a follower that handles
  * an AppendEntries first deletes entries, then copies the leader's, then applies them.
- * - `auto` hurries through repetition, and shows the first command and the first log repair in stages.
+ * - `auto` hurries through repetition, and shows only the instructive commands and repairs in stages.
  * - `wholeEvents` is the same without stages. Lessons use it.
- * - `stepping` is for the ‹ and › buttons. It shows every stage, and has no limit on repetition.
+ * - `stepping` is for the ‹ and › buttons and for replays. It shows every stage, and has no limit on repetition.
  */
 export type Pacing = 'auto' | 'wholeEvents' | 'stepping'
 
@@ -63,7 +72,7 @@ interface ScheduleOptions {
 }
 
 const STAGED_EVENTS: Readonly<Record<Pacing, StagedEvents>> = {
-  auto: 'first',
+  auto: 'instructive',
   wholeEvents: 'none',
   stepping: 'all',
 }
@@ -90,6 +99,8 @@ type MutableGroup = { -readonly [Key in keyof KeyEventGroup]: KeyEventGroup[Key]
  */
 export class PlaybackSchedule {
   readonly pacing: Pacing
+  /** Whether commands and repairs can have stages. */
+  readonly hasStages: boolean
   private readonly groups: MutableGroup[] = []
   /** The first `settledCount` segments are final. The others are a forecast, which `extend` replaces. */
   private readonly segments: Segment[] = []
@@ -118,6 +129,7 @@ export class PlaybackSchedule {
     { pacing = 'auto', selected = null, hasStages = true }: ScheduleOptions = {},
   ) {
     this.pacing = pacing
+    this.hasStages = hasStages && pacing !== 'wholeEvents'
     this.grouper = new KeyEventGrouper({ isStepping: pacing === 'stepping' })
     this.splitter = new EventSplitter(scenario, {
       staged: hasStages ? STAGED_EVENTS[pacing] : 'none',
@@ -132,9 +144,9 @@ export class PlaybackSchedule {
     return this.groups
   }
 
-  /** The simulated time before which repairs are shown in stages, in µs. */
-  get repairsStagedUntil(): number {
-    return this.splitter.repairsStagedUntil
+  /** Returns the repair that a fact is part of, if any. */
+  findRepairOf(record: FactRecord): Readonly<Repair> | undefined {
+    return this.splitter.repairs.findRepairOf(record)
   }
 
   /** Returns how many of the `keyEventGroups` have started at a position. */
@@ -234,20 +246,10 @@ export class PlaybackSchedule {
    * Extends the schedule with the records that were appended since the last call. They must not end in the
    * middle of an event.
    */
-  extend({ facts, messages }: Pick<RunRecords, 'facts' | 'messages'>): void {
-    const isRead = ({ event }: { readonly event: number }) => event < this.nextEvent
-    let nextFact = countLeadingMatches(facts, isRead)
-    let nextMessage = countLeadingMatches(messages, isRead)
+  extend(records: Pick<RunRecords, 'facts' | 'messages'>): void {
     this.segments.length = this.settledCount
-    while (nextFact < facts.length || nextMessage < messages.length) {
-      const event = Math.min(facts[nextFact]?.event ?? Infinity, messages[nextMessage]?.event ?? Infinity)
-      const firstFact = nextFact
-      while (facts[nextFact]?.event === event) nextFact++
-      const firstMessage = nextMessage
-      // The messages of a trace are not strictly in event order.
-      while ((messages[nextMessage]?.event ?? Infinity) <= event) nextMessage++
-      const sent = messages.slice(firstMessage, nextMessage)
-      this.readEvent(facts.slice(firstFact, nextFact), sent)
+    for (const { event, facts, sent } of groupByEvent(records, this.nextEvent)) {
+      this.readEvent(facts, sent)
       for (const message of sent) this.readMessage(message)
       this.nextEvent = event + 1
     }
@@ -263,7 +265,6 @@ export class PlaybackSchedule {
    */
   private readMessage(message: MessageRecord): void {
     const { sentAt, significantTransitTime = 0 } = message
-    this.splitter.repairs.readMessage(message)
     this.restWhileUnderWay(message)
     if (significantTransitTime <= 0) return
     this.travelTo(sentAt)
@@ -355,6 +356,8 @@ export class PlaybackSchedule {
     // Always hold at a rest inside an event. Without a hold, it would have the same viewing time as the
     // event's end.
     if (position.stage !== undefined && position === this.groups.at(-1)?.rest) return HOLD_MS
+    // The request stays in the picture only while time stands still, so most of the caption is read before the reply leaves.
+    if (ANSWERING_STAGES.includes(category.stage)) return estimateReadingMs(category, facts) - HOLD_MS
     const { showsEveryTransition, isBrief } = getKeyEventTraits(category.topic)
     // A fact has `sidesBefore` if a partition begins, changes or ends. The picture then regroups the servers.
     const movesServers = facts.some(({ sidesBefore }) => sidesBefore !== undefined)

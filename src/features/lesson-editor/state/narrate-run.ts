@@ -118,7 +118,9 @@ const toMoment = (frame: Frame, records: RunRecordsCache): PlaybackMoment => ({
   position: { at: frame.at, eventCount: frame.eventCount },
   // No command or log repair is being shown stage by stage.
   stages: [],
-  repairsStagedUntil: 0,
+  hasStages: false,
+  request: null,
+  findRepairOf: () => undefined,
   now: frame.at,
   // The last event's animation, which runs from 0 to 1, has finished.
   transition: 1,

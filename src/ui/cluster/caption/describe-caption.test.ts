@@ -33,7 +33,9 @@ const buildEventCaptionText = (record: FactRecord, frame: Frame) =>
       statusChanges: [],
       position: { at: frame.at },
       stages: [],
-      repairsStagedUntil: 0,
+      hasStages: false,
+      request: null,
+      findRepairOf: () => undefined,
       ageOf: () => 0,
     },
   )

@@ -1,10 +1,6 @@
 // Playback shows a client's command and a log repair (§5.3) in *stages*, one Raft rule at a time. This file
 // words the caption of each stage, as a list of *claims*: sentences that are kept as an ID and values.
 //
-// A command's stages are append, send, store, commit and learn (of the commit). A repair's are reject,
-// backUp, match, delete, copy and apply. If several followers are repaired at once, only one goes through
-// these stages, and the events of the others have the stage otherRepair.
-//
 // A caption is built from the stage's *facts*, the records of what happened in it, and from the *frame*, the
 // cluster's current state. Among a sentence's values, `count` is a number of servers and `length` a number of
 // entries. They select the singular or the plural.
@@ -19,10 +15,12 @@ import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
+import { isEssentialFact } from '#engine/client/schedule/key-event-topics.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { doGuaranteesHold } from './status/cluster-status.ts'
 
@@ -45,6 +43,7 @@ export function describeStage(
   const [record] = records
   if (record === undefined) return ordinary
   if (stage === 'otherRepair') return describeOtherRepair(records, frame, ordinary)
+  if (stage === 'request') return describeRequest(records, moment, ordinary)
   if (stage === 'send') return describeSending(record, moment) ?? ordinary
   const { fact } = record
   const servers = listServersWith(fact.kind, records)
@@ -198,6 +197,28 @@ function describeApplying(
   ]
 }
 
+/** Says who has sent what, and why the recipient obeys (§5.1). A leader that it deposes steps down in the next stage. */
+function describeRequest(
+  records: readonly FactRecord[],
+  { frame, request }: PlaybackMoment,
+  ordinary: readonly Claim[],
+): readonly Claim[] {
+  if (request === null) return ordinary
+  const { from: leader, to: server, term, prevLogIndex, entries } = request.message
+  const values = { leader, server, term }
+  const range = { first: prevLogIndex + 1, last: prevLogIndex + entries.length }
+  const headline =
+    entries.length === 0
+      ? stageClaim('leaderSendsHeartbeat', values)
+      : stageClaim('leaderSendsEntries', { ...values, ...nameRange(entries, range) })
+  const { role, currentTerm: oldTerm } = frame.servers[server - 1] as ServerViewModel
+  if (role === 'leader') return [headline, stageClaim('stillLeadsOldTerm', { ...values, oldTerm })]
+  const change = records[1]?.fact
+  const reason = stageClaim(change?.kind === 'TermAdopted' ? 'followsNewerTerm' : 'followsOwnTerm', values)
+  const concession = change && isEssentialFact(change) ? listFactClaims(change).summary?.[0] : undefined
+  return concession ? [headline, reason, concession] : [headline, reason]
+}
+
 /** Says that a follower rejects an AppendEntries, and how its log fails the consistency check. */
 function describeRejection({ server, leader, why }: FactOfKind<'AppendRefused'>): Claim[] {
   const claims = [stageClaim('failsCheck', { server, leader })]
@@ -295,7 +316,7 @@ function describeOtherRepair(
   const appends = records.flatMap(({ fact }) => (fact.kind === 'EntriesAppended' ? fact : []))
   const onlyAppend = appends.length === 1 ? appends[0] : undefined
   if (onlyAppend === undefined || onlyAppend.catchUp === 'complete') return ordinary
-  // The new sentence takes the place of "The leader’s log differs there."
+  // The new sentence takes the place of the reason for the deletion.
   return [...ordinary.filter(({ id }) => id !== 'entryConflicted'), ...describeCopy(onlyAppend, frame)]
 }
 
@@ -312,12 +333,12 @@ const isInJointConsensus = ({ next }: ServerViewModel['members']): boolean => ne
  * Returns the values for a sentence's `{contents}` and `{length}`, for a range of one server's entries. A few
  * distinct commands are named, as in "x←3". Any other range is given by its indexes.
  */
-function nameEntries(
-  { server, first, last }: Record<'server' | 'first' | 'last', number>,
-  { servers }: Frame,
-) {
+const nameEntries = (range: Record<'server' | 'first' | 'last', number>, { servers }: Frame) =>
+  nameRange(servers[range.server - 1]?.entries ?? [], range)
+
+function nameRange(entries: readonly LogEntry[], { first, last }: Record<'first' | 'last', number>) {
   const length = last - first + 1
-  const commands = (servers[server - 1]?.entries ?? []).flatMap(({ index, command }) =>
+  const commands = entries.flatMap(({ index, command }) =>
     index >= first && index <= last && isKeyValueCommand(command) ? command : [],
   )
   const areDistinct = commands.every(

@@ -131,7 +131,7 @@ test.for([
 test.for([
   { pane: 'laptop', text: 'x←1 and x←1 replaced by S3’s' },
   // The row has no room for the words, so they go below the rows and name the server.
-  { pane: 'phone', text: 'S4: x←1 and x←1 replaced by S3’s' },
+  { pane: 'phone', text: 'S2: x←1 and x←1 replaced by S3’s' },
 ] as const)(
   'on a $pane, a repair that is summed up in one step names the commands that it replaced',
   ({ pane, text }) => {

@@ -49,10 +49,11 @@ async function stepToStage(stepper: Stepper, stage: Stage): Promise<SeenRest> {
 }
 
 describe('a repair', () => {
-  test('of a deposed leader has seven rests', async () => {
-    const rests = await (await Stepper.open(createDeposedLeaderRun())).press(1, 9)
-    const first = readHeadlines(rests).indexOf('stepsDownForHigherTerm')
-    expect(rests.slice(first, first + 7).map(({ claims }) => claims.map(({ id }) => id))).toEqual([
+  test('of a deposed leader has eight rests', async () => {
+    const rests = await (await Stepper.open(createDeposedLeaderRun())).press(1, 10)
+    const first = readHeadlines(rests).indexOf('leaderSendsHeartbeat')
+    expect(rests.slice(first, first + 8).map(({ claims }) => claims.map(({ id }) => id))).toEqual([
+      ['leaderSendsHeartbeat', 'stillLeadsOldTerm'],
       ['stepsDownForHigherTerm', expect.any(String)],
       ['failsCheck', 'expectsOtherTerm'],
       ['lowersNextIndex', 'skipsConflictingTerm'],
@@ -64,10 +65,10 @@ describe('a repair', () => {
   })
 
   test.for([
-    { selected: undefined, followed: 7, stages: 'reject backUp reject backUp match delete copy' },
-    { selected: 3, followed: 3, stages: 'reject backUp match copy' },
+    { selected: undefined, followed: 7, stages: 'request reject backUp reject backUp match delete copy' },
+    { selected: 3, followed: 3, stages: 'request reject backUp match copy' },
   ])('of Figure 7 follows S$followed if $selected is selected', async ({ selected, followed, stages }) => {
-    const rests = await (await Stepper.open(libraryRun('figure-7').scenario, selected)).press(1, 15)
+    const rests = await (await Stepper.open(libraryRun('figure-7').scenario, selected)).press(1, 16)
     const told = rests
       .filter(({ moment }) => moment.now < millis(130))
       .filter(

@@ -93,6 +93,14 @@ const neverCommitted: Oracle = ({ server, index }, evidence) => {
 const isOnDisk = (id: number, { contents }: Values, evidence: StageEvidence) =>
   getLatest(id, evidence).durableIndex >= contents.last
 
+const comesFromLeader: Oracle = ({ server, leader, term }, evidence) => {
+  const { request } = findTurn(server, evidence)
+  const hasLed = evidence.past.some(
+    ({ after }) => after[leader - 1]?.role === 'leader' && after[leader - 1]?.currentTerm === term,
+  )
+  return hasLed && request.from === leader && request.to === server && request.term === term
+}
+
 const getHint = ({ leader }: Values, evidence: StageEvidence) =>
   (findTurn(leader, evidence).received as AppendEntriesReply).conflict
 
@@ -143,6 +151,26 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
     return countAcknowledged(server, contents.last) === copyCount && copyCount < needed && needed === majority
   },
 
+  leaderSendsEntries: (values, evidence) => {
+    const { entries } = findTurn(values.server, evidence).request
+    return (
+      comesFromLeader(values, evidence) && entries.length === values.length && hasContents(entries, values)
+    )
+  },
+  leaderSendsHeartbeat: (values, evidence) =>
+    comesFromLeader(values, evidence) && findTurn(values.server, evidence).request.entries.length === 0,
+  followsNewerTerm: ({ server, leader, term }, evidence) => {
+    const { old, now } = findTurn(server, evidence)
+    return old.currentTerm < term && now.currentTerm === term && now.leaderId === leader
+  },
+  followsOwnTerm: ({ server, leader, term }, evidence) => {
+    const { old, now } = findTurn(server, evidence)
+    return old.currentTerm === term && now.role === 'follower' && now.leaderId === leader
+  },
+  stillLeadsOldTerm: ({ server, term, oldTerm }, evidence) => {
+    const { old } = findTurn(server, evidence)
+    return old.role === 'leader' && old.currentTerm === oldTerm && oldTerm < term
+  },
   failsCheck: ({ server, leader }, evidence) => {
     const { old, now, request } = findTurn(server, evidence)
     return (

@@ -4,11 +4,12 @@
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import type { Repair } from './repairs.ts'
+import type { RepairLane } from './lanes.ts'
 
 /** The outcome of a consistency check. */
 export interface Check {
   readonly server: number
+  readonly leader: number
   /** The request's prevLogIndex. */
   readonly index: number
   /** The term of the leader's entry at `index`, or `null` if the frame does not include that entry. */
@@ -26,11 +27,11 @@ const ARRIVAL_FACT_KINDS: ReadonlySet<FactRecord['fact']['kind']> = new Set([
 ] as const)
 
 /** Finds the latest fact of a repair that reports a request reaching the follower. */
-export const findLastArrival = ({ facts }: Repair): FactRecord | undefined =>
+export const findLastArrival = ({ facts }: RepairLane): FactRecord | undefined =>
   facts.findLast(({ fact }) => ARRIVAL_FACT_KINDS.has(fact.kind))
 
 /** Whether an arrival made the follower erase entries. */
-export const hasErased = ({ facts }: Repair, arrival: FactRecord): boolean =>
+export const hasErased = ({ facts }: RepairLane, arrival: FactRecord): boolean =>
   facts.some(({ event, fact }) => event === arrival.event && fact.kind === 'EntriesErased')
 
 /**
@@ -45,15 +46,29 @@ export function readCheck(frame: Frame, { fact }: FactRecord): Check | null {
     const followerTerm = findTerm(frame, fact.server, index)
     // A server with a deliberate bug can accept a request whose check fails.
     if (leaderTerm === null || leaderTerm !== followerTerm) return null
-    return { server: fact.server, index, leaderTerm, followerTerm, matches: true }
+    return { server: fact.server, leader: fact.leader, index, leaderTerm, followerTerm, matches: true }
   }
   if (fact.kind !== 'AppendRefused' || fact.why.kind === 'StaleTerm') return null
   const { server, why, leader } = fact
   if (why.kind === 'TermDiffers')
-    return { server, index: why.index, leaderTerm: why.theirs, followerTerm: why.mine, matches: false }
+    return {
+      server,
+      leader,
+      index: why.index,
+      leaderTerm: why.theirs,
+      followerTerm: why.mine,
+      matches: false,
+    }
   // The follower's log ends before prevLogIndex.
   const index = why.prevLogIndex
-  return { server, index, leaderTerm: findTerm(frame, leader, index), followerTerm: null, matches: false }
+  return {
+    server,
+    leader,
+    index,
+    leaderTerm: findTerm(frame, leader, index),
+    followerTerm: null,
+    matches: false,
+  }
 }
 
 /** Returns the term of a server's entry, or `null` if the frame lacks the entry or does not know its term. */

@@ -11,13 +11,13 @@
 // start. A *slide* is a layout in which the logs are as large as the space allows.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
+import { isLeaderAppend } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { clamp, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
-import { isLeaderAppend } from './backlogs.ts'
 import { ERASED_LIFETIME_MS, findRemoval } from './erasures.ts'
+import type { RepairLane } from './lanes.ts'
 import { isSlide, type LogsSceneOptions, omits } from './options.ts'
-import type { Repair } from './repairs.ts'
 import { EASE_MS, type SceneTiming } from './timing.ts'
 
 /** The pitch of the columns, in ems. */
@@ -103,7 +103,7 @@ interface Inputs {
   readonly frame: Frame
   readonly timing: SceneTiming
   /** The log repairs in progress, which the columns scroll to. */
-  readonly repairs: readonly Repair[]
+  readonly repairs: readonly RepairLane[]
   readonly options: LogsSceneOptions
   readonly fontSize: number
   readonly minFontSize: number

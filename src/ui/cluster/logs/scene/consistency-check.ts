@@ -10,8 +10,8 @@ import type { Box } from '../../scene/geometry.ts'
 import { rightOf } from '../../scene/geometry.ts'
 import { type Check, findLastArrival, hasErased, readCheck } from './arrivals.ts'
 import { isInView } from './columns.ts'
+import { measureProgressOpacity, REPAIR_LIFETIME_MS, type RepairLane } from './lanes.ts'
 import { cellBox, LANE_FILL, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
-import { measureProgressOpacity, REPAIR_LIFETIME_MS, type Repair } from './repairs.ts'
 import {
   buildGuide,
   buildProbe,
@@ -74,7 +74,7 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
 }
 
 /** Builds the fading entries of the request that has just arrived, except those that slide into the log. */
-function buildFadingEntries(layout: LogsLayout, repair: Repair, arrival: FactRecord): Shape[] {
+function buildFadingEntries(layout: LogsLayout, repair: RepairLane, arrival: FactRecord): Shape[] {
   const trigger = layout.frame.lastEvent?.what
   const opacity = 1 - layout.timing.transitionOf(arrival, PHASES.fade)
   if (opacity === 0 || trigger?.kind !== 'Arrival' || trigger.flight.message.kind !== 'AppendEntries')
@@ -89,7 +89,7 @@ function buildFadingEntries(layout: LogsLayout, repair: Repair, arrival: FactRec
 /** Builds the probe, its dotted line from the leader's row, the verdict and the outlines. */
 function buildCheck(
   layout: LogsLayout,
-  repair: Repair,
+  repair: RepairLane,
   check: Check,
   arrival: FactRecord,
   checkOpacity: number,
@@ -148,10 +148,10 @@ function buildVerdict(
 }
 
 /** Returns wordings for the result of a check, longest first. */
-export function describeCheck({ index, leaderTerm, followerTerm, matches }: Check): string[] {
+export function describeCheck({ leader, index, leaderTerm, followerTerm, matches }: Check): string[] {
   const values = { index: displayIndex(index) }
   if (matches) return [t('same up to entry {index}', values)]
   return leaderTerm === null || followerTerm === null
     ? [t('no entry {index}', values)]
-    : describeTermConflict(leaderTerm, followerTerm)
+    : describeTermConflict(leader, leaderTerm, followerTerm)
 }

@@ -15,11 +15,11 @@ import { countVotersTowardQuorum, listLeaders } from '#analysis/queries/cluster.
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
+import { isLeaderAppend } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
-import { isLeaderAppend } from './backlogs.ts'
+import { sumFocus } from './lanes.ts'
 import type { LogsLayout } from './layout.ts'
-import { sumFocus } from './repairs.ts'
 
 /** How long a count stays after its entry is committed, in milliseconds of playback. */
 const COMMITTED_LIFETIME_MS = 3000
@@ -104,7 +104,7 @@ function countSubjectCopies(layout: LogsLayout, leader: ServerViewModel): CopyCo
 }
 
 /**
- * While the user is stepping, counts the entry that the caption describes. If it describes none of this
+ * At a rest or a command's stage, counts the entry that the caption describes. If it describes none of this
  * leader's, `defaultCount` is used, provided that it does not distract from the caption.
  */
 function followCaption(
@@ -112,9 +112,9 @@ function followCaption(
   leader: ServerViewModel,
   defaultCount: CopyCount | undefined,
 ): CopyCount | undefined {
-  const { caption } = layout.timing.subject
-  if (caption === null) return defaultCount
-  const captionFacts = caption.facts
+  const { subject, captionStage } = layout.timing
+  const captionFacts = (subject.caption ?? captionStage)?.facts
+  if (captionFacts === undefined) return defaultCount
   const leaderFacts = captionFacts.filter(({ fact }) => 'server' in fact && fact.server === leader.id)
 
   // The caption describes a commit.

@@ -73,7 +73,7 @@ export function describeErasure(id: number, { fact }: FactRecord): string[] {
     followerTerm: displayTerm(fact.mine),
   }
   return [
-    t('erased from {server}: leader has term {leaderTerm} at index {index}, not {followerTerm}', values),
+    t('erased from {server}: {leader} has term {leaderTerm} at index {index}, not {followerTerm}', values),
     t('erased from {server}: conflicts with {leader}', values),
     t('erased: conflicts with {leader}', values),
     t('conflict: erased'),

@@ -88,7 +88,7 @@ function listLatestErasures(timing: SceneTiming): Erasure[] {
  */
 const isShownAsStage = (timing: SceneTiming, record: FactRecord): boolean =>
   record.fact.kind === 'EntriesErased' &&
-  timing.isShownInStages(record.at) &&
+  timing.hasStages &&
   // Even then, an event that involves a fault, a bug or a safety violation is shown whole.
   isDivisibleEvent(timing.facts.filter(({ event }) => event === record.event))
 

@@ -6,7 +6,7 @@ import { sum } from 'd3-array'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { findLastArrival, hasErased, readCheck } from './arrivals.ts'
 import { type Erasure, leavesUpward, PUSH_PHASE } from './erasures.ts'
-import { easeInRequest, listDroppedRepairs, type Repair } from './repairs.ts'
+import { easeInRequest, listDroppedRepairs, type RepairLane } from './lanes.ts'
 import type { SceneTiming } from './timing.ts'
 
 /** The gutters that one row needs. */
@@ -34,7 +34,7 @@ export interface Gutter extends Pick<Erasure, 'server' | 'leader'> {
 export function measureGutters(
   frame: Frame,
   timing: SceneTiming,
-  repairs: readonly Repair[],
+  repairs: readonly RepairLane[],
   erasures: readonly Erasure[],
 ): Gutters[] {
   const gutters: Gutter[] = []
@@ -85,7 +85,7 @@ const sumOpenings = (gutters: readonly Gutter[]): number =>
  * Returns 1 while a repair's gutter shows a request, a consistency check or the chunks of a snapshot, and falls
  * to 0 once the gutter is empty.
  */
-function measureGutterUse(frame: Frame, timing: SceneTiming, repair: Repair): number {
+function measureGutterUse(frame: Frame, timing: SceneTiming, repair: RepairLane): number {
   const arrival = findLastArrival(repair)
   const incomingSnapshot = frame.servers[repair.server - 1]?.incoming
   if (incomingSnapshot) return 1

@@ -25,8 +25,8 @@ import {
 } from './columns.ts'
 import { type Erasure, listErasures } from './erasures.ts'
 import { measureGutters } from './gutters.ts'
+import { listRepairLanes, type RepairLane } from './lanes.ts'
 import { hasNumbers, isSlide, type LogsSceneOptions, omits } from './options.ts'
-import { listRepairs, type Repair } from './repairs.ts'
 import { countErasuresThatFit, MIN_GAP, type RowHeights, type RowLayout, stackRows } from './row-heights.ts'
 import type { SceneTiming } from './timing.ts'
 
@@ -36,7 +36,7 @@ export interface LogsLayout {
   readonly timing: SceneTiming
   readonly options: LogsSceneOptions
   /** The followers' logs that are being repaired (§5.3). Only the first has its requests drawn. */
-  readonly repairs: readonly Repair[]
+  readonly repairs: readonly RepairLane[]
   /** The entries that were recently erased from the logs, and are still drawn beside their rows. */
   readonly erasures: readonly Erasure[]
   /** The leader whose nextIndex and matchIndex are marked in every row, if any. */
@@ -101,7 +101,7 @@ const MIN_PREFIX_WIDTH_PX = 2
 
 /** Lays out the logs for one state of the cluster. The result changes continuously as playback advances. */
 export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsSceneOptions): LogsLayout {
-  const repairs = listRepairs(frame, timing, options.selected ?? null)
+  const repairs = listRepairLanes(frame, timing, options.selected ?? null)
   // This is fractional while a new server's row grows.
   const rowCount = sum(frame.servers, ({ id }) => measureRowScale(timing, id))
   const { fontSize, minFontSize } = chooseFontSizes(options, rowCount)
@@ -207,7 +207,7 @@ export function prefixBox({ columns }: LogsLayout, { y, height }: Band, last: nu
 }
 
 /** Returns the *lane*, where requests are drawn: the middle of the follower's gutter that faces the leader. */
-export function laneOf(layout: LogsLayout, { server, leader }: Pick<Repair, 'server' | 'leader'>): Band {
+export function laneOf(layout: LogsLayout, { server, leader }: Pick<RepairLane, 'server' | 'leader'>): Band {
   const row = rowOf(layout, server)
   const space = leader < server ? row.above : row.below
   const height = Math.min(row.height, LANE_FILL * space.height)

@@ -145,10 +145,10 @@ function canReuse(
   options: LogsSceneOptions,
   ageMs: number,
 ): boolean {
-  // `repairsStagedUntil` is the time up to which log repairs are shown one rule at a time.
   const hasSameInputs =
     cached.moment.frame === moment.frame &&
-    cached.moment.repairsStagedUntil === moment.repairsStagedUntil &&
+    cached.moment.hasStages === moment.hasStages &&
+    cached.moment.stages[0]?.kind === moment.stages[0]?.kind &&
     dequal(cached.options, options)
   if (!hasSameInputs) return false
   if (moment === cached.moment) return true

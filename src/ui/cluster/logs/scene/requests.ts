@@ -10,8 +10,8 @@ import { formatServerName } from '../../../components/format.ts'
 import type { Band } from '../../scene/geometry.ts'
 import { type Box, centerOf, clamp, enclose, inflate, lerp } from '../../scene/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
+import { easeInRequest, type RepairLane, UNKNOWN_TERM } from './lanes.ts'
 import { cellBox, type LogsLayout, laneOf, rowOf } from './layout.ts'
-import { easeInRequest, type Repair, UNKNOWN_TERM } from './repairs.ts'
 import { type EntryShape, entryShape, pathShape, rectShape, type Shape, textBeside } from './shapes.ts'
 import { buildSnapshotCopy } from './snapshots.ts'
 import type { SceneTiming } from './timing.ts'
@@ -98,7 +98,7 @@ function buildEnvelope(
  */
 function buildConflict(
   layout: LogsLayout,
-  repair: Repair,
+  repair: RepairLane,
   cells: readonly EntryShape[],
   opacity: number,
 ): Shape[] | null {
@@ -119,19 +119,28 @@ function buildConflict(
   return [
     // The red `mismatch` style would suggest a refusal, but this request will be accepted.
     rectShape('conflict', box, { opacity }),
-    ...textBeside(describeTermConflict(leaderCell.term, followerEntry.term), request, options, {
-      fontSize,
-      style: 'warning',
-      opacity,
-    }),
+    ...textBeside(
+      describeTermConflict(repair.leader, leaderCell.term, followerEntry.term),
+      request,
+      options,
+      {
+        fontSize,
+        style: 'warning',
+        opacity,
+      },
+    ),
   ]
 }
 
 /** Returns wordings for a conflict between the leader's and the follower's entries, longest first. */
-export function describeTermConflict(leaderTerm: number, followerTerm: number): string[] {
-  const values = { leaderTerm: displayTerm(leaderTerm), followerTerm: displayTerm(followerTerm) }
+export function describeTermConflict(leader: number, leaderTerm: number, followerTerm: number): string[] {
+  const values = {
+    leader: formatServerName(leader),
+    leaderTerm: displayTerm(leaderTerm),
+    followerTerm: displayTerm(followerTerm),
+  }
   return [
-    t('leader has term {leaderTerm} here, not {followerTerm}', values),
+    t('{leader} has term {leaderTerm} here, not {followerTerm}', values),
     t('term {leaderTerm} ≠ term {followerTerm}', values),
   ]
 }
@@ -185,7 +194,7 @@ export const buildProbe = (
  */
 export function buildGuide(
   layout: LogsLayout,
-  repair: Repair,
+  repair: RepairLane,
   { index, length, opacity }: { index: number; length: number; opacity: number },
 ): Shape {
   const from = centerOf(cellBox(layout, rowOf(layout, repair.leader), index))

@@ -15,9 +15,9 @@ import { centerOf, clamp, inflate, lerp, rightOf, truncateLabel } from '../../sc
 import { columnOpacity, columnX, isInView } from './columns.ts'
 import type { ConsistencyCheck } from './consistency-check.ts'
 import { findCommittedEntry } from './copy-counts.ts'
+import type { RepairLane } from './lanes.ts'
 import { cellBox, type LogsLayout, prefixBox, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
-import type { Repair } from './repairs.ts'
 import { outlineOf } from './requests.ts'
 import {
   anchorsBeside,
@@ -175,7 +175,7 @@ export const matchIndexMarker = ({ x, y }: Point, height: number): Shape =>
  * Builds a repair's nextIndex marker with its name, on the side of the row away from the leader. Erased
  * entries use that side too, so the marker is left out while there are any.
  */
-function buildLabeledNextIndex(layout: LogsLayout, { server, leader }: Repair): Shape[] {
+function buildLabeledNextIndex(layout: LogsLayout, { server, leader }: RepairLane): Shape[] {
   const { frame, columns, erasures, options, minFontSize: fontSize } = layout
   const peer = frame.servers[leader - 1]?.peers.find(({ id }) => id === server)
   if (peer === undefined || erasures.some((erasure) => erasure.server === server)) return []

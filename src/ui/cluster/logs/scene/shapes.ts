@@ -94,6 +94,7 @@ interface RectShape extends Placed {
     | 'mismatch'
     | 'conflict'
     | 'envelope'
+    | 'sent'
     | 'halo'
     | 'solid'
     | 'state'

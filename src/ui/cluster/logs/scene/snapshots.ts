@@ -25,8 +25,8 @@ import {
 } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import { PUSH_PHASE } from './erasures.ts'
+import type { RepairLane } from './lanes.ts'
 import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
-import type { Repair } from './repairs.ts'
 import {
   anchorsBeside,
   entryShape,
@@ -125,7 +125,7 @@ function buildSavedState(
 /** Builds a copy of the leader's snapshot, or one chunk of it, as it moves from the leader's row to the lane. */
 export function buildSnapshotCopy(
   layout: LogsLayout,
-  repair: Repair,
+  repair: RepairLane,
   flight: InFlightMessage,
   { lastIncludedIndex, lastIncludedTerm: term, offset, bytes, done, snapshot }: InstallSnapshot,
 ): Shape[] {
@@ -166,7 +166,7 @@ interface Transfer {
 function findTransfer(
   { timing }: LogsLayout,
   { incoming }: ServerViewModel,
-  repair: Repair | undefined,
+  repair: RepairLane | undefined,
 ): Transfer | null {
   if (incoming !== null) return { ...incoming, isChunked: true, opacity: 1 }
   const flight = repair?.requests[0]
@@ -214,7 +214,7 @@ export function buildSnapshotTransfer(
 /** Builds notes that say why the leader sends a snapshot and how much has arrived, as far as there is space. */
 function buildTransferNotes(
   layout: LogsLayout,
-  repair: Repair,
+  repair: RepairLane,
   { received, bytes, isChunked, opacity }: Transfer,
   box: Box,
 ): Shape[] {
@@ -237,7 +237,7 @@ function buildTransferNotes(
 }
 
 /** Returns wordings for which entries the follower lacks and the leader has discarded, longest first. */
-function listReasons({ frame }: LogsLayout, repair: Repair): string[] {
+function listReasons({ frame }: LogsLayout, repair: RepairLane): string[] {
   const first = (frame.servers[repair.server - 1]?.lastIndex ?? 0) + 1
   const last = frame.servers[repair.leader - 1]?.snapshot?.lastCompactedIndex ?? 0
   if (first > last) return []

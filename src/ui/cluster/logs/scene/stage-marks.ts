@@ -69,6 +69,8 @@ function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
   const { kind, record, opacity } = stage
   const { fact } = record
   if (kind === 'otherRepair') return buildOtherRepair(layout, stage)
+  if (kind === 'request') return buildRequest(layout, stage)
+  if (kind === 'stepDown') return { shapes: [], texts: [t('steps down')] }
   switch (fact.kind) {
     case 'AppendRefused':
       return buildMismatch(layout, stage)
@@ -89,6 +91,22 @@ function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
       return { shapes: [], texts: hasArrow ? [] : [t('committed and applied')] }
     }
   }
+}
+
+/** Outlines the entries that the leader has sent, and connects them to the follower's row. */
+function buildRequest(layout: LogsLayout, stage: RepairStageInView): StageMark {
+  const { leader, opacity } = stage
+  const message = layout.timing.request?.message
+  if (message === undefined) return { shapes: [], texts: [] }
+  const values = { leader: formatServerName(leader) }
+  if (message.entries.length === 0) return { shapes: [], texts: [t('heartbeat from {leader}', values)] }
+  const commands = formatList(message.entries.map(({ command }) => formatEntryLabel(command)))
+  const texts = [t('{leader} sends {commands}', { ...values, commands }), t('request from {leader}', values)]
+  const visible = message.entries.filter(({ index }) => isInView(layout.columns, index))
+  if (visible[0] === undefined) return { shapes: [], texts }
+  const cells = visible.map(({ index }) => cellBox(layout, rowOf(layout, leader), index))
+  const outline = rectShape('sent', outlineOf(layout, ...cells), { opacity })
+  return { shapes: [buildConnector(layout, { ...stage, index: visible[0].index }), outline], texts }
 }
 
 /** Outlines the leader's entry at prevLogIndex and the follower's, or the empty place where that would be. */

@@ -5,7 +5,7 @@
 
 import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { ShownStage } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment, ShownStage } from '#engine/client/run/moment.ts'
 
 /** A stage whose marks are visible. */
 export interface StageInView extends Pick<ShownStage, 'kind' | 'facts'> {
@@ -23,12 +23,16 @@ export interface RepairStageInView extends StageInView {
 }
 
 /** Adds the leader, the follower and the log index to a repair's stage. Returns `null` for any other stage. */
-export function toRepairStage(stage: StageInView): RepairStageInView | null {
+export function toRepairStage(stage: StageInView, { request }: PlaybackMoment): RepairStageInView | null {
   const [record] = stage.facts
   if (record === undefined || !isRepairStage(stage.kind)) return null
   const { fact } = record
   const base = { ...stage, record }
   switch (fact.kind) {
+    case 'TermAdopted':
+      return (
+        request && { ...base, leader: fact.from, follower: fact.server, index: request.message.prevLogIndex }
+      )
     case 'AppendRefused': {
       const { why } = fact
       if (why.kind === 'StaleTerm') return null
@@ -52,8 +56,8 @@ export function toRepairStage(stage: StageInView): RepairStageInView | null {
 
 /** Whether a stage has just added the entry at `index` to a server's log. */
 export function addsEntry({ kind, facts }: StageInView, server: number, index: number): boolean {
-  // The `match` stage has the same `EntriesAppended` fact as the copying, but is shown before it.
-  if (kind === 'match') return false
+  // These stages have the same `EntriesAppended` fact as the copying, but are shown before it.
+  if (kind === 'request' || kind === 'match') return false
   return facts.some(({ fact }) => {
     if (fact.kind === 'CommandAppended') return fact.server === server && fact.index === index
     if (fact.kind !== 'EntriesAppended') return false

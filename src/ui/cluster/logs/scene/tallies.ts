@@ -17,9 +17,9 @@ import { formatCompactConfiguration } from '../../selectors/members.ts'
 import { getLastIndexOnDisk } from '../../selectors/storage.ts'
 import { columnOpacity } from './columns.ts'
 import { type CopyCount, findCommittedEntry, listCopyCounts } from './copy-counts.ts'
+import { sumFocus } from './lanes.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
-import { sumFocus } from './repairs.ts'
 import { type Anchor, formatEntryLabel, rectShape, type Shape, tallyShape, textShape } from './shapes.ts'
 
 /** The space after a label and after each tally, in ems. */

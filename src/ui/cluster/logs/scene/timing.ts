@@ -4,11 +4,12 @@
 // is anything drawn to point out an event, such as an arrow or a note.
 
 import { sum } from 'd3-array'
+import { isRepairStage } from '#analysis/episodes/stages.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { getTransitionOf } from '#engine/client/run/moment.ts'
+import { getTransitionOf, isStageCurrent, type ShownStage } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { messageProgressFraction } from '../../selectors/messages.ts'
@@ -57,6 +58,9 @@ export class SceneTiming {
    * So read it only after the whole picture has been built.
    */
   steadyMs = Infinity
+  readonly hasStages: PlaybackMoment['hasStages']
+  readonly request: PlaybackMoment['request']
+  readonly findRepairOf: PlaybackMoment['findRepairOf']
   private readonly moment: PlaybackMoment
   private readonly isAtRest: boolean
   private readonly skipsAnimations: boolean
@@ -67,6 +71,9 @@ export class SceneTiming {
   ) {
     const { reducedMotion = false, isAtRest = false, subject = NO_SUBJECT } = options
     this.moment = moment
+    this.hasStages = moment.hasStages
+    this.request = moment.request
+    this.findRepairOf = moment.findRepairOf
     this.subject = subject
     this.isAtRest = isAtRest
     this.skipsAnimations = reducedMotion || isAtRest
@@ -80,7 +87,12 @@ export class SceneTiming {
       })
       // A stage that begins at this very moment is kept, although it has not faded in yet.
       .filter(({ opacity }, i) => opacity > 0 || moment.stages[i]?.ageMs === 0)
-    this.repairStages = this.stages.flatMap((stage) => toRepairStage(stage) ?? [])
+    this.repairStages = this.stages.flatMap((stage) => toRepairStage(stage, moment) ?? [])
+  }
+
+  /** The stage of a command that the caption describes, if it does. */
+  get captionStage(): ShownStage | undefined {
+    return this.moment.stages.find((stage) => isStageCurrent(stage) && !isRepairStage(stage.kind))
   }
 
   /** The combined opacity of the repair stages, from 0 to 1. Competing marks fade out as it rises. */
@@ -89,26 +101,6 @@ export class SceneTiming {
       1,
       sum(this.repairStages, ({ opacity }) => opacity),
     )
-  }
-
-  /**
-   * Whether a repair at a simulated time (µs) is shown one stage at a time, within the rows. Other repairs
-   * show a whole event at once, and open a *lane*: a gap beside the follower's row for the leader's request.
-   */
-  isShownInStages(at: number): boolean {
-    return at < this.moment.repairsStagedUntil
-  }
-
-  /**
-   * Returns how far a repair's lane has opened, given the repair's first fact. This is 1, except if the request
-   * was sent while repairs were shown in stages and arrived afterward. That request had no lane in flight, so
-   * its lane opens gradually on arrival.
-   */
-  easeAfterStages(record: FactRecord | undefined): number {
-    if (record === undefined || this.isShownInStages(record.at)) return 1
-    const request = findFirstMessageSince(this.moment, record.cause)
-    const wasSentWithoutLane = request !== undefined && this.isShownInStages(request.sentAt)
-    return wasSentWithoutLane ? this.easeAfter(record) : 1
   }
 
   /**
@@ -218,6 +210,13 @@ export class SceneTiming {
     // `unseen` is set if an imported trace did not record the message's sending or its arrival.
     const arrives = isReply && !reply.lost && reply.unseen === undefined
     return { event, at: arrives ? reply.endsAt : at }
+  }
+
+  /** Returns the record of a message in flight, unless it has been evicted. */
+  findMessageRecord({ serial }: InFlightMessage): MessageRecord | undefined {
+    const { messages } = this.moment
+    const record = messages[countLeadingMatches(messages, (message) => message.serial < serial)]
+    return record?.serial === serial ? record : undefined
   }
 
   /** Returns the message whose loss a fact reports. */

@@ -92,6 +92,24 @@ export function MessageTrails({ messages, hasArrows, fontSize }: TrailsProps) {
   )
 }
 
+/** Draws the whole path of a request that has arrived, as a bold arrow. */
+export function RequestArrow({
+  request: { label, trail },
+  fontSize,
+}: {
+  request: SceneMessage
+  fontSize: number
+}) {
+  if (label === null || trail === null) return null
+  const { behind, ahead } = trail
+  const tip = formatArrowhead({ ...ahead, start: behind.start }, ARROWHEAD_LENGTH_EM.onArrow * fontSize)
+  return (
+    <g className="ring-trail" style={{ color: getTrailColor(label) }}>
+      <path className="arrived" d={formatPath(behind) + formatPath(ahead) + tip} />
+    </g>
+  )
+}
+
 /** A trail takes its label's own color, or else that of the log entry or the outcome with which the label starts. */
 function getTrailColor(label: Label): string {
   if (label.color !== undefined) return getLabelColor(label)

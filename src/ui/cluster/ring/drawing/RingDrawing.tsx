@@ -13,7 +13,7 @@ import { listFrontMessages } from '../scene/messages.ts'
 import type { RingScene, SceneServer } from '../scene/shapes.ts'
 import { buttonProps, DECORATIVE } from './button-props.ts'
 import { LinkLabels, Links, PartitionRegions } from './LinkGlyphs.tsx'
-import { LossMarks, MessageGlyphs, MessageTrails } from './MessageGlyphs.tsx'
+import { LossMarks, MessageGlyphs, MessageTrails, RequestArrow } from './MessageGlyphs.tsx'
 import { getLabelColor, PlacedLabelGlyph, RingLabelGlyph } from './RingLabelGlyph.tsx'
 import { type ServerEmphasis, ServerGlyph } from './ServerGlyph.tsx'
 import { SiteLabels, SiteOutlines } from './SiteGlyphs.tsx'
@@ -43,7 +43,7 @@ interface Props {
 /** Draws a ring scene. It depends only on its props, so both the page and exports use it. */
 export function RingDrawing({ scene, interaction, underlay, children }: Props) {
   // The regions are the sides of a partition, the walls between them, and the sites (data centers). They fade as one.
-  const { layout, servers, messages, regionOpacity } = scene
+  const { layout, servers, request, messages, regionOpacity } = scene
   const selectedSite = interaction?.selectedSite ?? null
   // A message that is reduced to a dot or a bare symbol passes under the labels. Votes and refusals pass over them.
   const backMessages = messages.filter(({ mayBeCovered, isRaised }) => mayBeCovered && !isRaised)
@@ -63,6 +63,7 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
 
       {underlay}
       <LinkLabels layout={layout} labels={scene.linkLabels} />
+      {request && <RequestArrow request={request} fontSize={layout.fontSize} />}
       <MessageTrails messages={messages} hasArrows={scene.hasArrows} fontSize={layout.fontSize} />
       <LossMarks losses={scene.losses} fontSize={layout.fontSize} />
       {scene.clients.map(
@@ -93,7 +94,7 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
         <ClientGlyph key={client.id} client={client} layout={layout} onPick={interaction?.onPickClient} />
       ))}
       <Labels scene={scene} />
-      <MessageGlyphs messages={listFrontMessages(messages)} layout={layout} />
+      <MessageGlyphs messages={listFrontMessages(messages).concat(request ?? [])} layout={layout} />
       {children}
     </svg>
   )

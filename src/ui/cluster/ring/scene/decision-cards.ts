@@ -6,7 +6,7 @@ import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
-import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
+import { type Fact, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
@@ -17,6 +17,15 @@ export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
   const decision = describeDecision(fact)
   return decision === null ? [] : listVariants(decision)
 })
+
+/** Returns the card of a server that follows the leader of a newer term. Only a repair's request gives it one. */
+export const listFollowingCards = memoizeByObject(({ was, term, from }: FactOfKind<'TermAdopted'>) =>
+  listVariants({
+    reasonRow: compareTerms(was, term),
+    outcomes: [t('follows {leader}', { leader: formatServerName(from) })],
+    tone: 'granted',
+  }),
+)
 
 interface Decision {
   /**

@@ -8,14 +8,14 @@ import { isOccurrence } from '#analysis/goals/occurrences.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { ServerFact } from '#core/bugs/bugs.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { boxAround } from '../../scene/geometry.ts'
 import { measureLabel } from '../../scene/LabelGlyph.tsx'
 import type { PictureSubject, RestCaption } from '../../scene/subject.ts'
 import { getTrack, pointOnPath } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
-import { isBehind, listCards } from './decision-cards.ts'
+import { isBehind, listCards, listFollowingCards } from './decision-cards.ts'
 import type { LabelSpace, PlacedLabel } from './label-space.ts'
 import { fadeOut, MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
 
@@ -76,14 +76,16 @@ export function placeDecisions(
     if (placed.some((other) => other.server === server)) continue
     // Granted votes look alike, so one card is enough for all of them.
     if (hasGrant && isGrant(fact)) continue
-    const longestFirst = listCards(fact)
+    const longestFirst =
+      fact.kind === 'TermAdopted' && fact.role !== 'leader' ? listFollowingCards(fact) : listCards(fact)
     const searchSpace = keepReplyClear(spaceWithoutCards, fact)
     // `LabelSpace.find` proposes a box beside the server for each length that fits, the best spot first.
     const placements = searchSpace.find([server], longestFirst, 'note')
     // A subject that a lesson's author chose (`isExclusive`) gets the longest card, even in a worse spot.
     if (subject.isExclusive)
       placements.sort((a, b) => longestFirst.indexOf(a.label) - longestFirst.indexOf(b.label))
-    const mayCoverStatus = placed.length === 0 && (subject.isExclusive || isUserStepping(subject))
+    const mayCoverStatus =
+      placed.length === 0 && (subject.isExclusive || isUserStepping(subject) || moment.request !== null)
     const card =
       placements.find(({ box }) => space.isFree(box)) ??
       (mayCoverStatus ? spaceOverStatuses.find([server], longestFirst, 'note')[0] : undefined)
@@ -112,6 +114,19 @@ function chooseDecisions(
     const answer = recent.find(({ fact, event }) => event === frame.eventCount - 1 && hasCard(fact))?.fact
     const isFromAskedServer = answer !== undefined && hasCard(answer) && answer.server === question.server
     return isFromAskedServer ? [{ fact: answer, opacity: 1 }] : []
+  }
+
+  // While a follower handles a repair's request, the only decision that matters is why it obeys.
+  if (moment.request !== null) {
+    const isShown =
+      moment.position.stage === 'request' ||
+      moment.position.stage === 'roleChange' ||
+      !moment.stages.some(isStageCurrent)
+    return recent.flatMap(({ fact, event, transition }) =>
+      isShown && event === frame.eventCount - 1 && fact.kind === 'TermAdopted'
+        ? { fact, opacity: fadeIn(transition) }
+        : [],
+    )
   }
 
   // A lesson's step asserts that, say, a vote was refused. Show that refusal as evidence, and any others like it.

@@ -101,6 +101,20 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
   }
 }
 
+/** Returns the labels of a repair's request at its recipient. The longer ones say whose request it is. */
+export function listHandledRequestLabels({ from, term, entries }: AppendEntries): Label[] {
+  const sender: LabelPart[] = [{ kind: 'crown' }, strong(formatServerName(from))]
+  const heading = [...sender, words(t('term {term}', { term: displayTerm(term) }))]
+  if (entries.length === 0) return [card(term, heading), card(term, sender), dot(term)]
+  const labels = describeEntries(entries)
+  const contents = [...(labels[0]?.rows[0] ?? [])]
+  return [
+    card(term, heading, contents),
+    card(term, sender, contents),
+    ...labels.map((label) => ({ ...label, color: term })),
+  ]
+}
+
 /** Returns labels for a routine message, which needs words only when a lesson or caption points it out. */
 export function listRoutineLabels({ message }: InFlightMessage): Label[] {
   const term = 'term' in message ? message.term : NO_TERM

@@ -46,7 +46,16 @@ const HEAVY_LOAD_MESSAGES = 32
  */
 export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): RankedMessage[] {
   const { frame } = moment
-  const flights = listUndelivered(frame)
+  // An acceptance would cover the tip of the request that it answers, so it appears once it leaves.
+  const flights = listUndelivered(frame).filter(
+    (flight) =>
+      !(
+        moment.request !== null &&
+        wasJustSent(flight, frame) &&
+        'success' in flight.message &&
+        flight.message.success
+      ),
+  )
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
   const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event))
   // A message's `cause` is the event that sent it.
@@ -79,6 +88,8 @@ function distractsFromCaption(
   // While the caption describes a commit, hide the label of the reply just sent to the client. The next
   // caption describes that reply.
   if (stage?.kind === 'commit' && message.kind === 'ClientReply') return sentAt === moment.now
+  // Beside the request that a follower is handling, only its rejection may have a label.
+  if (moment.request !== null) return cause !== moment.frame.eventCount - 1
   // Playback can also stop partway through one event. If it has just shown a server's change of role there, only
   // vote requests keep their labels.
   const stageInsideEvent = moment.position.stage
@@ -97,7 +108,10 @@ function distractsFromCaption(
   // In a repair, everything distracts but the next AppendEntries to the server that the caption describes.
   const isNextBatch =
     message.kind === 'AppendEntries' &&
-    captionFacts.some(({ fact }) => 'server' in fact && fact.server === message.to)
+    captionFacts.some(
+      ({ fact }) =>
+        'leader' in fact && fact.leader === message.from && 'server' in fact && fact.server === message.to,
+    )
   return !isNextBatch
 }
 

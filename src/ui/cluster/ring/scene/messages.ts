@@ -10,7 +10,7 @@ import { isServer } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { listRepairs } from '../../logs/scene/repairs.ts'
+import { listRepairLanes } from '../../logs/scene/lanes.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
@@ -40,7 +40,12 @@ import { isRoomy } from '../layout/ring-layout.ts'
 import { countCrossings } from '../layout/spots.ts'
 import { type Label, layOutLabel } from './label.ts'
 import { LABEL_GAP_PX, type LabelSpace } from './label-space.ts'
-import { listMessageLabels, listRoutineLabels, type MessageContext } from './message-labels.ts'
+import {
+  listHandledRequestLabels,
+  listMessageLabels,
+  listRoutineLabels,
+  type MessageContext,
+} from './message-labels.ts'
 import { MESSAGE_RANK, type RankedMessage, rankMessages, wasJustSent } from './message-ranks.ts'
 
 /** A message on the ring. */
@@ -100,6 +105,9 @@ const CUT_SETBACK = 0.02
 const STRETCHES = 5
 /** At rest, the subject's message may be moved by these fractions of its path to fit, the smallest first. */
 const SHIFTS = [0, -0.15, 0.15, -0.3, 0.3, -0.5, 0.5]
+/** The same for a message that has arrived. */
+const RECIPIENT_SHIFTS = [0, -0.15, -0.3, -0.5]
+const ARROW_ROOM_EM = 1.1
 /** The opacity of a plain shape at its faintest. */
 const MIN_PROMINENCE = 0.15
 /** A plain shape is faintest once it is this deep under something else, as a share of its height. */
@@ -117,6 +125,22 @@ export function placeMessages(moment: PlaybackMoment, options: Options): SceneMe
   const focused = focusOnRepair(labeled, moment, options)
   const placed = placeInOrder(focused, moment, options)
   return fadeCoveredShapes(placed, options.space)
+}
+
+/**
+ * Places the request whose effects are being shown, as near to its recipient as it fits, and reserves its box. Call it
+ * before placing anything that changes from stage to stage, so that the request stays where it is.
+ */
+export function placeHandledRequest(moment: PlaybackMoment, options: Options): SceneMessage | null {
+  const { request: flight } = moment
+  if (flight === null) return null
+  const placer = new MessagePlacer(moment, options)
+  // A rejection stands at the recipient too, and the request gives way to it.
+  for (const reply of labelMessages(rankMessages(moment, options.subject), moment))
+    if (reply.labels.length > 0) placer.addAtRest(reply.flight, reply.labels, false)
+  const placement = placer.addAtRecipient(flight, listHandledRequestLabels(flight.message))
+  if (!placement.mayBeCovered) options.space.take(placement.box)
+  return { ...placement, flight, isRaised: false, isRoutine: false, opacity: 1, prominence: 1 }
 }
 
 interface LabeledMessage extends Pick<RankedMessage, 'flight' | 'rank'> {
@@ -167,7 +191,7 @@ function focusOnRepair(
   // Searching for repairs is skipped if nothing could shrink, as in most animation frames.
   if (!messages.some(canShrink)) return messages
   const timing = new SceneTiming(moment, { reducedMotion, subject: { ...NO_SUBJECT, caption } })
-  const [repair] = listRepairs(moment.frame, timing, selected)
+  const [repair] = listRepairLanes(moment.frame, timing, selected)
   if (repair === undefined) return messages
   return messages.map((message) => {
     const { from, to } = message.flight.message
@@ -188,12 +212,23 @@ function placeInOrder(
   // `transition` goes from 0 to 1 while the latest event is animated.
   const newOpacity = Math.min(1, FADE_IN.from + FADE_IN.speed * moment.transition)
   return messages.map(({ flight, rank, labels, isRoutine }) => {
-    const { box, label, mayBeCovered, trail } = options.isAtRest
-      ? placer.addAtRest(flight, labels, rank === MESSAGE_RANK.subject)
-      : placer.add(flight, labels)
+    const { box, label, mayBeCovered, trail } =
+      options.isAtRest || moment.request !== null
+        ? placer.addAtRest(flight, labels, rank === MESSAGE_RANK.subject)
+        : placer.add(flight, labels)
     const isRaised = mayBeCovered && label !== null && VOTE_KINDS.has(flight.message.kind)
     const opacity = wasJustSent(flight, moment.frame) ? newOpacity : 1
-    return { flight, box, label, mayBeCovered, isRaised, isRoutine, opacity, prominence: 1, trail }
+    return {
+      flight,
+      box,
+      label,
+      mayBeCovered,
+      isRaised,
+      isRoutine,
+      opacity,
+      prominence: 1,
+      trail: moment.request === null ? trail : null,
+    }
   })
 }
 
@@ -285,6 +320,22 @@ class MessagePlacer {
     return this.place(this.createSprite(flight, null), MAY_BE_COVERED)
   }
 
+  /** Adds a message that has arrived. It is always drawn, and leaves room for the head of its arrow. */
+  addAtRecipient(flight: InFlightMessage, labels: readonly Label[]): Placement {
+    const sprites = labels.flatMap((label) => {
+      const sprite = this.createSprite(flight, label)
+      const { path, last } = sprite.track
+      const room =
+        (ARROW_ROOM_EM * this.options.space.layout.fontSize) / distanceBetween(path.start, path.end)
+      const track = { ...sprite.track, last: last - room }
+      return RECIPIENT_SHIFTS.map((shift) => ({ ...sprite, track, shift }))
+    })
+    const sprite = sprites.find((one) => this.fits(one, this.moment.now))
+    return sprite
+      ? this.placeLabel(sprite)
+      : this.place(this.createSprite(flight, labels.at(-1) ?? null), MAY_BE_COVERED)
+  }
+
   private isFull(): boolean {
     return this.labeled.length >= (isRoomy(this.options.space.layout) ? MAX_LABELS.roomy : MAX_LABELS.cramped)
   }
@@ -335,9 +386,10 @@ class MessagePlacer {
     if (isQueued) return fractionOnTrack(track, 1)
     const trueProgress = messageProgressFraction(flight, time)
     const headStart = label !== null && BROADCAST_KINDS.has(flight.message.kind) ? HEAD_START : 0
-    const drawnProgress = this.options.reducedMotion
-      ? STILL_PROGRESS
-      : addHeadStart(clamp(trueProgress + shift, 0, 1), headStart)
+    const drawnProgress =
+      this.options.reducedMotion && this.moment.request === null
+        ? STILL_PROGRESS
+        : addHeadStart(clamp(trueProgress + shift, 0, 1), headStart)
     if (!this.isOnCutLink(flight)) return fractionOnTrack(track, drawnProgress)
     // A cut stops a message halfway through its flight. One that was past halfway when its link was cut still
     // arrives, so it is drawn beyond the cut.

@@ -27,7 +27,7 @@ import { interpolateRingScenes } from './interpolate-scenes.ts'
 import { LabelSpace, type PlacedLabel } from './label-space.ts'
 import { fadeCoveredLinkLabels, placeLinkLabels } from './link-labels.ts'
 import { listLosses } from './losses.ts'
-import { placeMessages } from './messages.ts'
+import { placeHandledRequest, placeMessages } from './messages.ts'
 import { placePartitionSides } from './partition-sides.ts'
 import { listMarkedFacts, type RecentFact } from './recent-facts.ts'
 import { describeDisc, findCrown, listServerLabelSources, listTimers } from './servers.ts'
@@ -98,8 +98,9 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
  * Builds the scene in a given layout. Labels must not overlap, so they get space in this order:
  * 1. the labels of a partition's sides, such as "Majority: 3 of 5"
  * 2. the *status* beside each server or client, such as "Leader"
- * 3. the explanations of servers' decisions, such as "S1’s log is behind"
- * 4. the messages
+ * 3. the request of a repair, at its recipient
+ * 4. the explanations of servers' decisions, such as "S1’s log is behind"
+ * 5. the messages
  */
 function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: RingOptions): RingScene {
   const { subject = NO_SUBJECT, isAtRest = false, selected = null, reducedMotion = false } = options
@@ -134,27 +135,25 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     factCount: moment.factCount,
   })
   const space = stationary.space.copy()
+  const messageOptions = { space, crowned, subject: labelSubject, isAtRest, selected, reducedMotion }
+  const request = placeHandledRequest(moment, messageOptions)
+  const spaceOverStatuses =
+    request === null ? stationary.spaceOverStatuses : stationary.spaceOverStatuses.copy()
+  if (request !== null) spaceOverStatuses.take(request.box)
   const decisions = placeDecisions(moment, recent, space, {
     subject: labelSubject,
     isAtRest,
-    spaceOverStatuses: stationary.spaceOverStatuses,
+    spaceOverStatuses,
   })
   const unlessCovered = (status: PlacedLabel | null) =>
     status && decisions.some(({ box }) => boxesOverlap(box, status.box)) ? null : status
-  const messages = placeMessages(moment, {
-    space,
-    crowned,
-    subject: labelSubject,
-    isAtRest,
-    selected,
-    reducedMotion,
-  })
+  const messages = placeMessages(moment, messageOptions)
   // The crosses that mark lost messages are left out if the picture is about one decision or certain messages.
   const hidesLosses = hasAssertedDecision || isOnlyAboutMessages(subject)
   const losses = hidesLosses ? [] : listLosses(moment, layout)
 
   const uncoveredMessages = messages.filter(({ mayBeCovered }) => !mayBeCovered)
-  const labelBoxes = [...decisions, ...uncoveredMessages].map(({ box }) => box)
+  const labelBoxes = [...decisions, ...uncoveredMessages, ...(request ? [request] : [])].map(({ box }) => box)
   const scene: RingScene = {
     layout,
     cuts: frame.cuts,
@@ -175,6 +174,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     // The regions of sides and sites fade only while servers glide, in `interpolateRingScenes`.
     regionOpacity: 1,
     decisions,
+    request,
     messages,
     losses,
     hasArrows: reducedMotion,

@@ -47,6 +47,8 @@ export interface RingScene {
   readonly decisions: readonly SceneDecision[]
   /** The most important first. */
   readonly messages: readonly SceneMessage[]
+  /** A repair's request, at its recipient. It has left the network, so it cannot be selected. */
+  readonly request: SceneMessage | null
   /** The crosses where messages were lost. */
   readonly losses: readonly SceneLoss[]
   /** Whether messages are drawn as still arrows, as they are with reduced motion. */

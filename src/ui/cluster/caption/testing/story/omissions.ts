@@ -77,9 +77,10 @@ function checkChange(change: Change, samples: readonly CaptionSample[]): Omissio
 
 /** The stages of its event during which the picture does not show a change yet. */
 const STAGES_BEFORE: Partial<Record<Change['kind'], readonly InnerStage[]>> = {
-  erasure: ['roleChange', 'match'],
-  loss: ['roleChange', 'match'],
-  catchUp: ['roleChange', 'match', 'delete'],
+  stepDown: ['request'],
+  erasure: ['request', 'roleChange', 'match'],
+  loss: ['request', 'roleChange', 'match'],
+  catchUp: ['request', 'roleChange', 'match', 'delete'],
   commit: ['append'],
 }
 

@@ -1,35 +1,36 @@
-// Finds the followers whose logs a leader is repairing (§5.3) or catching up, and decides which one the logs
-// picture follows. That follower's row opens a *lane*, a strip beside the row that shows the leader's
-// requests.
-//
-// Nothing is remembered between calls. Repairs are found again in the messages in flight and in the recent
-// facts, which are the simulator's records of what happened. `SceneTiming` supplies those facts, the progress
-// of animations, and the `subject`: the servers and entries that the picture emphasizes.
+// Where playback has no stages, and for a snapshot, a repair is drawn in a *lane*: a strip that opens beside the
+// follower's row to show the leader's requests.
 //
 // A repair's *focus*, from 0 to 1, limits how far its lane opens. It changes gradually, so that one lane
 // closes as the next one opens.
 
-import { sum } from 'd3-array'
-import type { AppendEntries } from '#core/raft/model/messages.ts'
+import { group, sum } from 'd3-array'
+import { measureRepair } from '#analysis/episodes/repairs.ts'
+import { indexOfLastNewEntry } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
+import type { FactKind } from '#core/simulation/model/facts.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { lerp } from '../../scene/geometry.ts'
-import { Backlogs, isReconnection } from './backlogs.ts'
 import type { EventTime, SceneTiming } from './timing.ts'
 
 /** How long a follower stays in focus after its repair last made progress, in milliseconds of playback. */
 export const REPAIR_LIFETIME_MS = 1800
 
-/** When repairs are ranked, an erased entry counts as this many added ones, because it is the rarer sight. */
-const ERASED_ENTRY_WEIGHT = 2
+const RECONNECTIONS: readonly FactKind[] = [
+  'Healed',
+  'LinkRestored',
+  'ServerRestarted',
+  'ServerResumed',
+  'SiteReconnected',
+]
 
 /** Stands for the term of an entry that is missing, or whose term is not known. Real terms start at 1. */
 export const UNKNOWN_TERM = 0
 
-/** The repair of one follower's log. */
-export interface Repair {
+/** What is drawn of one follower's repair. */
+export interface RepairLane {
   readonly server: number
   readonly leader: number
   /** The facts that report the repair's progress so far, oldest first. */
@@ -38,35 +39,33 @@ export interface Repair {
   readonly requests: readonly InFlightMessage[]
   /** When the latest of `facts` happened, or when the follower's reply to it arrives. `null` without facts. */
   readonly end: EventTime | null
+  /** See `Repair.size`. */
+  readonly size: number
   /** The repair's share of the focus. The shares of all repairs add up to at most 1. */
   readonly focus: number
   /** The log index that the repair has reached, which the logs scroll to. See `findReachedIndex`. */
   readonly index: number
 }
 
-type FoundRepair = Omit<Repair, 'focus'>
+type FoundRepair = Omit<RepairLane, 'focus'>
 
 /**
  * Lists the repairs that are under way or have just ended. The first is the one to follow: that of the
  * selected server, or else the one with the most to do.
- *
- * Playback can also show a repair *in stages*: one rule at a time, drawn within the rows by `stage-marks.ts`.
- * Such a repair is not listed, except for its transfer of a snapshot, which still uses a lane.
  */
-export function listRepairs(frame: Frame, timing: SceneTiming, selected: number | null): Repair[] {
+export function listRepairLanes(frame: Frame, timing: SceneTiming, selected: number | null): RepairLane[] {
   const { isExclusive: hasLessonSubject, isOutcome: showsReachedGoal } = timing.subject
-  // A follower's backlog is the entries that were appended while it was out of touch.
-  const backlogs = new Backlogs(frame)
-  const facts = groupRepairFacts(frame, timing, backlogs)
+  const facts = group(
+    timing.facts.filter((record) => isFactInLane(timing, record)),
+    (record) => timing.findRepairOf(record)?.follower,
+  )
   const ranked = frame.servers
-    .flatMap((server) => findRepair({ frame, timing, backlogs }, server, facts.get(server.id) ?? []) ?? [])
+    .flatMap((server) => findLane(frame, timing, server, facts.get(server.id) ?? []) ?? [])
     // If a lesson step names what it is about, other repairs are left out.
     .filter((repair) => !hasLessonSubject || isLessonSubject(frame, timing, repair))
     // When a lesson shows that the user has reached its goal, a repair that has yet to begin is left out.
     .filter((repair) => !showsReachedGoal || repair.facts.length > 0)
-    .map((repair) => ({ repair, work: measureWork(frame, repair) }))
-    .sort((a, b) => b.work - a.work)
-    .map(({ repair }) => repair)
+    .sort((a, b) => b.size - a.size)
   const selectedFirst = [
     ...ranked.filter(({ server }) => server === selected),
     ...ranked.filter(({ server }) => server !== selected),
@@ -79,7 +78,7 @@ export function listRepairs(frame: Frame, timing: SceneTiming, selected: number 
  * when a request is sent, and falls to 0 a while after its last progress. Its share is its activity, less the
  * shares of the repairs before it. For example, activities of 0.3 and 1 give shares of 0.3 and 0.7.
  */
-function shareFocus(timing: SceneTiming, ranked: readonly FoundRepair[]): Repair[] {
+function shareFocus(timing: SceneTiming, ranked: readonly FoundRepair[]): RepairLane[] {
   let takenFocus = 0
   return ranked.flatMap((repair, i) => {
     const wasHidden = ranked.slice(0, i).some((other) => wasHiddenBy(timing, repair, other))
@@ -107,9 +106,7 @@ export function measureProgressOpacity(timing: SceneTiming, repair: FoundRepair,
       : timing.opacityOf(end, lifetimeMs)
   // While the user steps through the run, the marks also fade when the next caption appears.
   const opacityByCaption = timing.opacityUntilNextCaption(last ?? end)
-  // This is 1, unless the repair began in stages and is only now opening a lane.
-  const fadeIn = timing.easeAfterStages(facts[0])
-  return opacityByAge * opacityByCaption * fadeIn
+  return opacityByAge * opacityByCaption
 }
 
 /** Whether a repair's fact happened at the follower. Only the leader's facts have a `follower` field. */
@@ -138,8 +135,8 @@ function isLessonSubject(
  */
 export function listDroppedRepairs(
   timing: SceneTiming,
-  repairs: readonly Repair[],
-): Pick<Repair, 'server' | 'leader' | 'focus'>[] {
+  repairs: readonly RepairLane[],
+): Pick<RepairLane, 'server' | 'leader' | 'focus'>[] {
   for (const record of timing.facts.toReversed()) {
     if (record.fact.kind !== 'MessageLost' || record.fact.why !== 'Dropped') continue
     // Falls from 1 to 0 right after the drop. Once it is 0, older drops have faded too.
@@ -147,7 +144,7 @@ export function listDroppedRepairs(
     if (fadeOut === 0) break
     const request = timing.findLostMessage(record)
     if (request === undefined) continue
-    const hadLane = !timing.isShownInStages(request.sentAt) && wasRepairRequest(request)
+    const hadLane = request.significantTransitTime !== undefined && isRequestInLane(timing, request)
     // A lesson step that is about something else leaves the follower's lane out.
     if (!hadLane || timing.isLeftOut({ server: request.to })) continue
     const laneOpenAtDrop = timing.easeBetween({ event: request.event, at: request.sentAt }, record)
@@ -158,17 +155,32 @@ export function listDroppedRepairs(
 }
 
 /** How much of the focus the repairs have together, from 0 to 1. */
-export const sumFocus = (repairs: readonly Repair[]): number => sum(repairs, ({ focus }) => focus)
+export const sumFocus = (repairs: readonly RepairLane[]): number => sum(repairs, ({ focus }) => focus)
 
-/** Whether a request was drawn in a lane. A request that merely brings a single missing entry is not. */
-function wasRepairRequest({ tone, repairSize = 0, significantTransitTime }: MessageRecord): boolean {
-  // The simulator sets `significantTransitTime` only on a message that tells its recipient something new.
-  const bringsNewInformation = significantTransitTime !== undefined
-  // `repairSize` is the number of entries that the follower lacked, plus twice the number that it had to erase.
-  const isMoreThanOneMissingEntry = repairSize >= 2
-  // A heartbeat brings no entry, so even one missing entry makes it fail the consistency check.
-  const isFailingHeartbeat = tone === 'heartbeat' && repairSize >= 1
-  return bringsNewInformation && (isMoreThanOneMissingEntry || isFailingHeartbeat)
+/** A single missing entry is not worth a lane, unless the follower rejects a request because of it. */
+const MIN_SIZE = 2
+
+function isRequestInLane(
+  { hasStages }: SceneTiming,
+  { kind, tone, gap }: MessageRecord,
+  isUnderWay = false,
+): boolean {
+  if (gap === undefined) return false
+  return (
+    kind === 'InstallSnapshot' ||
+    (!hasStages && (isUnderWay || tone === 'heartbeat' || measureRepair(gap) >= MIN_SIZE))
+  )
+}
+
+function isFactInLane(timing: SceneTiming, record: FactRecord): boolean {
+  const { fact } = record
+  const repair = timing.findRepairOf(record)
+  if (repair === undefined || fact.kind === 'CommitLearned') return false
+  if ('lastIncludedIndex' in fact) return true
+  if (timing.hasStages) return false
+  const isRejection = (other: FactRecord) =>
+    other.fact.kind === 'AppendRefused' && timing.findRepairOf(other) === repair
+  return repair.size >= MIN_SIZE || (repair.size > 0 && timing.facts.some(isRejection))
 }
 
 /**
@@ -181,96 +193,43 @@ function wasHiddenBy(timing: SceneTiming, repair: FoundRepair, higherRanked: Fou
   return timing.timeBetween(higherRanked.end, progress) < REPAIR_LIFETIME_MS
 }
 
-/** Returns the facts of each repair, by follower ID. It also feeds every recent fact to `backlogs`. */
-function groupRepairFacts(
+/** Returns a server's lane, or `null` if it has neither facts nor requests from a known leader. */
+function findLane(
   frame: Frame,
   timing: SceneTiming,
-  backlogs: Backlogs,
-): Map<number | null, FactRecord[]> {
-  const facts = new Map<number | null, FactRecord[]>()
-  for (const record of timing.facts) {
-    const { fact } = record
-    const follower = followerOf(record)
-    const earlier = facts.get(follower) ?? []
-    const isProgress = isRepairProgress(frame, backlogs, record, earlier)
-    const isAboutSnapshot = 'lastIncludedIndex' in fact
-    const hasLane = !timing.isShownInStages(record.at) || isAboutSnapshot
-    if (isProgress && hasLane) facts.set(follower, [...earlier, record])
-    // `backlogs` works out what each follower has missed from the facts, which it must see in order.
-    backlogs.note(record, isProgress)
-  }
-  return facts
-}
-
-/** Returns the server whose repair a fact could be part of, or `null` if no Raft rule reported the fact. */
-function followerOf({ fact }: FactRecord): number | null {
-  if ('follower' in fact) return fact.follower
-  return 'rule' in fact ? fact.server : null
-}
-
-/** Whether a fact is part of a follower's repair, given the `earlier` facts of that repair. */
-function isRepairProgress(
-  frame: Frame,
-  backlogs: Backlogs,
-  { fact, event, cause }: FactRecord,
-  earlier: readonly FactRecord[],
-): boolean {
-  const previous = earlier.at(-1)
-  switch (fact.kind) {
-    case 'AppendRefused':
-      return fact.why.kind === 'LogTooShort'
-        ? isRealGap(frame, backlogs, fact.server, fact.why.lastLogIndex)
-        : fact.why.kind === 'TermDiffers'
-    case 'EntriesErased':
-    case 'ChunkReceived':
-    case 'SnapshotInstalled':
-    case 'SnapshotAcknowledged':
-      return true
-    // The leader's handling of a reply counts if the event that sent the reply, its `cause`, was progress.
-    case 'NextBackedUp':
-      return earlier.some((record) => record.event === cause)
-    case 'MatchAdvanced':
-      return cause === previous?.event
-    case 'EntriesAppended':
-      return event === previous?.event || backlogs.isCatchUp(fact.server, fact.first, fact.last)
-    default:
-      return false
-  }
-}
-
-/**
- * Whether a log that is too short for a request needs repair. With pipelining, the request may merely have
- * overtaken another (Thesis §10.2.2), so the gap counts only if the follower missed entries while out of
- * touch.
- */
-const isRealGap = ({ settings }: Frame, backlogs: Backlogs, server: number, lastIndex: number): boolean =>
-  settings.pipeline === 0 || backlogs.hasMissed(server, lastIndex + 1)
-
-/** Returns the repair of a server's log, or `null` if it has neither facts nor requests from a known leader. */
-function findRepair(
-  { frame, timing, backlogs }: { frame: Frame; timing: SceneTiming; backlogs: Backlogs },
   server: ServerViewModel,
   facts: readonly FactRecord[],
 ): FoundRepair | null {
-  const hasLane = ({ sentAt, message }: InFlightMessage) =>
-    !timing.isShownInStages(sentAt) || message.kind === 'InstallSnapshot'
+  const hasLane = (flight: InFlightMessage) => {
+    const record = timing.findMessageRecord(flight)
+    return record !== undefined && isRequestInLane(timing, record, facts.length > 0)
+  }
   // The ‹ and › buttons can pause playback when a request has barely left the leader. That request is not
   // drawn yet, unless a lesson step names what to show.
   const hasLessonSubject = timing.subject.isExclusive
   const isDrawn = (flight: InFlightMessage) => hasLessonSubject || !timing.hasJustLeftAtRest(flight)
   const requests = frame.inFlightMessages.filter(
-    (flight) => isRepairRequest(frame, backlogs, server, flight) && hasLane(flight) && isDrawn(flight),
+    (flight) => willHaveEffect(server, flight) && hasLane(flight) && isDrawn(flight),
   )
   const last = facts.at(-1)
-  const leader = requests[0]?.message.from ?? (last && leaderOf(last))
+  const repair = last && timing.findRepairOf(last)
+  const [request] = requests
+  const leader = request?.message.from ?? repair?.leader
   if (leader === undefined || frame.servers[leader - 1] === undefined) return null
   const end = last === undefined ? null : timing.findReplyTime(last, server.id)
-  return { server: server.id, leader, facts, requests, end, index: findReachedIndex(timing, facts, requests) }
-}
-
-function leaderOf({ fact }: FactRecord): number | undefined {
-  if ('follower' in fact) return fact.server
-  return 'leader' in fact ? (fact.leader ?? undefined) : undefined
+  const size = Math.max(
+    repair?.leader === leader ? repair.size : 0,
+    measureRepair(request && timing.findMessageRecord(request)?.gap),
+  )
+  return {
+    server: server.id,
+    leader,
+    facts,
+    requests,
+    end,
+    size,
+    index: findReachedIndex(timing, facts, requests),
+  }
 }
 
 /**
@@ -279,41 +238,23 @@ function leaderOf({ fact }: FactRecord): number | undefined {
  */
 export function easeInRequest(timing: SceneTiming, flight: InFlightMessage): number {
   const reconnection = timing.facts.findLast(
-    ({ event, fact }) => event > flight.cause && isReconnection(fact),
+    ({ event, fact }) => event > flight.cause && RECONNECTIONS.includes(fact.kind),
   )
   return timing.easeDuring(flight) * (reconnection === undefined ? 1 : timing.easeAfter(reconnection))
 }
 
-/** Whether a message will reach `server` and reveal a conflict or a gap, or bring it a backlog or a snapshot. */
-function isRepairRequest(
-  frame: Frame,
-  backlogs: Backlogs,
-  server: ServerViewModel,
-  { message, lost }: InFlightMessage,
-): boolean {
+/** Whether a request will reach `server`, and no other request has done its work since it was sent. */
+function willHaveEffect(server: ServerViewModel, { message, lost }: InFlightMessage): boolean {
   if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return false
   if (message.to !== server.id || lost !== null || server.state !== 'up') return false
   if (message.term < server.currentTerm || server.unknown?.includes('log')) return false
   if (message.kind === 'InstallSnapshot') return message.lastIncludedIndex > server.commitIndex
-  if (conflictsWith(server, message)) return true
-  const { id, lastIndex } = server
-  if (message.prevLogIndex > lastIndex)
-    return isRealGap(frame, backlogs, id, lastIndex) && !followsOtherRequest(frame, message)
-  return backlogs.isCatchUp(id, lastIndex + 1, message.prevLogIndex + message.entries.length)
-}
-
-/** Whether the entries that a request builds on are themselves still on their way, as in a pipeline. */
-const followsOtherRequest = ({ inFlightMessages }: Frame, request: AppendEntries): boolean =>
-  inFlightMessages.some(
-    ({ message }) =>
-      message.kind === 'AppendEntries' &&
-      message.to === request.to &&
-      message.entries.at(-1)?.index === request.prevLogIndex,
+  const last = indexOfLastNewEntry(message)
+  return (
+    last > server.lastIndex ||
+    termsDiffer(findTerm(server, last), message.entries.at(-1)?.term ?? message.prevLogTerm)
   )
-
-const conflictsWith = (server: ServerViewModel, { prevLogIndex, prevLogTerm, entries }: AppendEntries) =>
-  termsDiffer(findTerm(server, prevLogIndex), prevLogTerm) ||
-  entries.some(({ index, term }) => termsDiffer(findTerm(server, index), term))
+}
 
 /** Whether two terms are both known, and different. */
 const termsDiffer = (a: number, b: number): boolean => a !== b && a > UNKNOWN_TERM && b > UNKNOWN_TERM
@@ -327,36 +268,6 @@ function findTerm({ entries, tail, lastIndex }: ServerViewModel, index: number):
   const tailStart = lastIndex - tail.length + 1
   return entries[index - windowStart]?.term ?? tail[index - tailStart] ?? UNKNOWN_TERM
 }
-
-/**
- * Measures a repair by the entries that it erases and adds. Work that is already done is included, so that
- * the ranking of the repairs does not change as they proceed.
- */
-function measureWork({ servers }: Frame, repair: FoundRepair): number {
-  const [follower, leader] = [servers[repair.server - 1], servers[repair.leader - 1]]
-  if (follower === undefined || leader === undefined) return 0
-  // The work that remains follows from where the two logs diverge now.
-  let lastMatchingIndex: number = Math.min(follower.lastIndex, leader.lastIndex)
-  while (termsDiffer(findTerm(follower, lastMatchingIndex), findTerm(leader, lastMatchingIndex)))
-    lastMatchingIndex--
-  // The follower's entries after that point are erased only if the leader has entries to replace them.
-  let erasedCount = lastMatchingIndex < leader.lastIndex ? follower.lastIndex - lastMatchingIndex : 0
-  // Add the work that is done, by winding `lastMatchingIndex` back to where the repair began.
-  for (const { fact } of listFactsUnderLeader(repair.facts, leader)) {
-    if (fact.kind === 'EntriesErased') erasedCount += fact.last - fact.first + 1
-    if (fact.kind === 'EntriesAppended') lastMatchingIndex = Math.min(lastMatchingIndex, fact.first - 1)
-    if (fact.kind === 'SnapshotInstalled') {
-      // `removed` lists entries that left the follower's log. If there are none, count from the log's start.
-      const lastRemovedIndex = fact.removed?.at(-1)?.index ?? 0
-      lastMatchingIndex = Math.min(lastMatchingIndex, lastRemovedIndex)
-    }
-  }
-  return ERASED_ENTRY_WEIGHT * erasedCount + leader.lastIndex - lastMatchingIndex
-}
-
-/** Leaves out the facts of a repair that another leader began. */
-const listFactsUnderLeader = (facts: readonly FactRecord[], leader: ServerViewModel) =>
-  facts.filter((record) => leaderOf(record) === leader.id)
 
 /**
  * Returns the log index that a repair has reached, which may be fractional. It starts at the index of the

@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
+import { RepairTracker } from './repairs.ts'
+
+const byFollower =
+  (kind: string, defaults: object = {}) =>
+  (server: number, details: object = {}) => ({ kind, server, leader: 1, ...defaults, ...details })
+const rejects = byFollower('AppendRefused', { why: { kind: 'LogTooShort', prevLogIndex: 3 } })
+const deletes = byFollower('EntriesErased')
+const copies = byFollower('EntriesAppended', { first: 2, last: 3, catchUp: 'complete' })
+const learns = byFollower('CommitLearned', { first: 3, last: 3 })
+const adopts = byFollower('TermAdopted', { role: 'follower' })
+const crashes = byFollower('ServerCrashed')
+
+const requestTo = (to: number, missing: number, conflicting = 0) =>
+  ({ from: 1, to, event: 0, gap: { missing, conflicting }, significantTransitTime: 1 }) as MessageRecord
+
+interface Setup {
+  readonly sent?: MessageRecord[]
+  readonly firstToDelete?: number
+  readonly prefersLargest?: boolean
+}
+
+/** Reads events, each given by its facts, with S4 selected. Returns what the last one is to its repair. */
+function read(events: object[][], { sent = [], firstToDelete, prefersLargest = false }: Setup = {}) {
+  const tracker = new RepairTracker({ selected: 4, prefersLargest })
+  tracker.readEvent([], sent)
+  const toRecord = (fact: object) => ({ fact, cause: 0, firstToDelete }) as FactRecord
+  return events.map((facts) => tracker.readEvent(facts.map(toRecord), [])).at(-1)
+}
+
+test.for<[string, object[][], string | undefined]>([
+  [
+    'a conflict at index 1',
+    [[adopts(2), deletes(2), copies(2, { first: 1 }), learns(2)]],
+    'request delete copy apply',
+  ],
+  ['a deposed leader’s rejection', [[adopts(2, { role: 'leader' }), rejects(2)]], 'request stepDown reject'],
+  ['a second rejection', [[rejects(2)], [rejects(2)]], 'reject'],
+  ['the leader’s retry', [[rejects(2)], [{ kind: 'NextBackedUp', server: 1, follower: 2 }]], 'backUp'],
+  ['the first batch', [[rejects(2)], [copies(2)]], 'match copy'],
+  ['a later batch', [[rejects(2)], [copies(2, { catchUp: 'partial' })], [copies(2)]], 'copy'],
+  ['an unforeseen conflict', [[rejects(2)], [deletes(2), copies(2)]], 'request match delete copy'],
+  ['a rejection after a crash', [[rejects(2)], [crashes(2)], [rejects(2)]], 'request reject'],
+  ['the commit of the copied entries', [[copies(2)], [learns(2)]], 'apply'],
+  ['a rejection that the leader ignores', [[rejects(2, { staleMatchIndex: 3 })]], ''],
+  ['a later commit', [[copies(2)], [learns(2, { last: 4 })]], undefined],
+  ['a stale request', [[rejects(2, { why: { kind: 'StaleTerm' } })]], undefined],
+  ['ordinary replication', [[copies(2, { catchUp: undefined })]], undefined],
+])('the stages of %s', ([, events, expected]) => {
+  expect(
+    read(events)
+      ?.stages.map(({ stage }) => stage)
+      .join(' '),
+  ).toBe(expected)
+})
+
+test.for<[string, object[], boolean]>([
+  ['S3’s is not featured', [copies(2, { catchUp: 'partial' }), rejects(3)], false],
+  ['that of the selected S4 takes over', [rejects(4)], true],
+  ['the first deletion takes over', [deletes(3)], true],
+  ['the second does not', [deletes(2), deletes(3)], false],
+  ['S3’s follows its end', [copies(2), rejects(3)], true],
+  ['its crash ends the round', [crashes(2), rejects(3)], true],
+  ['another crash does not', [crashes(5), rejects(3)], false],
+  ['an election ends the round', [{ kind: 'BecameLeader' }, rejects(3)], true],
+  ['healing ends the round', [{ kind: 'Healed' }, rejects(3)], true],
+])('once S2’s repair has begun, %s', ([, facts, isFeatured]) => {
+  expect(read([rejects(2), ...facts].map((fact) => [fact]))?.isFeatured).toBe(isFeatured)
+})
+
+const SENT = [requestTo(2, 1), requestTo(3, 2, 1), requestTo(5, 2, 2)]
+
+test.for<[string, Setup, number]>([
+  ['the first to delete', { sent: SENT, firstToDelete: 3 }, 3],
+  ['the largest, without a forecast', { sent: SENT }, 5],
+  ['the largest, on request', { sent: SENT, firstToDelete: 3, prefersLargest: true }, 5],
+  ['the selected one', { sent: [...SENT, requestTo(4, 1)], firstToDelete: 3 }, 4],
+])('of several followers, a round features %s', ([, setup, featured]) => {
+  expect(read([[rejects(2)]], setup)?.repair.round.featured).toBe(featured)
+})
+
+test('a repair is known to delete from its first rejection on', () => {
+  expect([2, 3].map((server) => read([[rejects(server)]], { sent: SENT })?.repair.deletes)).toEqual([
+    false,
+    true,
+  ])
+})
+
+test('a repair that was due belongs to the round, however late it begins', () => {
+  expect(
+    read(
+      [
+        [deletes(3), copies(3)],
+        [deletes(5), copies(5)],
+      ],
+      { sent: SENT },
+    )?.isFeatured,
+  ).toBe(false)
+})
+
+test('in a trace, only its request shows that an append is a catch-up', () => {
+  expect(read([[copies(2, { catchUp: undefined })]], { sent: SENT })?.repair.status).toBe('complete')
+})
