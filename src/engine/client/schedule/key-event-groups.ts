@@ -83,6 +83,8 @@ export class KeyEventGrouper {
       this.belongsToRound(category, group, runningMs),
     )
     if (group === undefined) return false
+    // A caption tells only the faults of one instant, so an earlier fault needs its own rest.
+    if (this.isStepping && isFaultTopic(category.topic) && group.facts[0]?.at !== facts[0]?.at) return false
     // Each command counts toward the repetition limit, even if it joins a group.
     const isClientCommand = category.topic === 'request'
     if (isClientCommand) this.countRepetition(category)
