@@ -18,6 +18,7 @@ export const STAGE_NAMES: Readonly<Record<StepStage, string>> = {
   apply: 'apply',
   otherRepair: 'other repair',
   roleChange: 'role change',
+  stuck: 'stuck',
   event: 'event',
 }
 

@@ -279,8 +279,9 @@ export class Player {
     return this.playhead.requestVia(position, (frame) => {
       const reached = { at: frame.time, eventCount: frame.eventCount }
       const rest = this.followStage(frame, reached, stage)
+      const kind = stage === 'stuck' ? stage : 'keyEvents'
       // Playback may have started in the meantime, and then continues from the stage.
-      if (!this.state.getState().playing) this.state.setState({ stepping: rest && 'keyEvents' })
+      if (!this.state.getState().playing) this.state.setState({ stepping: rest && kind })
       void (rest === null || rest === reached ? this.requestPosition(position) : this.requestRest(rest))
     })
   }

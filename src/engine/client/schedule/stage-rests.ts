@@ -22,6 +22,8 @@ export function findStageRest(
   position: PlaybackPosition,
   stage: StepStage,
 ): PlaybackPosition | null {
+  // A stuck state lasts, so the step's own time will do.
+  if (stage === 'stuck') return position
   const group = schedule.keyEventGroups
     .slice(0, schedule.countGroupsUpTo(position))
     .findLast((group) => getStepStage(group) === stage)
