@@ -68,7 +68,12 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await openPaused(page, SPLIT_AND_HEAL, 1600)
   await use(page.getByRole('button', { name: 'Share' }))
   await use(button(page, 'Make a lesson from this run'))
-  await expect(thumbnails(page).first()).toHaveAccessibleName(/^1\. S3 .*leader/)
+  await use(page.getByRole('checkbox', { name: 'All episodes' }))
+  const slideCount = Number.parseInt(await page.getByRole('dialog').getByRole('status').innerText(), 10)
+  await use(button(page, 'Create lesson'))
+  await expect(thumbnails(page)).toHaveCount(slideCount)
+  await use(thumbnails(page).nth(3))
+  await expect(thumbnails(page).nth(3)).toHaveAccessibleName(/^4\. S3 .*leader/)
   await expect(field(page, 'Text')).toHaveValue(sourcePattern('wonCountingOwnVote', { votes: 3 }))
   const episodes = await readTitles(page)
   expect(episodes).toEqual(
@@ -111,12 +116,12 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await use(button(page, 'Move, duplicate or delete this step'))
   await use(page.getByRole('menuitem', { name: 'Delete' }))
   expect(await readTitles(page)).toEqual([
-    ...episodes.toSpliced(1, 0, 'Two rules'),
+    ...episodes.toSpliced(4, 0, 'Two rules'),
     ...figure8.toSpliced(1, 1),
   ])
   await expectNoAxeViolations(page, 'lesson editor')
 
-  await use(thumbnails(page).nth(1))
+  await use(thumbnails(page).nth(4))
   await use(button(page, 'Present'))
   await expect(page.getByRole('heading', { name: 'Two rules' })).toBeVisible()
   await expect(thumbnails(page)).toHaveCount(0)
@@ -126,7 +131,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await use(button(page, 'Copy link'))
   await expect.poll(readClipboard).toMatch(/#\/learn\/m1\.[\w-]{0,1200}$/)
   const student = await newIsolatedPage()
-  await student.goto(`${await readClipboard()}/2`)
+  await student.goto(`${await readClipboard()}/5`)
   await expect(student.getByText('Random timeouts')).toBeVisible()
   await use(page.getByRole('dialog').getByTitle('Close (Esc)'))
 
@@ -139,6 +144,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await student.getByRole('textbox').fill('Ada')
   await student.keyboard.press('Enter')
   await student.getByRole('button', { name: /Week 6/ }).click()
+  for (let i = 0; i < 3; i++) await click(button(student, 'Next'))
   await button(student, 'Three').click()
   await student.getByRole('button', { name: 'Check answer' }).click()
   await student.goBack()
@@ -153,6 +159,7 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
   await openPaused(page, SPLIT_AND_HEAL, 1600)
   await click(button(page, 'Share'))
   await click(button(page, 'Add to a lesson or lecture…'))
+  await click(button(page, 'Next'))
   await click(button(page, /^Raft in 45 minutes/))
   // A click on a thumbnail must reach its radio button, also once the slide in it has been drawn.
   const place = page.locator('label', { has: page.getByText(/^27\. /) })
@@ -163,7 +170,7 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
   await click(button(page, /^Add \d+ steps after step 27$/))
   await expect(thumbnails(page).nth(27)).toHaveAttribute('aria-current', 'step')
   const added = (await readTitles(page)).slice(27, 29)
-  expect(added[0]).toMatch(/^S3 .*leader/)
+  expect(added[1]).toMatch(/partitioned/)
 
   await click(button(page, 'Share'))
   await page.getByLabel('Start at this step').check()

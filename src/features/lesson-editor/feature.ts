@@ -1,28 +1,24 @@
 import { t } from '#core/i18n/translate.ts'
-import { trackWork } from '#engine/client/pending-work.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
-import { notifyChunkLoadError, openDialog } from '#services/ui-state/ui-store.ts'
+import { openDialog } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 
 const AddRunDialog = lazyDialog(() =>
   import('./views/AddRunDialog.tsx').then((module) => module.AddRunDialog),
 )
+const LessonFromRunDialog = lazyDialog(() =>
+  import('./views/LessonFromRunDialog.tsx').then((module) => module.LessonFromRunDialog),
+)
 
 /** Registers the commands that turn the simulator's run into lesson steps, and the labels of the editor's commands. */
 export const lessonEditorFeatureModule: FeatureModule = {
   commands: [
     {
-      id: 'lesson.fromRun',
+      id: 'dialog.lessonFromRun',
       label: t('Make a lesson from this run'),
       enabled: isStandaloneSimulator,
-      run: (run) =>
-        void trackWork(
-          import('./state/lesson-from-run.ts').then(
-            ({ makeLessonFromRun }) => makeLessonFromRun(run),
-            notifyChunkLoadError,
-          ),
-        ),
+      run: () => openDialog('lessonFromRun'),
     },
     {
       id: 'dialog.addRun',
@@ -40,5 +36,5 @@ export const lessonEditorFeatureModule: FeatureModule = {
     { id: 'editor.assign', label: t('Assign this lesson') },
     { id: 'dialog.includeSteps', label: t('Add steps from the course') },
   ],
-  dialogs: { addRun: AddRunDialog },
+  dialogs: { addRun: AddRunDialog, lessonFromRun: LessonFromRunDialog },
 }

@@ -149,7 +149,7 @@ function ScenarioLinkField({ url }: { url: string | undefined }) {
       </CommandButton>
       {isStandaloneSimulator() && (
         <>
-          <CommandButton command="lesson.fromRun" singleClick>
+          <CommandButton command="dialog.lessonFromRun">
             <GalleryVerticalEnd aria-hidden="true" /> {t('Make a lesson from this run')}
           </CommandButton>
           <CommandButton command="dialog.addRun">

@@ -24,7 +24,6 @@ export type UiCommandId =
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`
   | `language.${string}`
   | `pane.${PaneId | 'reset'}`
-  | 'lesson.fromRun'
   | `editor.${'addMoment' | 'addText' | 'markdown' | 'assign' | 'cut' | 'copy' | 'paste'}`
   | `step.${'next' | 'back' | 'goTo'}`
   | 'whatIf.start'

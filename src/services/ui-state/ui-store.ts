@@ -52,6 +52,7 @@ export type DialogId =
   | 'includeSteps'
   /** Adding the current run to a lesson. */
   | 'addRun'
+  | 'lessonFromRun'
   | 'shareLesson'
   | 'shareAssignment'
   | 'help'

@@ -1,3 +1,4 @@
+import type { LessonStep } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LessonText } from '#services/lessons/lesson-links.ts'
@@ -6,7 +7,6 @@ import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { insertSteps } from '../model/edits.ts'
 import { EditorSession } from './editor-session.ts'
-import type { RunSteps } from './lesson-from-run.ts'
 
 /**
  * Inserts the steps (slides) that were made from a simulator run into a lesson, as one undoable edit, and opens the
@@ -14,7 +14,7 @@ import type { RunSteps } from './lesson-from-run.ts'
  * a toast says so and nothing changes.
  * @param index The number of the lesson's steps that come before the run.
  */
-export function addRunToLesson({ steps, notice }: RunSteps, lesson: LessonText, index: number): void {
+export function addRunToLesson(steps: readonly LessonStep[], lesson: LessonText, index: number): void {
   const session = new EditorSession(lesson)
   if (!session.edit((draft) => insertSteps(draft, steps, index))) return
   const addedMessage = t(
@@ -29,5 +29,5 @@ export function addRunToLesson({ steps, notice }: RunSteps, lesson: LessonText, 
   navigate(lessonEditorUrlFragment(session.save(), index + 1))
   // The session's notice says which of the built-in steps that the lesson includes have changed in an app update. Show
   // it here, because the edit has marked those changes as seen, so the editor will not mention them.
-  showToast(joinSentences(addedMessage, notice, session.state.getState().notice))
+  showToast(joinSentences(addedMessage, session.state.getState().notice))
 }

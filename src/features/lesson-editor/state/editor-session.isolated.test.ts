@@ -620,7 +620,7 @@ const anyTransfer = fc.oneof<fc.Arbitrary<Operation>[]>(
       .map(({ at, skip, text }, i) => ({ ...BLANK_STEP, id: `step-${i + 1}`, scene, at, skip, text }))
     const index = editor.getDraft().index + 1
     const lesson = { text: editor.getText(), saved: findSavedLesson(editor.session.save()) }
-    expectInsertion(editor, index, steps, () => addRunToLesson({ steps, notice: '' }, lesson, index))
+    expectInsertion(editor, index, steps, () => addRunToLesson(steps, lesson, index))
   }),
 )
 

@@ -6,7 +6,7 @@ import { applyEditOperation } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { convertRunToSteps } from './lesson-from-run.ts'
+import { listChosenSteps, prepareRunChoice } from './lesson-from-run.ts'
 
 stubAnimationFrames()
 
@@ -34,14 +34,14 @@ async function convert(run: Run) {
   })
   onTestFinished(() => spy.mockRestore())
   let isDone = false
-  const converted = convertRunToSteps(run).finally(() => {
+  const converted = prepareRunChoice(run).finally(() => {
     isDone = true
   })
   while (!isDone) {
     await new Promise((resolve) => setImmediate(resolve))
     await port.respondToAll()
   }
-  return (await converted).steps
+  return listChosenSteps(await converted)
 }
 
 test('an unedited scenario keeps exactly its steps', async () => {
@@ -55,7 +55,7 @@ test('what the user does after a scenario’s last step is told, and nothing is 
   run.state.setState((state) => applyEditOperation(state, { patches, before: restart, after: restart }))
   const [first, ...narrated] = await convert(run)
   expect(first?.text).toBe(STEP.text)
-  expect(narrated[0]).toMatchObject({ id: 'step-2', at: millis(500) })
+  expect(narrated[1]).toMatchObject({ id: 'step-3', at: millis(500) })
   expect(narrated.map(({ at }) => at)).toContain(restart.at)
   expect(narrated.every(({ scene }) => scene === first?.scene)).toBe(true)
 })

@@ -182,7 +182,7 @@ describe('a paste changes nothing, and says why,', () => {
 test.for(['a saved lesson', 'a new copy'])('a run is added to %s as one undo step', (kind) => {
   const saved = kind === 'a saved lesson' ? findSavedLesson(addLesson(SECTIONS)) : undefined
   const steps = ['e', 'f'].map((title) => ({ ...createClusterStep(3), id: 'a', title }))
-  addRunToLesson({ steps, notice: '' }, { text: SECTIONS, saved }, 3)
+  addRunToLesson(steps, { text: SECTIONS, saved }, 3)
   const [added, ...others] = savedLessonStore.getState().all ?? []
   expect(others).toEqual([])
   expect(location.hash).toBe(`#/write/${added?.id}/4`)

@@ -1,20 +1,14 @@
-// The simulator's dialog "Add this run to a lesson or lecture". While the user picks a lesson and a place in it, the
-// run is turned into steps (slides) in the background.
-
-import { type ReactNode, useEffect, useId, useMemo, useState } from 'react'
+import { type ReactNode, useId, useMemo, useState } from 'react'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
-import type { Lesson } from '#content/lessons/lesson.ts'
+import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
-import { trackWork } from '#engine/client/pending-work.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
 import type { LessonText } from '#services/lessons/lesson-links.ts'
-import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
-import { useRun } from '#ui/hooks/run-context.ts'
 import { formatBuiltInCopy } from '../model/built-in-copy.ts'
 import { addRunToLesson } from '../state/add-run.ts'
-import { convertRunToSteps, type RunSteps } from '../state/lesson-from-run.ts'
+import { EpisodeChoices, SlideCount, useRunChoice } from './EpisodeChoices.tsx'
 import { type LessonChoice, LessonChoices, readChosenLesson, useOwnLessonChoices } from './LessonChoices.tsx'
 import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
 import './lesson-editor.css'
@@ -28,9 +22,37 @@ const LECTURE_COPIES: readonly (LessonChoice & LessonText)[] = READY_LECTURES.ma
   text: formatBuiltInCopy(lecture),
 }))
 
-/** Offers the user's own lessons, followed by the built-in lectures. */
+/** Asks which episodes of the simulator's run to add to a lesson, and then where. */
 export function AddRunDialog() {
-  const runSteps = useRunSteps()
+  const { choice, setChoice, steps } = useRunChoice()
+  const [hasChosen, setHasChosen] = useState(false)
+  if (hasChosen) return <PlaceDialog steps={steps} onBack={() => setHasChosen(false)} />
+  return (
+    <DialogFrame
+      title={t('Add this run to a lesson or lecture')}
+      description={t('Choose the episodes that become slides.')}
+      shape="small"
+      footer={
+        <>
+          {choice && <SlideCount count={steps.length} />}
+          <Button variant="primary" disabled={steps.length === 0} onClick={() => setHasChosen(true)}>
+            {t('Next')}
+          </Button>
+        </>
+      }
+    >
+      <EpisodeChoices choice={choice} onChange={setChoice} />
+    </DialogFrame>
+  )
+}
+
+interface PlaceDialogProps {
+  readonly steps: readonly LessonStep[]
+  readonly onBack: () => void
+}
+
+/** Offers the user's own lessons, followed by the built-in lectures. */
+function PlaceDialog({ steps, onBack }: PlaceDialogProps) {
   const ownLessons = useOwnLessonChoices()
   const [pickedId, setPickedId] = useState<string>()
   const [place, setPlace] = useState<{ readonly lessonId: string; readonly index: number }>()
@@ -42,21 +64,24 @@ export function AddRunDialog() {
   // The run goes at the end, unless the user has picked a place in this lesson.
   const isPlaceInChosenLesson = place !== undefined && place.lessonId === choice?.id
   const insertionIndex = isPlaceInChosenLesson ? Math.min(place.index, stepCount) : stepCount
-  const isReady = runSteps !== undefined && choice !== undefined && lesson !== null
+  const isReady = choice !== undefined && lesson !== null
   return (
     <DialogFrame
       title={t('Add this run to a lesson or lecture')}
       description={t('Choose the lesson, and then the step that the run comes after.')}
       shape="wide"
       footer={
-        <Button
-          variant="primary"
-          singleClick
-          disabled={!isReady}
-          onClick={() => isReady && addRunToLesson(runSteps, choice, insertionIndex)}
-        >
-          {isReady ? describeAddition(runSteps.steps.length, insertionIndex) : t('Add steps')}
-        </Button>
+        <>
+          <Button onClick={onBack}>{t('Back')}</Button>
+          <Button
+            variant="primary"
+            singleClick
+            disabled={!isReady}
+            onClick={() => isReady && addRunToLesson(steps, choice, insertionIndex)}
+          >
+            {isReady ? describeAddition(steps.length, insertionIndex) : t('Add steps')}
+          </Button>
+        </>
       }
     >
       <ThumbnailProvider>
@@ -91,20 +116,6 @@ function useParsedLesson(text: string | undefined): { lesson: Lesson | null; err
       ? { lesson: null, errorMessage: lessonOrError }
       : { lesson: lessonOrError, errorMessage: '' }
   }, [text])
-}
-
-/** Returns the simulator's run as steps, or `undefined` until they are ready. A failure closes the dialog. */
-function useRunSteps(): RunSteps | undefined {
-  const run = useRun()
-  const [steps, setSteps] = useState<RunSteps>()
-  useEffect(() => {
-    // `trackWork` counts the conversion as pending work, so that the page does not report itself as settled meanwhile.
-    void trackWork(convertRunToSteps(run)).then(setSteps, () => {
-      closeDialog()
-      showToast(t('This run could not be turned into steps. Reload the page and try again.'), 'bad')
-    })
-  }, [run])
-  return steps
 }
 
 const describeAddition = (count: number, index: number): string =>

@@ -6,7 +6,7 @@ import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
-import { STATE_MESSAGES } from '#content/narration/facts/state-claims.ts'
+import { STATE_MESSAGES, type StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { logIndex, micros, millis, serverId } from '#core/base/ids.ts'
@@ -25,7 +25,6 @@ import {
   buildPutCommand,
   clientRequest,
   crashServer,
-  expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
   partitionNetwork,
@@ -33,10 +32,18 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
-import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { STATE_ORACLES } from '#ui/cluster/caption/testing/oracles/state.ts'
+import { type StatedValues, StateEvidence } from '#ui/cluster/caption/testing/state-evidence.ts'
 import { makesStatement, type Statement } from '#ui/cluster/caption/testing/story/statements.ts'
+import { libraryRun } from '#ui/cluster/logs/testing/logs-runs.ts'
+import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
+import { Stepper } from '#ui/cluster/testing/stepper.ts'
 import { toScene } from './moments.ts'
-import { type NarratedStep, narrateRun } from './narrate-run.ts'
+import type { RunSlide } from './rest-slides.ts'
+import { listSlides, MAX_RESTS, makeRunSlides, type RunSlides, suggestParts } from './run-slides.ts'
+
+stubAnimationFrames()
 
 type TimedAct = readonly [ms: number, act: Intervention]
 
@@ -51,134 +58,91 @@ const send = (server: number, value: number): Intervention => ({
   once: true,
 })
 
-const narrate = (scene: Scenario, watchedMs = 0) =>
-  narrateRun(scene, new HeadlessPlayback(scene), millis(watchedMs))
-const listTitles = async (scene: Scenario, watchedMs = 0) =>
-  (await narrate(scene, watchedMs)).steps.map(({ step }) => step.title)
+async function makeSlides(scene: Scenario, watchedMs = 0): Promise<RunSlides> {
+  const { run } = await Stepper.open(scene)
+  return makeRunSlides(run, { watchedTo: millis(watchedMs) }).finally(() => run.close())
+}
 
-test('a commit comes before the split that its reply follows, and the lesson goes on after the healing', async () => {
-  const scene = createScene([
-    [300, send(3, 1)],
-    [352, partitionNetwork([3, 4])],
-    [900, send(2, 2)],
-    [1100, HEAL_NETWORK],
+test('two crashes in quick succession are both told', () =>
+  checkAgainstStates(
+    createScene([
+      [300, crashServer(3)],
+      [305, crashServer(1)],
+    ]),
+  ))
+
+const listHeadlines = (slides: readonly RunSlide[]) => slides.map(({ claims }) => claims[0]?.id)
+
+test('the suggested slides tell a partition from the stuck writes to their repair', async () => {
+  const slides = await makeSlides(toScene(await loadReportedRun('for-slides')))
+  const suggested = suggestParts(slides)
+  expect(suggested.map(({ episode }) => episode)).toMatchObject([
+    { outcome: 'lost' },
+    { outcome: 'lost' },
+    { winner: 5 },
+    { outcome: 'answered' },
+    { kind: 'repair' },
   ])
-  expect(await listTitles(scene)).toMatchInlineSnapshot(`
-    [
-      "S3 is now the leader",
-      "S3 is copying x←1 to the followers",
-      "x←1 is committed",
-      "The network is partitioned",
-      "S2 is now the leader",
-      "S2 is copying x←2 to the followers",
-      "x←2 is committed",
-      "All servers can reach each other again",
-      "S3 sees term 2 and steps down",
-      "S4 receives entry 2 from S2 and catches up",
-      "S2 leads the cluster",
-    ]
-  `)
+  const deck = listSlides(slides, suggested)
+  // The writes share rests, and the scene is set again after the split vote that is left out.
+  expect(new Set(deck).size).toBe(deck.length)
+  expect(deck.filter((slide) => !('topic' in slide))).toHaveLength(2)
+  expect(deck.filter(({ step }) => step.text === '')).toEqual([])
+  expect(deck.flatMap(({ claims }) => claims.map(({ id }) => id))).not.toContain('healToRejoin')
+
+  expect(listHeadlines(listSlides(slides, suggested.slice(0, 1))).at(-1)).toBe('writeIsStuck')
+  const repair = listSlides(slides, suggested.slice(-1))
+  expect(listHeadlines(repair)[0]).toBe('rivalsWithOneMajority')
+  expect(repair[1]).toMatchObject({ topic: 'environment' })
+  expect(listHeadlines(repair).at(-1)).toBe('lostWithoutReply')
+  expect(listSlides(slides, [])).toEqual([])
 })
 
-test('a command is appended before it is deleted, and a retry explains why it comes back', async () => {
-  const scene = createScene([
-    [300, isolateServer(3)],
-    [500, clientRequest(3, buildPutCommand('y', '2'))],
-    [600, send(5, 3)],
-    [620, HEAL_NETWORK],
-  ])
-  checkAgainstStates(scene, (await narrate(scene)).steps)
-  expect(await listTitles(scene)).toMatchInlineSnapshot(`
-    [
-      "S3 is now the leader",
-      "S3 is isolated",
-      "S5 is now the leader",
-      "S3 appends y←2 to its log",
-      "S5 is copying x←3 to the followers",
-      "All servers can reach each other again",
-      "S3 sees term 2 and steps down",
-      "x←3 is committed",
-      "C1 stops waiting for S3",
-      "S5 is copying y←2 to the followers",
-      "y←2 is committed",
-      "S5 leads the cluster",
-    ]
-  `)
+test('a run without an episode still has slides', async () => {
+  const slides = await makeSlides(createScene([[1, crashServer(1)]], { servers: 1 }))
+  expect(suggestParts(slides)).toMatchObject([{ episode: null }])
 })
 
-test('a split vote is named', async () => {
-  const scene = createScene(
-    [
-      [1, expireElectionTimer(1)],
-      [1, expireElectionTimer(2)],
-    ],
-    { servers: 2 },
+test('the later rounds of endless elections are offered, but not suggested', async () => {
+  const slides = await makeSlides(createScene([1, 2, 3].map((id) => [300, crashServer(id)])))
+  expect(slides.parts.map(({ isRoutine }) => isRoutine)).toEqual([false, false, true])
+  expect(suggestParts(slides)).toEqual(slides.parts.slice(0, 2))
+  expect(slides.isExcerpt).toBe(false)
+})
+
+test('a violation has a slide', async () => {
+  const slides = await makeSlides(toScene(libraryRun('lost-vote').scenario))
+  expect(listSlides(slides, suggestParts(slides)).at(-1)).toMatchObject({ topic: 'violation' })
+})
+
+test('under a workload, the faults are suggested, and a cut is reported', { tags: 'slow' }, async () => {
+  const settings = { ...FRESH_SCENARIO.settings, clientRate: 20 }
+  const slides = await makeSlides(createScene([[600, crashServer(3)]], { settings }), 60_000)
+  expect([slides.rests.length, slides.isExcerpt]).toEqual([MAX_RESTS, true])
+  const deck = listSlides(slides, suggestParts(slides))
+  expect(deck).toContainEqual(expect.objectContaining({ topic: 'serverFault' }))
+  expect(deck.length).toBeLessThan(40)
+})
+
+test('a command that is deleted and then retried is told completely', async () => {
+  await checkAgainstStates(
+    createScene([
+      [300, isolateServer(3)],
+      [500, clientRequest(3, buildPutCommand('y', '2'))],
+      [600, send(5, 3)],
+      [620, HEAL_NETWORK],
+    ]),
   )
-  expect(await listTitles(scene)).toMatchInlineSnapshot(`
-    [
-      "S1 starts an election",
-      "S1 and S2 split the vote, 1 to 1",
-      "S2 is now the leader",
-      "S2 leads the cluster",
-    ]
-  `)
-})
-
-test('crashes at one instant share a step, and endless elections get one', async () => {
-  const scene = createScene([1, 2, 3].map((id) => [300, crashServer(id)]))
-  expect(await listTitles(scene, 5000)).toMatchInlineSnapshot(`
-    [
-      "S3 is now the leader",
-      "S1, S2 and S3 have crashed",
-      "S5 starts an election",
-      "There is no leader",
-    ]
-  `)
-})
-
-test('a steady load is summed up, even if the run outgrows its records', { tags: 'slow' }, async () => {
-  const settings = { ...FRESH_SCENARIO.settings, clientRate: 100 }
-  const scene = createScene(
-    [
-      [1000, crashServer(1)],
-      [1000, crashServer(2)],
-      [1200, restartServer(1)],
-      [40_000, crashServer(3)],
-    ],
-    { settings },
-  )
-  expect(await listTitles(scene)).toMatchInlineSnapshot(`
-    [
-      "S3 is now the leader",
-      "get z is committed",
-      "S1 and S2 have crashed",
-      "get x is committed",
-      "S1 has restarted as a follower",
-      "x←7 is committed",
-      "S1 receives entries 102–111 from S3 and catches up",
-      "S3 has crashed",
-      "S5 is now the leader",
-      "A majority has entry 3983",
-      "Entries 3981–3984 are committed",
-      "S5 leads, and C2 keeps sending commands",
-    ]
-  `)
-})
-
-test('a lesson that is cut short still ends on the outcome', async () => {
-  const commands = Array.from({ length: 22 }, (_, i): TimedAct => [300 + 80 * i, send(3, i)])
-  const { steps, omittedCount } = await narrate(
-    createScene([...commands, ...[1, 2, 3].map((id): TimedAct => [2200, crashServer(id)])]),
-  )
-  expect([steps.length, omittedCount]).toEqual([40, 8])
-  expect(steps.at(-1)?.step.title).toMatchInlineSnapshot(`"There is no leader"`)
 })
 
 test.for(splitByTestSize(SCENARIO_LIBRARY, 20))(
   'the lesson about $id can be saved and read back',
   { tags: 'sized' },
   async ({ scenario }) => {
-    const steps = (await narrate(toScene(scenario))).steps.map(({ step }) => step)
+    const slides = await makeSlides(toScene(scenario))
+    const steps = listSlides(slides, slides.parts).map(({ step }) => step)
+    expect(steps.slice(1)).toEqual(slides.rests.map(({ step }) => step))
+    expect(steps.filter(({ title, text }) => title === '' || text === '')).toEqual([])
     const saved = parseLessonFile(
       formatLesson({ ...BLANK_LESSON, steps: steps.map((step, i) => ({ ...step, id: `step-${i}` })) }),
     )
@@ -233,19 +197,25 @@ function findNamedLeader({ id, values }: Claim) {
 }
 
 /** Checks that each change is told by the first step that shows it, and that nothing changes after the last. */
-function checkAgainstStates(scene: Scenario, steps: readonly NarratedStep[]): void {
+async function checkAgainstStates(scene: Scenario): Promise<void> {
+  const { rests, openings } = await makeSlides(scene)
+  checkOpenings(scene, [...openings.values()])
   const world = new World(scene)
   const committed = new Set<string>()
-  for (const { step, claims } of steps) {
+  for (const { step, claims } of rests) {
     const { at, skip, title, text } = step
     for (const claim of claims) expect(`${title} ${text}`).toContain(toTitle(formatClaim(claim)))
+    // The stages of one event share its position.
+    const told = rests.flatMap((other) =>
+      other.step.at === at && other.step.skip === skip ? other.claims : [],
+    )
     const position = toRunPosition({ at, skip })
     expect(hasRunAnyEventAfter(world, position), title).toBe(false)
     while (!hasRunAllEventsBefore(world, position)) {
       const before = readServers(world)
       world.advance()
       for (const change of listChanges(before, readServers(world), committed))
-        expect(makesStatement(claims, change), `${JSON.stringify(change)} in “${title}”`).toBe(true)
+        expect(makesStatement(told, change), `${JSON.stringify(change)} in “${title}. ${text}”`).toBe(true)
     }
     const leader = claims[0] && findNamedLeader(claims[0])
     if (leader) expect(readServers(world)[leader - 1]?.leads, title).toBe(true)
@@ -253,6 +223,19 @@ function checkAgainstStates(scene: Scenario, steps: readonly NarratedStep[]): vo
   const outcome = readServers(world)
   advanceWorldTo(world, micros(world.now + millis(5000)))
   expect(readServers(world)).toEqual(outcome)
+}
+
+function checkOpenings(scene: Scenario, openings: readonly RunSlide[]): void {
+  const evidence = new StateEvidence(scene)
+  for (const { step, claims } of openings) {
+    while (!hasRunAllEventsBefore(evidence.world, toRunPosition(step)))
+      evidence.advanceTo(evidence.world.eventCount + 1)
+    for (const { id, values } of claims.filter((claim) => claim.id !== null))
+      expect(
+        STATE_ORACLES[id as StateClaimId](values as StatedValues, evidence),
+        `${id} in “${step.text}”`,
+      ).toBe(true)
+  }
 }
 
 const BUTTONS = ['send', 'crash', 'restart', 'split', 'heal'] as const
@@ -294,8 +277,7 @@ test('after random presses, a lesson tells every change in order and ends at res
   tags: 'slow',
 }, async () => {
   const numRuns = byTestSize({ full: 200, long: 3000 })
-  for (const scene of fc.sample(randomScenes, { seed: FUZZ_SEED, numRuns }))
-    checkAgainstStates(scene, (await narrate(scene)).steps)
+  for (const scene of fc.sample(randomScenes, { seed: FUZZ_SEED, numRuns })) await checkAgainstStates(scene)
 })
 
 test('a deposed leader’s catch-up is told, although a later leader also failed to reach the server', {
@@ -313,5 +295,5 @@ test('a deposed leader’s catch-up is told, although a later leader also failed
     ],
     { seed: 97, servers: 5 },
   )
-  checkAgainstStates(scene, (await narrate(scene)).steps)
+  await checkAgainstStates(scene)
 })

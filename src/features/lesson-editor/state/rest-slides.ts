@@ -1,0 +1,93 @@
+// Puts what stepping shows on a slide: the caption's headline becomes the title, and its other sentences the text.
+
+import type { Stage } from '#analysis/episodes/stages.ts'
+import type { StepStage } from '#analysis/episodes/step-stages.ts'
+import { clusterConfiguration } from '#analysis/queries/cluster.ts'
+import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
+import { type Claim, formatClaim, remark } from '#content/narration/facts/claim.ts'
+import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
+import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
+import { toTitle } from '#content/narration/split-off-title.ts'
+import { joinSentences } from '#core/i18n/join.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { getStepStage } from '#engine/client/schedule/stage-rests.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { CaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
+import { buildCaptionText, chooseCaption } from '#ui/cluster/caption/caption-text.ts'
+import { chooseOpening } from '#ui/cluster/caption/opening.ts'
+import { describeClusterStatus, isAdvice } from '#ui/cluster/caption/status/cluster-status.ts'
+import { describeLeadership } from '#ui/cluster/caption/status/leadership.ts'
+import { choosePanes } from './moments.ts'
+
+/** A generated step, and the claims of the caption or status that it shows. */
+export interface RunSlide {
+  readonly step: LessonStep
+  readonly claims: readonly Claim[]
+}
+
+/** Returns the slide for the rest at which a run is paused. Advice is left out, since a slide has no buttons. */
+export function createRestSlide(run: Run, subject: CaptionSubject, moment: PlaybackMoment): RunSlide {
+  const { frame } = moment
+  const claims = chooseCaption(subject, moment).claims.filter((claim) => !isAdvice(claim))
+  // The page reports a violation beside the caption.
+  const violation = frame.violation === null ? [] : describeSafetyViolation(frame.violation).slice(0, 1)
+  const [headline = '', ...details] = [...violation, ...claims.map(formatClaim)]
+  const step = {
+    ...BLANK_STEP,
+    ...run.player.currentPosition(frame),
+    stage: findRestStage(run, moment),
+    scene: run.state.getState().scenario,
+    shows: choosePanes(frame),
+    title: toTitle(headline),
+    text: joinSentences(...details) || formatClaim(elaborate(subject, frame)),
+    notes: subject.isStuck ? '' : buildCaptionText(subject, moment).event,
+  }
+  return { step, claims }
+}
+
+/** Returns `undefined` for a rest that is no key event, as a violation can be. */
+function findRestStage({ player, state }: Run, { position }: PlaybackMoment): StepStage | undefined {
+  if (state.getState().stepping === 'stuck') return 'stuck'
+  const group = player.currentSchedule.findKeyEventGroup(position)
+  const stage = group && getStepStage(group)
+  return stage && player.findStageRest(position, stage) ? stage : undefined
+}
+
+/** The rules behind the stages whose caption can be a single sentence. */
+const STAGE_RULES: Partial<Record<Stage, Claim>> = {
+  backUp: remark('A leader backs up until it finds where the two logs agree.'),
+  copy: remark('A follower appends the entries that it does not have yet.'),
+  apply: remark('Every server applies committed entries in log order.'),
+}
+
+/** Chooses the text under a caption of one sentence: the rule or reason behind it, or else who leads. */
+function elaborate({ record, stage, isStuck }: CaptionSubject, frame: Frame): Claim {
+  if (isStuck) return remark('A leader needs a majority to commit a command.')
+  if (stage !== undefined) return STAGE_RULES[stage] ?? describeLeadership(frame)
+  const fact = 'fact' in record && record.event === frame.eventCount - 1 ? record.fact : undefined
+  if (fact?.kind === 'ClientSent') return remark('A client does not know the outcome until it gets a reply.')
+  return (fact && listFactClaims(fact).explanation?.[0]) ?? describeLeadership(frame)
+}
+
+/** Returns the slide that introduces the cluster as it is in a frame. */
+export function createOpeningSlide(scene: Scenario, frame: Frame): RunSlide {
+  const claims = listStatusClaims(frame)
+  const step = {
+    ...BLANK_STEP,
+    scene,
+    at: frame.at,
+    skip: frame.eventCountNow,
+    shows: choosePanes(frame),
+    title: toTitle(formatClaim(chooseOpening(clusterConfiguration(frame.servers).voters.length))),
+    text: joinSentences(...claims.map(formatClaim)),
+  }
+  return { step, claims }
+}
+
+function listStatusClaims(frame: Frame): Claim[] {
+  const [status] = describeClusterStatus(frame)
+  if (status === undefined) return [describeLeadership(frame)]
+  return status.claims.filter((claim) => !isAdvice(claim))
+}

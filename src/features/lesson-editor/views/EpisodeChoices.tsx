@@ -1,0 +1,163 @@
+import { useEffect, useState } from 'react'
+import { formatEpisodeLabel } from '#content/narration/episodes.ts'
+import { describeDuration, formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeName, micros } from '#core/base/ids.ts'
+import { displayTerm } from '#core/base/numbering.ts'
+import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
+import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
+import { useRun } from '#ui/hooks/run-context.ts'
+import { isFault, type RunPart } from '../state/episode-rests.ts'
+import { listChosenSteps, prepareRunChoice, type RunChoice } from '../state/lesson-from-run.ts'
+import type { RunSlides } from '../state/run-slides.ts'
+import './lesson-editor.css'
+
+/** Holds a dialog's choice of episodes, which is `undefined` until they are ready. A failure closes the dialog. */
+export function useRunChoice() {
+  const run = useRun()
+  const [choice, setChoice] = useState<RunChoice>()
+  useEffect(() => {
+    const controller = new AbortController()
+    void trackWork(prepareRunChoice(run, controller.signal)).then(setChoice, () => {
+      if (controller.signal.aborted) return
+      closeDialog()
+      showToast(t('This run could not be turned into steps. Reload the page and try again.'), 'bad')
+    })
+    return () => controller.abort()
+  }, [run])
+  return { choice, setChoice, steps: choice === undefined ? [] : listChosenSteps(choice) }
+}
+
+interface Props {
+  readonly choice: RunChoice | undefined
+  readonly onChange: (choice: RunChoice) => void
+}
+
+/** A checkbox for each episode of a run, and one for any steps that its scenario has. */
+export function EpisodeChoices({ choice, onChange }: Props) {
+  if (choice === undefined) return <p aria-busy="true">{t('Finding the episodes…')}</p>
+  const { ownSteps, keepsOwnSteps, slides, chosenParts } = choice
+  const choose = (parts: readonly RunPart[]) => onChange({ ...choice, chosenParts: parts })
+  return (
+    <fieldset className="episode-choices" aria-label={t('Episodes')}>
+      {slides.isExcerpt && <p>{describeExcerpt(slides)}</p>}
+      {ownSteps.length > 0 && (
+        <Row
+          name={t('The scenario’s own steps')}
+          count={ownSteps.length}
+          isChosen={keepsOwnSteps}
+          onChange={(isChosen) => onChange({ ...choice, keepsOwnSteps: isChosen })}
+        />
+      )}
+      {slides.parts.length === 0 && <p>{t('Nothing has happened in this run yet.')}</p>}
+      {slides.parts.length > 1 && <AllEpisodes parts={slides.parts} chosen={chosenParts} onChange={choose} />}
+      {slides.parts.map((part, i) => (
+        <Row
+          key={i}
+          name={namePart(part)}
+          fault={part.rests.map((index) => slides.rests[index]).find(isFault)?.step.title}
+          count={part.rests.length}
+          isChosen={chosenParts.includes(part)}
+          onChange={(isChosen) =>
+            choose(isChosen ? [...chosenParts, part] : chosenParts.filter((other) => other !== part))
+          }
+        />
+      ))}
+      {haveSharedRests(slides) && <p>{t('Episodes that overlap share slides.')}</p>}
+    </fieldset>
+  )
+}
+
+const haveSharedRests = ({ parts, rests }: RunSlides): boolean =>
+  parts.flatMap((part) => part.rests).length > rests.length
+
+/** Says in a dialog's footer how many slides the choice makes. */
+export const SlideCount = ({ count }: { readonly count: number }) => (
+  <p className="episode-total" role="status">
+    {formatSlideCount(count)}
+  </p>
+)
+
+const formatSlideCount = (count: number): string =>
+  t('{count, plural, one {# slide} other {# slides}}', { count })
+
+interface AllEpisodesProps {
+  readonly parts: readonly RunPart[]
+  readonly chosen: readonly RunPart[]
+  readonly onChange: (chosen: readonly RunPart[]) => void
+}
+
+const AllEpisodes = ({ parts, chosen, onChange }: AllEpisodesProps) => (
+  <label className="episode-choices-all">
+    <input
+      type="checkbox"
+      checked={chosen.length === parts.length}
+      ref={(input) => {
+        if (input !== null) input.indeterminate = chosen.length > 0 && chosen.length < parts.length
+      }}
+      onChange={({ currentTarget }) => onChange(currentTarget.checked ? parts : [])}
+    />
+    {t('All episodes')}
+  </label>
+)
+
+interface RowProps {
+  readonly name: string
+  /** The title of the first slide about a fault, if there is one. */
+  readonly fault?: string | undefined
+  readonly count: number
+  readonly isChosen: boolean
+  readonly onChange: (isChosen: boolean) => void
+}
+
+const Row = ({ name, fault, count, isChosen, onChange }: RowProps) => (
+  <label>
+    <input
+      type="checkbox"
+      checked={isChosen}
+      onChange={({ currentTarget }) => onChange(currentTarget.checked)}
+    />
+    <span>
+      {name} {fault !== undefined && <small>{fault}</small>}
+    </span>{' '}
+    <small>{formatSlideCount(count)}</small>
+  </label>
+)
+
+const describeExcerpt = ({ rests }: RunSlides): string =>
+  t(
+    'This run is long, so the list covers {start} to {end}. For other episodes, first move playback to them.',
+    {
+      start: describeDuration(rests[0]?.step.at ?? micros(0)),
+      end: describeDuration(rests.at(-1)?.step.at ?? micros(0)),
+    },
+  )
+
+function namePart({ episode, isRoutine }: RunPart): string {
+  if (episode === null) return t('Other events')
+  const label = formatEpisodeLabel(episode, 0)
+  switch (episode.kind) {
+    case 'election': {
+      const { winner, term, splitTerm } = episode
+      if (winner !== null)
+        return t('Election of {server} in term {term}', {
+          server: formatNodeName(winner),
+          term: displayTerm(term),
+        })
+      if (isRoutine) return t('More undecided elections')
+      return splitTerm === undefined ? t('Undecided election') : label
+    }
+    case 'command':
+      return episode.outcome === 'lost'
+        ? t('Command {command} (lost)', { command: label })
+        : t('Command {command}', { command: label })
+    case 'membership':
+      return t('Membership change')
+    case 'catchUp':
+      return t('Catch-up of {servers}', { servers: formatNodeList(episode.followers) })
+    case 'repair':
+      return t('Log repair on {servers}', { servers: formatNodeList(episode.followers) })
+    case 'snapshot':
+      return t('Snapshot transfer to {servers}', { servers: formatNodeList(episode.followers) })
+  }
+}
