@@ -74,7 +74,10 @@ function toEpisode(kind: 'catchUp' | 'repair' | 'snapshot', progress: readonly P
       followers: [...new Set(progress.map(({ repair }) => repair.follower))].sort((a, b) => a - b),
       start: findEarliest(progress.map(({ start }) => start)),
       end: toEpisodeBoundary(last.record),
-      isComplete: progress.every(({ repair }) => repair.status === 'complete'),
+      // A repair can finish without the snapshot that it began with.
+      isComplete:
+        last.record.fact.kind !== 'ChunkReceived' &&
+        progress.every(({ repair }) => repair.status === 'complete'),
     },
   ]
 }

@@ -69,7 +69,7 @@ function* findUnreadable(scene: LogsScene): Generator<string> {
   if (erased.some((entry) => countTexts(entry, minFontSize) < Math.max(1, ...inLogs)))
     yield 'an erased entry shows less than one in a log'
   for (const { server, shapes } of erasures) {
-    if (!shapes.some((shape) => shape.kind === 'text' && /conflict|leader has/.test(shape.text)))
+    if (!shapes.some((shape) => shape.kind === 'text' && /conflict|S\d has term/.test(shape.text)))
       yield `S${server} gives no reason`
     if (rows.some((row) => (row.isLeader || row.server.id === server) && !row.hasText))
       yield `S${server} or its leader has no name`
