@@ -81,7 +81,11 @@ test('the current view exports as self-contained images', async ({ page }) => {
     // 0.1 s of playback, plus 1 s holding the last frame.
     await exportDialog.getByRole('spinbutton', { name: 'From (ms)' }).fill('368')
     await exportDialog.getByRole('spinbutton', { name: 'To (ms)' }).fill('372')
-    const [video, gif] = [await exportAs('Video'), await exportAs('GIF')]
+    const video = await exportAs('Video')
+    await exportDialog.getByLabel('Captions').uncheck()
+    const gif = await exportAs('GIF')
+    const uncaptioned = await measureImage(page, 'image/gif', gif)
+    expect(uncaptioned.height / uncaptioned.width).toBeCloseTo(svg.height / svg.width, 2)
     const frames = await page.evaluate(async (data) => {
       const bytes = Uint8Array.from(atob(data), (letter) => letter.charCodeAt(0))
       const decoder = new ImageDecoder({ data: bytes, type: 'image/gif' })
@@ -97,9 +101,11 @@ test('the current view exports as self-contained images', async ({ page }) => {
       Object.assign(screen, { muted: true, src: `data:${type};base64,${data}` })
       await screen.play()
       await new Promise((resolve) => screen.addEventListener('ended', resolve))
-      return { duration: screen.duration, width: screen.videoWidth }
+      return { duration: screen.duration, width: screen.videoWidth, height: screen.videoHeight }
     }, video.toString('base64'))
     expect(played.duration).toBeCloseTo(1.1, 1)
     expect(played.width).toBe(1440)
+    // The band of captions makes it taller.
+    expect(played.height / played.width).toBeGreaterThan((1.1 * svg.height) / svg.width)
   })
 })

@@ -9,7 +9,7 @@ import { formatEpisodeLabel } from '#content/narration/episodes.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
-import { listEpisodes } from '#services/actions/replay.ts'
+import { findReplayEndTime, listEpisodes } from '#services/actions/replay.ts'
 import { formatMillisWithoutUnit, formatPlaybackSpeed } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { EXPORT_LOG_WINDOW } from './image-renderer.tsx'
@@ -43,7 +43,8 @@ export function VideoRangeFields({ range, onChange }: Props) {
     const episode = episodes[index]
     if (episode === undefined) return onChange({ ...range, episode })
     setFieldsKey(fieldsKey + 1)
-    onChange({ ...range, ...getEpisodeRange(episode, run.player.getSteppingSchedule()) })
+    const to = findReplayEndTime(run, episode)
+    onChange({ ...range, ...getEpisodeRange(episode, to, run.player.getSteppingSchedule()) })
   }
   const error = validateVideoRange(range, schedule)
   const renderTimeField = (name: 'from' | 'to', label: string) => (

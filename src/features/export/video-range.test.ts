@@ -30,7 +30,7 @@ const film = (range: VideoRange) =>
 test('the video of an episode shows all of it, and each erasure in motion', () => {
   const repair = findEpisodes(records).find(({ kind }) => kind === 'repair')
   if (repair === undefined) throw new Error('Figure 7 has no repair')
-  const moments = film({ ...getEpisodeRange(repair, schedule), ...AUTO })
+  const moments = film({ ...getEpisodeRange(repair, repair.end.at, schedule), ...AUTO })
   expect(moments[0]?.frame.eventCount).toBeLessThanOrEqual(repair.start.event)
   expect(moments.at(-1)?.frame.eventCount).toBeGreaterThan(repair.end.event)
   expect(moments.at(-1)?.transition).toBe(1)
@@ -46,8 +46,8 @@ test('the video of an episode shows all of it, and each erasure in motion', () =
 
 test('the video of an episode leaves time to read each caption, including the last', () => {
   for (const episode of findEpisodes(records)) {
-    const shown = film({ ...getEpisodeRange(episode, schedule), ...AUTO }).map(({ position }) =>
-      schedule.findKeyEventGroup(position),
+    const shown = film({ ...getEpisodeRange(episode, episode.end.at, schedule), ...AUTO }).map(
+      ({ position }) => schedule.findKeyEventGroup(position),
     )
     const groups = schedule.keyEventGroups.filter(
       ({ event }) => event >= episode.start.event && event <= episode.end.event,

@@ -14,7 +14,7 @@ import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 export interface VideoRange extends Pick<RunState, 'autoRate'> {
   readonly from: number
   readonly to: number
-  /** Set if the video is a replay of this episode. `from` and `to` then only approximate its ends. */
+  /** Set if the video is a replay of this episode. It can then start among the events at `from`. */
   readonly episode?: Episode | undefined
 }
 
@@ -52,24 +52,16 @@ export function getViewingTimeInVideo(
   return Math.min(startMs + 1000 * seconds * range.autoRate, endMs)
 }
 
-/** Returns the viewing times of a replay, or else from before the events at `from` until after those at `to`. */
-function getViewingSpan({ from, to, episode }: VideoRange, schedule: PlaybackSchedule) {
-  if (episode !== undefined) return findReplaySpan(episode, schedule)
-  return {
-    startMs: schedule.viewingTimeOfEvent({ event: BEFORE_ALL_EVENTS, at: from }),
-    endMs: schedule.viewingTimeOf({ at: to }),
-  }
-}
+/** Returns the viewing times from before the episode or the events at `from`, until after the events at `to`. */
+const getViewingSpan = ({ from, to, episode }: VideoRange, schedule: PlaybackSchedule) => ({
+  startMs: episode
+    ? findLeadInStart(episode, schedule)
+    : schedule.viewingTimeOfEvent({ event: BEFORE_ALL_EVENTS, at: from }),
+  endMs: schedule.viewingTimeOf({ at: to }),
+})
 
-/** Returns the viewing times from just before an episode to the rest of its last stage. */
-function findReplaySpan({ start, end }: Episode, schedule: PlaybackSchedule) {
-  const afterEnd = { at: end.at, eventCount: end.event + 1 }
-  const rest = schedule.findKeyEventGroup(afterEnd)?.rest ?? afterEnd
-  return {
-    startMs: Math.max(0, schedule.viewingTimeOfEvent(start) - LEAD_IN_MS),
-    endMs: Math.max(schedule.viewingTimeOf(afterEnd), schedule.viewingTimeOf(rest)),
-  }
-}
+const findLeadInStart = ({ start }: Episode, schedule: PlaybackSchedule): number =>
+  Math.max(0, schedule.viewingTimeOfEvent(start) - LEAD_IN_MS)
 
 /** Returns a user-facing error message if a range starts before 0, is empty or is too long, or else `null`. */
 export function validateVideoRange(range: VideoRange, schedule: PlaybackSchedule): string | null {
@@ -104,9 +96,12 @@ export function getDefaultVideoRange(
   return { from: now, to, autoRate }
 }
 
-/** Returns the range of an episode's replay, given the `stepping` schedule. It is never empty. */
-export function getEpisodeRange(episode: Episode, schedule: PlaybackSchedule): Omit<VideoRange, 'autoRate'> {
-  const { startMs, endMs } = findReplaySpan(episode, schedule)
-  const from = schedule.positionAt(startMs).at
-  return { episode, from, to: Math.max(schedule.positionAt(endMs).at, from + 1) }
+/** Returns the range from just before an episode until `to` (µs), given the `stepping` schedule. It is never empty. */
+export function getEpisodeRange(
+  episode: Episode,
+  to: number,
+  schedule: PlaybackSchedule,
+): Omit<VideoRange, 'autoRate'> {
+  const from = schedule.positionAt(findLeadInStart(episode, schedule)).at
+  return { episode, from, to: Math.max(to, from + 1) }
 }

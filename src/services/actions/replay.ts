@@ -72,3 +72,9 @@ function findSettledPosition(run: Run, end: Episode['end']): RunPosition {
   const at = Math.floor(Math.min(settledAt, justBeforeNext)) as Micros
   return at > end.at ? { kind: 'time', at } : { kind: 'events', eventCount: end.event + 1 }
 }
+
+/** Returns the simulated time at which the replay of an episode ends. */
+export function findReplayEndTime(run: Run, { end }: Episode): Micros {
+  const position = findSettledPosition(run, end)
+  return position.kind === 'time' ? position.at : end.at
+}
