@@ -40,9 +40,8 @@ export function listEpisodes(run: Run): readonly Episode[] {
 }
 
 /**
- * Plays from just before an episode until its animations have finished, with every stage.
- * A run that was paused then pauses
- * again, and one that was playing keeps playing. Resolves at the end of the replay, or when the replay is
+ * Plays from just before an episode until its animations have finished, with every stage. A run that was paused
+ * then pauses again, and one that was playing keeps playing. Resolves at the end of the replay, or when the replay is
  * interrupted.
  */
 export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'start' | 'end'>): Promise<void> {
@@ -66,7 +65,10 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
  */
 function findSettledPosition(run: Run, end: Episode['end']): RunPosition {
   const schedule = run.player.getSteppingSchedule()
-  const settledAt = schedule.positionAt(schedule.viewingTimeOfLastStage(end) + SETTLE_MS).at
+  const settled = schedule.positionAt(schedule.viewingTimeOfLastStage(end) + SETTLE_MS)
+  // A stage that has begun by then is shown to its end, as when the followers learn of a commit.
+  const group = schedule.findKeyEventGroup(settled)
+  const settledAt = Math.max(settled.at, group?.stage === undefined ? 0 : group.rest.at)
   const next = listEpisodes(run).find(({ start }) => start.event > end.event)
   const justBeforeNext = next === undefined ? Infinity : next.start.at - 1
   const at = Math.floor(Math.min(settledAt, justBeforeNext)) as Micros

@@ -81,6 +81,8 @@ interface PlaybackMomentSource extends Pick<PlaybackMoment, 'frame' | 'now'> {
   readonly viewingMs: number
   readonly records: RunRecordsCache
   readonly schedule: PlaybackSchedule
+  /** Whether the user is stepping. A replay has the same schedule, but does not stop where the cluster is stuck. */
+  readonly isStepping?: boolean
 }
 
 /** Builds the moment of a frame that is shown at a viewing time of `schedule`. */
@@ -97,7 +99,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
     position,
     now,
     transition,
-    stages: listShownStages(schedule, position, viewingMs),
+    stages: listShownStages(source, position),
     hasStages: schedule.hasStages,
     request: findHandledRequest(source, position),
     findRepairOf: (record) => schedule.findRepairOf(record),
@@ -140,9 +142,8 @@ function countShownFacts(
 
 /** Builds `PlaybackMoment.stages`. The schedule has one group of events for each caption. */
 function listShownStages(
-  schedule: PlaybackSchedule,
+  { schedule, viewingMs, isStepping }: PlaybackMomentSource,
   position: PlaybackPosition & { readonly eventCount: number },
-  viewingMs: number,
 ): ShownStage[] {
   const count = schedule.countGroupsUpTo(position)
   const lastTwoGroups = schedule.keyEventGroups.slice(Math.max(0, count - 2), count)
@@ -153,7 +154,7 @@ function listShownStages(
     const latestEvent = facts.at(-1) ?? group
     const readingEndsMs = schedule.viewingTimeOfEvent(latestEvent) + MAX_READING_MS
     const nextCaptionMs = lastTwoGroups[i + 1]?.viewingMs ?? Infinity
-    const stuckCheckMs = findStuckCheckMs(schedule, group, position) ?? Infinity
+    const stuckCheckMs = (isStepping ? findStuckCheckMs(schedule, group, position) : null) ?? Infinity
     const endMs = Math.min(readingEndsMs, stuckCheckMs, nextCaptionMs)
     return {
       kind: group.stage,
@@ -168,14 +169,14 @@ function listShownStages(
 /**
  * The Step forward button can stop at `quietAt`, when a group's messages have all arrived, to explain that the cluster
  * is stuck. The group's caption must be gone by then. Returns the viewing time 1 µs before that stop, or `null` if
- * the user is not stepping or has not reached it.
+ * playback has not reached it.
  */
 function findStuckCheckMs(
   schedule: PlaybackSchedule,
   { quietAt }: KeyEventGroup,
   position: PlaybackPosition,
 ): number | null {
-  const hasReachedCheck = schedule.pacing === 'stepping' && quietAt !== null && position.at >= quietAt
+  const hasReachedCheck = quietAt !== null && position.at >= quietAt
   return hasReachedCheck ? schedule.viewingTimeOf({ at: quietAt - 1 }) : null
 }
 

@@ -116,6 +116,7 @@ export class ViewingClock {
       viewingMs: this.getTime(frame, now, schedule),
       records,
       schedule,
+      isStepping: this.state.getState().stepping !== null,
     })
   }
 }
