@@ -1,5 +1,6 @@
 import { cross, range } from 'd3-array'
 import { expect, test } from 'vitest'
+import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { lerpPoint } from '../../scene/geometry.ts'
 import { findBarFraction, getTrack, pointOnPath } from './message-paths.ts'
 import { computeRingLayout, findLinkAtPoint, getNodePosition } from './ring-layout.ts'
@@ -32,3 +33,14 @@ test.for(range(2, 10))(
       }
   },
 )
+
+test('a client’s message does not leave a low pane to get around the servers', () => {
+  const layout = computeRingLayout(6, {
+    width: 390,
+    height: 145,
+    minFontSize: 11,
+    chips: { width: 146, height: 37 },
+  })
+  const { path } = getTrack(layout, { from: MANUAL_CLIENT_ID, to: 3, crowned: [] }, { width: 0, height: 0 })
+  expect(range(0, 1, 0.1).filter((fraction) => pointOnPath(path, fraction).y < 0)).toEqual([])
+})

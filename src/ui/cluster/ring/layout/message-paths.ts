@@ -75,8 +75,8 @@ function getMessagePath(layout: RingLayout, from: number, to: number): MessagePa
 function measureClearance(layout: RingLayout, path: MessagePath, servers: readonly Point[]): number {
   const distances = SAMPLE_FRACTIONS.flatMap((fraction) => {
     const point = pointOnPath(path, fraction)
-    // A path may come one em closer to the top edge than to the other edges.
-    const toTop = point.y + layout.fontSize
+    // A path may come one em closer to the top edge than to the other edges, but must not cross it.
+    const toTop = point.y < 0 ? -Infinity : point.y + layout.fontSize
     const toEdges = [point.x, layout.width - point.x, toTop, layout.height - point.y]
     return [
       ...servers.map((center) => distanceBetween(point, center)),

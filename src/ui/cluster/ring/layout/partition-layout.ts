@@ -14,25 +14,17 @@ import { cumsum, greatest, least, mean, pairs, range, sort, sum } from 'd3-array
 import type { ServerId } from '#core/base/ids.ts'
 import {
   type Box,
-  boxesOverlap,
   centerOf,
   clamp,
   distanceBetween,
-  distanceToBox,
   enclose,
   type Point,
   rightOf,
   type Size,
 } from '../../scene/geometry.ts'
-import { getChipsBox } from './chips.ts'
-import {
-  type CenteredBox,
-  CROWN_RADII,
-  getCrownBox,
-  getOuterRadius,
-  SERVER_DISC_RADIUS,
-} from './glyph-metrics.ts'
-import { cornerAt } from './polygon.ts'
+import { getChipsBox, isClearOfChips } from './chips.ts'
+import { type CenteredBox, CROWN_RADII, getOuterRadius, SERVER_DISC_RADIUS } from './glyph-metrics.ts'
+import { cornerAt, measureSpacing, pointOnCircle } from './polygon.ts'
 import {
   CLIENT_EM,
   getSmallClientSize,
@@ -121,12 +113,6 @@ function chooseArea(
   const height = Math.min(bottom - top, MAX_AREA.heightRatio * width)
   return { x: (paneWidth - width) / 2, y: (top + bottom - height) / 2, width, height }
 }
-
-/** Returns the point at a fraction of a clockwise turn from the top of the unit circle. */
-const pointOnCircle = (turn: number): Point => ({
-  x: Math.sin(2 * Math.PI * turn),
-  y: -Math.cos(2 * Math.PI * turn),
-})
 
 /** Returns a server's place on the whole ring, as a point on the unit circle. */
 const getPlaceOnWholeRing = (id: number, { ring }: RingLayout): Point =>
@@ -234,7 +220,9 @@ function shrinkToFit(sides: readonly PlacedSide[], whole: RingLayout, chips: Box
     const minSpacing = chooseSpacingRadii(nextRadiusEm) * radius
     const isSpaced = centers.every((centersOfSide) => measureSpacing(centersOfSide) >= minSpacing)
     const isInside = sides.every(({ box }) => hasArea(getBoxForCenters(box, radius, whole.fontSize)))
-    if ((isSpaced && isInside) || radius < SMALLEST_RADIUS_PX) return { radius, centers }
+    const isCovered = chips !== null && !centers.flat().every((at) => isClearOfChips(at, radius, chips))
+    const shrinksForChips = isCovered && nextRadiusEm >= NAME_RADIUS_EM
+    if ((isSpaced && isInside && !shrinksForChips) || radius < SMALLEST_RADIUS_PX) return { radius, centers }
   }
 }
 
@@ -248,10 +236,6 @@ function chooseSpacingRadii(nextRadiusEm: number): number {
   if (nextRadiusEm >= RADIUS_EM.min) return SPACING_RADII.link
   return nextRadiusEm >= NAME_RADIUS_EM ? SPACING_RADII.crown : SPACING_RADII.least
 }
-
-/** Returns the least distance between any two points. */
-const measureSpacing = (points: readonly Point[]): number =>
-  Math.min(...points.flatMap((a, i) => points.slice(i + 1).map((b) => distanceBetween(a, b))))
 
 const hasArea = ({ width, height }: Size): boolean => width >= 0 && height >= 0
 
@@ -288,17 +272,17 @@ function getBoxForCenters(box: Box, radius: number, em: number): Box {
   }
 }
 
+/** Keeps a rounding error from putting a server back under the chips. */
+const CHIPS_GAP_PX = 0.1
+
 /** Places a side's ring in its rectangle. If the chips would cover a server, the ring stays below or left of them. */
 function placeRing({ box, ring }: PlacedSide, radius: number, em: number, chips: Box | null): Point[] {
   const area = getBoxForCenters(box, radius, em)
   const centers = spreadOut(ring.length, area, radius)
-  if (chips === null) return centers
-  const isCovered = (at: Point) =>
-    distanceToBox(at, chips) < getOuterRadius(radius) || boxesOverlap(getCrownBox(at, radius), chips)
-  if (!centers.some(isCovered)) return centers
-  const top = chips.height + CROWN_RADII.top * radius
+  if (chips === null || centers.every((at) => isClearOfChips(at, radius, chips))) return centers
+  const top = chips.height + CHIPS_GAP_PX + CROWN_RADII.top * radius
   const below = { ...area, y: top, height: area.y + area.height - top }
-  const beside = { ...area, width: chips.x - getOuterRadius(radius) - area.x }
+  const beside = { ...area, width: chips.x - CHIPS_GAP_PX - getOuterRadius(radius) - area.x }
   const choices = [below, beside].filter(hasArea).map((smaller) => spreadOut(ring.length, smaller, radius))
   return greatest(choices, measureSpacing) ?? centers
 }
@@ -337,13 +321,9 @@ const MAX_CORNER_SHIFT = 0.04
 function placeAroundEllipse(count: number, { width, height }: Size): Point[] {
   // From −1 for a vertical line, through 0 for a circle, to 1 for a horizontal line.
   const flatness = (width - height) / (width + height || 1)
-  const corners = range(count).map((corner) => {
-    const turn = getTurn(corner, count)
-    // This wave is 0 at the top, right, bottom and left, and changes its sign at each. In a wide box, subtracting it
-    // moves corners toward the top and bottom. In a tall box, `flatness` is negative, so they move toward the sides.
-    const wave = Math.sin(4 * Math.PI * turn)
-    return pointOnCircle(turn - MAX_CORNER_SHIFT * flatness * wave)
-  })
+  const corners = range(count).map((corner) =>
+    pointOnCircle(getTurn(corner, count), MAX_CORNER_SHIFT * flatness),
+  )
   const extent = enclose(corners.map((corner) => ({ ...corner, width: 0, height: 0 })))
   const middle = centerOf(extent)
   return corners.map(({ x, y }) => ({

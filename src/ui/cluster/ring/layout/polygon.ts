@@ -60,3 +60,19 @@ export function formatRoundedPolygon(polygon: readonly Point[], radius: number):
 /** Returns a corner by an index that wraps around. */
 export const cornerAt = (polygon: readonly Point[], index: number): Point =>
   polygon.at(index % polygon.length) as Point
+
+/**
+ * Returns the point at a fraction of a clockwise turn from the top of the unit circle.
+ * @param shift Moves it by up to this many turns toward the top or bottom or, if negative, toward the sides. That
+ * keeps points from crowding at the pointed ends when the circle is stretched into a flat ellipse.
+ */
+export function pointOnCircle(turn: number, shift = 0): Point {
+  // This wave is 0 at the top, right, bottom and left, and changes its sign at each.
+  const wave = Math.sin(4 * Math.PI * turn)
+  const angle = 2 * Math.PI * (turn - shift * wave)
+  return { x: Math.sin(angle), y: -Math.cos(angle) }
+}
+
+/** Returns the least distance between any two points. */
+export const measureSpacing = (points: readonly Point[]): number =>
+  Math.min(...points.flatMap((a, i) => points.slice(i + 1).map((b) => distanceBetween(a, b))))

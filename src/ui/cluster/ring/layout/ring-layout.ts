@@ -4,6 +4,7 @@
 //
 // Lengths are in CSS pixels, unless their name says ems (font sizes) or radii (of a server's disc).
 
+import { greatest } from 'd3-array'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { ClientPlace, Site } from '#core/simulation/model/topology.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
@@ -17,7 +18,7 @@ import {
   lerp,
   lerpPoint,
 } from '../../scene/geometry.ts'
-import { getChipsBox, moveClearOfChips } from './chips.ts'
+import { getChipsBox, listRingsClearOfChips } from './chips.ts'
 import {
   type CenteredBox,
   CROWN_RADII,
@@ -26,7 +27,7 @@ import {
   MIN_FONT_SIZE_PX,
   SERVER_DISC_RADIUS,
 } from './glyph-metrics.ts'
-import { cornerAt } from './polygon.ts'
+import { measureSpacing, pointOnCircle } from './polygon.ts'
 
 /** The pane that the ring is drawn in, in CSS pixels. */
 export interface PaneSize extends Size {
@@ -159,6 +160,8 @@ const LINK_RADII = { min: 3, wanted: 3.9 } as const
 const WIDE_ASPECT = { usual: 1.3, nineServers: 1.5 } as const
 /** Servers that are too large for their pane are shrunk repeatedly by this factor. */
 export const SHRINK_FACTOR = 0.96
+/** The values of `pointOnCircle`'s `shift` to try. */
+const SHIFTS = [0, 0.01, 0.02, 0.03, 0.04]
 
 /** Lays out `count` servers on a plain ellipse. `layOutRing` in `topology-layout.ts` adds sites and partitions. */
 export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
@@ -172,11 +175,16 @@ export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
   const isWide = width > (count < 9 ? WIDE_ASPECT.usual : WIDE_ASPECT.nineServers) * height
 
   let radius = Math.min(wantedRadius, maxRadius)
-  let servers = placeServers(count, pane, radius, fontSize)
-  while (shouldShrink(servers, radius, { minFontSize, isWide })) {
-    radius *= SHRINK_FACTOR
-    servers = placeServers(count, pane, radius, fontSize)
+  const listRings = (shift: number) => {
+    const ring = placeOnEllipse(count, pane, { radius, fontSize, shift })
+    return pane.chips ? listRingsClearOfChips(ring, radius, getChipsBox(pane, pane.chips)) : [ring]
   }
+  while (shouldShrink(listRings(0)[0] as Point[], radius, { minFontSize, isWide })) radius *= SHRINK_FACTOR
+  // In a low pane, even the smallest discs can touch. The ring then changes its shape as little as it takes.
+  const rings = SHIFTS.flatMap(listRings)
+  const servers =
+    rings.find((ring) => measureSpacing(ring) >= LINK_RADII.min * radius) ??
+    (greatest(rings, measureSpacing) as Point[])
   return {
     width,
     height,
@@ -195,13 +203,13 @@ export function computeRingLayout(count: number, pane: PaneSize): RingLayout {
   }
 }
 
-/** Whether the discs should shrink once more, to make space for a message on the links between neighbors. */
+/** Whether the discs should shrink once more, to make space for a message on every link. */
 function shouldShrink(
   servers: readonly Point[],
   radius: number,
   { minFontSize, isWide }: { minFontSize: number; isWide: boolean },
 ): boolean {
-  const shortestLink = getShortestLink(servers)
+  const shortestLink = measureSpacing(servers)
   // On a wide pane, shorter links are accepted if shrinking would turn "term 2" into "T2".
   const spelledOutRadius = SPELLED_OUT_TERM_RADIUS_EM * minFontSize
   const wouldAbbreviateTerm = radius >= spelledOutRadius && SHRINK_FACTOR * radius < spelledOutRadius
@@ -228,13 +236,12 @@ const SMALL_RING_RADIUS_X_EM = 15
 /** A larger ring asks for this much horizontal radius for each server instead. */
 const RADIUS_X_PER_SERVER_EM = 2.6
 
-function placeServers(count: number, pane: PaneSize, radius: number, fontSize: number): Point[] {
-  const servers = placeOnEllipse(count, pane, radius, fontSize)
-  return pane.chips ? moveClearOfChips(servers, radius, getChipsBox(pane, pane.chips)) : servers
-}
-
 /** Places the servers clockwise from S1, leaving space for a leader's crown above and a label below. */
-function placeOnEllipse(count: number, { width, height }: Size, radius: number, fontSize: number): Point[] {
+function placeOnEllipse(
+  count: number,
+  { width, height }: Size,
+  { radius, fontSize, shift }: { radius: number; fontSize: number; shift: number },
+): Point[] {
   const belowEm = height > TALL_PANE_EM * fontSize ? LABEL_SPACE_EM.belowIfTall : LABEL_SPACE_EM.below
   const besideEm = count > MAX_UNCROWDED_SERVERS ? LABEL_SPACE_EM.besideIfCrowded : LABEL_SPACE_EM.beside
   const top = CROWN_RADII.top * radius + EDGE_MARGIN_PX.top
@@ -247,10 +254,7 @@ function placeOnEllipse(count: number, { width, height }: Size, radius: number, 
       x: width / 2 + side * Math.min(freeRadiusX, PAIR_RADIUS_X_EM * fontSize),
       y: top + freeHeight / 2,
     }))
-  const unitCircle = Array.from({ length: count }, (_, i) => {
-    const angle = (2 * Math.PI * i) / count
-    return { x: Math.sin(angle), y: -Math.cos(angle) }
-  })
+  const unitCircle = Array.from({ length: count }, (_, i) => pointOnCircle(i / count, shift))
 
   // Fit the servers into the free space, rather than the whole ellipse. An odd-sized ring has no server at the very
   // bottom or sides, so it can use a larger radius. S1 is at the top, where y is −1.
@@ -278,12 +282,6 @@ const LONE_SERVER_PLACE = 0.7
 
 const placeOnLongAxis = ({ width, height }: Size, place: number): Point =>
   width > height ? { x: place * width, y: height / 2 } : { x: width / 2, y: place * height }
-
-/** Returns the least distance between neighbors. `cornerAt` wraps around from the last server to the first. */
-const getShortestLink = (servers: readonly Point[]): number =>
-  servers.length < 2
-    ? Infinity
-    : Math.min(...servers.map((at, i) => distanceBetween(at, cornerAt(servers, i + 1))))
 
 const ROOMY_AREA_SQUARE_EM = 1400
 

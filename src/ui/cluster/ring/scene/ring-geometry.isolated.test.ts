@@ -17,6 +17,7 @@ import {
   distanceToBox,
   lerp,
 } from '../../scene/geometry.ts'
+import { loadReportedRun } from '../../testing/reported-runs.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox } from '../layout/glyph-metrics.ts'
 import { computeRingLayout, getNodePosition } from '../layout/ring-layout.ts'
@@ -98,6 +99,15 @@ function expectNoDefects(moments: Iterable<PlaybackMoment>, run: string): void {
 test('no label of a partition with two leaders overlaps or is cut off, in either language', () => {
   const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 13_000, until: millis(900) })
   expectNoDefects(moments, 'minority-leader')
+})
+
+test('nor does one on a phone while members join and leave', { tags: 'slow' }, async () => {
+  const chips = { width: 146, height: 37 }
+  const scenario = await loadReportedRun('members-on-a-phone')
+  for (const moment of playMoments(scenario, { stepMs: 1500, until: scenario.view.at }))
+    for (const height of [145, 246])
+      for (const build of [buildRingScene, inChinese.buildRingScene])
+        expect(findDefects(build(moment, { width: 390, height, chips })), `${moment.now} µs`).toEqual([])
 })
 
 test.for([3, 5, 9])('nor does one in random runs of %i servers', { tags: 'slow' }, (servers) => {
