@@ -6,6 +6,7 @@ import { type Act, ELECT_S1, shortRun } from '#core/simulation/testing/short-scr
 import type { Pacing } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { createDeposedLeaderRun } from '../testing/deposed-leader.ts'
+import { loadReportedRun } from '../testing/reported-runs.ts'
 import { findSubjectPane } from './subject-pane.ts'
 
 /** Lists the captions of a run's first two seconds, each with the pane that has the room. */
@@ -38,6 +39,13 @@ describe.each(['auto', 'stepping'] as const)('with the %s pacing', (pacing) => {
     expect(panesAt('CommandAppended', 'Committed', 'ClientAnswered')).toEqual(['logs'])
     expect(panesAt('EntriesErased')).toEqual(['logs'])
     expect(captions.at(-1)?.pane).toBe('logs')
+  })
+
+  test('the logs keep the room from the last write to the end of the repair', async () => {
+    const captions = listCaptions(await loadReportedRun('split-write-heal'), pacing)
+    const fromCommit = captions.slice(captions.findIndex(({ kind }) => kind === 'Committed'))
+    expect(fromCommit.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['Healed', 'EntriesErased']))
+    expect(fromCommit.filter(({ pane }) => pane !== 'logs')).toEqual([])
   })
 
   test('under load, the ring has the room once for a whole election', { tags: 'slow' }, () => {

@@ -22,19 +22,12 @@ const ROUTINE_STREAK = 3
 const REPAIR_TOPICS: readonly KeyEventTopic[] = ['appendRefused', 'catchUp', 'snapshotInstalled']
 const COMMAND_TOPICS: readonly KeyEventTopic[] = ['append', 'commit', 'commitHeld']
 const LOG_CHANGES: readonly FactKind[] = ['EntriesErased', 'LogEdited', 'LogTailLost', 'StorageLost']
-const NETWORK_CHANGES: readonly FactKind[] = [
-  'Partitioned',
-  'Isolated',
-  'Healed',
-  'LinkCut',
-  'LinkRestored',
-  'SiteDisconnected',
-  'SiteReconnected',
-]
+/** Reconnecting calls for neither pane. What matters is what it leads to, which is often a repair. */
+const DISCONNECTIONS: readonly FactKind[] = ['Partitioned', 'Isolated', 'LinkCut', 'SiteDisconnected']
 
 /**
  * Returns the pane that best shows the run at a position: the logs after a command or a log repair, and the
- * ring after an election or a change of the network.
+ * ring after an election or a cut in the network.
  *
  * Commands that the user did not send and repeated elections are *routine*. Their captions can come between any
  * others, so they switch the pane only after several in a row.
@@ -68,7 +61,7 @@ function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: 
   // A group gains events as the run is simulated further. Look only at its first, so that the result does not change.
   const firstEventHas = (matches: (fact: Fact) => boolean) =>
     group.facts.some(({ event, fact }) => event === firstEvent && matches(fact))
-  if (NETWORK_CHANGES.includes(kind) || firstEventHas(changesLeadership)) return { pane: 'ring' }
+  if (DISCONNECTIONS.includes(kind) || firstEventHas(changesLeadership)) return { pane: 'ring' }
   if (ELECTION_TOPICS.includes(topic)) return { pane: 'ring', isRoutine: true }
   // A group has a `stage` if it shows one part of a command or a log repair, such as the commit.
   const isRepair = REPAIR_TOPICS.includes(topic) || (stage !== undefined && isRepairStage(stage))
