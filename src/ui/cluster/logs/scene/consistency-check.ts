@@ -20,7 +20,7 @@ import {
   measureRequestEntrance,
   outlineOf,
 } from './requests.ts'
-import { anchorsBeside, expectedShape, labelShape, rectShape, type Shape } from './shapes.ts'
+import { anchorsBeside, expectedShape, labelShape, rectShape, type Shape, sortRightFirst } from './shapes.ts'
 import type { Phase } from './timing.ts'
 
 /** The parts of the arrival's animation, as fractions of the whole. */
@@ -123,8 +123,8 @@ function buildCheck(
 }
 
 /**
- * Builds the longest verdict that fits, on the left of the probe or else on its right. If the lane is too
- * thin, there is no verdict, because it would cover the rows.
+ * Builds the longest verdict that fits, on the left of the probe or else on its right. A mismatch prefers the
+ * right, as in `textBeside`. If the lane is too thin, there is no verdict, because it would cover the rows.
  */
 function buildVerdict(
   layout: LogsLayout,
@@ -144,7 +144,8 @@ function buildVerdict(
   // The probe takes up only the fraction `LANE_FILL` of the lane's height.
   const fitsInLane = (box: Box) => box.height * LANE_FILL <= probe.height
   const fitsInPane = (box: Box) => box.x >= 0 && rightOf(box) <= options.width
-  return labels.filter(({ box }) => fitsInPane(box) && fitsInLane(box)).slice(0, 1)
+  const fitting = labels.filter(({ box }) => fitsInPane(box) && fitsInLane(box))
+  return (check.matches ? fitting : sortRightFirst(fitting, probe)).slice(0, 1)
 }
 
 /** Returns wordings for the result of a check, longest first. */
@@ -153,5 +154,5 @@ export function describeCheck({ leader, index, leaderTerm, followerTerm, matches
   if (matches) return [t('same up to entry {index}', values)]
   return leaderTerm === null || followerTerm === null
     ? [t('no entry {index}', values)]
-    : describeTermConflict(leader, leaderTerm, followerTerm)
+    : describeTermConflict({ leader, index, leaderTerm, followerTerm })
 }

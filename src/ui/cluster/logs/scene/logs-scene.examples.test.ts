@@ -21,7 +21,7 @@ import { getStepSubject } from '../../scene/subject.ts'
 import { describeErasure } from './erased-entries.ts'
 import { buildLogsScene } from './logs-scene.ts'
 import { estimateLogLength, type LogsSceneOptions } from './options.ts'
-import type { Shape } from './shapes.ts'
+import { type Shape, textBeside } from './shapes.ts'
 
 type Options = Partial<LogsSceneOptions>
 const draw = (ms: number, setup: SimulationConfig, options: Options = {}) =>
@@ -138,4 +138,16 @@ test('the planned length counts initial entries, commands, configurations and no
     return estimateLogLength({ ...DEFAULT_SCENARIO, ...setup })
   }
   expect([{}, { noOp: true }, { clientRate: 1 }].map(estimate)).toEqual([6, 8, undefined])
+})
+
+test('a conflict’s label is shortened rather than put beside the entries that match', () => {
+  const place = (x: number) =>
+    textBeside(
+      ['the longer of two wordings', 'short'],
+      { x, y: 0, width: 50, height: 20 },
+      { width: 390 },
+      { fontSize: 12, style: 'warning', opacity: 1 },
+    ).map(({ text, box }) => [text, box.x > x ? 'right' : 'left'])
+  expect(place(260)).toEqual([['short', 'right']])
+  expect(place(340)).toEqual([['the longer of two wordings', 'left']])
 })

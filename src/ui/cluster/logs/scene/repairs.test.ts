@@ -171,7 +171,7 @@ test('the two terms that conflict are compared before the entries go, and explai
     return { text: label.text, isOutlined: outline?.kind === 'rect' && boxesOverlap(entry.box, outline.box) }
   }
   expect(watchScenes(libraryRun('figure-7'), read, { width: 1400 }).slice(0, 2)).toEqual([
-    { text: 'S1 has term 4 here, not 2', isOutlined: true },
+    { text: 'S1 has term 4 at index 4, not 2', isOutlined: true },
     { text: 'erased from S7: S1 has term 4 at index 4, not 2', isOutlined: false },
   ])
 })

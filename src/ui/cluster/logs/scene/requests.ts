@@ -116,32 +116,38 @@ function buildConflict(
     cellBox(layout, rowOf(layout, repair.server), followerEntry.index),
   )
   const request = enclose(cells.map((cell) => cell.box))
+  const texts = describeTermConflict({
+    leader: repair.leader,
+    index: leaderCell.index,
+    leaderTerm: leaderCell.term,
+    followerTerm: followerEntry.term,
+  })
   return [
     // The red `mismatch` style would suggest a refusal, but this request will be accepted.
     rectShape('conflict', box, { opacity }),
-    ...textBeside(
-      describeTermConflict(repair.leader, leaderCell.term, followerEntry.term),
-      request,
-      options,
-      {
-        fontSize,
-        style: 'warning',
-        opacity,
-      },
-    ),
+    ...textBeside(texts, request, options, { fontSize, style: 'warning', opacity }),
   ]
 }
 
-/** Returns wordings for a conflict between the leader's and the follower's entries, longest first. */
-export function describeTermConflict(leader: number, leaderTerm: number, followerTerm: number): string[] {
+/**
+ * Returns wordings for a conflict between the leader's and the follower's entries, longest first. Each names the
+ * index, because other entries can lie between the text and the conflict.
+ */
+export function describeTermConflict({
+  leader,
+  index,
+  leaderTerm,
+  followerTerm,
+}: Record<'leader' | 'index' | 'leaderTerm' | 'followerTerm', number>): string[] {
   const values = {
     leader: formatServerName(leader),
+    index: displayIndex(index),
     leaderTerm: displayTerm(leaderTerm),
     followerTerm: displayTerm(followerTerm),
   }
   return [
-    t('{leader} has term {leaderTerm} here, not {followerTerm}', values),
-    t('term {leaderTerm} ≠ term {followerTerm}', values),
+    t('{leader} has term {leaderTerm} at index {index}, not {followerTerm}', values),
+    t('entry {index}: term {leaderTerm} ≠ {followerTerm}', values),
   ]
 }
 

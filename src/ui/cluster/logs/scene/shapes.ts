@@ -283,6 +283,9 @@ export function anchorsBeside(box: Box, fontSize: number): [left: Anchor, right:
 /**
  * Places the first of `texts` that fits in the picture, on the left of a box or else on its right. Returns a
  * list with that one shape, or an empty list if no text fits or the box is lower than the text.
+ *
+ * A warning or a loss goes on the left only if no wording fits on the right. The entries on the left of a
+ * conflict are those that match, and the text would seem to be about them.
  */
 export function textBeside(
   texts: readonly string[],
@@ -291,11 +294,16 @@ export function textBeside(
   style: TextStyle,
 ): TextShape[] {
   if (box.height < style.fontSize) return []
-  return texts
+  const fitting = texts
     .flatMap((text) => anchorsBeside(box, style.fontSize).map((anchor) => textShape(text, anchor, style)))
     .filter((shape) => shape.box.x >= 0 && rightOf(shape.box) <= scene.width)
-    .slice(0, 1)
+  const prefersRight = style.style === 'warning' || style.style === 'loss'
+  return (prefersRight ? sortRightFirst(fitting, box) : fitting).slice(0, 1)
 }
+
+/** Puts the shapes on the right of a box before those on its left, and otherwise keeps their order. */
+export const sortRightFirst = <S extends Placed>(shapes: readonly S[], { x }: Box): S[] =>
+  shapes.toSorted((a, b) => Number(a.box.x < x) - Number(b.box.x < x))
 
 /** The space that `keepInside` leaves at each edge of the picture. */
 export const EDGE_MARGIN_PX = 1
