@@ -55,7 +55,7 @@ test('a split network takes a write on each side, and healing it repairs the min
   await runClockUntilVisible(page, button('Replay the repair'))
   await expect(leaderButton(page)).toHaveCount(1)
   await expect.poll(() => termsInLogs(page)).toEqual([expect.stringMatching(/^[2-9]$/)])
-  expect(await button('Replay the repair').boundingBox()).toEqual(place)
+  expect(await button('Split the network').boundingBox()).toEqual(place)
   await button('Replay the repair').click()
   await expect(button('Retry x←1')).toBeDisabled()
 })

@@ -124,7 +124,6 @@ async function playStory(session: Session, pausesMs: readonly number[], isMinori
     await next()
   }
   await waitUntil(() => frame().cuts.length === 0)
-  // The button must not turn back into Split the network under a pointer that is waiting to replay.
   const offered = () => findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))
   await waitUntil(() => offered() !== 'under way')
   // The replay goes on until the last copy of the minority's write is erased.
@@ -172,6 +171,30 @@ describe('split, write on both sides and heal', () => {
       }
     },
   )
+
+  /** Clicks through three rounds, each `pauseMs` after the last one's Heal. Only the majorities' writes may survive. */
+  async function expectThreeConflicts(changes: Partial<Scenario>, pauseMs: number) {
+    const { run, frame, press, wait, waitUntil, jump, logs } = await open(changes)
+    for (let round = 0; round < 3; round++) {
+      await press('split')
+      await waitUntil(() => frame().cuts.length > 0)
+      await press('sendTo', 'sendToMajority', 'heal')
+      await waitUntil(() => frame().cuts.length === 0)
+      expect(logs().join()).toContain(`x←${2 * round + 1}`)
+      await wait(pauseMs)
+    }
+    await jump(1000)
+    expect([...new Set(logs())], JSON.stringify({ changes, pauseMs })).toEqual(['y←2 y←4 y←6'])
+    run.close()
+  }
+
+  test('works again, even before the old leader has stepped down', () =>
+    expectThreeConflicts({ servers: 3 }, 0))
+
+  test.for([3, 5, 9])('works three times with %i servers', { tags: 'slow' }, async (servers) => {
+    for (const seed of [1, 2])
+      for (const pauseMs of [0, 15, 300]) await expectThreeConflicts({ servers, seed }, pauseMs)
+  })
 
   test('a retry of the lost write succeeds, and is offered only once', async () => {
     const session = await open()

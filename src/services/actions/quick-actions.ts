@@ -204,9 +204,8 @@ function sendNewCommand(run: Run, frame: Frame): void {
   sendCommand(run, chooseRecipient(frame))
 }
 
-/** Prefers a leader that can reach a quorum to one that cannot. `null` leaves the choice to the client. */
-const chooseRecipient = (frame: Frame): ServerId | null =>
-  findWorkingLeader(frame) ?? currentLeader(frame.servers)?.id ?? null
+/** `null` leaves the choice to the client. */
+const chooseRecipient = ({ servers }: Frame): ServerId | null => currentLeader(servers)?.id ?? null
 
 /** Whether some running server can reach a quorum, so that an election may succeed. */
 export const canElectLeader = (frame: Frame): boolean =>

@@ -69,9 +69,14 @@ export function buildCommandIntervention(
   return { kind: 'Command', server, command, ...(isSentOnce && { once: true }) }
 }
 
-/** Returns the running leader with the highest term among those that can reach a quorum, or `null`. */
-export const findWorkingLeader = (cluster: ClusterSummary): ServerId | null =>
-  runningLeaders(cluster.servers).find((leader) => canServerReachQuorum(cluster, leader))?.id ?? null
+/**
+ * Returns the newest running leader if it can reach a quorum, or else `null`. An older leader cannot commit even
+ * if it reaches one, because a majority has moved on to a later term.
+ */
+export function findWorkingLeader(cluster: ClusterSummary): ServerId | null {
+  const leader = currentLeader(cluster.servers)
+  return leader !== null && canServerReachQuorum(cluster, leader) ? leader.id : null
+}
 
 /**
  * Returns the newest running leader on the minority side of a partition, or `null`. Such a leader cannot

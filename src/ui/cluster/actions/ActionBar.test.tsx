@@ -197,12 +197,26 @@ describe('between interventions, every action stays in its place', () => {
   const SPLIT = ['Split the network', 0] as const
   const HEAL = ['Heal the network', 1000] as const
 
-  test.for([
-    ['on both sides', [SPLIT, ['Send to S3', 0], ['Send to majority', 100], HEAL]],
-    ['to the minority, and after healing', [SPLIT, ['Send to S3', 1000], HEAL, ['Send a command', 1000]]],
-  ] as const)('after a write %s, the repair can be replayed', { tags: 'slow' }, async ([, presses]) => {
-    await watch(presses, {})
-    expect(enabledLabels()).toContain('Replay the repair')
+  test('after a write on both sides, the bar offers the replay and another split', {
+    tags: 'slow',
+  }, async () => {
+    await watch([SPLIT, ['Send to S3', 0], ['Send to majority', 100], HEAL], {})
+    expect(enabledLabels()).toEqual([
+      'Send a command',
+      'Replay the repair',
+      'Retry x←1',
+      'Crash the leader',
+      'Split the network',
+      'More',
+    ])
+  })
+
+  test('a repair that a later command causes is replayed from the menu', { tags: 'slow' }, async () => {
+    await watch([SPLIT, ['Send to S3', 1000], HEAL, ['Send a command', 1000]], {})
+    expect(labels()).not.toContain('Replay the repair')
+    await userEvent.click(screen.getByRole('button', { name: 'More actions' }))
+    await act(() => vi.dynamicImportSettled())
+    expect(await screen.findByRole('menuitem', { name: 'Replay the repair' })).toBeDefined()
   })
 
   test('if the leader that is cut off steps down', { tags: 'slow' }, () =>

@@ -3,7 +3,7 @@
 //   [Send a command] [Crash the leader] [Split the network] [More]
 //
 // After an *intervention* (an outside action on the cluster, such as a crash), the bar offers the natural next action.
-// Retry and Restart appear beside Send. Split turns into Heal, and then into "Replay the repair".
+// Retry, Restart and "Replay the repair" appear beside Send. Split turns into Heal, and back.
 //
 // An action that needs a leader waits until there is one, and its button says so meanwhile. Heal waits for the user's
 // writes to finish, so that the logs on the two sides can diverge first.
@@ -36,13 +36,14 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
+import { useIsSmallScreen } from '../../hooks/browser.ts'
 import { useFrameAtLastIntervention, useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 
-/** The CSS class of Retry and Restart, which follow up on an intervention and share a column with Send. */
+/** The CSS class of the buttons that follow up on an intervention and share a column with Send. */
 const FOLLOW_UP_CLASS = 'sequel'
 
 /**
- * Renders the row of one-click actions. Retry and Restart share a column with Send, so that the other buttons do not
+ * Renders the row of one-click actions. The follow-ups share a column with Send, so that the other buttons do not
  * move when they appear.
  */
 export function QuickActions() {
@@ -50,7 +51,7 @@ export function QuickActions() {
   const restartButton = buttons.find(({ kind }) => kind === 'restart')
   const sendButtons = buttons.filter(isSendButton)
   const firstColumnButtonCount =
-    sendButtons.length + (interruptedCommand === null ? 0 : 1) + (restartButton === undefined ? 0 : 1)
+    sendButtons.length + [hasReplay, interruptedCommand, restartButton].filter(Boolean).length
   // `interruptedCommand` was fixed at the last intervention, and decides whether there is a Retry button.
   // `retryableCommand` follows playback, and decides whether that button is enabled.
   const retryableCommand = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(frame)))
@@ -61,6 +62,7 @@ export function QuickActions() {
           // Keyed by position, so that the focus stays when a label changes.
           <SendButton key={String(i)} button={button} isNarrow={firstColumnButtonCount > 2} />
         ))}
+        {hasReplay && <ReplayButton />}
         {interruptedCommand !== null && (
           <RetryButton
             command={interruptedCommand}
@@ -70,7 +72,7 @@ export function QuickActions() {
         <RestartButton button={restartButton} downServers={downServers} />
       </div>
       <CrashButton />
-      <NetworkButton isCut={buttons.some(({ kind }) => kind === 'heal')} hasReplay={hasReplay} />
+      <NetworkButton isCut={buttons.some(({ kind }) => kind === 'heal')} />
       <MoreMenu retry={retryableCommand && { kind: 'retry', command: retryableCommand }} />
     </div>
   )
@@ -83,7 +85,7 @@ interface BarLayout {
   readonly downServers: readonly ServerId[]
   /** A write that an intervention left unanswered, and that gets a Retry button. `null` if there is none. */
   readonly interruptedCommand: KeyValueCommand | null
-  /** Whether Split is replaced by a button that replays how the leader repaired the logs after the network healed. */
+  /** Whether "Replay the repair" has a button, besides its item in the menu. */
   readonly hasReplay: boolean
 }
 
@@ -105,11 +107,15 @@ function useBarLayout(): BarLayout {
   return useMemo(() => {
     if (frame === null) return LAYOUT_WHILE_LOADING
     const { scenario } = run.state.getState()
+    const downServers = frame.servers.filter(({ state }) => state === 'down').map(({ id }) => id)
+    // After a command, Replay would appear where the user has just pressed Send. Beside Restart, it does not fit.
+    const hasPlaceForReplay =
+      scenario.script[frame.scriptDone - 1]?.act.kind === 'Heal' && downServers.length === 0
     return {
       buttons: listBarButtons(frame, scenario),
-      downServers: frame.servers.filter(({ state }) => state === 'down').map(({ id }) => id),
+      downServers,
       interruptedCommand: findInterruptedCommand(frame, scenario),
-      hasReplay: findRepairToReplay(frame, scenario, listEpisodes(run)) !== null,
+      hasReplay: hasPlaceForReplay && findRepairToReplay(frame, scenario, listEpisodes(run)) !== null,
     }
   }, [run, frame])
 }
@@ -213,30 +219,12 @@ function CrashButton() {
   )
 }
 
-/** Offers Heal while any link is cut, then Replay if healing leads to a log repair, and otherwise Split. */
-function NetworkButton({ isCut, hasReplay }: { readonly isCut: boolean; readonly hasReplay: boolean }) {
-  const run = useRun()
+/** Offers Heal while any link is cut, and otherwise Split. */
+function NetworkButton({ isCut }: { readonly isCut: boolean }) {
   const hasOnlyOneServer = useThrottledRunState(({ frame }) => frame?.servers.length === 1)
-  const repair = useThrottledRunState(
-    useShallow(({ frame, scenario }) =>
-      frame !== null && hasReplay ? findRepairToReplay(frame, scenario, listEpisodes(run)) : null,
-    ),
-  )
-  const finishedRepair = repair === 'under way' ? null : repair
   // While a split is waiting for a leader, keep showing its button, so that the user can cancel it.
   const isSplitWaiting = useWaitingActions('split').length > 0
   if (isCut && !isSplitWaiting) return <ActionButton button={{ kind: 'heal' }} />
-  if (hasReplay && !isSplitWaiting)
-    return (
-      <ActionButton
-        // Replay is not a kind of `BarButton`, so it takes Split's and overrides both the label and the action.
-        button={{ kind: 'split' }}
-        disabledReason={whyCannotReplay(repair)}
-        onClick={() => finishedRepair !== null && replayEpisode(run, finishedRepair)}
-      >
-        {t('Replay the repair')}
-      </ActionButton>
-    )
   return (
     <ActionButton
       button={{ kind: 'split' }}
@@ -245,9 +233,33 @@ function NetworkButton({ isCut, hasReplay }: { readonly isCut: boolean; readonly
   )
 }
 
-function whyCannotReplay(repair: ReturnType<typeof findRepairToReplay>): string | null {
-  if (repair === null) return t('No log has been repaired.')
-  return repair === 'under way' ? t('The repair is still under way.') : null
+function ReplayButton() {
+  const { replay, disabledReason } = useRepairReplay()
+  const label = t('Replay the repair')
+  const presenting = useUiState(isPresenting)
+  const isShort = useIsSmallScreen() || presenting
+  return (
+    <Button
+      className={FOLLOW_UP_CLASS}
+      aria-label={label}
+      singleClick
+      disabledReason={disabledReason}
+      onClick={replay}
+    >
+      {isShort ? t('Replay') : label}
+    </Button>
+  )
+}
+
+/** Returns a function that replays the repair that healing led to, or else the reason why there is none. */
+function useRepairReplay(): { readonly replay?: () => void; readonly disabledReason: string | null } {
+  const run = useRun()
+  const repair = useThrottledRunState(
+    useShallow(({ frame, scenario }) => frame && findRepairToReplay(frame, scenario, listEpisodes(run))),
+  )
+  if (repair === null) return { disabledReason: t('No log has been repaired.') }
+  if (repair === 'under way') return { disabledReason: t('The repair is still under way.') }
+  return { replay: () => void replayEpisode(run, repair), disabledReason: null }
 }
 
 /** Returns one item for each press of a button whose action is still waiting to be performed. */
@@ -340,6 +352,7 @@ function formatLabel(button: BarButton): string {
 function MoreMenu({ retry }: { readonly retry: BarButton | null }) {
   const run = useRun()
   const { hasProgram } = run
+  const { replay } = useRepairReplay()
   const presenting = useUiState(isPresenting)
   const trigger = (
     <Button aria-label={t('More actions')}>
@@ -348,7 +361,8 @@ function MoreMenu({ retry }: { readonly retry: BarButton | null }) {
     </Button>
   )
   const items: MenuItems = [
-    // The menu opens upward, so Retry goes at the top, where it can appear without moving the other items.
+    // The menu opens upward, so these two go at the top, where they can appear without moving the other items.
+    replay !== undefined && { kind: 'action', label: t('Replay the repair'), onSelect: replay },
     retry !== null && {
       kind: 'action',
       label: formatLabel(retry),
