@@ -16,8 +16,9 @@ export type PlayerMode =
   /**
    * The user has pressed the › button, and playback heads for `end`, where it will pause. `rate` multiplies
    * its speed. It is below 1 only for a round of heartbeats that would otherwise be too brief to watch.
+   * `playedMs` is how long the step has taken so far, at Auto speed.
    */
-  | { readonly kind: 'stepping'; readonly end: PlaybackPosition; readonly rate: number }
+  | { readonly kind: 'stepping'; readonly end: PlaybackPosition; readonly rate: number; playedMs: number }
   /** Another run's clock sets the time, even while paused, and handles all seeks. */
   | { readonly kind: 'following'; readonly follower: SharedClockFollower }
 

@@ -20,7 +20,7 @@ import {
 } from '#core/simulation/history/position.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import { type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
-import type { Pacing, PlaybackSchedule } from '../schedule/schedule.ts'
+import { type Pacing, type PlaybackSchedule, TRANSITION_MS } from '../schedule/schedule.ts'
 import { findStageRest } from '../schedule/stage-rests.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { PlaybackAdvancer } from './advancer.ts'
@@ -54,6 +54,11 @@ interface PlayerHost {
 
 /** The least real time in which stepping plays a round of heartbeats. Auto speed rushes through them. */
 const MIN_HEARTBEAT_ROUND_MS = 2500
+/**
+ * A step that is still playing after `hurriesAfterMs`, as amid endless retries, fast-forwards to its last transition.
+ * It covers most of what is left in each `skipMs`, so even an hour adds only about two seconds.
+ */
+const LONG_STEP = { hurriesAfterMs: 2500, skipMs: 200 } as const
 const WATCHDOG_INTERVAL_MS = 500
 
 /**
@@ -369,7 +374,7 @@ export class Player {
     const schedule = this.clock.getSchedule('stepping')
     const durationMs = schedule.viewingTimeOf(end) - this.getViewingTime(schedule)
     const rate = kind === 'heartbeats' ? Math.min(1, durationMs / MIN_HEARTBEAT_ROUND_MS) : 1
-    this.mode = { kind: 'stepping', end, rate }
+    this.mode = { kind: 'stepping', end, rate, playedMs: 0 }
     this.state.setState({ playing: true, stepping: kind })
   }
 
@@ -569,8 +574,12 @@ export class Player {
       const advanceMs = advancer.measureApproachAdvance(mode, elapsedMs)
       this.approach(frame, advanceMs, advancer.measureTimeUntil(mode.end))
     } else if (mode.kind === 'stepping') {
-      const advanceMs = advancer.measureSteppingAdvance(elapsedMs * mode.rate)
-      this.approach(frame, advanceMs, advancer.measureTimeUntilBothReach(mode.end))
+      mode.playedMs += elapsedMs * this.state.getState().autoRate
+      const remainingMs = advancer.measureTimeUntilBothReach(mode.end)
+      const excessMs = mode.playedMs > LONG_STEP.hurriesAfterMs ? remainingMs - TRANSITION_MS : 0
+      const hurriedMs = (excessMs * elapsedMs) / LONG_STEP.skipMs
+      const usualMs = advancer.measureSteppingAdvance(elapsedMs * mode.rate)
+      this.approach(frame, Math.max(usualMs, hurriedMs), remainingMs)
     }
   }
 

@@ -9,6 +9,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { hasInterventionsAhead } from '#engine/client/run/state.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
+import { comparePositions, type PlaybackPosition } from '#engine/client/schedule/playback-position.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -49,6 +50,7 @@ export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 /** Returns the store that holds a run's current caption, creating it on first use. */
 export const getCaptionStore = memoizePerRun((run) => {
   const caption = createErrorIsolatingStore(LOADING_CAPTION)
+  let wordedAt: PlaybackPosition = { at: 0 }
 
   const update = (): void => {
     const moment = run.player.getMoment()
@@ -59,6 +61,12 @@ export const getCaptionStore = memoizePerRun((run) => {
       return
     }
     const { playing, stepping } = run.state.getState()
+    // Past a group's rest, something later may have replaced its caption, such as the status. A step keeps that
+    // until it reaches the next group.
+    const group = run.player.currentSchedule.findKeyEventGroup(moment.position)
+    const isHeadingForRest = playing && stepping !== null && stepping !== 'heartbeats'
+    if (isHeadingForRest && group !== null && comparePositions(wordedAt, group.rest) > 0) return
+    wordedAt = moment.position
     const subject = findCaptionSubject(moment, {
       schedule: run.player.currentSchedule,
       isPaused: !playing,

@@ -31,6 +31,7 @@ import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { findCaptionSubject } from '../caption/caption-subject.ts'
 import { chooseCaption } from '../caption/caption-text.ts'
 import { createRandomRun, SCRIPTED_RUNS } from '../caption/testing/fault-runs.ts'
+import { getCaptionStore, loadCaptionSentences } from '../caption/use-caption.ts'
 
 const FRAME_MS = 16
 let run: Run
@@ -134,6 +135,22 @@ test('a minute of idle time passes within three seconds', { tags: 'slow' }, asyn
   await stepPlayback(run, 1)
   await play(3000)
   expect([isPlaying(), readHeadline()]).toEqual([false, 'isDown'])
+})
+
+test('a step through endless retries takes a few seconds, and no earlier caption returns', async () => {
+  await loadCaptionSentences()
+  const stalls = [2, 3].map((server) => ({ kind: 'StallDisk', server, duration: millis(3000) }) as const)
+  const write = { ...put(1), once: true } as const
+  await open(shortRun({}, ELECT_S1, [50, ...stalls, write]), 65)
+  const caption = getCaptionStore(run)
+  expect((await press(1, 2)).at(-1)).toBe('writeIsStuck')
+  runStubbedAnimationFrames(20)
+  const stages: unknown[] = []
+  caption.subscribe(({ stage }) => stages.push(stage))
+  await stepPlayback(run, 1)
+  await play(5000)
+  expect([isPlaying(), run.player.now]).toEqual([false, millis(3050)])
+  expect(new Set(stages)).toEqual(new Set([undefined]))
 })
 
 test('one press reaches the last of several actions, after a long silence', async () => {
