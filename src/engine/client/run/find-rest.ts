@@ -13,7 +13,7 @@ import type { KeyEventGroup } from '../schedule/key-event-groups.ts'
 import { comparePositions, type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
 import type { Run } from './run.ts'
 import type { RestKind } from './state.ts'
-import { listStuckStates } from './stuck-states.ts'
+import { isStillSettling, listStuckStates } from './stuck-states.ts'
 
 /**
  * If this many of the longest election timeouts pass without a key event or a scripted action, the run counts
@@ -148,20 +148,25 @@ async function findFirstConfirmedStop(
   return undefined
 }
 
-/** Whether the cluster is stuck at a quiet position in a way that it was not at the quiet position before. */
+/** Whether the cluster is stuck at a quiet position in a way that it was not when it had last settled. */
 async function isNewlyStuck(
   run: Run,
   position: PlaybackPosition,
   isCancelled: () => boolean,
 ): Promise<boolean> {
-  const listStatesAt = async (quiet: PlaybackPosition | undefined) => {
-    const frame = quiet && (await run.frameAt(toSeekPosition(quiet), SMALLEST_LOG_WINDOW, isCancelled))
-    return frame?.end === null ? listStuckStates(frame) : []
+  const listStatesAt = async (quiet: PlaybackPosition) => {
+    const frame = await run.frameAt(toSeekPosition(quiet), SMALLEST_LOG_WINDOW, isCancelled)
+    if (frame?.end !== null) return []
+    return isStillSettling(frame) ? null : listStuckStates(frame)
   }
   const states = await listStatesAt(position)
-  if (states.length === 0) return false
-  const earlierStates = await listStatesAt(listQuietPositions(run).findLast(({ at }) => at < position.at))
-  return states.some((state) => !earlierStates.includes(state))
+  if (!states?.length) return false
+  const earlierPositions = listQuietPositions(run).filter(({ at }) => at < position.at)
+  for (const earlier of earlierPositions.reverse()) {
+    const earlierStates = await listStatesAt(earlier)
+    if (earlierStates !== null) return states.some((state) => !earlierStates.includes(state))
+  }
+  return true
 }
 
 /**

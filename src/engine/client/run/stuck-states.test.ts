@@ -10,7 +10,7 @@ import {
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
 import { changeSettings, frameOfRun, frameUnderS1, isolate, stall } from '../../worker/testing/examples.ts'
-import { listStuckStates } from './stuck-states.ts'
+import { isStillSettling, listStuckStates } from './stuck-states.ts'
 
 const PUT_ONCE: Act = {
   kind: 'Command',
@@ -43,4 +43,13 @@ test.for<[string, Act[], string[]]>([
 test.for([50, 90])('an inherited or committed entry is no stuck write (%i ms)', (ms) => {
   const run = shortRun({ logs: ['1', '1', '1'] }, ELECT_S1, [50, put()], [ms, isolate(1)])
   expect(listStuckStates(frameOfRun(run, ms))).toEqual([])
+})
+
+test.for<[string, boolean, Act[]]>([
+  ['an election that can be won', true, [isolate(1), put(), timeOut(2)]],
+  ['an election that cannot', false, [isolate(2), timeOut(2)]],
+  ['an entry on its way', true, [put()]],
+  ['an entry that cannot be committed', false, [stall(2), stall(3), put()]],
+])('with %s, whether the cluster is still settling is %s', ([, isSettling, acts]) => {
+  expect(isStillSettling(frameUnderS1(acts, 15))).toBe(isSettling)
 })

@@ -6,6 +6,7 @@ import {
   areConnected,
   canSendMessage,
   canServerReachQuorum,
+  compareLogRecency,
   listServersWithQuorum,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
@@ -27,8 +28,6 @@ export function listStuckStates(frame: Frame): string[] {
   const reachesQuorum = (server: ServerViewModel) => canServerReachQuorum(frame, server)
   const leaders = runningLeaders(servers)
   const workingLeader = leaders.find(reachesQuorum)
-  const isCampaigning = ({ state, role }: ServerViewModel) =>
-    state === 'up' && (role === 'candidate' || role === 'pre-candidate')
   // A command that is sent only `once` is not retried when no reply comes.
   const awaitsFormerLeader = ({ once, state, server }: ClientOperation) =>
     once === true && state === 'waiting' && !leaders.some(({ id }) => id === server)
@@ -55,6 +54,27 @@ export function listStuckStates(frame: Frame): string[] {
   const metConditions = Object.entries(conditions).filter(([, isMet]) => isMet)
   return [...metConditions.map(([name]) => name), ...stuckWrites]
 }
+
+/**
+ * Whether the cluster is about to change by itself, so that it is too early to call it stuck: a candidate can reach a
+ * majority, or a working leader has yet to bring a follower up to date.
+ */
+export function isStillSettling(frame: Frame): boolean {
+  if (frame.diagnosis?.standingCause) return false
+  const isCopying = (leader: ServerViewModel) =>
+    !hasStuckWrite(frame, leader) &&
+    leader.peers.some(
+      ({ id }) =>
+        areConnected(frame, leader.id, id) &&
+        compareLogRecency(frame.servers[id - 1] as ServerViewModel, leader) < 0,
+    )
+  return frame.servers
+    .filter((server) => canServerReachQuorum(frame, server))
+    .some((server) => (server.role === 'leader' ? isCopying(server) : isCampaigning(server)))
+}
+
+const isCampaigning = ({ state, role }: ServerViewModel) =>
+  state === 'up' && (role === 'candidate' || role === 'pre-candidate')
 
 const hasPendingReads = ({ leaderState }: ServerViewModel): boolean => Boolean(leaderState?.reads.length)
 
