@@ -5,8 +5,9 @@
 /**
  * The leader appends a command and sends it, the followers store it, the leader commits it, and the
  * followers learn of the commit. The reply to the client comes between the last two, and is not a stage.
+ * `resend` happens only if the leader has to make up for lost messages before it can commit.
  */
-type CommandStage = 'append' | 'send' | 'store' | 'commit' | 'learn'
+type CommandStage = 'append' | 'send' | 'store' | 'resend' | 'commit' | 'learn'
 
 /**
  * The stages of the repair of one follower's log. The leader's request arrives, and deposes the follower if it was a

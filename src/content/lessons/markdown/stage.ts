@@ -6,6 +6,7 @@ export const STAGE_NAMES: Readonly<Record<StepStage, string>> = {
   append: 'append',
   send: 'send',
   store: 'store',
+  resend: 'resend',
   commit: 'commit',
   reply: 'reply',
   learn: 'learn',

@@ -92,7 +92,7 @@ export type EventClaimId =
   | 'votedForItself'
   | 'votedForOther'
   | 'voteIsDuplicate'
-  | 'voteIsSplit' // "S1 and S2 split the vote, 2 to 2."
+  | 'voteIsSplit'
   | 'voteRequestsHeld'
   | 'votesOnce'
   | 'voteTally'

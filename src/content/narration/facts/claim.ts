@@ -225,7 +225,7 @@ const VALUE_FORMATS = {
   variable: (name: string) => name,
   field: (name: MessageField | 'entries') => (name === 'entries' ? name : getMessageProperty(name)),
   oldValue: (value: number | boolean) => String(value),
-  value: (value: number | boolean) => String(value),
+  value: (value: number | boolean | string) => String(value),
   assertion: (assertion: string) => assertion,
 }
 

@@ -182,7 +182,7 @@ function describeSplitVote({ term, tallies, needed }: FactOfKind<'VoteSplit'>): 
   const headline =
     tallies.length > MAX_TALLIES_IN_HEADLINE
       ? claim('voteIsSplit', /* id: voteIsSplitManyWays */ '{servers} split the vote.', values)
-      : claim('voteIsSplit', '{servers} split the vote, {tallies}.', values)
+      : claim('voteIsSplit', '{servers} split the votes cast, {tallies}.', values)
   return {
     summary: [headline, reason],
     statement: claim(

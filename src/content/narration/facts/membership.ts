@@ -10,7 +10,7 @@ import { type Configuration, isLearner, listLearners } from '#core/raft/model/co
 import type { MembershipFact } from '#core/raft/model/membership-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
-import { type FactDescription, type FactFormatters, type Reason, simpleReason } from './fact-description.ts'
+import type { FactDescription, FactFormatters, Reason } from './fact-description.ts'
 
 /** Formatters for cluster membership changes (Raft §6, Thesis ch. 4). */
 export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> = {
@@ -28,7 +28,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
   ChangeHeld: ({ why, alreadyCommitted }, server) => {
     const [summary, reason] = alreadyCommitted ? UNKNOWN_COMMIT_REASON : POSTPONED_CHANGE_REASONS[why]
     return {
-      summary: [claim('postponedChange', '{server} postpones the change.', { server }), summary],
+      summary: [claim('postponedChange', '{server} postpones a change.', { server }), summary],
       statement: claim('postponedChange', '{server} <b>postponed the membership change</b>.', { server }),
       explanation: [reason],
     }
@@ -181,10 +181,13 @@ const UNKNOWN_COMMIT_REASON: Reason = [
 /** Why a leader postpones a change. Each reason is worded first for beginners, and then technically. */
 const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], Reason>> = {
   CatchingUp: [
-    claim('changeAwaitsCatchUp', 'The previous change is still in progress.'),
+    claim('changeAwaitsCatchUp', 'Changes are made one at a time.'),
     claim('changeAwaitsCatchUp', 'The previous change is waiting for new servers to catch up.'),
   ],
-  AnotherChange: simpleReason(claim('changeIsUnderWay', 'The previous change is not committed yet.')),
+  AnotherChange: [
+    claim('changeIsUnderWay', 'Changes are made one at a time.'),
+    claim('changeIsUnderWay', 'The previous change is not committed yet.'),
+  ],
   NoOwnEntry: [
     claim('hasNoOwnCommit', 'It must commit an entry first.'),
     claim('hasNoOwnCommit', 'It has not yet committed an entry from its own term.'),

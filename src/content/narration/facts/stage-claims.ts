@@ -18,6 +18,7 @@ export const STAGE_MESSAGES = {
   // A command is replicated, committed and applied.
   asksAllToStore: msg('{leader} asks its followers to store {contents}.'),
   asksSomeToStore: msg('{leader} asks {servers} to store {contents}.'),
+  sentEntryNeedsMajority: msg('Committing it takes a majority.'),
   storeAndReply: msg(
     '{servers} {count, plural, one {stores {contents} and replies} other {store {contents} and reply}} to {leader}.',
   ),
@@ -25,6 +26,13 @@ export const STAGE_MESSAGES = {
     '{servers} {count, plural, one {writes} other {write}} {contents} to disk before replying.',
   ),
   cannotApplyYet: msg('{length, plural, one {It} other {They}} cannot be applied yet.'),
+  sendsAgain: msg('{leader} sends {contents} again.'),
+  requestsWereLost: msg(
+    'The {count, plural, one {request to {servers} was} other {requests to {servers} were}} lost.',
+  ),
+  repliesWereLost: msg(
+    'The {count, plural, one {reply from {servers} was} other {replies from {servers} were}} lost.',
+  ),
   committedByCount: msg(
     '{commands} {length, plural, one {is committed: {copyCount} of {total} servers confirmed it} other {are committed: {copyCount} of {total} servers confirmed them}}.',
   ),
@@ -37,8 +45,28 @@ export const STAGE_MESSAGES = {
   carriesLeaderCommit: msg(
     '{leader}’s next AppendEntries carries leaderCommit: {contents} {length, plural, one {is} other {are}} committed.',
   ),
+
+  // Some of the committed entries hold no command, or a session skips theirs (Thesis §6.3).
+  applyNamedCommands: msg('{servers} {count, plural, one {applies} other {apply}} {commands}.'),
+  applyAllCommands: msg('{servers} {count, plural, one {applies} other {apply}} the commands among them.'),
+  skipRepeated: msg(
+    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {the duplicate} other {# duplicates}}.',
+  ),
+  skipClosed: msg(
+    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {a command} other {# commands}} that no client is waiting for.',
+  ),
+  skipExpired: msg(
+    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {a command} other {# commands}} whose session has expired.',
+  ),
+  valueStays: msg('So {key} stays {value}.'),
+
+  // A command cannot be committed.
   writeIsStuck: msg('{leader} cannot commit {contents} without a majority.'),
   tooFewCopies: msg('It has counted {copyCount, plural, one {# copy} other {# copies}} and needs {needed}.'),
+  votersAreCutOff: msg('{servers} {count, plural, one {is} other {are}} cut off from {leader}.'),
+  votersAreStopped: msg(
+    '{servers} {count, plural, one {is} other {are}} {state, select, down {down} other {paused}}.',
+  ),
 
   // A repair begins with a request.
   leaderSendsEntries: msg('{leader}, the leader of term {term}, sends {contents} to {server}.'),
@@ -67,6 +95,7 @@ export const STAGE_MESSAGES = {
   // A repair ends: the follower receives the entries that it lacks.
   copiesEntries: msg('{server} stores {contents} from {leader}.'),
   copiesAndCatchesUp: msg('{server} stores {contents} from {leader} and catches up.'),
+  learnsOfCommit: msg('{server} learns that {contents} {length, plural, one {is} other {are}} committed.'),
   learnsAndApplies: msg(
     '{server} learns that {contents} {length, plural, one {is committed, and applies it} other {are committed, and applies them}}.',
   ),

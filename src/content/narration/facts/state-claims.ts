@@ -74,6 +74,9 @@ export const STATE_MESSAGES = {
   linkStaysCut: msg('The link between {servers} is cut.'),
   disksAreSlow: msg('A disk write takes {delay}.'),
   diskIsSlow: msg('A disk write on {server} takes {delay}.'),
+  disksHaveStalled: msg(
+    '{count, plural, one {{servers}’s disk has} other {The disks of {servers} have}} stalled.',
+  ),
 
   // How the logs differ
   stillCopying: msg('{leader} is still copying entries to its followers.'),
@@ -91,6 +94,7 @@ export const STATE_MESSAGES = {
   cannotCommitYet: msg(
     '{leader} leads, but cannot commit {count, plural, =0 {its older entries} other {{commands}}} yet.',
   ),
+  commitAwaitsDisks: msg('{leader} leads, but cannot commit until a majority can write.'),
   commitIsUnknown: msg(
     '{leader} leads, but does not know that {count, plural, =0 {its last entry is} one {{commands} is} other {{commands} are}} committed.',
   ),

@@ -7,6 +7,7 @@
 // The input is each event's *facts*: records of what happened in it, such as `EntriesErased`.
 
 import { type Repair, type RepairEvent, RepairTracker } from '#analysis/episodes/repairs.ts'
+import { listResends } from '#analysis/episodes/resends.ts'
 import { INNER_STAGES, type InnerStage, type RepairStage, type Stage } from '#analysis/episodes/stages.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -62,6 +63,8 @@ interface TrackedCommand {
   readonly hasAllStages: boolean
   /** False once the `send` stage has been shown, the command is committed, or its leader has stepped down. */
   needsSendStage: boolean
+  /** How many more `resend` stages it may get. 0 once it is committed, or its leader has stepped down. */
+  resendsLeft: number
 }
 
 /** The facts that the caption of a commit describes. */
@@ -72,6 +75,9 @@ const MAX_INSTRUCTIVE = 3
 
 /** Bounds the work for each event under load. */
 const MAX_TRACKED_COMMANDS = 200
+
+/** A link that loses everything would otherwise give one command endless stages. */
+const MAX_RESEND_STAGES = 3
 
 /** The `cause` of a fact record that no earlier event led to. */
 const NO_CAUSE = -1
@@ -223,6 +229,27 @@ export class EventSplitter {
   }
 
   /**
+   * Returns the stage in which a leader makes up for lost messages, if an otherwise routine event does that.
+   * @param sent The event's messages.
+   * @param messages Those of the whole run.
+   */
+  listResending(sent: readonly MessageRecord[], messages: readonly MessageRecord[]): EventPart[] {
+    const request = sent.find(({ entries }) => entries !== undefined)
+    if (request === undefined) return []
+    const { event, sentAt: at, from: server } = request
+    const waiting = this.commands.filter(({ leader, resendsLeft }) => leader === server && resendsLeft > 0)
+    if (waiting.length === 0) return []
+    const resend = listResends(event, messages).find((one) =>
+      waiting.some(({ index }) => isInRange(index, one)),
+    )
+    if (resend === undefined) return []
+    for (const command of waiting) command.resendsLeft--
+    const { to, first, last } = resend
+    const fact = { kind: 'EntriesSent', rule: '§5.3', why: 'Unanswered', server, to, first, last } as Fact
+    return [toPart('resend', { event, at, cause: NO_CAUSE, fact }, { topic: 'send', joins: 'never' })]
+  }
+
+  /**
    * Lists the stages in which a follower stores a tracked command or learns that it is committed. Followers
    * that do so for the same entries share a caption.
    */
@@ -258,7 +285,13 @@ export class EventSplitter {
     // A command that the user sends while playback is paused is delivered to the leader at once.
     const wasSentInPause = isUsersCommand && findRecord(facts, 'MessageExpedited') !== undefined
     if (!hasAllStages && !wasSentInPause && this.appendBeforeCrash === null) return false
-    const tracked = { leader, index, hasAllStages, needsSendStage: true }
+    const tracked = {
+      leader,
+      index,
+      hasAllStages,
+      needsSendStage: true,
+      resendsLeft: hasAllStages ? MAX_RESEND_STAGES : 0,
+    }
     this.commands = [...this.commands, tracked].slice(-MAX_TRACKED_COMMANDS)
     return true
   }
@@ -285,15 +318,19 @@ export class EventSplitter {
       this.firstIndexOfOwnTerm.set(fact.server, fact.index)
   }
 
-  /** Clears `needsSendStage` for the commands whose sending is no longer worth showing after `fact`. */
+  /** Cancels the `send` and `resend` stages that are no longer worth showing after `fact`. */
   private cancelObsoleteSendStages(fact: Fact): void {
-    // A leader that is the only voter commits a command without sending it.
-    if (fact.kind === 'Committed')
-      for (const command of this.commands)
-        if (command.leader === fact.server && command.index <= fact.last) command.needsSendStage = false
-    // A slow disk can release a former leader's requests, but they no longer replicate anything.
-    if (fact.kind === 'SteppedDown' || fact.kind === 'TermAdopted')
-      for (const command of this.commands) if (command.leader === fact.server) command.needsSendStage = false
+    // A slow disk can release a former leader's requests, but they no longer replicate anything. If it leads again,
+    // its entries are from an earlier term, and sending them is a repair.
+    const endsTerm =
+      fact.kind === 'SteppedDown' || fact.kind === 'TermAdopted' || fact.kind === 'ServerCrashed'
+    if (!endsTerm && fact.kind !== 'Committed') return
+    const last = endsTerm ? Infinity : fact.last
+    for (const command of this.commands) {
+      if (command.leader !== fact.server || command.index > last) continue
+      command.needsSendStage = false
+      command.resendsLeft = 0
+    }
   }
 
   /** Whether an event is one of the dropped messages that `crashesBeforeSending` describes. */

@@ -59,6 +59,8 @@ const KEY_EVENT_TOPICS = {
   timeout: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   preVote: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   configuration: { ...REPEATABLE, repetitionLimit: 6 },
+  // A leader postpones a membership change, and does so again at each of the client's retries.
+  changeHeld: { ...REPEATABLE, repetitionLimit: 2 },
   transfer: REPEATABLE,
   // A client gives up on a command, or loses its session.
   gaveUp: REPEATABLE,
@@ -182,6 +184,7 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
   ConfigurationAppended: 'configuration',
   CatchUpStarted: 'configuration',
   CatchUpGivenUp: 'configuration',
+  ChangeHeld: 'changeHeld',
   ChangeRefused: 'configuration',
   TransferStarted: 'transfer',
   TransferRefused: 'transfer',

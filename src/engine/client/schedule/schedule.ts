@@ -249,7 +249,7 @@ export class PlaybackSchedule {
   extend(records: Pick<RunRecords, 'facts' | 'messages'>): void {
     this.segments.length = this.settledCount
     for (const { event, facts, sent } of groupByEvent(records, this.nextEvent)) {
-      this.readEvent(facts, sent)
+      this.readEvent(facts, sent, records.messages)
       for (const message of sent) this.readMessage(message)
       this.nextEvent = event + 1
     }
@@ -302,9 +302,14 @@ export class PlaybackSchedule {
     group.quietAt = Math.max(group.quietAt ?? 0, justAfter(sentAt + transitTime))
   }
 
-  /** Reads all the facts of one event, given the messages that it sent. */
-  private readEvent(facts: FactRecord[], sent: readonly MessageRecord[]): void {
+  /** Reads all the facts of one event, given the messages that it sent and those of the whole run. */
+  private readEvent(
+    facts: FactRecord[],
+    sent: readonly MessageRecord[],
+    messages: readonly MessageRecord[],
+  ): void {
     const parts = this.splitter.split(facts, sent)
+    if (parts.length === 0) parts.push(...this.splitter.listResending(sent, messages))
     const first = parts[0]?.facts[0]
     if (first === undefined) return
     const { event, at } = first

@@ -70,6 +70,7 @@ test.for([
   ['the same with a bug', 25, 'noReply mayWaitOrRetry'],
   ['a patient client', 25, 'noReply keepsRetrying'],
   ['a stalled disk', 50, 'heartbeatsAwaitedDisk strayCommands noReplyMayRetry nextCommandReplaces'],
+  ['stalled disks on a majority', 35, 'commitAwaitsDisks disksHaveStalled'],
   ['one cut link', 60, 'deposeEachOther neitherHears restoreLinkToSettle'],
   ['a server that hears nobody', 65, 'votesCut electionsRepeat cannotHear healToSettle'],
   ['lossy links', 60, 'votesLost electionsRepeat linkLoses stopLossToSettle'],

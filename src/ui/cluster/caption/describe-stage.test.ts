@@ -30,7 +30,7 @@ test('a command is sent, stored, committed by a count of its copies, and applied
   const claims = listStageClaims(shortRun({}, ELECT_S1, [50, put()]), 140)
   expect(claims.slice(2)).toMatchObject([
     { id: 'asksAllToStore', leader: 1, length: 1, contents: { commands: [{ key: 'x' }] } },
-    { id: 'entryNeedsMajority' },
+    { id: 'sentEntryNeedsMajority' },
     { id: 'storeAndReply', servers: [2, 3], count: 2 },
     { id: 'cannotApplyYet' },
     { id: 'committedByCount', copyCount: 2, total: 3 },
@@ -57,7 +57,7 @@ test('a conflicting log is rejected, matched, cut back and copied', () => {
 })
 
 test.for<[said: ClaimId, unsaid: ClaimId, logs: string[], acts: Act[]]>([
-  ['leaderLacksMajority', 'entryNeedsMajority', ['', '', ''], [isolate(1), put()]],
+  ['leaderLacksMajority', 'sentEntryNeedsMajority', ['', '', ''], [isolate(1), put()]],
   ['writeBeforeReplying', 'storeAndReply', ['', '', ''], [disk(2, 50), disk(3, 50), put()]],
   ['committedByOwnEntry', 'committedByCount', ['1', '1', '1'], [put()]],
   ['expectsMissingEntry', 'logsAgree', ['1', '', '1'], []],
@@ -74,6 +74,7 @@ test('a stuck write counts the copies of the leader and of the followers that it
   expect(describeStuckWrite(serverId(1), frame)).toMatchObject([
     { id: 'writeIsStuck' },
     { id: 'tooFewCopies', values: { copyCount: 2, needed: 3 } },
+    { id: 'votersAreStopped', values: { servers: [3, 4, 5], state: 'down' } },
   ])
   expect(describeStuckWrite(serverId(1), frameUnderS1([put()], 10))).toBeNull()
 })

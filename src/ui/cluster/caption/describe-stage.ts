@@ -5,16 +5,23 @@
 // cluster's current state. Among a sentence's values, `count` is a number of servers and `length` a number of
 // entries. They select the singular or the plural.
 
-import { greatest } from 'd3-array'
+import { greatest, groups } from 'd3-array'
 import { dequal } from 'dequal'
+import { listResends } from '#analysis/episodes/resends.ts'
 import type { Stage } from '#analysis/episodes/stages.ts'
-import { canServerReachQuorum, countVotersTowardQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
+import {
+  areConnected,
+  canServerReachQuorum,
+  countVotersTowardQuorum,
+  runningLeaders,
+} from '#analysis/queries/cluster.ts'
 import { CAPTION_UPDATES, describeErasedMajority } from '#content/narration/facts/caption-updates.ts'
 import { type Claim, stageClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { listVoters } from '#core/raft/model/configuration.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
@@ -22,10 +29,10 @@ import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
 import { isEssentialFact } from '#engine/client/schedule/key-event-topics.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { describePartialApplying, describeSkipping, MAX_NAMED_COMMANDS } from './describe-applying.ts'
 import { doGuaranteesHold } from './status/cluster-status.ts'
-
-/** The most entries that a sentence names by their commands. */
-const MAX_NAMED_COMMANDS = 3
+import { nameServers } from './status/problem.ts'
+import { describeStalledDisks } from './status/tolerated-faults.ts'
 
 /**
  * Returns the sentences about one stage, headline first.
@@ -45,13 +52,14 @@ export function describeStage(
   if (stage === 'otherRepair') return describeOtherRepair(records, frame, ordinary)
   if (stage === 'request') return describeRequest(records, moment, ordinary)
   if (stage === 'send') return describeSending(record, moment) ?? ordinary
+  if (stage === 'resend') return describeResending(record, moment) ?? ordinary
   const { fact } = record
   const servers = listServersWith(fact.kind, records)
   switch (fact.kind) {
     case 'CommandAppended':
       return describeAppend(fact, ordinary)
     case 'Committed':
-      return describeCommit(fact, frame, ordinary)
+      return addSkipping(describeCommit(fact, frame, ordinary), fact, moment)
     case 'AppendRefused':
       return describeRejection(fact)
     case 'NextBackedUp':
@@ -62,7 +70,7 @@ export function describeStage(
       if (stage === 'match') return describeMatch(fact, frame)
       return stage === 'store' ? describeStoring(fact, servers, moment) : describeCopy(fact, frame)
     case 'CommitLearned':
-      return doGuaranteesHold(frame) ? describeApplying(stage, fact, servers, frame) : ordinary
+      return doGuaranteesHold(frame) ? describeApplying(stage, fact, servers, moment) : ordinary
     default:
       return ordinary
   }
@@ -83,7 +91,26 @@ export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
   if (copyCount >= needed) return null
   const values = { leader: id, ...nameEntries({ server: id, first: last, last }, frame), copyCount, needed }
   const headline = stageClaim('writeIsStuck', values)
-  return isInJointConsensus(members) ? [headline] : [headline, stageClaim('tooFewCopies', values)]
+  const count = isInJointConsensus(members) ? [] : [stageClaim('tooFewCopies', values)]
+  const awaited = frame.servers.filter(
+    (voter) => listVoters(members).includes(voter.id) && !hasCopy(voter.id),
+  )
+  return [headline, ...count, ...describeFaultsOf(awaited, leader, frame)]
+}
+
+/** Says what keeps a leader waiting for some voters. Their disks matter only if it reaches a majority. */
+function describeFaultsOf(
+  voters: readonly ServerViewModel[],
+  leader: ServerViewModel,
+  frame: Frame,
+): Claim[] {
+  if (canServerReachQuorum(frame, leader)) return describeStalledDisks(voters)
+  const unreachable = voters.filter(({ id }) => !areConnected(frame, leader.id, id))
+  return groups(unreachable, ({ state }) => state).map(([state, servers]) =>
+    state === 'up'
+      ? stageClaim('votersAreCutOff', { ...nameServers(servers), leader: leader.id })
+      : stageClaim('votersAreStopped', { ...nameServers(servers), state }),
+  )
 }
 
 /**
@@ -117,7 +144,23 @@ function describeSending({ event }: FactRecord, { frame, messages }: PlaybackMom
   const isOneUncommittedEntry = first === last && last > leader.commitIndex
   const needsOneMajority =
     isOneUncommittedEntry && !isInJointConsensus(leader.members) && doGuaranteesHold(frame)
-  return needsOneMajority ? [headline, CAPTION_UPDATES.entryNeedsMajority] : [headline]
+  return needsOneMajority ? [headline, stageClaim('sentEntryNeedsMajority', values)] : [headline]
+}
+
+/** Says what the leader sends again, and which messages were lost. `null` if they are no longer on record. */
+function describeResending({ event, fact }: FactRecord, { frame, messages }: PlaybackMoment): Claim[] | null {
+  const resends = listResends(event, messages)
+  if (fact.kind !== 'EntriesSent' || resends.length === 0) return null
+  const leader = fact.server
+  const losses = groups(resends, ({ loss }) =>
+    loss.from === leader ? 'requestsWereLost' : 'repliesWereLost',
+  )
+  return [
+    stageClaim('sendsAgain', { leader, ...nameEntries(fact, frame) }),
+    ...losses.map(([id, lost]) =>
+      stageClaim(id, { leader, servers: lost.map(({ to }) => to), count: lost.length }),
+    ),
+  ]
 }
 
 /** Says that followers store the entries, and adds that they cannot apply them yet if that is so. */
@@ -176,6 +219,18 @@ function describeCommit(
   ]
 }
 
+/** If the leader skips a command that it has committed, says that instead of what usually follows a commit. */
+function addSkipping(
+  claims: readonly Claim[],
+  fact: FactOfKind<'Committed'>,
+  moment: PlaybackMoment,
+): readonly Claim[] {
+  const skipping = doGuaranteesHold(moment.frame) ? describeSkipping(fact, [fact.server], moment) : []
+  if (skipping.length === 0) return claims
+  const replaced: readonly Claim['id'][] = ['serversApply', 'neverLost', 'duplicateHasSession']
+  return [...claims.filter(({ id }) => !replaced.includes(id)), ...skipping]
+}
+
 /** Lists the commands that a sentence names, whether it has one or several. */
 function listCommandsIn({ values: { command, commands } }: Claim) {
   if (commands !== undefined) return commands
@@ -187,13 +242,17 @@ function describeApplying(
   stage: Stage,
   fact: FactOfKind<'CommitLearned'>,
   servers: ServerId[],
-  frame: Frame,
+  moment: PlaybackMoment,
 ): Claim[] {
-  const values = { leader: fact.leader, ...nameEntries(fact, frame) }
-  if (stage === 'apply') return [stageClaim('learnsAndApplies', { ...values, server: fact.server })]
+  const values = { leader: fact.leader, server: fact.server, ...nameEntries(fact, moment.frame) }
+  const partial = describePartialApplying(fact, servers, moment)
+  if (stage === 'apply')
+    return partial
+      ? [stageClaim('learnsOfCommit', values), ...partial]
+      : [stageClaim('learnsAndApplies', values)]
   return [
     stageClaim('carriesLeaderCommit', values),
-    stageClaim('serversApply', { ...values, servers, count: servers.length }),
+    ...(partial ?? [stageClaim('serversApply', { ...values, servers, count: servers.length })]),
   ]
 }
 

@@ -222,6 +222,9 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
     case 'ConfigurationAdopted':
     case 'ConfigurationRolledBack':
       return isSameConfiguration(members, fact.configuration)
+    case 'ChangeHeld':
+      if (fact.why === 'NoOwnEntry') return leaderState?.hasCommittedInTerm === false
+      return role === 'leader' && (!fact.alreadyCommitted || !leaderState?.hasCommittedInTerm)
     case 'CatchUpStarted':
       return fact.learners.every((learner) => leaderState?.change?.learners.includes(learner))
     case 'TransferStarted':

@@ -2,6 +2,7 @@
 // expired (Thesis §6.3). The picture of the logs strikes such commands through.
 
 import type { LogEntry } from '#core/raft/model/log.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 
@@ -9,18 +10,20 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 export type SkipTest = (server: ServerViewModel, entry: LogEntry) => boolean
 
 /**
- * Builds the test from the skips that have been reported up to the displayed point of playback. Only leaders
- * report a skip, but every state machine makes the same choice, so a report holds for each server that has
- * applied the entry.
+ * Lists the skips up to a moment. Only leaders report a skip, but every state machine makes the same choice, so a
+ * report holds for each server that has reached the entry. A leader that has restarted can report one again.
  */
-export function createSkipTest({ frame, facts, factCount }: PlaybackMoment): SkipTest {
-  if (!frame.settings.sessions) return () => false
-  const skips = facts
-    .slice(0, factCount)
-    .flatMap(({ fact }) => (fact.kind === 'CommandSkipped' ? [fact] : []))
-  return ({ lastApplied }, { index, request }) =>
-    index <= lastApplied &&
-    skips.some(
-      (skip) => skip.index === index && skip.client === request?.client && skip.serial === request.serial,
+export const listSkips = ({ facts, factCount }: PlaybackMoment): FactOfKind<'CommandSkipped'>[] =>
+  facts.slice(0, factCount).flatMap(({ fact }) => (fact.kind === 'CommandSkipped' ? [fact] : []))
+
+/** Builds the test for a moment. It reads the run's facts only once it meets an entry that has a session. */
+export function createSkipTest(moment: PlaybackMoment): SkipTest {
+  let skips: FactOfKind<'CommandSkipped'>[] | undefined
+  return ({ lastApplied }, { index, request }) => {
+    if (index > lastApplied || request?.session == null) return false
+    skips ??= listSkips(moment)
+    return skips.some(
+      (skip) => skip.index === index && skip.client === request.client && skip.serial === request.serial,
     )
+  }
 }

@@ -3,19 +3,25 @@
 import { dequal } from 'dequal'
 import type { ClaimValues } from '#content/narration/facts/claim.ts'
 import type { StageClaimId } from '#content/narration/facts/stage-claims.ts'
-import { logIndex } from '#core/base/ids.ts'
+import { logIndex, serverId } from '#core/base/ids.ts'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import { findTermAt } from '#core/raft/model/log.ts'
 import type { AppendEntries, AppendEntriesReply } from '#core/raft/model/messages.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
+import { applyEntry } from '#core/raft/model/state-machine.ts'
+import { isMajority } from '../caption/testing/evidence.ts'
+import type { StateEvidence } from '../caption/testing/state-evidence.ts'
 import { findEntry, type WatchedEvent, type WatchedServer } from './stage-oracle.ts'
 
 /** What an oracle sees. */
-interface StageEvidence {
+export interface StageEvidence {
   /** The events that the caption is about, in order. */
   readonly told: readonly WatchedEvent[]
   /** All events up to the rest. */
   readonly past: readonly WatchedEvent[]
+  /** The run at the rest, with its faults. */
+  readonly run: StateEvidence
 }
 
 type Values = Required<ClaimValues>
@@ -62,13 +68,53 @@ function stores(id: number, values: Values, evidence: StageEvidence): boolean {
   return isNew && request.from === values.leader && hasContents(now.entries, values)
 }
 
-function applies(id: number, values: Values, evidence: StageEvidence): boolean {
+/**
+ * Lists the entries that a server's state machine went through, each with its fate, by replaying them on a copy.
+ * Throws unless that leads to the server's real store.
+ */
+function replayApplying(id: number, evidence: StageEvidence) {
   const { old, now } = findTurn(id, evidence)
-  return (
-    old.lastApplied < values.contents.first &&
-    now.lastApplied >= values.contents.last &&
-    hasContents(now.entries, values)
+  const machine = { store: new Map(old.store), sessions: new Map(old.sessions) }
+  const findFate = (entry: LogEntry): Fate => {
+    const { skipped, result } = applyEntry(machine, entry)
+    if (skipped === null) return isKeyValueCommand(entry.command) ? 'executed' : 'noCommand'
+    if (skipped === 'SessionExpired') return 'expired'
+    return result === null ? 'closed' : 'repeated'
+  }
+  const entries = now.entries
+    .filter(({ index }) => index > old.lastApplied && index <= now.lastApplied)
+    .map((entry) => ({ ...entry, fate: findFate(entry) }))
+  if (!dequal(machine.store, now.store)) throw new Error(`The replay does not lead to the store of S${id}.`)
+  return entries
+}
+
+type Fate = 'executed' | 'noCommand' | 'repeated' | 'closed' | 'expired'
+
+const listCommands = (fate: Fate, id: number, evidence: StageEvidence) =>
+  replayApplying(id, evidence).flatMap((entry) => (entry.fate === fate ? entry.command : []))
+
+const applies = (id: number, values: Values, evidence: StageEvidence): boolean =>
+  hasContents(replayApplying(id, evidence), values) &&
+  listCommands('executed', id, evidence).length === values.length
+
+const skips =
+  (fate: Fate): Oracle =>
+  ({ servers, length }, evidence) =>
+    servers.every((id) => listCommands(fate, id, evidence).length === length)
+
+/** Lists what was lost between two servers from the leader's previous request with entries up to the told event. */
+function listLostAttempt(leader: number, follower: number, { told, past }: StageEvidence) {
+  const earlier = past.slice(0, past.indexOf(told[0] as WatchedEvent))
+  const attempt = earlier.findLastIndex(({ sent }) =>
+    sent.some(
+      (one) =>
+        one.kind === 'AppendEntries' && one.from === leader && one.to === follower && one.entries.length > 0,
+    ),
   )
+  return earlier
+    .slice(attempt)
+    .flatMap(({ lost }) => lost)
+    .filter(({ from, to }) => [from, to].every((id) => id === leader || id === follower))
 }
 
 const commitsByCount: Oracle = ({ leader, index, copyCount, total }, evidence) => {
@@ -112,6 +158,11 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
       evidence,
     ),
   asksSomeToStore: asksToStore,
+  sentEntryNeedsMajority: ({ leader, contents: { last } }, evidence) => {
+    const server = getLatest(leader, evidence)
+    const isOfOwnTerm = server.role === 'leader' && findEntry(server, last)?.term === server.currentTerm
+    return isOfOwnTerm && server.commitIndex < last && currentConfiguration(server).next === null
+  },
   storeAndReply: (values, evidence) =>
     values.servers.every((id) => stores(id, values, evidence) && isOnDisk(id, values, evidence)),
   writeBeforeReplying: (values, evidence) =>
@@ -130,6 +181,55 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
     }),
   committedByOwnEntry: commitsByCount,
   serversApply: (values, evidence) => values.servers.every((id) => applies(id, values, evidence)),
+  applyNamedCommands: ({ servers, commands }, evidence) =>
+    servers.every((id) => dequal(listCommands('executed', id, evidence), commands)),
+  applyAllCommands: ({ servers }, evidence) =>
+    servers.every((id) => {
+      const fates = replayApplying(id, evidence).map(({ fate }) => fate)
+      return fates.includes('executed') && fates.every((fate) => fate === 'executed' || fate === 'noCommand')
+    }),
+  skipRepeated: skips('repeated'),
+  skipClosed: skips('closed'),
+  skipExpired: skips('expired'),
+  valueStays: ({ key, value }, { told }) =>
+    told.every(({ before, after }) =>
+      after.every(
+        (now, i) =>
+          now.lastApplied === before[i]?.lastApplied ||
+          [before[i], now].every((server) => server?.store.get(key) === value),
+      ),
+    ),
+  sendsAgain: (values, { told, past }) => {
+    const listRecipients = (events: readonly WatchedEvent[]) =>
+      events
+        .flatMap(({ sent }) => sent)
+        .filter(
+          (one) =>
+            one.kind === 'AppendEntries' && one.from === values.leader && hasContents(one.entries, values),
+        )
+        .map(({ to }) => to)
+    const earlier = listRecipients(past.slice(0, past.indexOf(told[0] as WatchedEvent)))
+    return listRecipients(told).some((id) => earlier.includes(id))
+  },
+  requestsWereLost: ({ leader, servers }, evidence) =>
+    servers.every((id) =>
+      listLostAttempt(leader, id, evidence).some(
+        (one) => one.kind === 'AppendEntries' && one.entries.length > 0,
+      ),
+    ),
+  repliesWereLost: ({ leader, servers }, evidence) =>
+    servers.every((id) =>
+      listLostAttempt(leader, id, evidence).some(
+        (one) =>
+          one.kind === 'AppendEntriesReply' && (!one.success || one.lastNewEntryIndex > one.prevLogIndex),
+      ),
+    ),
+  votersAreCutOff: ({ leader, servers }, { run }) =>
+    servers.map(serverId).every((id) => run.canSend(id, id) && !run.areConnected(serverId(leader), id)),
+  votersAreStopped: ({ servers, state }, { run }) =>
+    servers
+      .map((id) => run.host(serverId(id)))
+      .every(({ up, paused }) => (state === 'down' ? !up : up && paused)),
   carriesLeaderCommit: ({ leader, contents }, { told }) =>
     told.every(
       ({ received }) =>
@@ -139,8 +239,10 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
     ),
   writeIsStuck: (values, evidence) => {
     const leader = getLatest(values.leader, evidence)
+    const { run } = evidence
     return (
       leader.role === 'leader' &&
+      !isMajority(leader, (id) => run.areConnected(leader.id, id) && run.host(id).writing.stall === null) &&
       leader.commitIndex < values.contents.first &&
       hasContents(leader.entries, values)
     )
@@ -232,5 +334,6 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
     const lacksOldEntry = next !== undefined && next.term < findTurn(values.server, evidence).request.term
     return stores(values.server, values, evidence) && !lacksOldEntry
   },
+  learnsOfCommit: (values, evidence) => hasContents(replayApplying(values.server, evidence), values),
   learnsAndApplies: (values, evidence) => applies(values.server, values, evidence),
 }

@@ -15,6 +15,7 @@ export interface WatchedEvent {
   /** The message that was delivered, or the first of those in the queue of a server that resumes. */
   readonly received: Message | undefined
   readonly sent: readonly Message[]
+  readonly lost: readonly Message[]
   readonly isResumption: boolean
 }
 
@@ -34,14 +35,14 @@ export function watchEvents(setup: SimulationConfig, count: number): WatchedEven
   while (events.length < count) {
     const before = events.at(-1)?.after ?? copyServers()
     const pausedCount = countPaused()
-    const [received, sent]: [Message[], Message[]] = [[], []]
+    const [received, sent, lost]: [Message[], Message[], Message[]] = [[], [], []]
     world.observer = {
       sent: ({ message }) => sent.push(message),
-      ended: ({ message }, lost) => lost ?? received.push(message),
+      ended: ({ message }, why) => (why === null ? received : lost).push(message),
     }
     if (!world.advance()) break
     const isResumption = countPaused() < pausedCount
-    events.push({ before, after: copyServers(), received: received[0], sent, isResumption })
+    events.push({ before, after: copyServers(), received: received[0], sent, lost, isResumption })
   }
   return events
 }

@@ -14,6 +14,7 @@ import {
 } from '#analysis/queries/cluster.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
+import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
 import {
@@ -24,6 +25,7 @@ import {
 } from './leadership.ts'
 import { describeLogs } from './log-differences.ts'
 import { type Cluster, listCommands, nameEntrySet, nameServers, type Problem } from './problem.ts'
+import { describeStalledDisks } from './tolerated-faults.ts'
 import { type EntrySet, listEntriesToName, listExtraEntries, listMissingEntries } from './unsettled.ts'
 
 /**
@@ -36,7 +38,7 @@ export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
   const cutOff = members.filter((server) => server.state === 'up' && !connected.includes(server))
   return [
     // Under a steady workload, some entry is always being replicated, so describe the workload instead.
-    ...(frame.settings.clientRate > 0
+    ...(frame.settings.clientRate > 0 && !hasStuckWrite(frame, leader)
       ? [describeWorkload(cluster)]
       : listReplicationProblems(connected, cluster)),
     ...describeCutOffServers(cutOff, cluster),
@@ -65,10 +67,20 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
   // Replication is under way, so compare the logs only with the committed part of the leader's.
   const { findings, commands } = describeLogs(connected, cluster, frame.committed)
   if (!isSound) return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
+  const stalls = describeStalledDisks(connected)
+  if (hasStuckWrite(frame, leader))
+    return [
+      {
+        headline: stateClaim('commitAwaitsDisks', { leader: leader.id }),
+        findings: stalls,
+        commands,
+        remedy: null,
+      },
+    ]
   // During normal replication, the findings would change too fast to be read, so say only that the leader is
-  // still copying.
+  // still copying, and what holds it up.
   const remedy = connected.length > 1 ? stateClaim('stillCopying', { leader: leader.id }) : null
-  return [{ headline, commands, remedy }]
+  return [{ headline, findings: [...stalls, ...describeLoss(frame)], commands, remedy }]
 }
 
 /**

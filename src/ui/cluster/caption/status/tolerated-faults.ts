@@ -6,9 +6,9 @@
 import { greatest, sort } from 'd3-array'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
-import type { Cluster } from './problem.ts'
+import { type Cluster, nameServers } from './problem.ts'
 
 /** The shortest delay of the network, or of all disks, that is worth mentioning, in µs. */
 const NOTABLE_DELAY = 3 * DEFAULT_SETTINGS.latencyMax
@@ -19,6 +19,7 @@ export const NORMAL_CLOCK_RATE = 1000
 export function listToleratedFaults(cluster: Cluster): Claim[][] {
   const { frame } = cluster
   return [
+    describeStalledDisks(cluster.members),
     describeLoss(frame),
     describeCutLinks(cluster),
     describeLatency(frame),
@@ -73,4 +74,10 @@ function describeDisk({ frame, members }: Cluster): Claim[] {
   const { diskLatency } = frame.settings
   if (slowest && delay > diskLatency) return [stateClaim('diskIsSlow', { server: slowest.id, delay })]
   return diskLatency < NOTABLE_DELAY ? [] : [stateClaim('disksAreSlow', { delay: diskLatency })]
+}
+
+/** Names those of `servers` that are running with a stalled disk. */
+export function describeStalledDisks(servers: readonly ServerViewModel[]): Claim[] {
+  const stalled = servers.filter(({ state, stalledUntil }) => state === 'up' && stalledUntil !== null)
+  return stalled.length === 0 ? [] : [stateClaim('disksHaveStalled', nameServers(stalled))]
 }

@@ -116,6 +116,11 @@ export const SCRIPTED_RUNS = {
   'the same with a bug': shortRun({ settings: { voteTwice: true } }, ELECT_S1, [50, crash(3), send(3)]),
   'a patient client': run(3, [50, set({ clientTimeout: millis(9000) }), crash(3), put(3)]),
   'a little loss': run(3, [50, setLoss(1)]),
+  'stalled disks on a majority': run(3, [
+    50,
+    ...[2, 3].map((server) => ({ kind: 'StallDisk', server, duration: millis(2000) }) as const),
+    send(1),
+  ]),
   'a stalled disk': run(3, [50, { kind: 'StallDisk', server: 1, duration: millis(500) }, send(1)]),
   'one cut link': run(5, [100, cut(1, 2), cut(2, 1)]),
   'a server that hears nobody': run(3, [50, cut(1, 3), cut(2, 3)]),

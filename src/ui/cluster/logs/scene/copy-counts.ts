@@ -20,6 +20,7 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
 import { sumFocus } from './lanes.ts'
 import type { LogsLayout } from './layout.ts'
+import type { RepairStageInView } from './stages.ts'
 
 /** How long a count stays after its entry is committed, in milliseconds of playback. */
 const COMMITTED_LIFETIME_MS = 3000
@@ -43,6 +44,9 @@ export interface CopyCount {
 export function listCopyCounts(layout: LogsLayout): CopyCount[] {
   // An imported trace does not record what a leader knows about its followers.
   const leaders = listLeaders(layout.frame.servers).filter(({ leaderState }) => leaderState !== null)
+  const noteOpacity = sum(layout.timing.repairStages, (stage) =>
+    addsAwaitedCopy(layout, stage) ? 0 : stage.opacity,
+  )
   return leaders.flatMap((leader) => {
     // A lesson may be asking what an entry still needs, and the usual count would give the answer away.
     const isWithheld = layout.options.hasOpenQuestion === true && layout.timing.subject.isExclusive
@@ -51,9 +55,18 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
       (isWithheld ? undefined : followCaption(layout, leader, chooseCopyCount(layout, leader)))
     if (count === undefined || isLeftOut(layout, count)) return []
     // The notes that explain a log repair may take the count's place, so the count fades out before they appear.
-    const opacity = count.opacity * fadeOutInFirstHalf(layout.timing.repairStageOpacity)
+    const opacity = count.opacity * fadeOutInFirstHalf(noteOpacity)
     return opacity === 0 ? [] : [{ ...count, opacity }]
   })
+}
+
+/**
+ * Whether a repair's stage brings a follower an entry whose copies the leader is still counting. The count then stays
+ * in place of the stage's note, because only it shows why the entry is not committed yet.
+ */
+export function addsAwaitedCopy({ frame }: LogsLayout, { kind, record, leader }: RepairStageInView): boolean {
+  const isCopying = kind === 'copy' || kind === 'otherRepair'
+  return isCopying && findCopiedEntry(record.fact, frame.servers[leader - 1] as ServerViewModel) !== undefined
 }
 
 // When one thing replaces another in the same place, the old one fades out and only then does the new one fade in.

@@ -7,7 +7,6 @@ import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Size } from '../../scene/geometry.ts'
-import { createSkipTest } from '../../selectors/skipped-commands.ts'
 import type { LogColumns } from './columns.ts'
 import { buildConsistencyCheck, type ConsistencyCheck } from './consistency-check.ts'
 import { buildErasedEntries } from './erased-entries.ts'
@@ -71,7 +70,7 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
   const timing = new SceneTiming(moment, options)
   const layout = layOutLogs(frame, timing, options)
   const { columns, fontSize, minFontSize } = layout
-  const rows = buildRows(layout, createSkipTest(moment))
+  const rows = buildRows(layout)
   const tallies = buildTallies(layout)
   const check = buildConsistencyCheck(layout)
   // The note about a forgotten commit shares its line with the tallies and the notes of a repair's stages.

@@ -11,7 +11,6 @@ import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import type { Band, Box } from '../../scene/geometry.ts'
 import { lerpBand } from '../../scene/geometry.ts'
 import { getMembershipStatus, type MembershipStatus } from '../../selectors/members.ts'
-import type { SkipTest } from '../../selectors/skipped-commands.ts'
 import { getLastIndexOnDisk, isCoveredBySnapshot } from '../../selectors/storage.ts'
 import { logIndexesToMark, serversInViolation } from '../../selectors/violations.ts'
 import { columnOpacity, isInView } from './columns.ts'
@@ -107,8 +106,8 @@ export interface LogRow {
   readonly machine: StateMachineBox | null
 }
 
-/** Builds the row of every server. `isSkipped` says which entries a state machine skipped instead of applying. */
-export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
+/** Builds the row of every server. */
+export function buildRows(layout: LogsLayout): LogRow[] {
   const { frame, options, columns, timing, minFontSize } = layout
   const leaders = listLeaders(frame.servers)
   const violators = frame.violation === null ? [] : serversInViolation(frame.violation)
@@ -137,7 +136,7 @@ export function buildRows(layout: LogsLayout, isSkipped: SkipTest): LogRow[] {
       snapshot: buildSnapshotCell(layout, server, newFacts),
       cells: server.entries
         .filter(({ index }) => isInView(columns, index))
-        .map((entry) => buildCell(layout, server, entry, { newFacts, isSkipped })),
+        .map((entry) => buildCell(layout, server, entry, newFacts)),
       missing: listMissingEntries(layout, server),
       machine: buildStateMachine(layout, server),
     }
@@ -163,7 +162,7 @@ function buildCell(
   layout: LogsLayout,
   server: ServerViewModel,
   entry: LogEntry,
-  { newFacts, isSkipped }: { newFacts: readonly FactRecord[]; isSkipped: SkipTest },
+  newFacts: readonly FactRecord[],
 ): LogCell {
   const { index } = entry
   const status = getStatus(server, index)
@@ -184,7 +183,7 @@ function buildCell(
     entry,
     box: cellBox(layout, band, index),
     opacity: opacity * columnOpacity(layout.columns, index),
-    look: isWritten && isSkipped(server, entry) ? 'skipped' : getEntryLook(server, index),
+    look: isWritten && layout.timing.isSkipped(server, entry) ? 'skipped' : getEntryLook(server, index),
     previous: findPreviousLook(layout, index, newFacts),
     status,
     isWritten,

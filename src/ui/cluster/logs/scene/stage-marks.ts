@@ -16,6 +16,7 @@ import type { LabelTone } from '../../scene/LabelGlyph.tsx'
 import { readCheck } from './arrivals.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { describeCheck } from './consistency-check.ts'
+import { addsAwaitedCopy } from './copy-counts.ts'
 import { describeErasure } from './erased-entries.ts'
 import { findRemoval } from './erasures.ts'
 import { cellBox, type LogsLayout, prefixBox, rowOf } from './layout.ts'
@@ -36,6 +37,7 @@ import {
   textShape,
 } from './shapes.ts'
 import type { RepairStageInView } from './stages.ts'
+import { findAppliedIndex } from './state-machines.ts'
 
 /** The height of the nextIndex marker in ems, and the most of its row's height that it may cover. */
 const MARKER = { em: 0.9, maxOverlap: 0.2 } as const
@@ -57,7 +59,7 @@ export function buildStageMarks(layout: LogsLayout): Shape[] {
     const { opacity } = stage
     // The previous stage gets no note, which would lie where the current stage changes the log.
     const isCurrent = i === 0
-    if (!isCurrent) return shapes
+    if (!isCurrent || addsAwaitedCopy(layout, stage)) return shapes
     // The note may go below the rows, where the picture otherwise counts an entry's copies. That count fades
     // out while the stage's opacity rises to 1/2, and the note fades in only after that.
     const noteOpacity = Math.max(0, 2 * opacity - 1)
@@ -85,6 +87,9 @@ function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
       if (kind === 'match') return buildCommonPrefix(layout, stage)
       return { shapes: [], texts: [t('copied from {leader}', { leader: formatServerName(fact.leader) })] }
     default: {
+      const follower = layout.frame.servers[stage.follower - 1] as ServerViewModel
+      const appliesLastEntry = findAppliedIndex(record, follower, layout.timing) === stage.index
+      if (!appliesLastEntry) return { shapes: [], texts: [t('committed')] }
       // In the `apply` stage, the arrow to the state machine makes a note unnecessary.
       const { machines: stateMachines, last: lastVisibleIndex } = layout.columns
       const hasArrow = stateMachines !== null && stage.index + APPLY_ARROW_COLUMNS <= lastVisibleIndex

@@ -13,7 +13,7 @@ import { isInView } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import type { TextShape } from './shapes.ts'
 import { fitTextIn, pathShape, type Shape, textShape } from './shapes.ts'
-import type { Phase } from './timing.ts'
+import type { Phase, SceneTiming } from './timing.ts'
 
 /** How long a state machine stays highlighted after a change, in milliseconds of playback. */
 export const CHANGE_LIFETIME_MS = 1800
@@ -127,7 +127,7 @@ interface StateChange {
 /** Finds the latest change to a server's state machine among the recent facts (records of what happened). */
 function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateChange | undefined {
   for (const record of timing.facts.toReversed()) {
-    const index = findAppliedIndex(record, server)
+    const index = findAppliedIndex(record, server, timing)
     if (index === undefined) continue
     // A page of a lesson can emphasize some servers. Changes on the other servers are then not pointed out.
     const isUnemphasized = timing.isLeftOut({ server: server.id })
@@ -141,15 +141,19 @@ function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateC
 }
 
 /** Returns the last index that a fact applies to a server's store, or `undefined` if it applies no write. */
-function findAppliedIndex({ fact }: FactRecord, { id, entries }: ServerViewModel): number | undefined {
-  if (!('server' in fact) || fact.server !== id) return undefined
+export function findAppliedIndex(
+  { fact }: FactRecord,
+  server: ServerViewModel,
+  timing: SceneTiming,
+): number | undefined {
+  if (!('server' in fact) || fact.server !== server.id) return undefined
   // `partial` marks a deliberate bug, in which the server does not load all of the snapshot's state.
   if (fact.kind === 'SnapshotInstalled')
     return fact.partial === undefined ? fact.lastIncludedIndex : undefined
   if (fact.kind !== 'Committed' && fact.kind !== 'CommitLearned') return undefined
-  return entries.findLast(
-    ({ index, command }) => index >= fact.first && index <= fact.last && isKeyValueWrite(command),
-  )?.index
+  return server.entries
+    .filter(({ index, command }) => index >= fact.first && index <= fact.last && isKeyValueWrite(command))
+    .findLast((entry) => !timing.isSkipped(server, entry))?.index
 }
 
 /** Returns a factor for the arrow's opacity: 1 if the applied entry is the last, and 0 once another follows it. */

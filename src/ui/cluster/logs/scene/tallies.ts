@@ -2,7 +2,7 @@
 // copies of an entry a leader knows of and how many it needs to commit the entry (§5.3, §5.4.2). It sits
 // under the entry's column, with a label:
 //
-//   Entry 3: 2 of 3 copies  ● ● ○ ○ ○
+//   Entry 3: S1 knows of 2 copies  ● ● ○ ○ ○
 //
 // Each such line draws one `CopyCount`. `copy-counts.ts` decides which entries get one.
 
@@ -162,7 +162,7 @@ function listLabels(
           '{entry}: {server} knows of {count, plural, one {# copy} other {# copies}} and needs {needed}',
           values,
         ),
-    t('{entry}: {count} of {needed} copies', values),
+    t('{entry}: {server} knows of {count, plural, one {# copy} other {# copies}}', values),
     shortName,
   ]
 }

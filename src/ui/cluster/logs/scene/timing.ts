@@ -13,6 +13,7 @@ import { getTransitionOf, isStageCurrent, type ShownStage } from '#engine/client
 import { smoothstep } from '../../scene/geometry.ts'
 import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { messageProgressFraction } from '../../selectors/messages.ts'
+import { createSkipTest, type SkipTest } from '../../selectors/skipped-commands.ts'
 import type { LogsSceneOptions } from './options.ts'
 import { type RepairStageInView, type StageInView, toRepairStage } from './stages.ts'
 
@@ -43,6 +44,7 @@ export interface Topic {
 export class SceneTiming {
   /** The latest facts, oldest first. */
   readonly facts: readonly FactRecord[]
+  readonly isSkipped: SkipTest
   /** The servers, entries and messages that the picture emphasizes. */
   readonly subject: PictureSubject
   /**
@@ -75,6 +77,7 @@ export class SceneTiming {
     this.request = moment.request
     this.findRepairOf = moment.findRepairOf
     this.subject = subject
+    this.isSkipped = createSkipTest(moment)
     this.isAtRest = isAtRest
     this.skipsAnimations = reducedMotion || isAtRest
     this.facts = moment.facts.slice(Math.max(0, moment.factCount - MAX_RECENT_FACTS), moment.factCount)

@@ -1,10 +1,11 @@
 // Marks where a message was lost on the ring (the diagram of the cluster): a cross at that point, and a trail
 // from the sender. A mark fades after a few seconds of playback.
 
+import { listResends } from '#analysis/episodes/resends.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { distanceBetween } from '../../scene/geometry.ts'
@@ -36,7 +37,15 @@ export function listLosses(moment: PlaybackMoment, layout: RingLayout): SceneLos
   const lost = listLostMessages(moment).filter(
     (record) => deservesMark(record, moment.frame) && !isUnsent(record, moment),
   )
-  return chooseLatestPerLink(lost, moment).map((loss) => placeLoss(loss, layout))
+  const named = listNamedLosses(moment)
+  const shown = named.length > 0 ? named : chooseLatestPerLink(lost, moment)
+  return shown.map((loss) => placeLoss(loss, layout))
+}
+
+/** Lists the losses that the caption of a `resend` stage names. They are marked however old they are. */
+function listNamedLosses({ stages: [stage], messages }: PlaybackMoment): ShownLoss[] {
+  const [sending] = stage?.kind === 'resend' && isStageCurrent(stage) ? stage.facts : []
+  return sending ? listResends(sending.event, messages).map(({ loss }) => ({ record: loss, opacity: 1 })) : []
 }
 
 /** Lists the recent messages that have been lost by now, the last one sent first. */

@@ -6,6 +6,7 @@ import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { BUG_IDS } from '#core/bugs/bugs.ts'
 import type { Message } from '#core/raft/model/messages.ts'
+import { isMajority } from '../evidence.ts'
 import type { StatedValues, StateEvidence, StateOracle } from '../state-evidence.ts'
 import type { Flight } from '../timer-log.ts'
 import { ADVICE_ORACLES } from './advice.ts'
@@ -68,6 +69,7 @@ const TOLERATED_FAULT_ORACLES = {
   linkIsSlow: ({ sender, recipient, delay }, run) => delay === run.link(sender, recipient).latencyMax,
   linkStaysCut: isCutBothWays,
   disksAreSlow: ({ delay }, { world }) => delay === world.settings.diskLatency,
+  disksHaveStalled: ({ servers }, run) => each(servers, (id) => run.host(id).writing.stall !== null),
   diskIsSlow: ({ server, delay }, run) => delay === run.host(server).writing.latency,
 } satisfies Record<string, StateOracle>
 
@@ -99,6 +101,13 @@ const LOG_ORACLES = {
       (entry) => !run.has(values.leader, entry) && each(values.servers, (id) => run.has(id, entry)),
     ),
   cannotCommitYet: (values, run) => areBeyondCommitIndex(values, run, { areCommitted: false }),
+  commitAwaitsDisks: ({ leader }, run) =>
+    isWorking(leader, run) &&
+    run.server(leader).commitIndex < run.server(leader).log.length &&
+    !isMajority(
+      run.server(leader),
+      (id) => run.areConnected(leader, id) && run.host(id).writing.stall === null,
+    ),
   commitIsUnknown: (values, run) => areBeyondCommitIndex(values, run, { areCommitted: true }),
   needsOwnEntry: ({ leader }, run) =>
     run.entries(leader).every(({ term }) => term < run.server(leader).currentTerm),
@@ -223,8 +232,17 @@ function areRivals({ servers }: StatedValues, run: StateEvidence): boolean {
   return servers.length > 1 && dequal(servers, run.leaders)
 }
 
-const isShortage = ({ count, needed, size }: StatedValues['shortage'], run: StateEvidence) =>
-  count < needed && dequal([count, needed, size], [run.listIn('up').length, run.majority, run.ids.length])
+/** In joint consensus, the shortage may be among the old voters or the new ones. */
+function isShortage({ count, needed, size }: StatedValues['shortage'], run: StateEvidence): boolean {
+  const { voters, next } = run.configuration
+  return [voters, next ?? voters].some((set) => {
+    const running = run.listIn('up').filter((id) => set.includes(id))
+    return (
+      count < needed &&
+      dequal([count, needed, size], [running.length, Math.floor(set.length / 2) + 1, set.length])
+    )
+  })
+}
 
 const hasMoreThan = (id: ServerId, other: ServerId, run: StateEvidence) =>
   run.entries(id).some((entry) => !run.has(other, entry))
