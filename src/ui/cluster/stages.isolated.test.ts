@@ -4,15 +4,17 @@
 
 import { greatest, range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
-import { type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
-import type { StageClaimId } from '#content/narration/facts/stage-claims.ts'
+import type { ClaimId } from '#content/narration/facts/claim.ts'
+import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { doGuaranteesHold } from './caption/status/cluster-status.ts'
 import { createRandomRun } from './caption/testing/fault-runs.ts'
 import { ALL_LIBRARY_IDS, libraryRun, randomRun } from './logs/testing/logs-runs.ts'
-import { STAGE_ORACLES } from './testing/stage-claim-oracles.ts'
+import { listFalseStageClaims } from './testing/false-stage-claims.ts'
+import { loadReportedRun } from './testing/reported-runs.ts'
 import {
   type ExpectedStage,
   findEntry,
@@ -21,6 +23,7 @@ import {
   type WatchedServer,
   watchEvents,
 } from './testing/stage-oracle.ts'
+import { createEventfulRun, listSituations, SITUATIONS } from './testing/stage-situations.ts'
 import { type SeenRest, Stepper } from './testing/stepper.ts'
 
 stubAnimationFrames()
@@ -40,6 +43,41 @@ describe('each stage gets a true rest, in both directions,', () => {
   )
 })
 
+test.for<[Parameters<typeof loadReportedRun>[0], fromMs: number, said: ClaimId[], unsaid: ClaimId]>([
+  ['lossy', 850, ['sendsAgain', 'requestsWereLost', 'repliesWereLost'], 'writeIsStuck'],
+  ['skipped-duplicate', 620, ['skipRepeated', 'valueStays'], 'serversApply'],
+  ['figure-8-by-hand', 760, ['lowersNextIndex'], 'sentEntryNeedsMajority'],
+  ['three-disks-stall', 257, ['writeIsStuck', 'disksHaveStalled'], 'stillCopying'],
+  ['three-changes-at-once', 255, ['postponedChange', 'changeAwaitsCatchUp'], 'refusedChange'],
+  ['nine-servers', 480, ['commandWasLost'], 'stillCopying'],
+])('the steps of %s from %i ms truly say %j, and not %s', async ([name, fromMs, said, unsaid]) => {
+  const scenario = await loadReportedRun(name)
+  const rests = await stepAndCheckClaims(
+    { ...scenario, view: { ...FRESH_SCENARIO.view, at: millis(fromMs) } },
+    3,
+  )
+  const ids = rests.flatMap(({ claims }) => claims.map(({ id }) => id))
+  expect(ids).toEqual(expect.arrayContaining(said))
+  expect(ids).not.toContain(unsaid)
+})
+
+test('the sentences of stages are true in every unusual situation', { tags: 'slow' }, async () => {
+  const reached = new Set<string>()
+  // The first seeds are known to reach them all.
+  for (const seed of new Set([...range(12), ...SEEDS])) {
+    const rests = await stepAndCheckClaims(createEventfulRun(seed), 120)
+    for (const situation of rests.flatMap(listSituations)) reached.add(situation)
+  }
+  expect(Object.keys(SITUATIONS).filter((name) => !reached.has(name))).toEqual([])
+})
+
+async function stepAndCheckClaims(setup: SimulationConfig | Scenario, presses: number): Promise<SeenRest[]> {
+  const rests = await (await Stepper.open(setup)).press(1, presses)
+  const events = watchEvents(setup, rests.at(-1)?.moment.frame.eventCount ?? 0)
+  expect.soft(listFalseStageClaims(setup, rests, events), `seed ${setup.seed}`).toEqual([])
+  return rests
+}
+
 async function checkStages(scenario: Scenario): Promise<void> {
   const follower = findBusiestFollower(scenario)
   const stepper = await Stepper.open({ ...scenario, view: FRESH_SCENARIO.view }, follower)
@@ -57,7 +95,7 @@ async function checkStages(scenario: Scenario): Promise<void> {
       rests,
     ),
   ).toEqual([])
-  expect(rests.flatMap((rest) => listFalseClaims(rest, events))).toEqual([])
+  expect(listFalseStageClaims(scenario, rests, events)).toEqual([])
   for (const rest of sound) checkPartialFrame(rest, events)
 
   await stepper.run.player.jumpToRest(last.kind, { at: last.moment.now + 1 })
@@ -89,17 +127,6 @@ function listUntoldStages(expected: readonly ExpectedStage[], rests: readonly Se
     previous = Math.max(previous, index)
     return index === -1
   })
-}
-
-function listFalseClaims({ caption, claims, moment }: SeenRest, events: readonly WatchedEvent[]): string[] {
-  const told = [...new Set(caption?.neighbors.flatMap(({ event }) => events[event] ?? []))]
-  const evidence = { told, past: events.slice(0, moment.frame.eventCount) }
-  return claims
-    .filter(
-      ({ id, values }) =>
-        STAGE_ORACLES[id as StageClaimId]?.(values as Required<ClaimValues>, evidence) === false,
-    )
-    .map((claim) => `${formatClaim(claim)} (after ${moment.frame.eventCount} events)`)
 }
 
 /** Inside an event, each server is shown as it was before, apart from what the stages so far have done to its log. */

@@ -195,6 +195,37 @@ export class ClaimChecker {
   }
 }
 
+/** Replays the first events of a run, with the evidence for their oracles. */
+export const observeEvents = (setup: SimulationConfig, eventCount: number): ObservedEvent[] => [
+  ...new ObservedHistory(setup, (world) => new RunChecker(world)).observe({ eventCount }),
+]
+
+/**
+ * Whether a sentence is true of a caption's events: of one of them for each server and each command that it lists.
+ * Throws if it is not a sentence about an event.
+ */
+export function isTrueOfEvents(claim: Claim, events: readonly Evidence[]): boolean {
+  const names = listPlaceholders(claim)
+  const matches = events.flatMap((evidence) =>
+    [getEventOracle(claim)(evidence)]
+      .flat()
+      .flatMap((values): ClaimValues[] =>
+        values
+          ? [{ server: evidence.subject, client: evidence.subject, ...(values !== true && values) }]
+          : [],
+      ),
+  )
+  const holds = (name: keyof ClaimValues, value: unknown) =>
+    matches.some((values) => isSameValue(value, values[name]))
+  const { servers, commands, count } = claim.values
+  const holdsForGroup: Partial<Record<keyof ClaimValues, boolean | undefined>> = {
+    servers: servers?.every((id) => holds('server', id)),
+    commands: commands?.every((command) => holds('command', command)),
+    count: count === servers?.length,
+  }
+  return matches.length > 0 && names.every((name) => holdsForGroup[name] || holds(name, claim.values[name]))
+}
+
 /** Where to stop checking a run. `time` is in microseconds. */
 interface RunLimit {
   readonly eventCount?: number

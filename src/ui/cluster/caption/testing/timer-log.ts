@@ -47,7 +47,8 @@ export class TimerLog {
   recordEvent(): void {
     const { hosts, now } = this.world
     for (const [i, { server, clock }] of hosts.entries()) {
-      const timer = this.running[i] as Timer
+      this.running[i] ??= startTimer(server)
+      const timer = this.running[i]
       if (server.electionDue === timer.due) continue
       if (server.role !== 'follower' && simulationTimeToHostClock(clock, now) >= timer.due)
         this.expire(timer, server)
