@@ -65,7 +65,7 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
  * in place of the stage's note, because only it shows why the entry is not committed yet.
  */
 export function addsAwaitedCopy({ frame }: LogsLayout, { kind, record, leader }: RepairStageInView): boolean {
-  const isCopying = kind === 'copy' || kind === 'otherRepair'
+  const isCopying = kind === 'request' || kind === 'copy' || kind === 'otherRepair'
   return isCopying && findCopiedEntry(record.fact, frame.servers[leader - 1] as ServerViewModel) !== undefined
 }
 
