@@ -49,6 +49,7 @@ test.for<[Parameters<typeof loadReportedRun>[0], fromMs: number, said: ClaimId[]
   ['figure-8-by-hand', 760, ['lowersNextIndex'], 'sentEntryNeedsMajority'],
   ['three-disks-stall', 257, ['writeIsStuck', 'disksHaveStalled'], 'stillCopying'],
   ['three-changes-at-once', 255, ['postponedChange', 'changeAwaitsCatchUp'], 'refusedChange'],
+  ['for-slides', 1090, ['writeIsStuck', 'votersAreCutOff'], 'disksHaveStalled'],
   ['nine-servers', 480, ['commandWasLost'], 'stillCopying'],
 ])('the steps of %s from %i ms truly say %j, and not %s', async ([name, fromMs, said, unsaid]) => {
   const scenario = await loadReportedRun(name)

@@ -10,6 +10,7 @@ import {
   listServersWithQuorum,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import { isServer } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
@@ -56,11 +57,17 @@ export function listStuckStates(frame: Frame): string[] {
 }
 
 /**
- * Whether the cluster is about to change by itself, so that it is too early to call it stuck: a candidate can reach a
- * majority, or a working leader has yet to bring a follower up to date.
+ * Whether the cluster is about to change by itself, so that it is too early to call it stuck: a candidate that reaches
+ * a majority is collecting votes, or a working leader has yet to bring a follower up to date.
  */
 export function isStillSettling(frame: Frame): boolean {
   if (frame.diagnosis?.standingCause) return false
+  const isCollectingVotes = (server: ServerViewModel) =>
+    isCampaigning(server) &&
+    frame.inFlightMessages.some(
+      ({ message: { from, to } }) =>
+        [from, to].includes(server.id) && isServer(from) && isServer(to) && areConnected(frame, from, to),
+    )
   const isCopying = (leader: ServerViewModel) =>
     !hasStuckWrite(frame, leader) &&
     leader.peers.some(
@@ -70,7 +77,7 @@ export function isStillSettling(frame: Frame): boolean {
     )
   return frame.servers
     .filter((server) => canServerReachQuorum(frame, server))
-    .some((server) => (server.role === 'leader' ? isCopying(server) : isCampaigning(server)))
+    .some((server) => (server.role === 'leader' ? isCopying(server) : isCollectingVotes(server)))
 }
 
 const isCampaigning = ({ state, role }: ServerViewModel) =>
