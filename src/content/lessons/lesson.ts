@@ -280,9 +280,9 @@ function findRunStretch(
 export const isTextStep = ({ scene, experiment }: LessonStep): boolean =>
   scene === null && experiment === undefined
 
-/** A goal or a decision continues the run from its step, which must therefore lie between two events. */
+/** Some kinds of question continue the run from their step, which must therefore lie between two events. */
 export const canStopAtStage = ({ question }: Pick<ScenarioStep, 'question'>): boolean =>
-  question?.kind !== 'goal' && question?.kind !== 'decide'
+  question?.kind !== 'goal' && question?.kind !== 'decide' && question?.kind !== 'what if'
 
 /** Whether two steps are included from the same lesson, or are both the lesson's own. */
 export const haveSameOrigin = ({ origin: a }: LessonStep, { origin: b }: LessonStep): boolean =>
