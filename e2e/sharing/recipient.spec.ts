@@ -82,7 +82,7 @@ for (const way of ['hosted link', 'saved page'] as const) {
     const recipient = await sender.send()
     await recipient.evaluate(() => location.assign(`${location.hash.replace(/\/\d+$/, '')}/3`))
     await expect(recipient.getByRole('heading', { name: 'Our own third slide' })).toBeVisible()
-    await expect(recipient.getByText('3 / 45')).toBeVisible()
+    await expect(recipient.getByText('3 / 49')).toBeVisible()
   })
 
   test(`an assignment arrives by ${way}, and its result is graded`, async ({

@@ -46,7 +46,7 @@ test('a breakpoint that is set in present mode pauses the presentation', async (
 })
 
 test('in a lesson, the pane closes for a question and returns with the answer', async ({ page }) => {
-  await openApp(page, '#/learn/whose-log-is-right/7')
+  await openApp(page, '#/learn/whose-log-is-right/all-agree')
   const panel = page.getByRole('region', { name: 'Current step' })
   await expect(panel.locator('.step-text')).toBeVisible()
   await chooseLessonOption(page, name)

@@ -224,7 +224,7 @@ function listCrampedLabels(buttons: Element[]): (string | null)[] {
 }
 
 test('a resting pointer leaves no mark on an entry', async ({ page }) => {
-  await presentLesson(page, 'raft-in-45-minutes', 28)
+  await presentLesson(page, 'raft-in-45-minutes', 30)
   const entry = page.locator('.slide .logs-cell').first()
   await entry.hover()
   await expect(entry.locator('.entry-face')).toHaveCSS('stroke-width', '3px')

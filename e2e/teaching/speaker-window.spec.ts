@@ -245,6 +245,22 @@ test('the speaker sees what each press will show, and has the keys of the audien
   await expect(page.locator('.slide-heading')).toHaveText('Last')
 })
 
+test('both windows stop at each stage of an event', async ({ page }) => {
+  await openApp(page, '#/learn/raft-in-90-minutes/repair')
+  const speaker = await presentWithSpeakerWindow(page)
+  const expectLastIndex = async (index: number) => {
+    for (const window of [page, speaker])
+      await expect(window.locator('.slide .logs-drawing').first()).toContainText(
+        new RegExp(`S3[^:]*: entries 1 to ${index}`),
+      )
+  }
+  await expectLastIndex(2)
+  await press(speaker, 'PageDown')
+  await expectLastIndex(5)
+  await press(speaker, 'PageUp')
+  await expectLastIndex(2)
+})
+
 test('a crash from the speaker window waits for the next leader', async ({ page }) => {
   await page.clock.install()
   await openApp(page, '#/learn/raft-in-90-minutes/win')

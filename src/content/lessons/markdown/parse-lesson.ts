@@ -276,7 +276,9 @@ function readStep(section: Section, fields: StepFields, scene: OpenScene): Scena
   if (fields.stage !== undefined && !canStopAtStage(step))
     throw new MarkdownError(
       (readMap(section.fields).get('stage') ?? section).line,
-      t(/* id: stageWithTask */ 'A step with a goal, a decision or a what-if question cannot stop at a stage. Remove “stage”.'),
+      t(
+        /* id: stageWithTask */ 'A step with a goal, a decision or a what-if question cannot stop at a stage. Remove “stage”.',
+      ),
     )
   const solution = listSolutionItems(step)
   if (solution.length > 0) scene.scenario = { ...scenario, script: mergeScripts(scenario.script, solution) }

@@ -72,7 +72,11 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
     plannedLength: estimateLogLength(scenario, step),
     omitted: step.omits ?? [],
   })
-  return [...problems, ...findProblemsAtRest(logs, subject), ...findEmptyBands(logs)]
+  return [
+    ...problems,
+    ...findProblemsAtRest(logs, subject),
+    ...findEmptyBands(logs, { isStage: step.stage !== undefined }),
+  ]
 }
 
 function* findMissingOnRing(
