@@ -46,7 +46,6 @@ describe('each stage gets a true rest, in both directions,', () => {
 test.for<[Parameters<typeof loadReportedRun>[0], fromMs: number, said: ClaimId[], unsaid: ClaimId]>([
   ['lossy', 850, ['sendsAgain', 'requestsWereLost', 'repliesWereLost'], 'writeIsStuck'],
   ['skipped-duplicate', 620, ['skipRepeated', 'valueStays'], 'serversApply'],
-  ['figure-8-by-hand', 760, ['lowersNextIndex'], 'sentEntryNeedsMajority'],
   ['three-disks-stall', 257, ['writeIsStuck', 'disksHaveStalled'], 'stillCopying'],
   ['three-changes-at-once', 255, ['postponedChange', 'changeAwaitsCatchUp'], 'refusedChange'],
   ['for-slides', 1090, ['writeIsStuck', 'votersAreCutOff'], 'disksHaveStalled'],
@@ -60,6 +59,13 @@ test.for<[Parameters<typeof loadReportedRun>[0], fromMs: number, said: ClaimId[]
   const ids = rests.flatMap(({ claims }) => claims.map(({ id }) => id))
   expect(ids).toEqual(expect.arrayContaining(said))
   expect(ids).not.toContain(unsaid)
+})
+
+test('a leader that is elected again has no send stage for its old entry (§5.4.2)', async () => {
+  const view = { ...FRESH_SCENARIO.view, at: millis(770) }
+  // The retry to S2 is the first to carry the entry, so follow another server.
+  const stepper = await Stepper.open({ ...(await loadReportedRun('figure-8-by-hand')), view }, 4)
+  expect((await stepper.press(1, 1))[0]?.caption?.stage).toBe('backUp')
 })
 
 test('the sentences of stages are true in every unusual situation', { tags: 'slow' }, async () => {

@@ -15,7 +15,7 @@ import type { StateEvidence } from '../caption/testing/state-evidence.ts'
 import { findEntry, type WatchedEvent, type WatchedServer } from './stage-oracle.ts'
 
 /** What an oracle sees. */
-export interface StageEvidence {
+interface StageEvidence {
   /** The events that the caption is about, in order. */
   readonly told: readonly WatchedEvent[]
   /** All events up to the rest. */
