@@ -68,7 +68,8 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await openPaused(page, SPLIT_AND_HEAL, 1600)
   await use(page.getByRole('button', { name: 'Share' }))
   await use(button(page, 'Make a lesson from this run'))
-  await use(page.getByRole('checkbox', { name: 'All episodes' }))
+  await expect(page.getByRole('checkbox', { name: 'All episodes' })).toBeChecked()
+  await expectNoAxeViolations(page, 'episodes of a run')
   const slideCount = Number.parseInt(await page.getByRole('dialog').getByRole('status').innerText(), 10)
   await use(button(page, 'Create lesson'))
   await expect(thumbnails(page)).toHaveCount(slideCount)
@@ -159,6 +160,7 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
   await openPaused(page, SPLIT_AND_HEAL, 1600)
   await click(button(page, 'Share'))
   await click(button(page, 'Add to a lesson or lecture…'))
+  await page.getByRole('checkbox', { name: /^Election of S3/ }).press('Space')
   await click(button(page, 'Next'))
   await click(button(page, /^Raft in 45 minutes/))
   // A click on a thumbnail must reach its radio button, also once the slide in it has been drawn.

@@ -6,6 +6,7 @@ import { applyEditOperation } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { Stepper } from '#ui/cluster/testing/stepper.ts'
 import { listChosenSteps, prepareRunChoice } from './lesson-from-run.ts'
 
 stubAnimationFrames()
@@ -58,4 +59,16 @@ test('what the user does after a scenario’s last step is told, and nothing is 
   expect(narrated[1]).toMatchObject({ id: 'step-3', at: millis(500) })
   expect(narrated.map(({ at }) => at)).toContain(restart.at)
   expect(narrated.every(({ scene }) => scene === first?.scene)).toBe(true)
+})
+
+test('a run that outgrows its records is told around the playhead', { tags: 'slow' }, async () => {
+  const crash = scriptItemAtMs(40_000, crashServer(3))
+  const { run } = await Stepper.open({
+    ...FRESH_SCENARIO,
+    settings: { ...FRESH_SCENARIO.settings, clientRate: 100 },
+    script: [crash],
+    view: { ...FRESH_SCENARIO.view, at: millis(40_100) },
+  })
+  await run.frameAt({ kind: 'time', at: millis(40_100) }, { first: 'head', columns: 1 })
+  expect((await convert(run)).map(({ at }) => at)).toContain(crash.at)
 })

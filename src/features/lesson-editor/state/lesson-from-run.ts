@@ -51,6 +51,7 @@ export async function prepareRunChoice(run: Run, signal?: AbortSignal): Promise<
 /** Of a run with too many rests, the stretch around the playhead is offered. Two thirds of it lie in the past. */
 function findExcerptStart({ player }: Run): PlaybackPosition | undefined {
   const schedule = player.getSteppingSchedule()
+  if (schedule.keyEventGroups.length < MAX_RESTS) return undefined
   const skippedCount = schedule.countGroupsUpTo({ at: player.now }) - Math.floor((2 / 3) * MAX_RESTS)
   return schedule.keyEventGroups[skippedCount - 1]?.rest
 }

@@ -2,7 +2,7 @@
 
 import type { Stage } from '#analysis/episodes/stages.ts'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
-import { clusterConfiguration } from '#analysis/queries/cluster.ts'
+import { clusterConfiguration, runningLeaders } from '#analysis/queries/cluster.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { type Claim, formatClaim, remark } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
@@ -10,6 +10,7 @@ import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { highlightServers } from '#core/scenario/step.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getStepStage } from '#engine/client/schedule/stage-rests.ts'
@@ -79,6 +80,8 @@ export function createOpeningSlide(scene: Scenario, frame: Frame): RunSlide {
     scene,
     at: frame.at,
     skip: frame.eventCountNow,
+    // A highlight also hides the labels that earlier events have left on the other servers.
+    targets: highlightServers(...runningLeaders(frame.servers).map(({ id }) => id)),
     shows: choosePanes(frame),
     title: toTitle(formatClaim(chooseOpening(clusterConfiguration(frame.servers).voters.length))),
     text: joinSentences(...claims.map(formatClaim)),

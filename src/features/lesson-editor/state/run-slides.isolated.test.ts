@@ -222,7 +222,7 @@ async function checkAgainstStates(scene: Scenario): Promise<void> {
   }
   const outcome = readServers(world)
   advanceWorldTo(world, micros(world.now + millis(5000)))
-  expect(readServers(world)).toEqual(outcome)
+  expect(readServers(world), rests.map(({ step }) => step.title).join('\n')).toEqual(outcome)
 }
 
 function checkOpenings(scene: Scenario, openings: readonly RunSlide[]): void {
