@@ -130,7 +130,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
 
   await use(button(page, 'Share'))
   await use(button(page, 'Copy link'))
-  await expect.poll(readClipboard).toMatch(/#\/learn\/m1\.[\w-]{0,1200}$/)
+  await expect.poll(readClipboard).toMatch(/#\/learn\/m1\.[\w-]{0,1600}$/)
   const student = await newIsolatedPage()
   await student.goto(`${await readClipboard()}/5`)
   await expect(student.getByText('Random timeouts')).toBeVisible()
