@@ -274,7 +274,7 @@ function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): Capti
 }
 
 /** Returns the subject of a group's events up to a moment, or `null` if none of them has happened yet. */
-export function findSubjectOfGroup(
+function findSubjectOfGroup(
   group: Pick<KeyEventGroup, 'topic' | 'kind' | 'stage' | 'event' | 'facts'>,
   { frame, facts, factCount }: PlaybackMoment,
 ): CaptionSubject | null {
