@@ -15,8 +15,10 @@ const testingLibraryConfig = { ...getConfig() }
 const undoChanges = [
   ...[globalThis, document, navigator, Element.prototype, URL].map(saveProperties),
   ...[window, document].map(trackListeners),
-  trackTimers('setTimeout'),
-  trackTimers('setInterval'),
+  // jsdom runs animation frames on an interval. If that is cleared while a frame is pending, it never starts another.
+  trackTimers('requestAnimationFrame', cancelAnimationFrame),
+  trackTimers('setTimeout', clearTimeout),
+  trackTimers('setInterval', clearInterval),
 ]
 globalThis.indexedDB = new IDBFactory()
 vi.resetModules()
@@ -60,14 +62,17 @@ function trackListeners(target: EventTarget): () => void {
 }
 
 /** Returns a function that cancels the timers that are started from now on, such as that of a pending autosave. */
-function trackTimers(name: 'setTimeout' | 'setInterval'): () => void {
-  const start = window[name]
+function trackTimers(
+  name: 'setTimeout' | 'setInterval' | 'requestAnimationFrame',
+  cancel: (id: number) => void,
+): () => void {
+  const start = window[name] as (...args: unknown[]) => number
   const timers: number[] = []
-  replaceMethod(window, name, (handler: TimerHandler, ms?: number, ...args: unknown[]) => {
-    timers.push(start(handler, ms, ...args))
+  replaceMethod(window, name, (...args: unknown[]) => {
+    timers.push(start(...args))
     return timers.at(-1)
   })
-  return () => timers.forEach(clearTimeout)
+  return () => timers.forEach(cancel)
 }
 
 /** Unlike a spy or a stub, the replacement survives a test that restores all of those. */
