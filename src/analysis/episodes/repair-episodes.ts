@@ -24,14 +24,10 @@ export function findRepairEpisodes(
   return groups(listProgress(facts, messages), ({ repair }) => repair.round).flatMap(([, all]) => {
     const ofKinds = (...kinds: FactKind[]) => all.filter(({ record }) => kinds.includes(record.fact.kind))
     const hasMismatch = ofKinds('AppendRefused', 'EntriesErased').length > 0
-    const withEntries = new Set(
-      ofKinds('AppendRefused', 'EntriesErased', 'EntriesAppended').map(({ repair }) => repair),
-    )
+    const firstCopy = all.findIndex(({ record }) => record.fact.kind === 'EntriesAppended')
+    const copies = firstCopy === -1 ? [] : all.slice(firstCopy)
     return [
-      ...toEpisode(
-        hasMismatch ? 'repair' : 'catchUp',
-        all.filter(({ repair }) => withEntries.has(repair)),
-      ),
+      ...(hasMismatch ? toEpisode('repair', all) : toEpisode('catchUp', copies)),
       ...toEpisode('snapshot', ofKinds('ChunkReceived', 'SnapshotInstalled')),
     ]
   })

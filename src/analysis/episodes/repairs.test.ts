@@ -10,6 +10,7 @@ const deletes = byFollower('EntriesErased')
 const copies = byFollower('EntriesAppended', { first: 2, last: 3, catchUp: 'complete' })
 const learns = byFollower('CommitLearned', { first: 3, last: 3 })
 const adopts = byFollower('TermAdopted', { role: 'follower' })
+const installs = byFollower('SnapshotInstalled', { lastIncludedIndex: 1 })
 const crashes = byFollower('ServerCrashed')
 
 const requestTo = (to: number, missing: number, conflicting = 0) =>
@@ -42,6 +43,13 @@ test.for<[string, object[][], string | undefined]>([
   ['a later batch', [[rejects(2)], [copies(2, { catchUp: 'partial' })], [copies(2)]], 'copy'],
   ['an unforeseen conflict', [[rejects(2)], [deletes(2), copies(2)]], 'request match delete copy'],
   ['a rejection after a crash', [[rejects(2)], [crashes(2)], [rejects(2)]], 'request reject'],
+  [
+    'a rejection after a pause',
+    [[rejects(2)], [{ kind: 'ServerPaused', server: 2 }], [rejects(2)]],
+    'request reject',
+  ],
+  ['the entries after a snapshot', [[rejects(2)], [installs(2)], [copies(2)]], 'match copy'],
+  ['a commit that is learned again after a crash', [[copies(2)], [crashes(2)], [learns(2)]], undefined],
   ['the commit of the copied entries', [[copies(2)], [learns(2)]], 'apply'],
   ['a rejection that the leader ignores', [[rejects(2, { staleMatchIndex: 3 })]], ''],
   ['a later commit', [[copies(2)], [learns(2, { last: 4 })]], undefined],
@@ -64,7 +72,7 @@ test.for<[string, object[], boolean]>([
   ['its crash ends the round', [crashes(2), rejects(3)], true],
   ['another crash does not', [crashes(5), rejects(3)], false],
   ['an election ends the round', [{ kind: 'BecameLeader' }, rejects(3)], true],
-  ['healing ends the round', [{ kind: 'Healed' }, rejects(3)], true],
+  ['a server that restarts joins the round', [{ kind: 'ServerRestarted' }, rejects(3)], false],
 ])('once S2’s repair has begun, %s', ([, facts, isFeatured]) => {
   expect(read([rejects(2), ...facts].map((fact) => [fact]))?.isFeatured).toBe(isFeatured)
 })
@@ -97,6 +105,13 @@ test('a repair that was due belongs to the round, however late it begins', () =>
       { sent: SENT },
     )?.isFeatured,
   ).toBe(false)
+})
+
+test('a repair that only a later fault makes possible has a round of its own', () => {
+  expect(
+    read([[deletes(3), copies(3)], [{ kind: 'Healed' }], [deletes(5), copies(5)]], { sent: SENT })
+      ?.isFeatured,
+  ).toBe(true)
 })
 
 test('in a trace, only its request shows that an append is a catch-up', () => {

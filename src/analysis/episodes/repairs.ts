@@ -17,7 +17,7 @@ export interface Repair {
   readonly size: number
   /** Whether the follower has conflicting entries. This is usually known before it deletes them. */
   deletes: boolean
-  /** A repair is interrupted if its follower crashes or moves on to another term. */
+  /** A repair is interrupted if its follower stops, loses touch with its leader or moves on to another term. */
   status: 'underWay' | 'complete' | 'interrupted'
 }
 
@@ -50,6 +50,8 @@ interface TrackedRepair extends Repair {
   rejectedIndex: number
   /** The last index that the follower has accepted, or 0. */
   copiedUpTo: number
+  /** The last index of the snapshot that the follower has installed, if any. */
+  snapshotIndex?: number
   hasRequestStage: boolean
 }
 
@@ -62,12 +64,11 @@ interface Need extends Pick<Repair, 'leader' | 'follower'> {
   /** Whether the latest request is known to be on its way. */
   isReachable: boolean
   /** The latest round that began while the repair was due. */
-  round?: RepairRound
+  round?: RepairRound | undefined
 }
 
-/** These facts change who can be repaired, so a repair that begins afterward belongs to a new round. */
-const ENDS_ROUND: ReadonlySet<FactKind> = new Set<FactKind>([
-  'BecameLeader',
+/** These facts change whom a leader can reach, so what its earlier requests suggest no longer holds. */
+const CHANGES_REACH: ReadonlySet<FactKind> = new Set<FactKind>([
   'Partitioned',
   'Isolated',
   'Healed',
@@ -77,6 +78,14 @@ const ENDS_ROUND: ReadonlySet<FactKind> = new Set<FactKind>([
   'ServerRestarted',
   'ServerResumed',
 ])
+
+const INTERRUPTIONS: readonly FactKind[] = [
+  'ServerCrashed',
+  'ServerPaused',
+  'PreVoteStarted',
+  'BecameCandidate',
+  'TermAdopted',
+]
 
 /** A deleted entry is a rarer sight than a copied one. */
 const CONFLICT_WEIGHT = 2
@@ -122,18 +131,17 @@ export class RepairTracker {
   }
 
   private readInterruption(fact: Fact): void {
-    if (fact.kind === 'ServerCrashed' || fact.kind === 'TermAdopted' || fact.kind === 'BecameCandidate') {
-      const repair = this.latestByFollower.get(fact.server)
+    if (INTERRUPTIONS.includes(fact.kind) && 'server' in fact) {
+      const repair = this.latestByFollower.get(fact.server as ServerId)
       if (repair?.status === 'underWay') repair.status = 'interrupted'
+      if (repair?.status === 'complete') this.latestByFollower.delete(repair.follower)
     }
-    if (fact.kind === 'BecameLeader') this.needs = this.needs.filter(({ leader }) => leader !== fact.server)
-    if (
-      ENDS_ROUND.has(fact.kind) ||
-      (fact.kind === 'ServerCrashed' && fact.server === this.round?.featured)
-    ) {
+    if (fact.kind === 'BecameLeader') {
+      this.needs = this.needs.filter(({ leader }) => leader !== fact.server)
       this.round = null
-      for (const need of this.needs) need.isReachable = false
     }
+    if (CHANGES_REACH.has(fact.kind))
+      for (const need of this.needs) Object.assign(need, { isReachable: false, round: undefined })
   }
 
   private assignToRepair(record: FactRecord): TrackedRepair | undefined {
@@ -148,16 +156,21 @@ export class RepairTracker {
     return repair
   }
 
-  /** Replies, and the news that the copied entries are committed, can come after a repair is complete. */
-  private continues({ status, round, follower, copiedUpTo }: TrackedRepair, fact: Fact): boolean {
+  /** Replies, the entries after a snapshot and the news of a commit can all come after a repair has seemed complete. */
+  private continues(
+    { status, round, follower, copiedUpTo, snapshotIndex }: TrackedRepair,
+    fact: Fact,
+  ): boolean {
     switch (fact.kind) {
       case 'NextBackedUp':
       case 'SnapshotAcknowledged':
         return true
       case 'MatchAdvanced':
         return fact.to <= copiedUpTo
+      case 'EntriesAppended':
+        return status === 'underWay' || (fact.catchUp !== undefined && fact.first - 1 === snapshotIndex)
       case 'CommitLearned':
-        if (status === 'underWay') return true
+        if (status !== 'complete') return status === 'underWay'
         return round === this.round && round.featured === follower && fact.last <= copiedUpTo
       default:
         return status === 'underWay'
@@ -271,8 +284,11 @@ function noteProgress(repair: TrackedRepair, fact: Fact): void {
     repair.rejectedIndex = Math.max(repair.rejectedIndex, index)
   } else if (fact.kind === 'EntriesAppended') {
     repair.copiedUpTo = fact.last
-    if (fact.catchUp !== 'partial' && fact.last >= repair.rejectedIndex) repair.status = 'complete'
-  } else if (fact.kind === 'SnapshotInstalled') repair.status = 'complete'
+    repair.status = fact.catchUp !== 'partial' && fact.last >= repair.rejectedIndex ? 'complete' : 'underWay'
+  } else if (fact.kind === 'SnapshotInstalled') {
+    repair.snapshotIndex = fact.lastIncludedIndex
+    repair.status = 'complete'
+  }
 }
 
 /** Lists the stages of an event, given the repair as it was before. */

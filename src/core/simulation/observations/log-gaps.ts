@@ -17,11 +17,11 @@ export interface LogGap {
   readonly conflicting: number
 }
 
-/** Compares two logs. Compacted entries count as equal. */
+/** Compares two logs. Compacted entries count as equal, except the last, whose term is kept. */
 export function measureLogGap(leader: Log, follower: Log): LogGap {
   const lastCompacted = Math.max(leader.base, follower.base)
   let lastMatch = logIndex(Math.min(leader.length, follower.length))
-  while (lastMatch > lastCompacted && termAt(leader, lastMatch) !== termAt(follower, lastMatch)) lastMatch--
+  while (lastMatch >= lastCompacted && termAt(leader, lastMatch) !== termAt(follower, lastMatch)) lastMatch--
   const missing = leader.length - lastMatch
   return { missing, conflicting: missing === 0 ? 0 : follower.length - lastMatch }
 }
