@@ -17,7 +17,7 @@ import {
   currentLeader,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { millis, type ServerId } from '#core/base/ids.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -112,15 +112,12 @@ export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[]
   return minority.sort((a, b) => a - b)
 }
 
-/** One replay shows several followers' repairs, if they start at most this long after the first repair ends. */
-const MAX_REPAIR_GAP = millis(1000)
-
 /** A stretch of a run. Each end has a time `at` and the index of an `event`. */
 type Span = Pick<Episode, 'start' | 'end'>
 
 /**
  * After the network heals, the leader repairs the followers' logs, and the user can replay that.
- * @param episodes The run's episodes, such as elections and log repairs. Each follower's repair is a separate one.
+ * @param episodes The run's episodes, such as elections and log repairs.
  * @returns The span to replay, or `'under way'` if playback has not shown the end of the repairs yet. `null` if
  * there is no such repair, or if the user has intervened again after it.
  */
@@ -132,20 +129,17 @@ export function findRepairToReplay(
   const done = script.slice(0, frame.scriptDone)
   const heal = done.findLast(({ act }) => act.kind === 'Heal')
   if (heal === undefined || frame.cuts.length > 0) return null
-  // Between one follower's repair and the next one's, all episodes look complete, so check the logs as well.
+  // An episode has only the repairs that have begun, so check the logs as well.
   if (isOverwriteDue(frame)) return 'under way'
 
   const lastInterventionAt = done.at(-1)?.at ?? heal.at
   const recentRepairs = episodes.filter(({ kind, end }) => kind === 'repair' && end.at >= lastInterventionAt)
-  const startedRepairs = recentRepairs.filter(({ start }) => hasHappened(start, frame))
-  const [first] = startedRepairs
-  if (first === undefined) return null
-
-  const repairs = startedRepairs.filter(({ start }) => start.at <= first.end.at + MAX_REPAIR_GAP)
-  const haveAllEnded = repairs.every(({ isComplete, end }) => isComplete && hasHappened(end, frame))
-  if (!haveAllEnded) return 'under way'
-  const last = repairs.reduce((a, b) => (b.end.event > a.end.event ? b : a))
-  return { start: first.start, end: last.end }
+  const repair = recentRepairs.findLast(({ start }) => hasHappened(start, frame))
+  if (repair === undefined) return null
+  const { start, end, isComplete } = repair
+  // A repair that has been cut short never completes. A working leader would have gone on within an election timeout.
+  const isOver = isComplete || frame.at > end.at + frame.settings.electionTimeoutMax
+  return isOver && hasHappened(end, frame) ? { start, end } : 'under way'
 }
 
 const hasHappened = ({ event }: { readonly event: number }, frame: Frame): boolean => event < frame.eventCount
