@@ -6,6 +6,9 @@ import { isRepairStage } from '#analysis/episodes/stages.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { findRecord } from '#core/simulation/history/records.ts'
+import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
+import { crash } from '#core/simulation/testing/short-scripts.ts'
 import { type Pacing, TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findCaptionSubject } from './caption/caption-subject.ts'
@@ -90,6 +93,37 @@ test('of several commands at once, the logs count the one that the caption is ab
   expect(counted.join()).toBe(
     'append 1,send 1,append 2,send 2,append 3,send 3,store 1,store 2,store 3,commit 1,commit 2,commit 3',
   )
+})
+
+test('a snapshot that replaces a conflicting log says so', () => {
+  const run = createDeposedLeaderRun(3)
+  const playback = new HeadlessPlayback({ ...run, settings: { ...run.settings, snapshotAt: 3 } })
+  const { schedule } = playback
+  playback.frameAt({ kind: 'time', at: millis(1800) })
+  const { viewingMs, facts } =
+    schedule.keyEventGroups.find(({ facts }) => findRecord(facts, 'SnapshotInstalled')) ??
+    expect.unreachable()
+  const moment = playback.momentAt(viewingMs)
+  const subject = findCaptionSubject(moment, { schedule, isPaused: false }) ?? expect.unreachable()
+  expect(chooseCaption(subject, moment).claims.map(({ id }) => id)).toEqual([
+    'installedSnapshot',
+    'discardedLog',
+    'commandsWereLost',
+  ])
+  expect(facts.flatMap((record) => schedule.findRepairOf(record) ?? [])).toMatchObject([{ deletes: true }])
+})
+
+test('if the follower crashes in mid-repair, its earlier stages stay, and the first to delete takes over', async () => {
+  const run = await loadReportedRun('three-followers')
+  const told = watchRepairs({ ...run, script: [...run.script, scriptItemAt(3700, crash(3))] })
+  expect(told.map(({ stage, headline }) => `${stage} ${headline?.values.server}`).join()).toBe(
+    'request 3,stepDown 3,reject 3,backUp 3,request 5,match 5,delete 5,copy 5,apply 5',
+  )
+})
+
+test('no other stage interrupts a round of repairs', async () => {
+  const stages = watchStages(await loadReportedRun('nine-servers'), 'stepping').map(({ stage }) => stage)
+  expect(stages.slice(stages.indexOf('request')).filter((stage) => !isRepairStage(stage))).toEqual([])
 })
 
 /** Like `createDeposedLeaderRun`, but the whole minority has conflicting entries, and the latencies vary. */

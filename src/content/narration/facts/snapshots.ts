@@ -180,16 +180,21 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: ServerId
 }
 
 function describeSnapshotInstalled(fact: FactOfKind<'SnapshotInstalled'>, server: ServerId): FactDescription {
-  const { leader, lastIncludedIndex, partial } = fact
+  const { leader, lastIncludedIndex, lastIncludedTerm, removed = [], dropped, partial } = fact
   const values = { server, leader, index: lastIncludedIndex }
   // Only a deliberate bug makes a server load less than the whole snapshot.
   const partialLoadWarning = partial
     ? claim('loadedPartOfSnapshot', 'It did not load the whole state.')
     : null
+  const hasConflict =
+    dropped > 0 && removed.some(({ index, term }) => index === lastIncludedIndex && term !== lastIncludedTerm)
+  const outcome = hasConflict
+    ? claim('discardedLog', 'It discards its log, which conflicts.')
+    : claim('hasSnapshotState', 'It now has the state up to entry {index}.', values)
   return {
     summary: [
       claim('installedSnapshot', '{server} installs {leader}’s snapshot.', values),
-      partialLoadWarning ?? claim('hasSnapshotState', 'It now has the state up to entry {index}.', values),
+      partialLoadWarning ?? outcome,
     ],
     statement: claim(
       'installedSnapshot',

@@ -72,7 +72,7 @@ export const STAGE_MESSAGES = {
   leaderSendsEntries: msg('{leader}, the leader of term {term}, sends {contents} to {server}.'),
   leaderSendsHeartbeat: msg('{leader}, the leader of term {term}, sends a heartbeat to {server}.'),
   followsNewerTerm: msg('{server} follows it, because that term is newer than its own.'),
-  followsOwnTerm: msg('{server} follows it, because that is its own term too.'),
+  isInLeadersTerm: msg('{server} is already in that term.'),
   stillLeadsOldTerm: msg('{server} still acts as the leader of term {oldTerm}.'),
 
   // The leader finds where the logs agree, and the follower deletes its conflicting entries.
@@ -88,7 +88,7 @@ export const STAGE_MESSAGES = {
   passesCheck: msg('{server} accepts {leader}’s entries after index {index}.'),
   logsAgree: msg('So their logs agree up to there.'),
   deletesConflict: msg(
-    'Entry {index} conflicts, so {server} deletes {length, plural, one {it} other {it and all after it}}.',
+    'Entry {index} conflicts with {leader}’s, so {server} deletes {length, plural, one {it} other {it and all after it}}.',
   ),
   neverCommitted: msg('{length, plural, one {It was} other {They were}} never committed.'),
 

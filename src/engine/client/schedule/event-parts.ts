@@ -126,7 +126,9 @@ export class EventSplitter {
     this.updateTracking(facts, category)
 
     const canHaveStages = this.options.staged !== 'none' && isDivisibleEvent(facts)
-    const isExplained = repair?.isFeatured && (!canHaveStages || this.admit(repair))
+    // A follower that hears of a command's commit along with the others shares their caption.
+    const learnsWithOthers = repair?.stages[0]?.stage === 'apply' && this.listFollowerStages(facts).length > 0
+    const isExplained = repair?.isFeatured && !learnsWithOthers && (!canHaveStages || this.admit(repair))
     if (canHaveStages && repair !== null && isExplained) {
       // A retry can be the first request with a command, which then needs no stage for its sending.
       this.noteFirstSending(messages)
@@ -262,9 +264,7 @@ export class EventSplitter {
       return toPart(isStore ? 'store' : 'learn', record, {
         reason: toEntriesKey({ ...fact, server: fact.leader }),
         topic: 'followers',
-        // Every copy counts, but the news of a commit is told only once.
-        ...(isStore && { joins: 'uninterrupted' }),
-        ...(fact.server === this.options.selected && { joins: 'latest' }),
+        joins: fact.server === this.options.selected ? 'latest' : 'uninterrupted',
       })
     })
   }

@@ -5,6 +5,7 @@
 // group must share, such as the term and the reason for refusing. A topic that keeps coming up, as in endless
 // elections, reaches a repetition limit and gets no more captions.
 
+import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import {
   findKeyEventCategory,
@@ -145,7 +146,12 @@ export class KeyEventGrouper {
       case 'latest':
         return openGroups.slice(-1)
       case 'uninterrupted': {
-        const lastOfOtherTopic = openGroups.findLastIndex((group) => group.category.topic !== category.topic)
+        // The news of a commit is not told again in the middle of a repair.
+        const lastOfOtherTopic = openGroups.findLastIndex(
+          (group) =>
+            group.category.topic !== category.topic &&
+            !(category.stage === 'learn' && isPartOfRepair(group.category)),
+        )
         return openGroups.slice(lastOfOtherTopic + 1)
       }
     }
@@ -186,6 +192,9 @@ export class KeyEventGrouper {
     return category !== null && ELECTION_ENDINGS.includes(category.topic) && !this.isOverLimit('timeout')
   }
 }
+
+const isPartOfRepair = ({ stage, topic }: KeyEventCategory): boolean =>
+  stage === undefined ? topic === 'stepDown' : isRepairStage(stage)
 
 /** Only the categories of candidacies and votes have a term. */
 const isPartOfElection = ({ term }: KeyEventCategory): boolean => term !== undefined

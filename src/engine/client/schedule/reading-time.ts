@@ -57,7 +57,7 @@ const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   reject: 4800,
   backUp: 5000,
   match: 3800,
-  delete: 4000,
+  delete: 4500,
   copy: 2600,
   apply: 3700,
 }

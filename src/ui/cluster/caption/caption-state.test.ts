@@ -111,7 +111,7 @@ test('scripted runs reach every sentence, and each is true', { tags: 'slow' }, a
   const runs = Object.entries(SCRIPTED_RUNS).map(([name, setup]) => ({
     name,
     setup,
-    samples: watchRun(setup, { viewingMs: 125_000, stepMs: 1000 }),
+    samples: watchRun(setup, { viewingMs: 170_000, stepMs: 1000 }),
   }))
   expect
     .soft(

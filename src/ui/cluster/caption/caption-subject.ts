@@ -263,6 +263,9 @@ function sampleRoutineEvent(group: KeyEventGroup, moment: PlaybackMoment): Capti
   const factCountAtSample = countLeadingMatches(facts, happenedBeforeSample)
   const record = findCaptionFact(facts, Math.min(factCountAtSample, factCount))
   if (record === null) return null
+  // A pause in one follower's repair is no time to mention another's.
+  const [explained, sampled] = [group.facts[0], record].map((one) => one && moment.findRepairOf(one))
+  if (explained && sampled && explained !== sampled) return null
   const msFromGroupToRecord = groupAgeMs - moment.ageOf(record)
   if (msFromGroupToRecord < AFTERMATH_MS) return null
   return {

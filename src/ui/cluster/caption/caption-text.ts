@@ -82,10 +82,10 @@ export interface RunSource {
  */
 const LIFETIME_MS = MAX_READING_MS
 /**
- * The longer lifetime while an election is due, because the election would replace the status before it could
+ * The longer lifetime while an election or a repair's next stage is due, because that would replace the status before it could
  * be read.
  */
-const LIFETIME_BEFORE_ELECTION_MS = 12_000
+const EXTENDED_LIFETIME_MS = 12_000
 /** If the status has several captions, each is shown for this long in turn. */
 const STATUS_TURN_MS = 7000
 /** How many facts back to look for the latest commit, or for the first candidate of a term. */
@@ -233,10 +233,10 @@ function measureTimeSinceExpiry(record: FactRecord, subject: CaptionSubject, mom
 }
 
 /** Returns the age at which the subject's caption expires. */
-function chooseLifetimeMs({ hasNothingAhead }: CaptionSubject, { frame }: PlaybackMoment): number {
+function chooseLifetimeMs({ hasNothingAhead, stage }: CaptionSubject, { frame }: PlaybackMoment): number {
   // If only heartbeats are left to step through, the caption expires at once.
   if (hasNothingAhead) return 0
-  return isElectionDue(frame) ? LIFETIME_BEFORE_ELECTION_MS : LIFETIME_MS
+  return isElectionDue(frame) || stage === 'reject' || stage === 'backUp' ? EXTENDED_LIFETIME_MS : LIFETIME_MS
 }
 
 /**

@@ -44,7 +44,7 @@ test('a command is sent, stored, committed by a count of its copies, and applied
 test('a conflicting log is rejected, matched, cut back and copied', () => {
   expect(listStageClaims(shortRun({ logs: ['13', '122', '13'] }, ELECT_S1), 70)).toMatchObject([
     { id: 'leaderSendsHeartbeat', server: 2, leader: 1 },
-    { id: 'followsOwnTerm', server: 2 },
+    { id: 'isInLeadersTerm', server: 2 },
     { id: 'failsCheck', server: 2, leader: 1 },
     { id: 'expectsOtherTerm', index: 2, term: 2, leaderTerm: 3 },
     { id: 'lowersNextIndex', server: 2, leader: 1, from: 3, to: 2 },

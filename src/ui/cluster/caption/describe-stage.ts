@@ -273,7 +273,7 @@ function describeRequest(
   const { role, currentTerm: oldTerm } = frame.servers[server - 1] as ServerViewModel
   if (role === 'leader') return [headline, stageClaim('stillLeadsOldTerm', { ...values, oldTerm })]
   const change = records[1]?.fact
-  const reason = stageClaim(change?.kind === 'TermAdopted' ? 'followsNewerTerm' : 'followsOwnTerm', values)
+  const reason = stageClaim(change?.kind === 'TermAdopted' ? 'followsNewerTerm' : 'isInLeadersTerm', values)
   const concession = change && isEssentialFact(change) ? listFactClaims(change).summary?.[0] : undefined
   return concession ? [headline, reason, concession] : [headline, reason]
 }
@@ -336,8 +336,8 @@ function describeDeletion(
   frame: Frame,
   ordinary: readonly Claim[],
 ): Claim[] {
-  const { server, first, last } = record.fact
-  const values = { server, index: first, length: last - first + 1 }
+  const { server, leader, first, last } = record.fact
+  const values = { server, leader, index: first, length: last - first + 1 }
   const headline = stageClaim('deletesConflict', values)
   // Do not call the entries uncommitted if that may be false. A delayed request can delete an entry that the
   // leader of a later term has committed without this follower.

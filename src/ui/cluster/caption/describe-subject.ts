@@ -118,7 +118,7 @@ function describeGroup(group: Group, { frame }: PlaybackMoment): SubjectSentence
   const erasedMajority = records.map(describeErasedMajority).find((claim) => claim !== null)
   if (erasedMajority) return { statements: [headline, erasedMajority], detail: undefined }
   const detail = groupDetail ?? (factDetail && adaptDetail(factDetail, group))
-  return detail !== undefined && NEEDS_DETAIL.includes(fact.kind)
+  return detail !== undefined && (NEEDS_DETAIL.includes(fact.kind) || detail.id === 'discardedLog')
     ? { statements: [headline, detail], detail: undefined }
     : { statements: [headline], detail }
 }

@@ -265,7 +265,7 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
     const { old, now } = findTurn(server, evidence)
     return old.currentTerm < term && now.currentTerm === term && now.leaderId === leader
   },
-  followsOwnTerm: ({ server, leader, term }, evidence) => {
+  isInLeadersTerm: ({ server, leader, term }, evidence) => {
     const { old, now } = findTurn(server, evidence)
     return old.currentTerm === term && now.role === 'follower' && now.leaderId === leader
   },
@@ -322,10 +322,18 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
     )
     return compared.every((entry) => dequal(entry, findEntry(theirs, entry.index)))
   },
-  deletesConflict: ({ server, index, length }, evidence) => {
-    const { old, now } = findTurn(server, evidence)
+  deletesConflict: ({ server, leader, index, length }, evidence) => {
+    const { old, now, request } = findTurn(server, evidence)
     const deleted = old.entries.filter((entry) => entry.term !== findEntry(now, entry.index)?.term)
-    return deleted[0]?.index === index && index + length - 1 === old.log.length
+    const conflicts = request.entries.some(
+      (entry) => entry.index === index && entry.term !== deleted[0]?.term,
+    )
+    return (
+      request.from === leader &&
+      conflicts &&
+      deleted[0]?.index === index &&
+      index + length - 1 === old.log.length
+    )
   },
   neverCommitted,
   copiesEntries: (values, evidence) => stores(values.server, values, evidence),

@@ -195,6 +195,13 @@ export const SNAPSHOT_FACT_SAMPLES = {
     { ...got, lastIncludedTerm: 2, kept: 0, dropped: 0 },
     { ...got, lastIncludedTerm: 2, kept: 2, dropped: 0 },
     { ...got, lastIncludedTerm: 2, kept: 0, dropped: 3 },
+    {
+      ...got,
+      lastIncludedTerm: 2,
+      kept: 0,
+      dropped: 3,
+      removed: [{ index: got.lastIncludedIndex, term: 1, command: { kind: 'NoOp' }, request: null }],
+    },
     { ...got, lastIncludedTerm: 2, kept: 0, dropped: 0, partial: true },
   ],
   SnapshotAcknowledged: [{ ...snapshot, follower: 5 }],

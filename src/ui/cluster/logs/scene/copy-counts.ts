@@ -61,10 +61,14 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
 }
 
 /**
- * Whether a repair's stage brings a follower an entry whose copies the leader is still counting. The count then stays
+ * Whether a catch-up's stage brings a follower an entry whose copies the leader is still counting. The count then stays
  * in place of the stage's note, because only it shows why the entry is not committed yet.
  */
-export function addsAwaitedCopy({ frame }: LogsLayout, { kind, record, leader }: RepairStageInView): boolean {
+export function addsAwaitedCopy(
+  { frame, timing }: LogsLayout,
+  { kind, record, leader }: RepairStageInView,
+): boolean {
+  if (timing.findRepairOf(record)?.deletes) return false
   const isCopying = kind === 'request' || kind === 'copy' || kind === 'otherRepair'
   return isCopying && findCopiedEntry(record.fact, frame.servers[leader - 1] as ServerViewModel) !== undefined
 }

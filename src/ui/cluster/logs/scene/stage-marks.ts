@@ -106,7 +106,7 @@ function buildRequest(layout: LogsLayout, stage: RepairStageInView): StageMark {
   const values = { leader: formatServerName(leader) }
   if (message.entries.length === 0) return { shapes: [], texts: [t('heartbeat from {leader}', values)] }
   const commands = formatList(message.entries.map(({ command }) => formatEntryLabel(command)))
-  const texts = [t('{leader} sends {commands}', { ...values, commands }), t('request from {leader}', values)]
+  const texts = [t('{commands} from {leader}', { ...values, commands }), t('request from {leader}', values)]
   const visible = message.entries.filter(({ index }) => isInView(layout.columns, index))
   if (visible[0] === undefined) return { shapes: [], texts }
   const cells = visible.map(({ index }) => cellBox(layout, rowOf(layout, leader), index))
