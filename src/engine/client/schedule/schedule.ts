@@ -361,7 +361,7 @@ export class PlaybackSchedule {
     // Always hold at a rest inside an event. Without a hold, it would have the same viewing time as the
     // event's end.
     if (position.stage !== undefined && position === this.groups.at(-1)?.rest) return HOLD_MS
-    // The request stays in the picture only while time stands still, so most of the caption is read before the reply leaves.
+    // The request stays in the picture only while time stands still, so hold for most of the caption.
     if (ANSWERING_STAGES.includes(category.stage)) return estimateReadingMs(category, facts) - HOLD_MS
     const { showsEveryTransition, isBrief } = getKeyEventTraits(category.topic)
     // A fact has `sidesBefore` if a partition begins, changes or ends. The picture then regroups the servers.

@@ -7,8 +7,6 @@
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
-import { findTermAt } from '#core/raft/model/log.ts'
-import { indexOfLastNewEntry, type Message } from '#core/raft/model/messages.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import { type InFlightMessage, NO_LOSS_PLACE } from '#core/simulation/cluster/network.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
@@ -19,12 +17,12 @@ import {
   RunRecords,
   toMessageRecord,
 } from '#core/simulation/history/records.ts'
-import type { LogGap } from '#core/simulation/observations/log-gaps.ts'
 import type { RunRecordsSource } from '#engine/worker/record-sync.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'
 import { toPeerMessage } from '../model/replay/peer-message.ts'
 import { nodeIndexToServerId, type TraceReplay } from '../model/replay/replay.ts'
 import { NOT_LOGGED, type ReplayMessage } from '../model/replay/replay-messages.ts'
+import { RequestGaps } from './request-gaps.ts'
 
 /** A new cache starts this many events before the playhead. */
 const LOOKBACK_EVENTS = 3000
@@ -53,11 +51,13 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   private readonly replay: TraceReplay
   /** The serial number of the next message to record. */
   private nextSerial: number
+  private readonly gaps: RequestGaps
 
   /** Creates a cache that begins `LOOKBACK_EVENTS` events before `eventCount`. `fillAround` fills it. */
   constructor(replay: TraceReplay, eventCount: number) {
     super()
     this.replay = replay
+    this.gaps = new RequestGaps(replay)
     this.end = Math.max(0, eventCount - LOOKBACK_EVENTS)
     this.completeFromEvent = this.end
     this.statusChanges.push(...replay.statusChanges)
@@ -106,7 +106,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   }
 
   private writeMessage(serial: number): void {
-    const record = replayMessageRecord(this.replay, serial)
+    const record = replayMessageRecord(this.replay, serial, this.gaps)
     if (record !== null) this.messages.push(record)
   }
 }
@@ -229,37 +229,14 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
 }
 
 /** Returns the timeline record of message number `serial`, or `null` if its type is unsupported. */
-function replayMessageRecord(replay: TraceReplay, serial: number): MessageRecord | null {
+function replayMessageRecord(replay: TraceReplay, serial: number, gaps: RequestGaps): MessageRecord | null {
   const inFlight = toInFlightMessage(replay, serial)
   if (inFlight === null) return null
   const traced = replay.messages[serial] as ReplayMessage
-  const record = toMessageRecord(inFlight)
+  const gap = gaps.measure(inFlight)
+  const record = { ...toMessageRecord(inFlight), ...(gap && { gap }) }
   // A message without a logged arrival is animated as lost, but it may have arrived without being logged. So the
   // timeline's record clears `lost`, and says only that the arrival was not seen.
   if (!isArrivalLogged(traced)) return { ...record, lost: null, unseen: 'arrival' }
-  const gap = findGap(replay, serial, inFlight.message)
-  return { ...record, ...(gap && { gap }), ...(!isSendingLogged(traced) && { unseen: 'sending' }) }
-}
-
-/** How many messages back to look for the previous one on the same link. */
-const LINK_LOOKBACK_MESSAGES = 50
-
-/** Measures a request's `gap` against the log that it finds on arrival, because a trace need not show the sender's log. */
-function findGap(replay: TraceReplay, serial: number, message: Message): LogGap | null {
-  if (message.kind === 'InstallSnapshot') return { missing: message.lastIncludedIndex, conflicting: 0 }
-  const { from, to, arrived } = replay.messages[serial] as ReplayMessage
-  const log = replay.timeline.events[arrived]?.before.log
-  if (message.kind !== 'AppendEntries' || !log) return null
-  const last = indexOfLastNewEntry(message)
-  const conflict = [{ index: message.prevLogIndex, term: message.prevLogTerm }, ...message.entries].find(
-    ({ index, term }) => term > 0 && (findTermAt(log, index) || term) !== term,
-  )
-  if (conflict) return { missing: last - conflict.index + 1, conflicting: log.length - conflict.index + 1 }
-  if (last <= log.length) return null
-  const previous = replay.messages
-    .slice(Math.max(0, serial - LINK_LOOKBACK_MESSAGES), serial)
-    .findLast((other) => other.from === from && other.to === to)
-  const hasMissed =
-    message.prevLogIndex > log.length || (previous !== undefined && !isArrivalLogged(previous))
-  return hasMissed ? { missing: last - log.length, conflicting: 0 } : null
+  return isSendingLogged(traced) ? record : { ...record, unseen: 'sending' }
 }

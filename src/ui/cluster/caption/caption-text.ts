@@ -82,8 +82,8 @@ export interface RunSource {
  */
 const LIFETIME_MS = MAX_READING_MS
 /**
- * The longer lifetime while an election or a repair's next stage is due, because that would replace the status before it could
- * be read.
+ * The longer lifetime while an election or a repair's next stage is due, because that would replace the status
+ * before it could be read.
  */
 const EXTENDED_LIFETIME_MS = 12_000
 /** If the status has several captions, each is shown for this long in turn. */
