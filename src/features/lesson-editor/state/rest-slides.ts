@@ -4,11 +4,12 @@ import type { Stage } from '#analysis/episodes/stages.ts'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import { clusterConfiguration, runningLeaders } from '#analysis/queries/cluster.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
-import { type Claim, formatClaim, remark } from '#content/narration/facts/claim.ts'
+import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
 import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { highlightServers } from '#core/scenario/step.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
@@ -42,7 +43,7 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
     scene: run.state.getState().scenario,
     shows: choosePanes(frame),
     title: toTitle(headline),
-    text: joinSentences(...details) || formatClaim(elaborate(subject, frame)),
+    text: joinSentences(...details) || elaborate(subject, frame),
     notes: subject.isStuck ? '' : buildCaptionText(subject, moment).event,
   }
   return { step, claims }
@@ -57,19 +58,19 @@ function findRestStage({ player, state }: Run, { position }: PlaybackMoment): St
 }
 
 /** The rules behind the stages whose caption can be a single sentence. */
-const STAGE_RULES: Partial<Record<Stage, Claim>> = {
-  backUp: remark('A leader backs up until it finds where the two logs agree.'),
-  copy: remark('A follower appends the entries that it does not have yet.'),
-  apply: remark('Every server applies committed entries in log order.'),
+const STAGE_RULES: Partial<Record<Stage, string>> = {
+  backUp: t('A leader backs up until it finds where the two logs agree.'),
+  copy: t('A follower appends the entries that it does not have yet.'),
+  apply: t('Every server applies committed entries in log order.'),
 }
 
 /** Chooses the text under a caption of one sentence: the rule or reason behind it, or else who leads. */
-function elaborate({ record, stage, isStuck }: CaptionSubject, frame: Frame): Claim {
-  if (isStuck) return remark('A leader needs a majority to commit a command.')
-  if (stage !== undefined) return STAGE_RULES[stage] ?? describeLeadership(frame)
+function elaborate({ record, stage, isStuck }: CaptionSubject, frame: Frame): string {
+  if (isStuck) return t('A leader needs a majority to commit a command.')
+  if (stage !== undefined) return STAGE_RULES[stage] ?? formatClaim(describeLeadership(frame))
   const fact = 'fact' in record && record.event === frame.eventCount - 1 ? record.fact : undefined
-  if (fact?.kind === 'ClientSent') return remark('A client does not know the outcome until it gets a reply.')
-  return (fact && listFactClaims(fact).explanation?.[0]) ?? describeLeadership(frame)
+  if (fact?.kind === 'ClientSent') return t('A client does not know the outcome until it gets a reply.')
+  return formatClaim((fact && listFactClaims(fact).explanation?.[0]) ?? describeLeadership(frame))
 }
 
 /** Returns the slide that introduces the cluster as it is in a frame. */
