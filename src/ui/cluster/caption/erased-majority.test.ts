@@ -18,9 +18,11 @@ test.for([
   ([name, servers, isSaid]) => {
     const samples = watch(name)
     const erasers = samples.flatMap(({ claims }) => {
-      const erasure = claims.find(({ id }) => id === 'groupDeletedAndCaughtUp' || id === 'groupDeleted')
+      const erasure = claims.find(
+        ({ id }) => id === 'groupDeletedAndCaughtUp' || id === 'groupDeleted' || id === 'deletesConflict',
+      )
       if (erasure) expect(claims.some(({ id }) => id === 'erasedEntryWasOnMajority')).toBe(isSaid)
-      return erasure?.values.servers ?? []
+      return erasure?.values.servers ?? erasure?.values.server ?? []
     })
     expect(new Set(erasers)).toEqual(new Set(servers))
     const hurried = listReadings(samples).flatMap(({ claims, missingMs }) => (missingMs > 0 ? claims : []))

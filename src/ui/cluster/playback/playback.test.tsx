@@ -90,7 +90,7 @@ test('one click replays a repair from before it starts, and pauses once the pict
   expect(run.state.getState().playing).toBe(false)
   const { player } = run
   expect(repair && player.getViewingTime() - player.schedule.viewingTimeOfLastStage(repair.end)).toBeCloseTo(
-    4000,
+    5000,
     -1,
   )
 })

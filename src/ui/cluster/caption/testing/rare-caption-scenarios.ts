@@ -177,6 +177,12 @@ const REPLICATION = {
     [50, put()],
     [72, cut(2, 1)],
   ),
+  'a snapshot replaces a conflicting log': shortRun(
+    { logs: ['2', '2', '111'], settings: { snapshotAt: 2 } },
+    [1, crash(3), timeOut(1)],
+    [50, put()],
+    [150, restart(3)],
+  ),
   'a snapshot reaches a later term': shortRun(
     { settings: { snapshotAt: 1, noOp: true, ignoreTermsInReplies: true } },
     [1, cut(1, 3), cut(3, 1), cut(3, 2), timeOut(1), timeOut(3), timeOut(3)],
