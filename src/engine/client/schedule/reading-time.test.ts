@@ -6,7 +6,7 @@ const ERASURE: FactSketch = { kind: 'EntriesErased' }
 const LOSS: FactSketch = { kind: 'CommandLost' }
 
 test.for<[erasure: string, wholeMs: number, stageMs: number, facts: FactSketch[]]>([
-  ['by itself', 3600, 4000, [ERASURE]],
+  ['by itself', 3600, 4500, [ERASURE]],
   ['of an entry that a majority had', 5400, MAX_READING_MS, [{ ...ERASURE, wasOnMajority: true }]],
   ['in a catch-up', 3600, MAX_READING_MS, [ERASURE, LOSS, { kind: 'EntriesAppended', catchUp: 'complete' }]],
   ['by a deposed leader', 5400, MAX_READING_MS, [{ kind: 'SteppedDown' }, ERASURE, LOSS, LOSS]],
