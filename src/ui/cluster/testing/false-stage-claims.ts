@@ -37,7 +37,7 @@ export function listFalseStageClaims(
           run,
         })
       if (hasOracle(STATE_ORACLES, id)) return STATE_ORACLES[id](values as StatedValues, run)
-      // The oracles of events cannot judge a run after it has lost a committed entry.
+      // The oracles of events cannot check a run after it has lost a committed entry.
       const latest = observed[eventCount - 1]
       if (latest === undefined) return true
       // A lone server commits an entry in a later stage of the event that appends it.
