@@ -21,7 +21,7 @@ export function findRepairEpisodes(
   facts: readonly FactRecord[],
   messages: readonly MessageRecord[],
 ): Episode[] {
-  return groups(listProgress(facts, messages), ({ repair }) => repair.round).flatMap(([, all]) => {
+  return groupByRound(listProgress(facts, messages)).flatMap((all) => {
     const ofKinds = (...kinds: FactKind[]) => all.filter(({ record }) => kinds.includes(record.fact.kind))
     const hasMismatch = ofKinds('AppendRefused', 'EntriesErased').length > 0
     const firstCopy = all.findIndex(({ record }) => record.fact.kind === 'EntriesAppended')
@@ -31,6 +31,19 @@ export function findRepairEpisodes(
       ...toEpisode('snapshot', ofKinds('ChunkReceived', 'SnapshotInstalled')),
     ]
   })
+}
+
+/** A request that is still in flight when a round ends can begin another. Such overlapping rounds count as one. */
+function groupByRound(progress: Iterable<Progress>): Progress[][] {
+  const rounds: Progress[][] = []
+  for (const [{ leader }, round] of groups(progress, ({ repair }) => repair.round)) {
+    const last = rounds.at(-1)?.at(-1)
+    const overlaps =
+      last?.repair.leader === leader && round.some(({ start }) => start.event <= last.record.event)
+    const earlier = overlaps ? (rounds.pop() ?? []) : []
+    rounds.push([...earlier, ...round].sort((a, b) => a.record.event - b.record.event))
+  }
+  return rounds
 }
 
 function* listProgress(
