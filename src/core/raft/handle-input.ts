@@ -1,6 +1,4 @@
-// The entry point of the Raft core. `handleInput` gives a server one input, such as a message or an expired timer,
-// and passes it to the handler for that kind of input. A call through `context.procedures` runs the function of that
-// name, unless a deliberate bug has replaced it.
+// The entry point of the Raft core, which passes each input to the handler for its kind.
 
 import { unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../base/ids.ts'
@@ -56,7 +54,7 @@ export type ServerInput =
 
 /**
  * Makes a server handle one input. Mutates `server`, and uses `context.out` to send messages, write to disk and emit
- * facts, which are records of what the server did and why.
+ * facts.
  * @throws InvariantViolationError if the server detects a state that correct Raft rules out.
  */
 export function handleInput(server: Server, input: ServerInput, context: RaftContext): void {
@@ -186,7 +184,6 @@ function fireExtensionTimers(server: Server, context: RaftContext): void {
   if (server.batchDue <= now) flushCommandBatch(server, context)
   if (server.transfer !== null && server.transfer.due <= now)
     context.procedures.abandonLeadershipTransfer(server, context)
-  // `change` is a membership change that is waiting for its new servers to catch up.
   if (server.change !== null && server.change.due <= now) abandonMembershipChange(server, context)
 }
 

@@ -3,10 +3,6 @@
 // 2. It refuses a change that is invalid.
 // 3. With the `catchUp` setting, it first replicates its log to the joining servers as learners, which have no vote.
 // 4. It appends the new configuration, or the joint configuration that leads to it.
-//
-// A call through `context.procedures` runs the function of that name, unless a deliberate bug has replaced it.
-// `rules?.report(rule, tookEffect, values)` shows in the Algorithm panel that a rule was evaluated, and `out.fact`
-// records what happened for captions and the event log. Neither affects the algorithm.
 
 import { logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import { rejectClientRequest } from '../election/client-replies.ts'
@@ -141,7 +137,6 @@ function reasonToRefusePromotion(
   const peer = findPeer(server, id)
   if (peer === undefined) return 'NotALearner'
   const { matchIndex, ackedRpc, heardAt } = peer
-  // `ackedRpc` is the ID of the latest RPC that the peer has answered in this term, or 0 if there is none.
   const isResponsive = ackedRpc > 0 && now - heardAt <= settings.electionTimeoutMin
   const needed = logIndex(Math.ceil(MIN_PROMOTION_PROGRESS * server.commitIndex))
   const isReady = isResponsive && matchIndex >= needed
@@ -198,7 +193,6 @@ export function findReasonToRefuseChange(
   return isRefused ? 'NotOneAtATime' : null
 }
 
-/** Returns what identifies a request. `firstOpen` is the serial number of the client's oldest unanswered one. */
 const requestIdOf = ({ from: client, serial, session, firstOpen }: ClientRequest): RequestId => ({
   client,
   serial,

@@ -1,9 +1,5 @@
 // Extension: reads that a follower serves (Thesis §6.4). The follower asks the leader for a readIndex, which is the
 // leader's commitIndex. It waits until it has applied its log that far, and then answers from its own state machine.
-//
-// A call through `context.procedures` runs the function of that name, unless a deliberate bug has replaced it.
-// `rules?.report(rule, tookEffect, values)` shows in the Algorithm panel that a rule was evaluated, and `out.fact`
-// records what happened for captions and the event log. Neither affects the algorithm.
 
 import type { LogIndex } from '../../base/ids.ts'
 import { rejectClientRequest, sendReadIndexReply } from '../election/client-replies.ts'
@@ -33,7 +29,6 @@ export function acceptFollowerRead(
   const keptReads = server.followerReads.filter(
     (read) => read.client !== client || (read.serial !== serial && read.serial >= oldestAwaitedSerial),
   )
-  // The read's `index` is its readIndex, which stays `null` until the leader replies.
   server.followerReads = [...keptReads, { client, serial, key, leader, index: null }]
   rules?.report('read.askLeader', true, { leaderId: leader })
   out.fact({ kind: 'ReadIndexRequested', server: id, rule: 'Thesis §6.4', client, key, leader })

@@ -3,10 +3,6 @@
 // 2. records its commitIndex as the read's readIndex;
 // 3. confirms with a round of heartbeats that it is still the leader, and then answers.
 // With a lease, it skips the heartbeats for as long as no other leader can have been elected (Thesis §6.4.1).
-//
-// A call through `context.procedures` runs the function of that name, unless a deliberate bug has replaced it.
-// `rules?.report(rule, tookEffect, values)` shows in the Algorithm panel that a rule was evaluated, and `out.fact`
-// records what happened for captions and the event log. Neither affects the algorithm.
 
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { sendReadIndexReply } from '../election/client-replies.ts'
@@ -54,7 +50,6 @@ export function onReadRequest(
 /** Whether the leader has yet to commit an entry in its term, and so may not know all that is committed (step 1). */
 export function mustHoldRead(server: Server, context: RaftContext): boolean {
   const mustWait = !hasCommittedInCurrentTerm(server)
-  // Show this check and its outcome in the Algorithm panel.
   report.ownEntryChecked(server, 'read.ownEntry', mustWait, context)
   return mustWait
 }

@@ -74,7 +74,6 @@ function isFormerOrFutureLearner({ id, configurations, wasAddedAsLearner }: Serv
   const previous = configurations.at(-2)?.configuration
   const wasAlreadyNonVoter = previous !== undefined && !isVoter(previous, id)
   if (!wasAlreadyNonVoter) return false
-  // A configuration without learners omits the `learners` field.
   const clusterUsesLearners =
     wasAddedAsLearner || configurations.some(({ configuration }) => configuration.learners !== undefined)
   return clusterUsesLearners

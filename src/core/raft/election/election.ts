@@ -1,7 +1,4 @@
 // Figure 2, "Candidates": starting an election and counting its votes (§5.2).
-//
-// A call through `procedures` runs the function of that name, unless a deliberate bug has replaced it. The other
-// functions cannot be replaced. `report` only records what happened, for display.
 
 import { assert } from '../../base/assert.ts'
 import { type Micros, NEVER } from '../../base/ids.ts'

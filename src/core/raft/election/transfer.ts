@@ -1,10 +1,6 @@
 // Extension: leadership transfer (Thesis §3.10). The leader stops accepting commands, brings the target's log up to
 // date, and sends it TimeoutNow, which makes the target start an election at once. If the leader is still in office
 // after the maximum election timeout, it gives up.
-//
-// A call through `context.procedures` runs the function of that name, unless a deliberate bug has replaced it.
-// `rules?.report(rule, tookEffect, values)` shows in the Algorithm panel that a rule was evaluated, and `out.fact`
-// records what happened for captions and the event log. Neither affects the algorithm.
 
 import type { Micros, ServerId } from '../../base/ids.ts'
 import { isVoter } from '../model/configuration.ts'
@@ -32,7 +28,6 @@ export function startLeadershipTransfer(server: Server, to: ServerId, context: R
     out.fact({ kind: 'TransferRefused', server: id, rule: 'Thesis §3.10', to, why: refusal ?? 'NotAVoter' })
     return
   }
-  // `told` becomes true once TimeoutNow has been sent to the target.
   server.transfer = { to, due: transferDeadline(context), told: false }
   context.procedures.giveUpLease(server, context)
   const behind = peer.matchIndex < server.log.length

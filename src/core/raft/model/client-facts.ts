@@ -1,6 +1,3 @@
-// The facts that a server emits about clients' requests. A fact is a structured record of something that the server
-// did, from which captions and the event log are written.
-
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { ClientCommand, CommandResult } from './commands.ts'
 

@@ -1,5 +1,5 @@
-// A cluster's configuration, which says who its members are, and the majority arithmetic on it (§6). During joint
-// consensus, the cluster moves from one set of voters to another, and a decision needs a majority of each.
+// A cluster's configuration and the majority arithmetic on it (§6). During joint consensus, the cluster moves from one
+// set of voters to another, and a decision needs a majority of each.
 
 import type { LogIndex, ServerId } from '../../base/ids.ts'
 

@@ -24,12 +24,15 @@ export interface RaftContext {
   /** The current time on the server's local clock. */
   now: Micros
   readonly settings: RaftSettings
-  /** The functions of the algorithm that a deliberate bug can replace. Correct Raft uses `CORRECT_PROCEDURES`. */
+  /**
+   * The functions of the algorithm that a deliberate bug can replace. A call runs the function of that name unless it
+   * has been replaced. Correct Raft uses `CORRECT_PROCEDURES`.
+   */
   readonly procedures: RaftProcedures
   readonly out: RaftEffects
   /**
-   * Receives each rule that the server evaluates. Call it as `rules?.report(…)`, so that a run without a
-   * reporter does not even build the arguments.
+   * Receives each rule that the server evaluates, for the Algorithm panel. It never affects the algorithm. Call it as
+   * `rules?.report(…)`, so that a run without a reporter does not even build the arguments.
    */
   readonly rules?: RuleReporter | undefined
   /**

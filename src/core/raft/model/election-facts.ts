@@ -1,7 +1,3 @@
-// The facts that a server emits about elections. A fact is a structured record of something that the server did, from
-// which captions and the event log are written. An imported trace, which is the recording of another Raft
-// implementation, is described with the same facts, but lacks some details.
-
 import type { Micros, ServerId, Term } from '../../base/ids.ts'
 import type { EntryId } from './log.ts'
 import type { MessageKind } from './messages.ts'

@@ -83,10 +83,7 @@ export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): readonly
 }
 const NO_ENTRIES: readonly LogEntry[] = []
 
-/**
- * The most entries that a fact lists. A fact is the record of what a server did, from which captions are written. The
- * limit keeps that record small when a long log is removed.
- */
+/** The most entries that a fact lists. The limit keeps the fact small when a long log is removed. */
 const MAX_REPORTED_ENTRIES = 32
 
 /** Returns the first few entries from `index` on, for a fact that reports their removal. */

@@ -1,6 +1,3 @@
-// The facts that a server emits about membership changes and leadership transfers. A fact is a structured record of
-// something that the server did, from which captions and the event log are written.
-
 import type { LogIndex, Micros, ServerId } from '../../base/ids.ts'
 import type { MembershipRefusalReason } from './commands.ts'
 import type { Configuration } from './configuration.ts'

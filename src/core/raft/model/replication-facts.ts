@@ -1,7 +1,6 @@
-// The facts that a server emits about replication, commitment and snapshots. A fact is a structured record of
-// something that the server did, from which captions and the event log are written. `first` and `last` are the
-// inclusive bounds of a range of log entries. In a fact about sending, `to` names the recipients. A pair of `from` and
-// `to` gives the old and the new value of a log index.
+// The facts that a server emits about replication, commitment and snapshots. `first` and `last` are the inclusive
+// bounds of a range of log entries. In a fact about sending, `to` names the recipients. A pair of `from` and `to` gives
+// the old and the new value of a log index.
 
 import type { LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { RemovedEntries } from './log.ts'

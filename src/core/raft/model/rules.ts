@@ -1,6 +1,5 @@
-// The rules of Raft, as a server reports them while it runs. A rule is one statement of Figure 2 or of an extension,
-// such as "Reply false if term < currentTerm". Each time the server evaluates one, it reports the rule's ID, whether
-// the rule took effect, and the values involved. The Algorithm panel shows these evaluations.
+// The rules of Raft, as a server reports them while it runs. Each time the server evaluates one, it reports the rule's
+// ID, whether the rule took effect, and the values involved. The Algorithm panel shows these evaluations.
 
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { Configuration } from './configuration.ts'
@@ -164,7 +163,7 @@ export interface RuleValues {
   'pipeline.limit': { peer: ServerId; inFlight: number }
 }
 
-/** Identifies a rule of Figure 2 or of an extension. */
+/** Identifies a rule: one statement of Figure 2 or of an extension, such as "Reply false if term < currentTerm". */
 export type RuleId = keyof RuleValues
 
 type Figure2Section = 'appendEntries' | 'requestVote' | 'server' | 'follower' | 'candidate' | 'leader'

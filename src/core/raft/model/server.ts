@@ -1,6 +1,5 @@
 // The state of one Raft server (Figure 2, "State"), and the functions that create, query and copy it. A timer is a
-// field that ends in `Due` and holds a deadline, or `NEVER` while the timer is off. A learner is a member that
-// receives the log but has no vote (Thesis §4.2.1).
+// field that ends in `Due` and holds a deadline, or `NEVER` while the timer is off.
 
 import { assert } from '../../base/assert.ts'
 import {

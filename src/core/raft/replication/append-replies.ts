@@ -1,7 +1,6 @@
 // Figure 2, "Leaders": what a leader does with the reply to an AppendEntries (§5.3). After a success, it raises the
 // follower's matchIndex and nextIndex. After a rejection, it lowers nextIndex and tries again. Nothing is sent here:
 // setting a follower's `sendReason` queues a request, which goes out once the reply has been handled.
-// Functions are called through the table `context.procedures`, so that a deliberate bug can replace them.
 
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
@@ -75,10 +74,7 @@ export function onAppendRejected(
   follower.sendReason = 'AfterRefusal'
 }
 
-/**
- * Chooses the nextIndex to try after a rejection. It stays above matchIndex, up to which the logs match. Returns the
- * old value (`from`), the new one (`to`) and a label for the case that applied (`why`), which only explains the choice.
- */
+/** Chooses the nextIndex to try after a rejection. It stays above matchIndex, up to which the logs match. */
 function chooseLowerNextIndex(
   server: Server,
   { nextIndex: from, matchIndex }: RaftPeerState,

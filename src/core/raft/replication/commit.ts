@@ -1,6 +1,5 @@
-// Figure 2: the last rule for leaders, which commits entries, and the first for all servers, which applies them.
-// Functions are called through the table `context.procedures`, so that a deliberate bug can replace them.
-// A replacement may need the context, so some functions take one that they do not use.
+// Figure 2: the last rule for leaders, which commits entries, and the first for all servers, which applies them. A
+// bug's replacement of a procedure may need the context, so some functions take one that they do not use.
 
 import { type LogIndex, logIndex } from '../../base/ids.ts'
 import { InvariantViolationError, type RaftContext } from '../model/effects.ts'
@@ -85,14 +84,12 @@ function respondToClient(server: Server, entry: LogEntry, outcome: ApplyEntryRes
   const { id } = server
   const { client: to, serial } = request
   report.commandAnswered(server, entry, outcome, context)
-  // `upTo` says how much of the log the server had applied when it answered.
   context.out.send({ kind: 'ClientReply', from: id, to, leader: id, serial, result, upTo: index })
 }
 
 /**
- * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8,
- * Thesis §6.4). `log.base` is the index of the last compacted entry. `findTermAt` returns `null` for that entry, but
- * the log keeps its term in `baseTerm`.
+ * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8, Thesis
+ * §6.4). `findTermAt` returns `null` for the last compacted entry, but the log keeps its term in `baseTerm`.
  */
 export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
   (commitIndex === log.base ? log.baseTerm : findTermAt(log, commitIndex)) === currentTerm

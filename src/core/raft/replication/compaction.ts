@@ -1,5 +1,4 @@
 // Log compaction (§7): a server takes a snapshot of its state machine, and discards the entries that it covers.
-// `log.base` is the index of the last discarded entry, or 0 if there is none.
 
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
@@ -36,7 +35,6 @@ export function compactLog(server: Server, context: RaftContext): void {
   const { configuration: oldest } = server.snapshot
   server.configurations = [oldest, ...server.configurations.filter(({ index }) => index > oldest.index)]
 
-  // Persist the result. The rest only describes the snapshot to the UI: the rule that took effect, and what happened.
   context.rules?.report('snapshot.take', true, { first, last: lastApplied, retained })
   context.out.persist(server)
   const removedField = reportRemovedEntries(lastFewDiscarded)
@@ -46,8 +44,8 @@ export function compactLog(server: Server, context: RaftContext): void {
 }
 
 /**
- * Copies the state machine as of lastApplied, with the client sessions and the configuration (§7, Thesis §6.3).
- * It is called through `context.procedures`, so that a deliberate bug can replace it. Replacements get the context too.
+ * Copies the state machine as of lastApplied, with the client sessions and the configuration (§7, Thesis §6.3). The
+ * context is there for a bug's replacement.
  */
 export function createSnapshot(server: Server, _context: RaftContext): Snapshot {
   const { log, lastApplied, sessions } = server

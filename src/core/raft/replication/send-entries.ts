@@ -1,7 +1,5 @@
 // Figure 2, "Leaders": sending heartbeats and entries (§5.2, §5.3). Handlers queue a request by setting a follower's
-// `sendReason`, and `sendQueuedAppendEntries` sends them all once the input has been handled. A follower in
-// `replicate` mode is sent entries without waiting for replies (pipelining, Thesis §10.2.2).
-// Functions are called through the table `context.procedures`, so that a deliberate bug can replace them.
+// `sendReason`, and `sendQueuedAppendEntries` sends them all once the input has been handled.
 
 import { type LogIndex, logIndex, type Micros, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'

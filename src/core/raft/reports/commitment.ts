@@ -1,8 +1,5 @@
 // What a server reports about client commands, and about committing and applying them. Callers import this file as
 // `report`, so a call reads `report.committing(…)`. Each function's comment says when it is called.
-//
-// `out.fact` records what happened, for captions and the event log. `rules?.report(rule, tookEffect, values)` records
-// that a rule of Raft was evaluated, for the Algorithm panel.
 
 import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
 import { isKeyValueCommand } from '../model/commands.ts'

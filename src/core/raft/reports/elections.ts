@@ -1,6 +1,5 @@
 // What a server reports about terms, votes and elections. The algorithm calls each function at the point that its
-// comment describes, and none changes the server's state. `out.fact` records what happened, for captions and the
-// event log. `rules?.report` records a rule of Raft and whether it took effect, for the Algorithm panel.
+// comment describes, and none changes the server's state.
 
 import { type LogIndex, logIndex, micros, NEVER, type ServerId, type Term } from '../../base/ids.ts'
 import { listVoters } from '../model/configuration.ts'

@@ -1,6 +1,5 @@
-// What followers and leaders report about AppendEntries (§5.3). The algorithm calls each function at the point that
-// its comment describes, and none changes a server's state. `out.fact` records what happened, for captions and the
-// event log. `rules?.report` records a rule of Raft and whether it took effect, for the Algorithm panel.
+// What followers and leaders report about AppendEntries (§5.3). The algorithm calls each function at the point that its
+// comment describes, and none changes a server's state.
 
 import { type LogIndex, logIndex, type ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
@@ -75,7 +74,6 @@ export function deletingEntries(
   // The request lacks an entry at `first` only if a deliberate bug deletes entries that do not conflict.
   const leaderTerm = entries.find(({ index }) => index === first)?.term ?? null
   rules?.report('appendEntries.truncate', true, { erased: { first, last, ownTerm, leaderTerm } })
-  // To stay small, the fact lists only the first few of the deleted entries.
   const removed = sampleEntriesFrom(log, first)
   out.fact({
     kind: 'EntriesErased',

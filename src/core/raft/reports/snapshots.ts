@@ -1,6 +1,5 @@
 // What followers and leaders report about InstallSnapshot (§7; Figure 13). The algorithm calls each function at the
-// point that its comment describes, and none changes a server's state. `out.fact` records what happened, for captions
-// and the event log. `rules?.report` records a rule of Raft and whether it took effect, for the Algorithm panel.
+// point that its comment describes, and none changes a server's state.
 
 import type { LogIndex } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
