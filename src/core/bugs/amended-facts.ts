@@ -1,8 +1,8 @@
 // Keeps captions true while a deliberate bug is turned on.
 //
-// The Raft core records what it does as facts, such as `VoteGranted`, and captions are written from them. The core
-// assumes that the algorithm is correct, so a bug can make a fact misleading. The bug then amends the fact: it adds or
-// changes fields, for example to say that a vote was granted only because a check was skipped.
+// Captions are written from facts. The core assumes that the algorithm is correct, so a bug can make a fact misleading.
+// The bug then amends the fact: it adds or changes fields, for example to say that a vote was granted only because a
+// check was skipped.
 
 import type { LogIndex } from '../base/ids.ts'
 import type { ReadMethod } from '../raft/model/client-facts.ts'

@@ -1,6 +1,5 @@
-// Lists the deliberate bugs that a user can turn on to see why Raft needs each of its rules, with the few traits of
-// each that the page needs at startup. What each bug does is in `definitions.ts`. This file must not import that one,
-// which would pull the whole algorithm into the startup bundle.
+// Lists the deliberate bugs, with the few traits of each that the page needs at startup. What each bug does is in
+// `definitions.ts`. This file must not import that one, which would pull the whole algorithm into the startup bundle.
 
 import type { ServerId } from '../base/ids.ts'
 import { majoritySize } from '../raft/model/configuration.ts'
@@ -152,7 +151,7 @@ const BUG_IDS_BY_EFFECT = new Map<BugEffect, readonly BugId[]>(
 export const isBugEffectActive = (settings: Partial<BugSettings>, effect: BugEffect): boolean =>
   BUG_IDS_BY_EFFECT.get(effect)?.some((id) => settings[id]) ?? false
 
-/** A record that a bug changed a server's behavior. The records (facts) that follow it say what the server did. */
+/** Records that a bug changed a server's behavior. The facts that follow it say what the server did. */
 export interface BugTriggeredFact {
   readonly kind: 'BugTriggered'
   readonly server: ServerId

@@ -1,5 +1,3 @@
-// Collects the deliberate bugs that a user can turn on. Each is a patch that replaces some functions of the Raft core.
-
 import type { BugId, BugIdWithHarm } from './bugs.ts'
 import { ELECTION_BUGS } from './elections.ts'
 import { EXTENSION_BUGS } from './extensions.ts'

@@ -1,15 +1,3 @@
-// Deliberate election bugs that a user can turn on, to see what goes wrong without one of Raft's rules.
-//
-// Each bug has these main fields:
-// - `override` replaces functions of the Raft core. It receives the originals as `correct`.
-// - `violates` lists the safety properties that the bug can break. `LOST_ENTRY`, `SECOND_VOTE` and `MIXED_LOG` are
-//   the lists for losing a committed entry, voting twice in a term, and mixing two histories in one log.
-// - `amendFact` corrects the facts, the records from which captions are written. `afterBug(kind, fields)` sets those
-//   fields on the facts of that kind once the bug has struck.
-//
-// The Algorithm panel lists each rule of Figure 2 that a server evaluates. A bug marks a rule there as broken:
-// `report.breaksLast` marks the rule just evaluated, and `report.breaksNext` marks the named rule when it comes up.
-
 import { NEVER, term } from '../base/ids.ts'
 import { postponeElection, resetElectionTimer } from '../raft/election/election-timer.ts'
 import { isLogUpToDate } from '../raft/election/request-vote.ts'

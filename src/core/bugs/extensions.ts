@@ -1,10 +1,3 @@
-// Deliberate bugs in the extensions of Raft that Ongaro's thesis describes. A user can turn each one on.
-//
-// A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
-// departs from Raft, `report.breaksLast` marks the rule that was reported last as broken in the Algorithm panel. A bug
-// that bypasses the correct function first reports that rule itself, through `context.rules`. `amendFact` corrects the
-// records (facts) from which captions are written. `BugPatch` describes the other fields.
-
 import type { Micros, ServerId } from '../base/ids.ts'
 import { answerRead, sendReadResult } from '../raft/clients/reads.ts'
 import { scheduleQuorumCheck } from '../raft/election/check-quorum.ts'

@@ -1,9 +1,7 @@
 // Runs the Raft core with the deliberate bugs that the user has turned on.
 //
-// The core calls its decisions and actions through a table of functions, called procedures. Each bug or unsafe setting
-// is a patch that replaces some of them. This file builds the patched table, and intercepts the core's two descriptions
-// of its work so that the patches can correct them: facts (the records from which captions are written) and rule
-// reports (the evaluations of Figure 2's rules that the Algorithm panel shows).
+// Each bug or unsafe setting is a patch that replaces some procedures. This file builds the patched table, and
+// intercepts the core's facts and rule reports so that the patches can correct them.
 
 import { handleInput, type ServerInput } from '../raft/handle-input.ts'
 import type { RaftContext, RaftEffects } from '../raft/model/effects.ts'
@@ -109,10 +107,7 @@ interface PatchedContext extends RaftContext {
   readonly tracker: BugTracker | null
 }
 
-/**
- * Creates the `report` object of the patch `key`. It serves every input, so it finds the tracker in the context.
- * `breaksLast` and `breaksNext` return `true` so that a patch can write `passesCheck || report.breaksLast(context)`.
- */
+/** Creates the `report` object of the patch `key`. It serves every input, so it finds the tracker in the context. */
 const createReporter = (key: string): BugReporter => ({
   breaksLast(context) {
     getTracker(context)?.markLastReportBroken(key)

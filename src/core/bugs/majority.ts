@@ -1,10 +1,3 @@
-// A deliberate bug that a user can turn on: servers take one server fewer than a majority for a quorum. It affects
-// elections, commitment and reads alike.
-//
-// `override` replaces functions of the Raft core, and receives the originals as `correct`. The Algorithm panel lists
-// each rule that a server evaluates. `report.breaksLast` marks the rule just evaluated as broken there, and
-// `report.breaksNext` marks the named rule when it comes up.
-
 import { leaseExpiryTime } from '../raft/clients/reads.ts'
 import { hasQuorum as hasTrueMajority } from '../raft/model/configuration.ts'
 import { matchIndexOf } from '../raft/model/majority.ts'
@@ -12,7 +5,7 @@ import { currentConfiguration, type Server } from '../raft/model/server.ts'
 import { quorumSize } from './bugs.ts'
 import { type BugPatch, LOST_ENTRY } from './patch.ts'
 
-/** Bugs with the size of a quorum. There is only one. */
+/** The bug in which servers take one server fewer than a majority for a quorum, in elections, commitment and reads. */
 export const MAJORITY_BUGS = {
   countMinority: {
     section: '§5.2',
@@ -44,7 +37,7 @@ export const MAJORITY_BUGS = {
         return correct.answerUnderLease(server, read, context)
       },
     }),
-    // Correct the facts, from which captions are written, so that no caption speaks of a majority where there is none.
+    // Correct the facts so that no caption speaks of a majority where there is none.
     amendFact: (fact, isBugTriggered, server) => {
       // The server started an election with pre-votes from only a minority.
       if (fact.kind === 'BecameCandidate' && isBugTriggered) return { ...fact, why: 'FewPreVotes' }

@@ -1,8 +1,6 @@
-// Defines how a deliberate bug is written. The Raft core calls its decisions and actions through a table of functions,
-// called procedures, and a patch replaces some of them.
-//
-// The core also describes its work in two ways, which a patch has to keep true. It reports each rule of Figure 2 (or of
-// an extension) that it evaluates, for the Algorithm panel. And it emits facts: records from which captions are made.
+// Defines how a deliberate bug is written: as a patch that replaces some procedures of the Raft core. A patch has to
+// keep true both ways in which the core describes its work: the rule reports, which the Algorithm panel shows, and the
+// facts, from which captions are written.
 
 import type { RaftContext } from '../raft/model/effects.ts'
 import type { PaperSection } from '../raft/model/paper-section.ts'
@@ -42,7 +40,10 @@ export interface BugPatch extends Patch {
  * `breaksLast` and `breaksNext` return `true`, so that a bug can write `passesCheck || report.breaksLast(context)`.
  */
 export interface BugReporter {
-  /** Marks the rule that was reported last, for a bug that overrules a correct decision. */
+  /**
+   * Marks the rule that was reported last, whatever its `tookEffect`, for a bug that overrules a correct decision. A
+   * bug that bypasses the correct procedure first reports the rule itself, through `context.rules`.
+   */
   breaksLast(context: RaftContext): true
   /**
    * Marks the next report of `rule`, for a bug that acts before the core reports that rule.

@@ -1,17 +1,3 @@
-// Deliberate replication bugs that a user can turn on, to see what goes wrong without one of Raft's rules.
-//
-// Each bug has these main fields:
-// - `override` replaces functions of the Raft core. It receives the originals as `correct`.
-// - `violates` lists the safety properties that the bug can break. `LOST_ENTRY` and `MIXED_LOG` are the lists for
-//   losing a committed entry and for mixing two histories in one log. `core/check/properties.ts` defines the IDs.
-// - `amendFact` corrects the facts, the records from which captions are written. `afterBug(kind, fields)` sets those
-//   fields on the facts of that kind once the bug has struck.
-//
-// The Algorithm panel lists each rule of Figure 2 that a server evaluates. A bug marks a rule there as broken:
-// `report.breaksLast` marks the rule just evaluated, and `report.breaksNext` marks the named rule when it comes up.
-// A bug that skips the correct function first adds the rule itself, with `report(rule, tookEffect, values)` on
-// `context.rules` or with one of the imported `report…` helpers.
-
 import { logIndex, type Micros, NEVER } from '../base/ids.ts'
 import type { RaftContext } from '../raft/model/effects.ts'
 import { appendToLog, lastIndex, termAt } from '../raft/model/log.ts'

@@ -1,10 +1,3 @@
-// Deliberate snapshot bugs that a user can turn on, to see what goes wrong without one of Raft's rules.
-//
-// A bug's `override` replaces functions of the Raft core, and receives the originals as `correct`. Whenever the bug
-// departs from Raft, it marks a rule as broken in the Algorithm panel: `report.breaksLast` marks the rule that was just
-// reported, and `report.breaksNext` one that is about to be. Both return `true`. `amendFact` corrects the records from
-// which captions are written. `BugPatch` describes the other fields.
-
 import { type LogIndex, NEVER } from '../base/ids.ts'
 import { compactLogTo, findTermAt, lastIndex } from '../raft/model/log.ts'
 import { type ClientSession, lastSnapshotIndex, snapshotBytes } from '../raft/model/state-machine.ts'

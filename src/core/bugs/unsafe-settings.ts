@@ -1,10 +1,5 @@
 // Implements the values of ordinary settings that depart from Raft, such as reads without a quorum. Real systems offer
 // them, to trade safety for speed.
-//
-// Each is a patch, whose `override` replaces functions of the Raft core and receives the originals as `correct`.
-//
-// The Algorithm panel shows the rules that a server evaluates. `context.rules?.report(rule, tookEffect, values)` lists
-// a rule there. A patch then calls `brokenRules.breaksLast`, which marks it as broken, whatever `tookEffect` was.
 
 import { isMember } from '../raft/clients/follower-reads.ts'
 import { sendReadResult } from '../raft/clients/reads.ts'
