@@ -1,5 +1,5 @@
-// Creates a simulation history (a run that can be rewound) with the safety checkers attached. The functions that query
-// such a history are kept out of this file, so that the page can import them without loading the simulator.
+// The functions that query a checked history are kept out of this file, so that the page can import them without
+// loading the simulator.
 
 import { SimulationHistory, type SimulationHistoryMemoryLimits } from '../simulation/history/history.ts'
 import type { SimulationConfig } from '../simulation/model/script.ts'

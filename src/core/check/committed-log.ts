@@ -1,7 +1,3 @@
-// The safety checker's own copy of the one log that all servers must agree on. The first server to commit or apply an
-// entry at an index defines that index, and every other server is compared with it. When a run is rewound, `restore`
-// rolls this log back to a checkpoint.
-
 import type { ClientId, LogIndex, ServerId, Term } from '../base/ids.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '../raft/model/commands.ts'
 import type { Configuration } from '../raft/model/configuration.ts'
@@ -36,14 +32,17 @@ interface CommitChange {
   readonly previous: CommitRecord | null
 }
 
-/** The saved state of a `CommittedLog`, for rolling back with `restore`. */
+/** The saved state of a `CommittedLog`, for rolling back with `restore` when a run is rewound. */
 export interface CommittedLogCheckpoint {
   readonly recordCount: number
   readonly lastCommitted: number
   readonly changeCount: number
 }
 
-/** The checker's record of every entry that any server has committed or applied, and the resulting key-value store. */
+/**
+ * The checker's record of every entry that any server has committed or applied, and the resulting key-value store. The
+ * first server to commit or apply an entry at an index defines that index, and every other server is compared with it.
+ */
 export class CommittedLog {
   readonly store = new ReferenceKeyValueStore()
   /** The committed or applied entries, in log order. */

@@ -1,9 +1,3 @@
-// Part of the safety checker, which runs after every event of a simulation. It reports `CommittedStays` if a server
-// commits an entry that is not on a majority of disks, or if a committed entry later ceases to be.
-//
-// A host is a simulated machine: a server with its disk. A configuration is identified by the log index of its entry,
-// and index 0 stands for the cluster's initial configuration.
-
 import type { ServerId } from '../base/ids.ts'
 import type { Log, LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
@@ -19,8 +13,11 @@ import {
 import type { ViolationReporter } from './properties.ts'
 
 /**
- * Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2). With an unsafe setting, a
- * server stores entries only in the operating system's page cache at first. They count as on disk until a crash.
+ * Checks that committed entries are on a majority of disks and stay there (§5.3, §5.4.2), and reports `CommittedStays`
+ * otherwise. With an unsafe setting, a server stores entries only in the operating system's page cache at first. They
+ * count as on disk until a crash.
+ *
+ * A configuration is identified by the log index of its entry, and index 0 stands for the initial configuration.
  */
 export class CommitDurabilityChecker {
   /** The voters against which the most recent commit was checked for a majority. */

@@ -1,9 +1,3 @@
-// Part of the safety checker, which runs after every event of a simulation. It remembers each leader with the log that
-// it had when it was elected, so it also catches a violation between leaders that never led at the same time.
-//
-// `CommittedLog` is the checker's own record of the entries that any server has committed or applied. A record's
-// `committed` field says who committed the entry and when. It is `null` if a faulty server applied the entry early.
-
 import { logIndex, type ServerId, type Term } from '../base/ids.ts'
 import type { LogEntry } from '../raft/model/log.ts'
 import type { Server } from '../raft/model/server.ts'
@@ -23,7 +17,10 @@ import {
 } from './observed-state.ts'
 import type { ViolationReporter } from './properties.ts'
 
-/** Checks Election Safety, Leader Append-Only and Leader Completeness (Figure 3). */
+/**
+ * Checks Election Safety, Leader Append-Only and Leader Completeness (Figure 3). It remembers each leader with the log
+ * that it had when it was elected, so it also catches a violation between leaders that never led at the same time.
+ */
 export class LeaderChecker {
   readonly history = new LeaderHistory()
   private readonly committedLog: CommittedLog

@@ -1,6 +1,3 @@
-// Part of the safety checker, which runs after every event of a simulation. Instead of comparing all logs with each
-// other, it compares each new entry with the first entry that was ever seen with the same index and term.
-
 import { assert } from '../base/assert.ts'
 import { type ServerId, type Term, term } from '../base/ids.ts'
 import type { Log, LogEntry } from '../raft/model/log.ts'
@@ -10,7 +7,10 @@ import { hasUnsafeEdit } from '../simulation/interventions/intervention-traits.t
 import { findEntryIn, haveSameEntryContent } from './observed-state.ts'
 import type { ViolationReporter } from './properties.ts'
 
-/** Checks Log Matching (Figure 3), and that the terms in a log are in order. */
+/**
+ * Checks Log Matching (Figure 3), and that the terms in a log are in order. Instead of comparing all logs with each
+ * other, it compares each new entry with the first entry that was ever seen with the same index and term.
+ */
 export class LogMatchingChecker {
   readonly history = new LogEntryHistory()
   private readonly report: ViolationReporter
@@ -26,14 +26,12 @@ export class LogMatchingChecker {
    */
   check(server: Server, unchangedCount: number, configurations: number[], hosts: readonly Host[]): void {
     const { id, log, currentTerm } = server
-    // The entries up to `log.base` have been compacted into a snapshot.
     for (let position = Math.max(unchangedCount, log.base) + 1; position <= log.length; position++) {
       const entry = findEntryIn(log, position) as LogEntry
       const { index } = entry
       assert(index === position, 'an entry lies at its index')
       const previousTerm = termBefore(log, index)
       this.checkEntry({ entry, previousTerm, server: id }, hosts)
-      // `LogTermsRise` is the property that terms never fall along a log, and never exceed the server's current term.
       if (entry.term < previousTerm || entry.term > currentTerm)
         this.report([id], {
           kind: 'LogTermsRise',

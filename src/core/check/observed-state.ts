@@ -1,6 +1,6 @@
 // The safety checker runs after every event of a simulation, and examines only what the event changed. This file has
 // the copy of each server's state with which it finds those changes, and the comparisons of logs and entries that it
-// uses. A host is a simulated machine: a server with its disk.
+// uses.
 
 import { unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex, type ServerId, type Term, term } from '../base/ids.ts'

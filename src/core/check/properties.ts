@@ -1,6 +1,3 @@
-// The properties that are checked after every event of a simulation, and the record that describes a violation of each.
-// A fatal violation ends the run. The run continues after any other.
-
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../base/ids.ts'
 import type { EntryPayload, KeyValueCommand } from '../raft/model/commands.ts'
 import type { LinearizabilityEvidence } from './linearizability/evidence.ts'
@@ -27,7 +24,11 @@ export const NON_FATAL_SAFETY_PROPERTIES: readonly SafetyPropertyId[] = [
   'Linearizability',
 ]
 
-/** Identifies a checked property: one of the five in Figure 3, a supporting invariant, or a client guarantee. */
+/**
+ * Identifies a checked property: one of the five in Figure 3, a supporting invariant, or a client guarantee. A
+ * violation is fatal, which means that it ends the run, unless the property is in `NON_FATAL_SAFETY_PROPERTIES` or
+ * `SafetyChecker.isFatal` makes an exception.
+ */
 export type SafetyPropertyId = SafetyViolation['kind']
 
 /** A violated safety property, with when it occurred and who was involved. `servers[0]` is the offender. */

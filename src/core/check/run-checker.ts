@@ -1,7 +1,3 @@
-// Combines the two checkers that watch a simulation: one for the servers' state, and one for the responses that the
-// clients get. The `World` is the whole simulated cluster. It advances by events, such as the arrival of a message, and
-// can be rewound, so each checker can also be rolled back to a checkpoint.
-
 import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { Client, ClientOperation } from '../simulation/cluster/clients.ts'
 import type { World } from '../simulation/world.ts'
@@ -11,7 +7,7 @@ import type { LinearizabilityEvidence } from './linearizability/evidence.ts'
 import type { NonFatalCheckerFinding, RepeatedWrite, SafetyViolation } from './properties.ts'
 import { SafetyChecker, type SafetyCheckerCheckpoint } from './safety-checker.ts'
 
-/** The saved state of a `RunChecker`, for rolling back with `restore`. */
+/** The saved state of a `RunChecker`, for rolling back with `restore` when a run is rewound. */
 export interface RunCheckerCheckpoint {
   readonly servers: SafetyCheckerCheckpoint
   readonly clients: LinearizabilityCheckpoint

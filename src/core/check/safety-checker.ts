@@ -1,9 +1,3 @@
-// Checks the servers of a simulation for safety violations. A fatal violation ends the run, and any other is shown as
-// the run continues. When the run is rewound, `restore` rolls the checker back to a checkpoint.
-//
-// The world is the simulated cluster, and a host is one machine in it: a server with its disk. An unsafe edit is a
-// change that the user makes by hand to a server or a message, and that Raft does not tolerate.
-
 import { assert } from '../base/assert.ts'
 import { logIndex, type ServerId, serverId, type Term } from '../base/ids.ts'
 import type { LogEntry } from '../raft/model/log.ts'
@@ -39,7 +33,7 @@ export interface SafetyCheckerInput extends Readonly<Pick<World, 'now' | 'event'
   readonly setup: { readonly servers: number }
 }
 
-/** The saved state of a `SafetyChecker`, for rolling back with `restore`. */
+/** The saved state of a `SafetyChecker`, for rolling back with `restore` when a run is rewound. */
 export interface SafetyCheckerCheckpoint {
   readonly eventCount: number
   readonly entryCount: number
@@ -369,10 +363,8 @@ function configurationsIn({ log }: Server): number[] {
 function deduplicationKey(details: SafetyViolationDetails): string {
   switch (details.kind) {
     case 'ExactlyOnce':
-      // `promised`: whether the command was guaranteed to be applied only once.
       return `${details.kind} ${details.promised}`
     case 'CommittedStays':
-      // `outside`: whether a disk failure lost the entry, which is outside Raft's failure model.
       return `${details.kind} ${details.outside}`
     default:
       return details.kind

@@ -1,6 +1,3 @@
-// Part of the safety checker, which runs after every event of a simulation. It compares a server's key-value store with
-// `committedLog.store`, the checker's own store, which knows the correct value of every key at every log index.
-
 import { type LogIndex, logIndex, type ServerId } from '../base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '../raft/model/commands.ts'
 import type { LogEntry } from '../raft/model/log.ts'
@@ -9,7 +6,10 @@ import type { CommittedLog } from './committed-log.ts'
 import type { ViolationReporter } from './properties.ts'
 import { getKeyValueAfterCommand } from './reference-store.ts'
 
-/** Checks that each server's key-value store reflects exactly its applied entries (§5.3), each applied once (§8). */
+/**
+ * Checks that each server's key-value store reflects exactly its applied entries (§5.3), each applied once (§8). It
+ * compares the store with the checker's own, `committedLog.store`.
+ */
 export class KeyValueStoreChecker {
   private readonly committedLog: CommittedLog
   private readonly report: ViolationReporter

@@ -1,7 +1,5 @@
-// The data of the linearizability check for one key. A candidate is one order in which the key's operations could have
-// taken effect. The order itself is not stored, but only what can matter to later responses. Candidates are immutable.
-//
-// Invocations and responses are numbered 0, 1, 2, … as they happen. That number, called a place, serves as the time.
+// The data of the linearizability check for one key. A candidate's order itself is not stored, but only what can matter
+// to later responses. Candidates are immutable.
 
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
 import type { KeyValueAccess, StoredKeyValue } from './client-operation.ts'

@@ -1,9 +1,6 @@
 // Checks that the responses that clients get are linearizable: each operation must appear to take effect at one instant
 // between its invocation and its response. It is enough to check each key by itself (Herlihy & Wing 1990).
 //
-// Invocations and responses are numbered in the order in which they happen, and that number is called their place.
-// Evidence is a small set of operations that proves a violation to the user.
-//
 // The check gives up on a key if the search for a valid order takes too much work. It also gives up on a key that gets
 // an Increment command, because the search must know in advance which value each operation writes.
 

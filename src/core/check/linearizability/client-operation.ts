@@ -1,6 +1,5 @@
-// Describes clients' operations for the linearizability checker, which asks whether the responses could have come from
-// a single store that executes one operation at a time. To the checker, an operation is a read of one key, a write, or
-// both.
+// Describes clients' operations for the linearizability checker. To the checker, an operation is a read of one key, a
+// write, or both.
 
 import { unreachable } from '../../base/assert.ts'
 import type { ClientId, Micros } from '../../base/ids.ts'

@@ -3,9 +3,6 @@
 //
 // It first finds a short suffix of the history that is contradictory by itself, and then removes operations from that
 // suffix for as long as the contradiction remains. Each attempt is tested by replaying it through the checker.
-//
-// Invocations and responses are numbered 0, 1, 2, … as they happen. That number, called a place, serves as the time.
-// A value of `null` means that the key is absent.
 
 import {
   inferKeyValueAccess,

@@ -1,14 +1,11 @@
-// The search at the heart of the linearizability check. A candidate is an order of one key's operations that fits all
-// responses so far. When a new response arrives, the search extends each candidate in every way that explains it, using
-// the operations that are still unanswered.
+// The search at the heart of the linearizability check. When a new response arrives, the search extends each candidate
+// in every way that explains it, using the operations that are still unanswered.
 //
 // An operation can be added in two positions: at the end of the order, or hidden just before the last put or delete,
 // which overwrites it at once. For example, put x=1, put x=2 and a get are concurrent, and only put x=2 is answered. If
 // the get now returns 1, then put x=1 took effect either after put x=2, or hidden before it.
 //
-// Invocations and responses are numbered 0, 1, 2, … as they happen. That number, called a place, serves as the time.
-// A "write" is a put or a delete, and a "swap" is a successful compare-and-set. An abandoned operation will never be
-// answered, but may still take effect.
+// Here, a "write" is a put or a delete, and a "swap" is a successful compare-and-set.
 
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import {
@@ -29,13 +26,7 @@ import {
 /** The most extensions that are attempted for one response before the search gives up. */
 const MAX_ATTEMPTS = 3000
 
-/**
- * Finds every way to extend a candidate so that it also explains the response to one operation. Besides the key's
- * current `value`, a candidate records:
- * - `appliedIds`: the unanswered operations that it has already put into its order;
- * - `pastValues`: the key's earlier values, each with the place `until` which the key had it;
- * - `lastWriteAt`: the place of its last write.
- */
+/** Finds every way to extend a candidate so that it also explains the response to one operation. */
 export class ExtensionSearch {
   private attemptCount = 0
   private readonly answered: PendingOperation

@@ -3,9 +3,6 @@
 // It keeps a set of candidates: the orders in which the operations could have taken effect. Each response replaces
 // every candidate with its extensions that explain the response, and redundant candidates are then pruned. If none is
 // left, the history is not linearizable. If there are too many, the check gives up.
-//
-// Invocations and responses are numbered 0, 1, 2, … as they happen. That number, called a place, serves as the time.
-// A value of `null` means that the key is absent.
 
 import type { CommandResult, KeyValueCommand } from '../../raft/model/commands.ts'
 import {
@@ -20,13 +17,9 @@ import { ExtensionSearch } from './extension-search.ts'
 
 /** The candidate that has no operations yet. */
 const EMPTY_ORDER: CandidateLinearization = {
-  // The key's value at the end of the order.
   value: null,
-  // The unanswered operations that the order already includes.
   appliedIds: [],
-  // The key's earlier values, each with the place `until` which the key had it.
   pastValues: [],
-  // The place of the order's last put or delete.
   lastWriteAt: BEFORE_ALL_PLACES,
 }
 
