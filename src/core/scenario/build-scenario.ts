@@ -1,5 +1,4 @@
-// Shorthand for writing built-in scenarios and tests. A scenario is the document that defines a simulation: a random
-// seed, settings and a script of timed actions, such as crashes.
+// Shorthand for writing built-in scenarios and tests.
 
 import { millis } from '../base/ids.ts'
 import { afterEventsAt } from '../simulation/history/position.ts'

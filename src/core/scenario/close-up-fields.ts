@@ -1,5 +1,4 @@
-// The names of the message fields and server variables that a lesson can highlight in a close-up. A close-up is a
-// picture that a step (one page of a lesson) shows in place of the cluster, such as one message, field by field.
+// The names of the message fields and server variables that a lesson can highlight in a close-up.
 
 import { EDITABLE_VARIABLES } from '../simulation/model/edit.ts'
 

@@ -1,6 +1,6 @@
 // The language in which a lesson states something about a simulated run: either an assertion that is checked at one of
-// its steps (pages), or a goal that the user must reach. For example, "S1 is down and some server leads" is
-// `{ down: { atLeast: [1] }, leaders: { atLeast: 1 } }`.
+// its steps, or a goal that the user must reach. For example, "S1 is down and some server leads" is `{ down: { atLeast:
+// [1] }, leaders: { atLeast: 1 } }`.
 
 import type { Micros } from '../base/ids.ts'
 

@@ -1,5 +1,5 @@
-// Writes and reads the JSON file in which a user saves a scenario: the seed, settings and script of timed actions that
-// define a simulation. A file starts with `"whitewater": 1`, the version of this format.
+// Writes and reads the JSON file in which a user saves a scenario. A file starts with `"whitewater": 1`, the version of
+// this format.
 
 import { t } from '../i18n/translate.ts'
 import { isJsonObject } from './encoding/codec.ts'
@@ -51,7 +51,7 @@ export function scenarioFromJson(json: unknown): ScenarioValidationResult {
     return failure(
       t(/* id: fileLacksVersion */ 'This file is not a scenario: its first field should be "whitewater": 1.'),
     )
-  // Older files store the steps (the pages that explain the run) under "stops".
+  // Older files store the steps under "stops".
   const { whitewater: fileVersion, stops, ...otherFields } = json
   const fields: typeof json = { steps: stops, ...otherFields }
   if (fileVersion > FILE_VERSION || isNewerEngine(fields['engine']))
@@ -81,7 +81,7 @@ function withDefaults(fields: Readonly<Record<string, unknown>>): unknown {
   }
 }
 
-/** A script item's `skip` counts the events at the same time that run before it. By default, the item runs first. */
+/** By default, a script item runs before the other events at its time. */
 const withDefaultSkip = (item: unknown): unknown => (isJsonObject(item) ? { skip: 0, ...item } : item)
 
 /** Adds empty `notes` to steps saved before that field existed. Returns any other input unchanged. */

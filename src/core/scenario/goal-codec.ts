@@ -1,6 +1,5 @@
-// Validates a goal and encodes it for share URLs. A goal is a task in a lesson: the user acts on the cluster until some
-// conditions hold, such as `{ leaders: [4] }`. The conditions are stored as one JSON string, so that adding a kind of
-// condition does not change the binary format. The codecs for their parts are therefore used only to validate.
+// Validates a goal and encodes it for share URLs. The conditions are stored as one JSON string, so that adding a kind
+// of condition does not change the binary format. The codecs for their parts are therefore used only to validate.
 
 import { MAX_SERVERS } from '../base/ids.ts'
 import {

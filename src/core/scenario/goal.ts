@@ -1,12 +1,12 @@
-// A goal is a task in a lesson, such as "make S4 the leader". At one step (page) of the lesson, the user acts on the
-// live cluster until some conditions hold. Each such action, like a crash or a write, is an intervention.
-
 import { type Micros, micros, millis } from '../base/ids.ts'
 import { beforeEventsAt, type StoredPosition } from '../simulation/history/position.ts'
 import type { Intervention, ScriptItem } from '../simulation/model/script.ts'
 import type { ClusterConditions } from './conditions.ts'
 
-/** A task in which the user acts on the live cluster until `goal` holds. Any way of reaching it counts. */
+/**
+ * A task in a lesson, such as "make S4 the leader", in which the user acts on the live cluster until `goal` holds. Any
+ * way of reaching it counts.
+ */
 export interface GoalQuestion {
   readonly kind: 'goal'
   /** The task, as the user reads it. */
@@ -102,10 +102,7 @@ export function scheduleGoalMoves(stepAt: Micros, moves: readonly GoalMove[]): S
 export const listScriptUpTo = (script: readonly ScriptItem[], position: StoredPosition): ScriptItem[] =>
   script.filter((item) => hasRunAt(item, position))
 
-/**
- * Whether a script item comes before a position. Several events can have the same time, so both have a `skip`: the
- * number of events at that time that come earlier. A position with a `skip` of `null` is after all of them.
- */
+/** Whether a script item comes before a position. */
 function hasRunAt(item: ScriptItem, { at, skip }: StoredPosition): boolean {
   if (item.at !== at) return item.at < at
   return skip === null || item.skip < skip

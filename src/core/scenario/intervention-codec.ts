@@ -1,7 +1,6 @@
-// Validates interventions and encodes them for share URLs. An intervention is an outside action on the cluster, such as
-// a crash, a partition or a client's command. It is written as a tag (a number that identifies its kind) followed by
-// its fields. This file starts with the codecs for those fields, such as settings and commands. Existing links must
-// keep working, so never change a tag or an encoding.
+// Validates interventions and encodes them for share URLs. An intervention is written as a tag (a number that
+// identifies its kind) followed by its fields. This file starts with the codecs for those fields, such as settings and
+// commands. Existing links must keep working, so never change a tag or an encoding.
 
 import {
   type ClientId,
@@ -68,7 +67,7 @@ import { REMOVED_BUG_NUMBERS } from './upgrade.ts'
 /** For `validateFields`, whose last argument lists the fields that must be present. */
 const NO_REQUIRED_FIELDS: readonly string[] = []
 
-/** A codec's `referencedServers` lists the servers that must exist. This is for values that name no server. */
+/** The `referencedServers` of a value that names no server. */
 const noServers = (): readonly number[] => []
 
 /** Every setting with its tag and codec, in the order in which links list them. */
@@ -204,9 +203,8 @@ export const legacyMessageIdCodec: Codec<MessageId> = {
 }
 
 /**
- * Validates and encodes a message ID, in which `n` numbers the messages on one link and `copy` is 0 except in a
- * duplicate. To keep URLs short, the first byte holds the sender in its high four bits and the recipient in its low
- * four, each minus 1. Then comes twice `n`, plus 1 if a copy number follows.
+ * Validates and encodes a message ID. To keep URLs short, the first byte holds the sender in its high four bits and the
+ * recipient in its low four, each minus 1. Then comes twice `n`, plus 1 if a copy number follows.
  */
 export const messageIdCodec: Codec<MessageId> = {
   ...legacyMessageIdCodec,
@@ -283,7 +281,7 @@ const CODECS_BY_FIELD_TYPE: {
   storage: enumCodec(['vote', 'disk']),
   settings: partialSettingsCodec,
   linkSettings: nullableCodec(linkSettingsCodec),
-  // A site, such as a data center, has a name with the same limits as a key.
+  // A site's name has the same limits as a key.
   site: keyCodec,
   sites: arrayCodec(
     objectCodec<Site>({ name: keyCodec, servers: arrayCodec(serverIdCodec, MAX_SERVERS) }),

@@ -1,5 +1,5 @@
-// Users can write their own lessons in Markdown. This limit has a module of its own, so that the code for links,
-// lectures and assignments can check a lesson's size without loading the Markdown parser.
+// This limit has a module of its own, so that the code for links, lectures and assignments can check a lesson's size
+// without loading the Markdown parser.
 
 /** The size limit of a lesson that a user wrote, in UTF-16 code units. */
 export const MAX_LESSON_FILE_LENGTH = 200_000

@@ -1,5 +1,5 @@
-// Converts a scenario (the seed, settings and script that define a simulation) to and from the fragment of a share URL.
-// The link holds the whole scenario, and the recipient's browser replays it.
+// Converts a scenario to and from the fragment of a share URL. The link holds the whole scenario, and the recipient's
+// browser replays it.
 
 import type { Micros } from '../base/ids.ts'
 import { joinSentences } from '../i18n/join.ts'

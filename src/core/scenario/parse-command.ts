@@ -1,5 +1,3 @@
-// Parses the command that a user types for the client to send to the cluster's key-value store.
-
 import { revealInvisibleChars } from '../base/visible.ts'
 import { t } from '../i18n/translate.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'

@@ -1,6 +1,4 @@
-// The binary format of a scenario in a share URL, and the validation rules of each of its fields. A scenario defines a
-// simulation: a seed, settings, the servers' initial state and a script of timed actions. It also has a view (where it
-// opens) and may have steps (pages that explain the run).
+// The binary format of a scenario in a share URL, and the validation rules of each of its fields.
 //
 // The data is a sequence of fields, each preceded by a numeric tag. Most numbers are varints, so small ones take one
 // byte. Several encodings pack a flag into a number, as twice the number plus 1 if the flag is set.
@@ -234,7 +232,6 @@ const choiceOptionsCodec = arrayCodec(
 )
 const serverListCodec: Codec<readonly ServerId[]> = arrayCodec(serverIdCodec, 9)
 
-/** A step's question. `right` is the correct answer, and `reply` is the feedback. */
 const questionCodec = taggedUnionCodec<Question>(
   'question',
   {
@@ -352,9 +349,8 @@ const initialStatesCodec = arrayCodec<InitialServerState>(
 )
 
 /**
- * Validates and encodes a scenario's script. An item's `skip` counts the events at the same time that run before it,
- * and is usually 0. To save space, each item starts with twice the time since the previous item, plus 1 if a nonzero
- * `skip` follows.
+ * Validates and encodes a scenario's script. An item's `skip` is usually 0. To save space, each item starts with twice
+ * the time since the previous item, plus 1 if a nonzero `skip` follows.
  */
 const scriptCodec: Codec<readonly ScriptItem[]> = {
   ...arrayCodec(

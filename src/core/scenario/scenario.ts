@@ -1,7 +1,3 @@
-// A scenario is the document that defines a simulation: a random seed, settings and a script. The script is a timed
-// list of interventions, which are outside actions such as a crash or a client's command. The simulator (the "engine")
-// is deterministic, so links and files store only the scenario, and the run is replayed from it.
-
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
 import { afterEventsAt, type StoredPosition } from '../simulation/history/position.ts'
@@ -66,7 +62,11 @@ export interface ScenarioViewState extends StoredPosition {
   readonly selection: SelectedServerOrMessage | null
 }
 
-/** The document that users save and share: everything that determines a run, plus its initial view. */
+/**
+ * The document that defines a simulation, and that users save and share: a random seed, settings and a script of
+ * interventions, plus the initial view. The simulator (the "engine") is deterministic, so links and files store only
+ * the scenario, and the run is replayed from it.
+ */
 export interface Scenario extends SimulationConfig {
   /** The `ENGINE_VERSION` with which the scenario was made. */
   readonly engine: number

@@ -1,6 +1,3 @@
-// Ready-made network layouts for the user to pick from. A site is a place that hosts servers, such as a data center,
-// and a layout gives the latency between each pair of sites.
-
 import { millis } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
 import type { SiteLayout } from '../simulation/model/topology.ts'

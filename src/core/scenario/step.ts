@@ -1,7 +1,3 @@
-// A step is one page of a lesson or scenario: a position in a simulated run, with text, highlights and perhaps a
-// question. By default, a step shows the ring, which is the diagram of servers and messages in flight. It can instead
-// show a close-up, such as one message or a figure of the paper.
-
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '../base/ids.ts'
 import type { ExactPosition, StoredPosition } from '../simulation/history/position.ts'
 import type { Intervention, MessageId } from '../simulation/model/script.ts'
@@ -128,13 +124,16 @@ export type Question =
       readonly reply: string
     }
 
-/** One step of a lesson: a position at which playback pauses, with text, highlights and an optional question. */
+/**
+ * One page of a lesson or scenario: a position at which playback pauses, with text, highlights and an optional
+ * question.
+ */
 export interface ScenarioStep extends StoredPosition {
   /** The explanation shown at this step, in the subset of Markdown that `parseMarkup` reads. */
   readonly text: string
   /** What to highlight. */
   readonly targets: readonly HighlightTarget[]
-  /** The pictures to show. */
+  /** The pictures to show. By default, a step shows the ring. */
   readonly shows: readonly PictureId[]
   readonly question: Question | null
   /** Speaker notes. They are stored in files but not in share URLs. */

@@ -7,5 +7,5 @@ import { t } from '../i18n/translate.ts'
 /** Returns the stored name of a scenario, site, experiment or series in the active language. */
 export const translateStoredName = (name: string): string => t(name)
 
-/** Returns the stored text of a step, one page of a scenario's explanation, in the active language. */
+/** Returns the stored text of a step in the active language. */
 export const translateStepText = (text: string): string => t(text)

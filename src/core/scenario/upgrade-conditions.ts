@@ -1,5 +1,4 @@
-// Conditions are the statements about a run that a lesson uses for its goals and assertions. They are an object, each
-// field of which must hold. Older scenarios and Markdown lessons use fields that no longer exist, which are rewritten
+// Older scenarios and Markdown lessons use fields of `ClusterConditions` that no longer exist, which are rewritten
 // here. For example, `{ termAtLeast: 3, splitVote: true }` becomes `{ terms: { atLeast: 3 }, now: ['split-vote'] }`.
 
 import { type ClusterSituation, RUN_OCCURRENCE_KINDS, type RunOccurrenceKind } from './conditions.ts'

@@ -1,6 +1,6 @@
-// Converts a scenario (the document that defines a simulation) from an older link, file or save to the current format.
-// This happens before validation, so the input can be anything, and malformed parts are left for validation to report.
-// The page's other conversions are in services/compatibility. This one is in core because the command line needs it.
+// Converts a scenario from an older link, file or save to the current format. This happens before validation, so the
+// input can be anything, and malformed parts are left for validation to report. The page's other conversions are in
+// services/compatibility. This one is in core because the command line needs it.
 
 import { dequal } from 'dequal'
 import { NO_BUGS } from '../bugs/bugs.ts'
@@ -22,7 +22,7 @@ export const REMOVED_BUG_NUMBERS: Readonly<Record<string, number>> = {
 
 /**
  * Brings an unvalidated scenario up to date. Returns the same object if there is nothing to do.
- * - Its steps, the pages that explain the run, are converted.
+ * - Its steps are converted.
  * - Its fixed playback speed, `view.slowdown`, is dropped.
  * - The settings of removed bugs are dropped if they are off.
  * - Bugs that it has no setting for are turned off.

@@ -1,7 +1,7 @@
-// Validates a scenario, the document that defines a simulation, when it comes from a link, a file or an editor. Each
-// field is first checked alone, by its codec. This file then checks that the fields agree with each other: for example,
-// that the initial logs could occur in Raft, and that the script of timed actions (interventions) names only servers
-// that exist. Each `check…` function returns the first problem that it finds, or `null`.
+// Validates a scenario that comes from a link, a file or an editor. Each field is first checked alone, by its codec.
+// This file then checks that the fields agree with each other: for example, that the initial logs could occur in Raft,
+// and that the script names only servers that exist. Each `check…` function returns the first problem that it finds, or
+// `null`.
 
 import { sanitizeDisplayName } from '../base/visible.ts'
 import { t } from '../i18n/translate.ts'
@@ -248,7 +248,7 @@ function checkIntervention(intervention: Intervention, servers: number): string 
     : t('{server} is listed twice.', { server: `S${duplicate}` })
 }
 
-/** Checks that the sites, such as data centers, have distinct names and a square, symmetric matrix of latencies. */
+/** Checks that the sites have distinct names and a square, symmetric matrix of latencies. */
 function checkSiteLayout({ sites, latencies }: SiteLayout): string | null {
   const names = sites.map(({ name }) => name)
   const duplicate = findDuplicate(names)

@@ -1,6 +1,5 @@
-// The list of deliberate bugs that the user can turn on, and queries over that list. A "rule" here is one statement of
-// Figure 2 or of an extension, as the Algorithm panel lists them.
-// The page loads this folder on demand, and the simulation worker never does.
+// The list of deliberate bugs, and queries over it. The page loads this folder on demand, and the simulation worker
+// never does.
 
 import { BUG_IDS, BUG_TRAITS, type BugId, formatBugName } from '../../bugs/bugs.ts'
 import { BUG_DEFINITIONS } from '../../bugs/definitions.ts'

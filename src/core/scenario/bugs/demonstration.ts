@@ -1,6 +1,3 @@
-// The format of a demonstration: the run that plays when the user asks to see the harm of a deliberate bug. Its script
-// consists of interventions, which are outside actions on the cluster, such as a crash or a client's command.
-
 import type { SafetyPropertyId } from '../../check/properties.ts'
 import type { InitialServerState, Intervention } from '../../simulation/model/script.ts'
 import {
@@ -12,8 +9,9 @@ import {
 import type { Settings } from '../../simulation/model/settings.ts'
 
 /**
- * A short scripted run that shows what happens without one rule. Every message takes 10 ms, so a server that times
- * out at 1 ms leads from 21 ms, and a command sent at t is appended at t + 10 and committed at t + 30.
+ * A short scripted run that shows what happens without one rule, when the user asks to see a bug's harm. Every message
+ * takes 10 ms, so a server that times out at 1 ms leads from 21 ms, and a command sent at t is appended at t + 10 and
+ * committed at t + 30.
  */
 export interface Demonstration {
   /** The number of servers. Defaults to the length of `initial`, or to 3. */
@@ -22,7 +20,7 @@ export interface Demonstration {
   readonly settings?: Partial<Settings>
   /** The term, vote and log that each server starts with. By default, the disks are empty. */
   readonly initial?: readonly InitialServerState[]
-  /** The interventions, grouped by their time in milliseconds. */
+  /** The interventions, in rows of `[time in milliseconds, ...interventions]`. */
   readonly script: readonly (readonly [ms: number, ...interventions: Intervention[]])[]
   readonly outcome: DemonstrationOutcome
 }

@@ -1,12 +1,3 @@
-// The deliberate election bugs that the user can turn on: the text of each, and a demonstration, which is a short
-// scripted run that shows the harm. A script row is `[time in ms, ...actions]`. There are three servers, S1 to S3,
-// and a message takes 10 ms.
-//
-//   initialDiskState(1, 3, '11')   a server with currentTerm 1, a vote for S3 and two entries from term 1
-//   cutLink(1, 3)                  blocks the messages from S1 to S3; `disconnect` blocks both directions
-//   delay(2, 1, 3, 50)             delays the third message from S2 to S1 by 50 ms
-//   dropNthMessage(2, 1, 3)        drops that message
-
 import { t } from '../../i18n/translate.ts'
 import {
   crashServer,

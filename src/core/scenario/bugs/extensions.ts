@@ -1,12 +1,3 @@
-// The deliberate bugs in Raft's extensions that the user can turn on: ReadIndex and lease reads (Thesis §6.4),
-// CheckQuorum (§6.2) and leadership transfer (§3.10). Each has its text and a demonstration, a short run on three
-// servers, S1 to S3, in which a message takes 10 ms. A row of its script is `[time in ms, ...actions]`.
-//
-//   put(1, 'x', '2'), get(1, 'x')   the client asks S1 to write or read x
-//   cutLink(1, 2)                   blocks the messages from S1 to S2; `disconnect` blocks both directions
-//   delay(1, 2, 3, 50)              delays the third message from S1 to S2 by 50 ms
-//   setClockRate(3, 250)            runs S3's clock at a quarter of the normal rate, which is 1000
-//
 // The scripts with leases begin at 151 ms, because with leases a server that has just started takes no part in an
 // election for one election timeout (150 ms).
 
@@ -53,7 +44,10 @@ const delayTransfer = (ms: number): Demonstration['script'] => [
   [207, delay(1, 2, 3, ms)],
 ]
 
-/** The text and demonstration of each bug that `core/bugs/extensions.ts` implements. */
+/**
+ * The text and demonstration of each bug that `core/bugs/extensions.ts` implements: ReadIndex and lease reads (Thesis
+ * §6.4), CheckQuorum (Thesis §6.2) and leadership transfer (Thesis §3.10).
+ */
 export const EXTENSION_BUG_TEXT = {
   readBeforeOwnEntry: {
     label: t('Read before the first commit'),

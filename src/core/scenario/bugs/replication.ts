@@ -1,12 +1,3 @@
-// The deliberate bugs in log replication and commitment that the user can turn on. Each has its text and a
-// demonstration: a short scripted run, whose rows are `[time in ms, ...actions]`. By default, it has three servers, S1
-// to S3, and a message takes 10 ms.
-//
-//   put(1, 'x', '2')               the client asks S1 to write x←2
-//   initialDiskState(2, 3, '11')   a server with currentTerm 2, a vote for S3 and two entries from term 1
-//   dropNthMessage(1, 2, 3)        drops the third message from S1 to S2
-//   delay(1, 2, 3, 50)             delays that message by 50 ms
-
 import { t } from '../../i18n/translate.ts'
 import {
   crashServer,

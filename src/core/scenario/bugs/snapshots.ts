@@ -1,12 +1,3 @@
-// The deliberate snapshot bugs (§7) that the user can turn on: the text of each, and a short scripted run that
-// demonstrates its harm. The runs have three servers, S1 to S3, and a message takes 10 ms. A script row is
-// `[time in ms, ...actions]`.
-//
-//   snapshotAt: 2                      a server takes a snapshot once its log has two applied entries
-//   initialDiskState(2, null, '111')   a server with currentTerm 2, no vote and three entries from term 1
-//   dropNthMessage(1, 3, 5)            drops the fifth message from S1 to S3
-//   delay(1, 3, 5, 200)                delays that message by 200 ms
-
 import { serverId } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
 import {
@@ -37,7 +28,7 @@ const S3_IS_NEEDED: Demonstration = {
   outcome: { kind: 'stall', missing: 'Committed', fromMs: 130, atMs: 600 },
 }
 
-/** The text and demonstration of each bug that `core/bugs/snapshots.ts` implements. */
+/** The text and demonstration of each bug that `core/bugs/snapshots.ts` implements (§7). */
 export const SNAPSHOT_BUG_TEXT = {
   ignoreSnapshotBoundary: {
     label: t('Ignore the last entry in a snapshot'),

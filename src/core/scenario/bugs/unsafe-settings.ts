@@ -1,11 +1,3 @@
-// The ways to break Raft by giving an ordinary setting an unsafe value, described like the deliberate bugs so that the
-// page can list both together. `rules` has the IDs of the Raft rules that the value breaks. A demonstration is a short
-// run that shows the harm. Its script rows are `[time in ms, ...actions]`, a message takes 10 ms, and by default there
-// are three servers, S1 to S3.
-//
-//   membershipChange([4, 5], [2, 3])   asks to add S4 and S5, and to remove S2 and S3
-//   put(1, 'x', '2'), get(1, 'x')      the client asks S1 to write or read x
-
 import { millis } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
 import {
@@ -20,7 +12,10 @@ import {
 import type { Bug } from './bug.ts'
 import { get, put, staleReadAt } from './demonstration.ts'
 
-/** The bugs that are unsafe values of ordinary membership, read, disk or session settings, such as local reads. */
+/**
+ * The bugs that are unsafe values of ordinary membership, read, disk or session settings, such as local reads. They are
+ * described like the other bugs, so that the page can list both together.
+ */
 export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
   {
     name: 'jump-between-configurations',

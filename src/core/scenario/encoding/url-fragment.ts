@@ -1,5 +1,5 @@
-// Packs bytes into the fragment of a URL (the part after `#`) and unpacks them, so that a link can carry a whole
-// scenario, lesson or assignment. The bytes are compressed, given a length and a checksum, and written as base64url.
+// Packs bytes into the fragment of a URL and unpacks them, so that a link can carry a whole scenario, lesson or
+// assignment. The bytes are compressed, given a length and a checksum, and written as base64url.
 
 import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
 

@@ -36,7 +36,10 @@ interface BaseDefinition {
   readonly rule: PaperSection | null
 }
 
-/** The range of a numeric setting. All three numbers are in the stored unit, not the displayed one. */
+/**
+ * The range of a numeric setting. All three numbers are in the stored unit, not the displayed one: µs for times, and
+ * parts per million for chances.
+ */
 interface NumericDefinition extends BaseDefinition {
   readonly min: number
   readonly max: number

@@ -1,9 +1,3 @@
-// The type and valid range of each simulation setting. In a row:
-// - `number` identifies the setting in share URLs. Never change or reuse one.
-// - `min`, `max` and `step` (one click of + or −) are in the stored unit: µs for times, parts per million for chances.
-// - `group` is its heading in the settings panel.
-// - `rule` is the section of the Raft paper or thesis that covers it, or `null` if it is not part of the protocol.
-
 import { msg, tInContext } from '../../i18n/translate.ts'
 import type { SettingRow } from './definition.ts'
 
@@ -18,7 +12,10 @@ const time = { kind: 'time', unit: 'ms', min: MS, max: MINUTE } as const
 const toggle = { kind: 'switch', unit: '' } as const
 const chance = { kind: 'chance', unit: '%', min: 0, max: 1_000_000, step: 10_000 } as const
 
-/** The simulation settings in display order, except the deliberate bugs. Their text is in setting-text.ts. */
+/**
+ * The type and range of each simulation setting, in display order, except the deliberate bugs. Their text is in
+ * setting-text.ts. Share URLs store a row's `number`, so never change or reuse one.
+ */
 export const SETTING_TABLE: readonly SettingRow[] = [
   {
     ...time,

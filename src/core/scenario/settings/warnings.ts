@@ -1,6 +1,6 @@
 // Finds the warnings that the settings panel shows for risky values, such as a heartbeat interval that is longer than
-// the election timeout. Times are in µs. Servers may be placed at sites, such as data centers. The latencies between
-// the sites then replace the cluster-wide latency settings.
+// the election timeout. Times are in µs. If servers are placed at sites, the latencies between the sites replace the
+// cluster-wide latency settings.
 
 import { dequal } from 'dequal'
 import { type Micros, micros } from '../../base/ids.ts'
