@@ -1,10 +1,9 @@
-// The environment in which a Raft server runs inside the simulator. It passes on the server's messages and disk writes,
-// and its *facts*: reports of what it did, from which captions and the event log are written.
+// The environment in which a Raft server runs inside the simulator. It passes on the server's messages, disk writes and
+// facts.
 //
 // A server reports only what it believes. Most of this file compares a fact with the true state of the cluster, and
-// adds *annotations* such as "the follower has since lost this entry". Each `note…` function returns the annotations
-// for one such check, or `null` if there is nothing to add. Some checks allow for an *unsafe edit*, in which the user
-// has overwritten part of the state in a way that Raft does not tolerate.
+// adds annotations such as "the follower has since lost this entry". Each `note…` function returns the annotations for
+// one such check, or `null` if there is nothing to add.
 
 import {
   type LogIndex,
@@ -337,7 +336,7 @@ function noteMiscount(
 /** Whether a follower lacks the leader's entry at `index`. Compacted entries are committed, and so count as equal. */
 function lacksEntry({ log }: Server, leader: Server, index: LogIndex): boolean {
   if (index > lastIndex(log) || index > lastIndex(leader.log)) return true
-  // `base` is a log's last compacted index. The log still knows that entry's term, so the terms can be compared there.
+  // A log still knows the term of its last compacted entry, so the terms can be compared there.
   if (index < Math.max(log.base, leader.log.base)) return false
   return termAt(log, index) !== termAt(leader.log, index) || hasOtherCommand(log, leader.log, index)
 }

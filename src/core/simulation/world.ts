@@ -1,10 +1,5 @@
-// The event loop of the simulator. A `World` holds the network, the clients and the *hosts*, which are the machines
-// that the Raft servers run on. It jumps from one event to the next: a message arrives, a timer fires, a disk write
-// ends or an intervention happens. An *intervention* is an outside action, such as a crash, from the scenario's timed
-// list of them, the *script*. An *edit* is an intervention that overwrites state.
-//
-// The world keeps no history. It reports what happens to its observer, as structured records called *facts*.
-// It also reports each event's *cause*: the earlier event that sent the message, set the timer or began the write.
+// The event loop of the simulator. A `World` holds the network, the clients and the hosts, and jumps from one event to
+// the next. It keeps no history, but reports each event to its observer, with the event's cause and facts.
 
 import { AssertionFailedError } from '../base/assert.ts'
 import {
@@ -279,7 +274,7 @@ export class World {
     this.observer.sent?.(flight)
     if (duplicate === null) return
     this.observer.sent?.(duplicate)
-    // The network made this copy at random. `byHand` is for copies that the user makes.
+    // The network made this copy at random.
     this.observer.fact?.({ kind: 'MessageDuplicated', from, to, message: message.kind, byHand: false })
   }
 
@@ -425,7 +420,7 @@ export class World {
   private isInterventionDue(item: ScriptItem, due: Micros): boolean {
     if (item.at < due) return true
     if (item.at > due) return false
-    // Both are at the same time. `skip` says how many events at that time run before the intervention.
+    // Both are at the same time.
     const alreadyRunAtTime = this.now === due ? this.eventCountNow : 0
     return alreadyRunAtTime >= item.skip
   }

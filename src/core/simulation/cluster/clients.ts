@@ -1,7 +1,6 @@
 // The simulated clients (§8). A client sends each command to the server that it believes is the leader, and retries
 // until it gets a result or its `clientPatience` runs out. It follows a redirect, backs off if no leader is ready, and
-// tries another server after a timeout. An *operation* tracks one command through these attempts.
-// A client reports what it does as *facts*, the records from which captions and the event log are written.
+// tries another server after a timeout.
 
 import {
   type ClientId,

@@ -1,5 +1,5 @@
-// What can happen to a simulated server's disk apart from ordinary writes: a stall, during which no write finishes,
-// and a flush of the page cache. `world.fact` reports each of these for captions and the event log.
+// What can happen to a simulated server's disk apart from ordinary writes: a stall, during which no write finishes, and
+// a flush of the page cache.
 
 import { type Micros, NEVER } from '../../base/ids.ts'
 import { copyLog, lastIndex } from '../../raft/model/log.ts'

@@ -1,6 +1,5 @@
 // The interfaces of the simulation's event loop, the class `World`: what the code that handles an event may use, and
-// what an observer is notified of. Two project words recur. An *intervention* is an outside action, such as a crash.
-// A *fact* is a structured record of something that happened, from which captions and the event log are written.
+// what an observer is notified of.
 
 import type { ClientId, LogIndex, Micros, ServerId, Term } from '../../base/ids.ts'
 import type { ServerInput } from '../../raft/handle-input.ts'

@@ -1,8 +1,6 @@
-// A host is the simulated machine that one Raft server runs on. It can crash or pause, and has its own disk and clock.
-//
-// The disk performs one write at a time. Messages that depend on a write are held until it finishes (Figure 2). With
-// the unsafe `replyBeforeFsync` setting, log entries go only to a page cache at first, which a crash erases.
-// A field named `cause` holds the index of an earlier simulation event, so that the UI can trace why things happened.
+// A host's disk performs one write at a time. Messages that depend on a write are held until it finishes (Figure 2).
+// With the unsafe `replyBeforeFsync` setting, log entries go only to a page cache at first, which a crash erases. A
+// field named `cause` holds the index of an earlier simulation event, so that the UI can trace why things happened.
 
 import { type LogIndex, logIndex, type Micros, NEVER, type ServerId, type Term } from '../../base/ids.ts'
 import type { CompletedDiskWrite } from '../../raft/handle-input.ts'
@@ -73,7 +71,7 @@ const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
   stall: null,
 })
 
-/** The simulated machine that a server runs on, with its process state, disk and clock. */
+/** The simulated machine that a server runs on. It can crash or pause, and has its own disk and clock. */
 export interface Host {
   readonly id: ServerId
   /** The Raft server's in-memory state. While the host is down, this is the state that the server will restart with. */

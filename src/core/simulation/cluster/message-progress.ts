@@ -1,6 +1,9 @@
 import type { Micros } from '../../base/ids.ts'
 
-/** The progress of a message that has reached its recipient. Progress is measured in millionths of the link. */
+/**
+ * The progress of a message that has reached its recipient. Progress is measured in millionths of the link, so that the
+ * UI can draw a message traveling or being lost.
+ */
 export const MESSAGE_PROGRESS_AT_ARRIVAL = 1_000_000
 /** The progress at which a cut link drops messages: halfway between sender and recipient. */
 export const MESSAGE_PROGRESS_AT_LINK_CUT = MESSAGE_PROGRESS_AT_ARRIVAL / 2

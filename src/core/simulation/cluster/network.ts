@@ -1,8 +1,7 @@
-// The simulated network. A *link* is one direction between two nodes, which are servers or clients.
+// The simulated network.
 //
 // A message's latency, and whether it is lost or duplicated, are drawn when it is sent. Each draw depends on the seed,
 // the link and the message's number on that link, `n`, so traffic on one link never changes the draws of another.
-// A message also has a *progress* along its link, in millionths, so that the UI can draw it traveling or being lost.
 
 import type { Hasher } from '../../base/hash.ts'
 import { MinHeap, type ScheduledHeapItem } from '../../base/heap.ts'
@@ -49,7 +48,10 @@ export interface NetworkSendResult {
   readonly duplicate: InFlightMessage | null
 }
 
-/** The simulated network. It holds the in-flight messages and applies latency, loss, duplication and cuts per link. */
+/**
+ * The simulated network. It holds the in-flight messages and applies latency, loss, duplication and cuts per link. A
+ * link is one direction between two nodes.
+ */
 export class Network {
   /** The messages in flight, ordered by the time at which each arrives or is lost. */
   readonly inFlight: MinHeap<InFlightMessage>
@@ -311,7 +313,7 @@ export class Network {
   }
 }
 
-/** An immutable message in transit. Its trip consists of *legs*, each at a constant speed: a delay starts a new leg. */
+/** An immutable message in transit. */
 export interface InFlightMessage extends ScheduledHeapItem {
   /** When the message arrives or is lost. */
   readonly at: Micros
@@ -325,7 +327,7 @@ export interface InFlightMessage extends ScheduledHeapItem {
   readonly serial: number
   /** The number of duplicates made so far, by the network or by interventions. */
   readonly copies: number
-  /** When the current leg began. */
+  /** When the current leg of the trip began. See `MessageMotion`. */
   readonly legAt: Micros
   /** The message's progress when the current leg began. */
   readonly legFrom: number

@@ -27,7 +27,7 @@ export interface WorldState {
    * the logs.
    */
   readonly committedTerms: readonly { readonly index: LogIndex; readonly term: Term }[]
-  /** How many of the scenario's scripted actions, such as crashes and commands, have been executed. */
+  /** How many of the scenario's interventions have been executed. */
   readonly scriptDone: number
   /** The number of log entries that leaders have appended. */
   readonly entryCount: number

@@ -1,5 +1,5 @@
 // Detects the situation of Figure 8 (d): a follower erases an entry that was stored on a majority of the servers, yet
-// was never committed. The follower cannot know this, so the simulator adds it to the follower's report (a *fact*).
+// was never committed. The follower cannot know this, so the simulator adds it to the follower's fact.
 
 import type { ServerId } from '../../base/ids.ts'
 import { hasQuorum } from '../../raft/model/configuration.ts'
@@ -22,7 +22,6 @@ export function noteErasedMajority(
   earlierRecords: readonly FactRecord[],
   world: World,
 ): Fact {
-  // `mine` is the follower's term at index `first`. `theirs` is the leader's, or `null` if it sent no such entry.
   const { first: index, mine: term } = fact
   const isCommitted =
     index <= world.committed && world.committedTerms.findLast((entry) => entry.index <= index)?.term === term

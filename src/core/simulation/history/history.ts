@@ -1,8 +1,8 @@
 // Makes a simulation seekable and editable, for the seek bar and for actions that the user inserts into the past.
 //
-// A run is deterministic, so going back means restoring a saved state (a *keyframe*) and replaying from there. The
-// first pass over an event checks it for safety, and replays do not. Near the seek position, the run's messages and
-// *facts* (reports of what happened) are recorded for display.
+// A run is deterministic, so going back means restoring a keyframe and replaying from there. The first pass over an
+// event checks it for safety, and replays do not. Near the seek position, the run's messages and facts are recorded for
+// display.
 //
 // Events are indexed from 0. After three, `world.eventCount` is 3, and `world.event`, the last one's index, is 2.
 
@@ -41,7 +41,7 @@ import { copyVariablesBeforeEvent, listVariableChanges, type VariableChange } fr
 
 /** Memory limits for a `SimulationHistory`. */
 export interface SimulationHistoryMemoryLimits {
-  /** The approximate memory limit, in bytes, for the saved states (keyframes) that make seeking fast. */
+  /** The approximate memory limit, in bytes, for the keyframes. */
   readonly keyframes: number
   /** Minimum number of message records, and of fact records, to retain. */
   readonly records: number
@@ -130,9 +130,9 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
   end: SimulationEndInfo<Violation> | null = null
   /** The safety checker's non-fatal findings so far, such as double votes, in event order. */
   notes: readonly Finding[] = []
-  /** The event index of each executed item of the script, the run's timed list of interventions such as crashes. */
+  /** The event index of each executed item of the script. */
   readonly interventionEvents: number[] = []
-  /** The messages and facts of a stretch of the run. `recording.end` is the event count at which it stops. */
+  /** The messages and facts of a stretch of the run. */
   recording: RunRecorder
   /** As of the seek position: the last event, the last notable one, and in `last`, the last index of each kind. */
   private latestEvents = copyLastEventsByKind(EMPTY_LAST_EVENTS_BY_KIND)
@@ -500,7 +500,7 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     )
   }
 
-  /** Returns the last saved state (keyframe) that stays valid if the script is replaced with `script`. */
+  /** Returns the last keyframe that stays valid if the script is replaced with `script`. */
   private lastCommonKeyframe(script: readonly ScriptItem[]): Keyframe {
     const old = this.world.setup.script
     const maxShared = Math.min(old.length, script.length)

@@ -1,8 +1,3 @@
-// Keyframes make seeking fast. As in a video, each is a complete saved state: to reach a position in a run, the
-// simulator restores the nearest earlier keyframe and replays the events from there.
-//
-// The *first pass* is the first time that events are simulated. Only then are they checked for safety.
-
 import { countLeadingMatches } from '../../base/count-while.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { WorldState } from '../cluster/world-state.ts'
@@ -18,7 +13,7 @@ export const KEYFRAME_BUDGET_BYTES = 5_000_000
 /** Keyframes that are saved while replaying have a separate limit: that of the first pass, divided by this. */
 const REPLAY_BUDGET_DIVISOR = 3
 
-/** A saved simulation state from which the run can be replayed. */
+/** A complete saved state, as in a video. Seeking restores the nearest earlier keyframe and replays from there. */
 export interface Keyframe {
   readonly state: WorldState
   readonly latestEvents: LastEventsByKind
@@ -30,8 +25,8 @@ export interface Keyframe {
 }
 
 /**
- * Names one of the two saved simulation states that are never evicted: `displayed` for the position on
- * screen, and `recorder` for where to resume an interrupted replay that collects messages for display.
+ * Names one of the two keyframes that are never evicted: `displayed` for the position on screen, and `recorder` for
+ * where to resume an interrupted replay that collects messages for display.
  */
 export type PinnedKeyframeName = 'displayed' | 'recorder'
 

@@ -1,6 +1,4 @@
 // Predicts what a message will mean to its recipient, by looking at the recipient's state when the message is sent.
-// A message is *significant* if it brings new information, unlike a routine heartbeat. Playback slows down while a
-// significant message is in flight.
 
 import { lastIndex, lastTerm } from '../../raft/model/log.ts'
 import { type AppendEntries, indexOfLastNewEntry } from '../../raft/model/messages.ts'

@@ -1,7 +1,6 @@
 // Decides which of a run's events deserve the user's attention, and tracks the latest event of each kind that playback
-// can jump to. An event, such as a message's arrival, produces *facts*: records of what happened, such as a granted
-// vote. Each fact has an importance, and an event is notable if one of its facts is. An event is also notable if it is
-// an action of the user or the scenario's script, such as crashing a server.
+// can jump to. Each fact has an importance, and an event is notable if one of its facts is. An event is also notable if
+// it is an intervention.
 
 import { isServer, type Micros, type ServerId } from '../../base/ids.ts'
 import type { ServerInput } from '../../raft/handle-input.ts'
@@ -78,7 +77,6 @@ const QUIET: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 /** Classifies a fact as `notable`, `minor` or `quiet` (routine), which determines where it is shown. */
 export function factImportance(fact: Fact): FactImportance {
   // A retry is normally quiet, but the event log shows one that makes up for a message that the user dropped.
-  // Only such a retry has the field `afterDrop`, which lists its recipients.
   const isRetryAfterDrop = 'afterDrop' in fact
   if (MINOR.has(fact.kind) || isRetryAfterDrop) return 'minor'
   if (QUIET.has(fact.kind)) return 'quiet'
@@ -131,8 +129,7 @@ function messageLossImportance({ why, from, to }: FactOfKind<'MessageLost'>): Fa
 }
 
 /**
- * A kind of event that playback can jump to: any notable event, an election win, a commit or an intervention
- * (`act`), which is an outside action such as a crash.
+ * A kind of event that playback can jump to: any notable event, an election win, a commit or an intervention (`act`).
  */
 export type SeekableEventKind = 'notable' | 'election' | 'commit' | 'act'
 
@@ -144,7 +141,6 @@ export interface ExecutedEvent {
   readonly event: number
   readonly at: Micros
   readonly cause: number
-  /** What triggered the event: a message, a timer, a disk, a client or an intervention. */
   readonly what: SimulationEventTrigger
   readonly facts: readonly Fact[]
   /** The inputs that servers handled. Most events have one or none, but a change of settings has one per server. */

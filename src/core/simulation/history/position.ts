@@ -1,6 +1,5 @@
-// The two ways to name a position, which is a point between two events of a run. Code seeks to a `RunPosition`, while
-// links, files and saved work contain a `StoredPosition`. Playback can also stop inside an event, which the engine
-// names with a `PlaybackPosition`.
+// The two ways to name a position. Code seeks to a `RunPosition`, while links, files and saved work contain a
+// `StoredPosition`. Playback can also stop inside an event, which the engine names with a `PlaybackPosition`.
 
 import type { Micros } from '../../base/ids.ts'
 import type { WorldState } from '../cluster/world-state.ts'
@@ -27,8 +26,8 @@ export interface StoredPosition {
 }
 
 /**
- * A stored position whose `skip` is a number. A scripted action, such as a crash, needs such a position, which fixes
- * its order among the events of the same microsecond.
+ * A stored position whose `skip` is a number. An intervention needs such a position, which fixes its order among the
+ * events of the same microsecond.
  */
 export interface ExactPosition extends StoredPosition {
   readonly skip: number

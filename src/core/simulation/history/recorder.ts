@@ -1,6 +1,5 @@
 // Builds the records from which the timeline, the event log and the captions are drawn. The simulation's history calls
-// the recorder as events run. A *fact* is a report of something that happened in an event. An *intervention* is an
-// outside action, such as cutting a link, and can change what happens to a message that is already recorded.
+// the recorder as events run. An intervention can change what happens to a message that is already recorded.
 
 import { dequal } from 'dequal'
 import { NEVER } from '../../base/ids.ts'

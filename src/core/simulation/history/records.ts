@@ -1,6 +1,5 @@
 // The records of a run from which the timeline, the event log and the captions are drawn: its messages, its servers'
-// changes of status, and its *facts*, which are reports of what happened. A run can be too long to keep all of them, so
-// the oldest are evicted. An *intervention* is an outside action, such as a crash or a dropped message.
+// changes of status, and its facts. A run can be too long to keep all of them, so the oldest are evicted.
 
 import { countLeadingMatches } from '../../base/count-while.ts'
 import type { Micros, NodeId, ServerId } from '../../base/ids.ts'
@@ -113,8 +112,8 @@ export interface MessageRecord extends MessageOutcome {
   /** Whether this is a heartbeat or a successful reply to one. */
   readonly routine: boolean
   /**
-   * How long the message was due to take when it was sent, in µs. Set only if the message is *significant*: it brings
-   * its recipient new information, so playback slows down for it.
+   * How long the message was due to take when it was sent, in µs. Set only if the message is significant: it brings its
+   * recipient new information, so playback slows down for it.
    */
   readonly significantTransitTime?: number
   /** Set for a request that finds more wrong with its recipient's log than ordinary lag, as of when it was sent. */
@@ -193,7 +192,7 @@ export function* groupByEvent(
 
 /**
  * Summarizes an in-flight message for the timeline, with its currently scheduled outcome.
- * @param isSignificant Whether it brings its recipient new information. By default, all but routine messages do.
+ * @param isSignificant By default, all but routine messages are significant.
  */
 export function toMessageRecord(flight: InFlightMessage, isSignificant?: boolean): MessageRecord {
   const { message, name, serial, sentAt, cause: event } = flight

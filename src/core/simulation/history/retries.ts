@@ -15,8 +15,8 @@ interface Retry {
 }
 
 /**
- * Marks a fact (a report of what happened in the current event) that reports a retry after a drop. The returned copy
- * lists in `afterDrop` the recipients whose previous attempt was dropped. Any other fact is returned unchanged.
+ * Marks a fact that reports a retry after a drop. The returned copy lists in `afterDrop` the recipients whose previous
+ * attempt was dropped. Any other fact is returned unchanged.
  * @param messages The messages recorded so far, in sending order.
  */
 export function noteRetryAfterDrop(fact: Fact, messages: readonly MessageRecord[], world: World): Fact {

@@ -39,7 +39,7 @@ export function copyVariablesBeforeEvent(
   hosts: readonly Host[],
   trigger: SimulationEventTrigger,
 ): readonly ServerVariables[] {
-  // An outside action, such as a change of settings, can affect any server. Other events affect at most one.
+  // An intervention, such as a change of settings, can affect any server. Other events affect at most one.
   if (trigger.kind === 'Act') return hosts.map(copyVariables)
   if (trigger.kind === 'Loss' || trigger.kind === 'Client') return NONE
   const id = trigger.kind === 'Arrival' ? trigger.flight.message.to : trigger.server

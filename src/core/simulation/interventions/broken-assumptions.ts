@@ -2,7 +2,7 @@
 // a disk, forcing a configuration or overwriting a server's state. This file recognizes those actions, so that a later
 // safety violation can be blamed on them rather than on Raft.
 //
-// Every action that breaks an assumption must report it in a *fact* (a record of what happened) that is listed here.
+// Every action that breaks an assumption must report it in a fact that is listed here.
 
 import type { Host } from '../cluster/host.ts'
 import type { EditFact } from '../model/edit-facts.ts'

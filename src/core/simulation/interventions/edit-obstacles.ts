@@ -1,5 +1,5 @@
-// An *edit* overwrites a server's variable, log or timer, or a message in flight. This file finds what prevents an
-// edit, such as a server that does not exist. Both the simulator and the UI ask, each with its own view of the cluster.
+// Finds what prevents an edit, such as a server that does not exist. Both the simulator and the UI ask, each with its
+// own view of the cluster.
 
 import {
   type LogIndex,

@@ -1,5 +1,4 @@
-// The user can *edit* a run: overwrite a server's variable or log, or a field of a message in flight. This file decides
-// whether Raft tolerates an edit, meaning that its safety guarantees still hold afterward.
+// Decides whether Raft tolerates an edit, meaning that its safety guarantees still hold afterward.
 //
 // An edit is tolerated if, as far as safety is concerned, delays, lost messages or a server's ordinary behavior could
 // have had the same result. For example, turning a granted vote into a refusal is like losing the reply. When the

@@ -1,7 +1,5 @@
-// Applies *edits*, with which the user overwrites a server's variable, log or timer, or a message in flight. Related
-// state is adjusted to match: a new term also clears the vote, for example. Each edit is reported in a *fact*, a record
-// for the event log, which says whether Raft *tolerates* the edit: whether its safety guarantees still hold.
-// In short, Raft tolerates an edit if delays, lost messages or ordinary behavior could have had the same result.
+// Applies edits. Related state is adjusted to match: a new term also clears the vote, for example. Each edit is
+// reported in a fact, which says whether Raft tolerates it.
 
 import { unreachable } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, serverId, term } from '../../base/ids.ts'

@@ -1,7 +1,6 @@
-// An *intervention* is an outside action on the cluster, such as a crash or a client command, and a run's *script* is
-// a timed list of them. This file classifies interventions for the rest of the app: what each kind can do, whether a
-// script has broken Raft's assumptions, and how to renumber the servers in an intervention.
-// The tables are exhaustive, so a new kind or field type does not compile until it has been classified.
+// Classifies interventions for the rest of the app: what each kind can do, whether a script has broken Raft's
+// assumptions, and how to renumber the servers in an intervention. The tables are exhaustive, so a new kind or field
+// type does not compile until it has been classified.
 
 import { isServer, type ServerId, serverId } from '../../base/ids.ts'
 import { SAFETY_BUG_IDS } from '../../bugs/bugs.ts'

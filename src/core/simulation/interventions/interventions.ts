@@ -1,6 +1,4 @@
-// Carries out *interventions*: the outside actions that the user or a scenario's script applies to the cluster, such as
-// a crash, a partition or a client command. Each reports what it did as a *fact* (`world.fact`), from which captions
-// and the event log are written.
+// Carries out interventions, each of which reports what it did as a fact.
 //
 // `executeIntervention` dispatches on the kind. Below it come the actions on settings, servers, links and messages.
 
@@ -363,8 +361,8 @@ function executeOnLinks(world: SimulationEventContext, intervention: LinkInterve
 }
 
 /**
- * Stops marking sites (data centers) as disconnected when an intervention may restore one of their links. `Mend`
- * affects the sites at the ends of its link, while `Heal` and `Partition` set every link again.
+ * Stops marking sites as disconnected when an intervention may restore one of their links. `Mend` affects the sites at
+ * the ends of its link, while `Heal` and `Partition` set every link again.
  */
 function endSiteDisconnections(network: Network, intervention: LinkIntervention): void {
   const { topology } = network

@@ -1,7 +1,3 @@
-// Carries out the user's actions (*interventions*) on sites. A *site* is a group of servers that are close together and
-// can fail together, such as a data center. A client's *place* is at a site or next to a server, and determines its
-// latencies and which servers it can reach. `world.fact` reports each action for captions and the event log.
-
 import { unreachable } from '../../base/assert.ts'
 import type { ClientId, Micros, NodeId, ServerId } from '../../base/ids.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'

@@ -1,6 +1,3 @@
-// What the simulator reports when the user makes an *edit*, which overwrites a server's variable, log or timer, or a
-// message in flight. Captions and the event log are written from these reports, which are called *facts*.
-
 import type { LogIndex, Micros, NodeId, ServerId } from '../../base/ids.ts'
 import type { RemovedEntries } from '../../raft/model/log.ts'
 import type { MessageKind } from '../../raft/model/messages.ts'

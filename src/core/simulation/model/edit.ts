@@ -1,5 +1,5 @@
-// Defines what the user can *edit*, that is, overwrite in the middle of a run to see how Raft reacts: a server's
-// variables, log and election timer, and the fields of a message in flight.
+// Defines what the user can edit in the middle of a run to see how Raft reacts: a server's variables, log and election
+// timer, and the fields of a message in flight.
 
 import type { Term } from '../../base/ids.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'

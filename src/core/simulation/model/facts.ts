@@ -1,9 +1,4 @@
-// A *fact* is a structured record of something that happened in a run. Captions, the event log and the timeline are all
-// written from facts. Raft servers report their own (`ServerFact`). This file defines those of the simulator, and the
-// details that it adds to a server's facts.
-//
-// An *intervention* is an outside action, such as a crash, and an *edit* is an intervention that overwrites state.
-// A *site* is a group of servers that can fail together, such as a data center.
+// The facts that the simulator reports, and the details that it adds to those of a Raft server (`ServerFact`).
 
 import type { ClientId, LogIndex, Micros, NodeId, ServerId, Term } from '../../base/ids.ts'
 import type { ServerFact } from '../../bugs/bugs.ts'
@@ -348,7 +343,10 @@ export interface FactAnnotations {
 /** A way in which something outside the servers can break Raft's assumptions. */
 export type BrokenAssumption = 'DataLoss' | 'ForcedConfiguration' | 'UnsafeEdit'
 
-/** A structured record of something that happened in a run, reported by a Raft server or by the simulator. */
+/**
+ * A structured record of something that happened during an event, reported by a Raft server or by the simulator. One
+ * event can have several. Captions, the event log and the timeline are all written from facts.
+ */
 export type Fact = (ServerFact & FactAnnotations) | SimulatorFact
 /** The name of a fact type, such as `'BecameLeader'`. */
 export type FactKind = Fact['kind']

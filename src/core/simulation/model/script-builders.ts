@@ -1,6 +1,5 @@
-// Shorthand for writing scenarios in code. A scenario's *script* is a timed list of *interventions*, which are outside
-// actions on the cluster: `scriptItemAtMs(500, crashServer(1))` crashes S1 after half a second.
-// Times are in milliseconds, and servers are numbered from 1.
+// Shorthand for writing scenarios in code: `scriptItemAtMs(500, crashServer(1))` crashes S1 after half a second. Times
+// are in milliseconds, and servers are numbered from 1.
 
 import { millis, type NodeId, type ServerId, serverId, term } from '../../base/ids.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'

@@ -1,5 +1,4 @@
-// The inputs of a simulation: a seed, settings, the servers' initial state and a *script*. The script is a timed list
-// of *interventions*, which are outside actions on the cluster, such as a crash, a partition or a client command.
+// The inputs of a simulation: a seed, settings, the servers' initial state and a script.
 //
 // Each kind of intervention is declared once, as a row of `INTERVENTION_SCHEMAS`, from which its type, its validation
 // and its encoding in links are derived. For example, `Crash: [1, { server: 'server' }]` has the tag 1 in links, and
@@ -52,7 +51,7 @@ export interface InterventionFieldTypes {
   readonly settings: Partial<Settings>
   /** The network settings of one link, or `null` to restore the cluster-wide ones. */
   readonly linkSettings: NetworkLinkSettings | null
-  /** The name of a site, which is a group of servers that can fail together, such as a data center. */
+  /** The name of a site. */
   readonly site: string
   readonly sites: SiteLayout['sites']
   readonly siteLatency: Micros

@@ -1,6 +1,4 @@
-// Where servers and clients are in the network. Servers can be grouped into *sites*, such as data centers, with a
-// latency between each pair of sites. A client can have a *place*, at a site or next to a server, which determines its
-// latencies and which servers it can reach during a partition. *Node* means a server or a client.
+// Where servers and clients are in the network.
 
 import { type ClientId, clientId, isServer, type Micros, type NodeId, type ServerId } from '../../base/ids.ts'
 
@@ -26,7 +24,10 @@ export interface SiteLayout {
   readonly latencies: readonly (readonly Micros[])[]
 }
 
-/** Where a client is: at a site, or next to a server, whose links it then shares. */
+/**
+ * Where a client is: at a site, or next to a server, whose links it then shares. This determines its latencies, and
+ * which servers it can reach during a partition.
+ */
 export type ClientPlace =
   { readonly kind: 'site'; readonly site: string } | { readonly kind: 'server'; readonly server: ServerId }
 

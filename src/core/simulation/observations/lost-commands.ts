@@ -1,7 +1,7 @@
 // A client that gets no reply cannot tell whether its command took effect, but the simulator can. For each command that
-// is *sent once*, meaning that the client does not resend it after a timeout, this file follows the log entries that
-// hold the command, and reports when it is permanently lost: its entries are ruled out by the committed log, no server
-// has them any more, and no leader can append the command again.
+// is sent once (`once`), this file follows the log entries that hold the command, and reports when it is permanently
+// lost: its entries are ruled out by the committed log, no server has them any more, and no leader can append the
+// command again.
 
 import { dequal } from 'dequal'
 import { type LogIndex, MANUAL_CLIENT_ID } from '../../base/ids.ts'
