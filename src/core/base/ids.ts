@@ -1,5 +1,5 @@
 // The kinds of number that the simulator uses (terms, log indexes, node IDs and times), each with a type of its own,
-// and the names under which nodes are displayed. A node is a server or a client.
+// and the names under which nodes are displayed.
 
 import { getDisplayFormat } from './display-format.ts'
 
