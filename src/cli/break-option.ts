@@ -1,5 +1,4 @@
-// The `--break NAME` option that the `search` and `sim` commands share. It turns on a deliberate bug, which breaks one
-// rule of Raft, so that the user can see what the rule prevents.
+// The `--break NAME` option, which turns on a deliberate bug. The `search` and `sim` commands share it.
 
 import { findSearchableBug, SEARCHABLE_BUGS, type SearchableBug } from '#analysis/search/bugs.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'

@@ -1,6 +1,5 @@
-// `whitewater build-raft`: checks learners' solutions to Build Raft, the exercise in which they implement Raft in
-// JavaScript. The exercise is a series of stages, each with its own tests. For each file, the command prints either
-// that all stages passed, or which stage failed and why.
+// `whitewater build-raft`: checks learners' solutions to Build Raft. For each file, the command prints either that all
+// stages passed, or which stage failed and why.
 
 import { readFileSync } from 'node:fs'
 import { runInNewContext } from 'node:vm'

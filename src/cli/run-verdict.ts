@@ -102,8 +102,8 @@ function describeHalt(
 }
 
 /**
- * Returns the facts (the records of what happened in each event) around `event`. A long run keeps the facts of only one
- * part, so this may replay that part, which moves the history's position.
+ * Returns the facts around `event`. A long run keeps the facts of only one part, so this may replay that part, which
+ * moves the history's position.
  */
 function recordFactsAround(history: SafetyCheckedSimulationHistory, event: number) {
   history.record(event + 1)

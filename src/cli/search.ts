@@ -1,6 +1,6 @@
 // `whitewater search`: simulates random scenarios until one violates safety, or fails to recover after its faults stop.
-// It then shrinks that scenario by removing the interventions (crashes, partitions, client commands and so on) that the
-// failure does not need, and prints what happens in the result, with a link that replays it.
+// It then shrinks that scenario by removing the interventions that the failure does not need, and prints what happens
+// in the result, with a link that replays it.
 
 import {
   getSearchHints,

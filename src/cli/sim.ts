@@ -1,8 +1,4 @@
 // `whitewater sim`: runs a scenario and prints its history and safety verdict as text, JSON or a trace.
-//
-// A scenario has a script of interventions, such as crashes, and a view, which is the position at which the page opens
-// it. A link may also carry a hash of the cluster's state at the view, which shows whether a replay matches the
-// original.
 
 import { existsSync, readFileSync } from 'node:fs'
 import { getSearchHints, SEARCHABLE_BUGS } from '#analysis/search/bugs.ts'
@@ -156,7 +152,10 @@ const formatHash = (world: World): string => hashWorldState(world).toString(16).
 
 interface LoadedScenario {
   readonly scenario: Scenario
-  /** The state hash stored in the share link, used to verify the replay. `null` if there is none. */
+  /**
+   * The share link's hash of the cluster's state at the scenario's view, used to verify the replay. `null` if there is
+   * none.
+   */
   readonly expectedHash: number | null
 }
 
@@ -249,7 +248,7 @@ function flattenTrigger(trigger: SimulationEventTrigger): object {
   return trigger.kind === 'Act' ? { kind: 'Act', act: trigger.item.act } : trigger
 }
 
-/** Returns a line for each fact of an event, that is, for each thing that the simulator recorded during it. */
+/** Returns a line for each fact of an event. */
 function formatText({ at, facts }: ExecutedEvent, includesMinor: boolean): string[] {
   const sentences = facts
     .map(describeFact)

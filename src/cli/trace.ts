@@ -1,6 +1,6 @@
 // `whitewater trace`: checks traces from a real Raft implementation against the protocol's rules, and prints a report
-// on each. A trace is a log of what the servers did. Implementations differ in their conventions for such logs, so the
-// checker infers them, and a mapping file can override what it infers.
+// on each. Implementations differ in their conventions for traces, so the checker infers them, and a mapping file can
+// override what it infers.
 
 import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { escapeControlChars } from '#core/base/visible.ts'
