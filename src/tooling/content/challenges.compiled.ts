@@ -1,5 +1,5 @@
-// Reads the challenges, which are exercises written in the Markdown format of lessons.
-// Runs at build time: the app imports only the resulting data, as `#compiled/challenges`.
+// Reads the challenges, which are written in the Markdown format of lessons. Runs at build time: the app imports only
+// the resulting data, as `#compiled/challenges`.
 
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
 import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'

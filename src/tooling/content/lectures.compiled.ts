@@ -1,5 +1,5 @@
-// Reads the built-in lectures from Markdown. The shorter lectures include slides (steps) of the longest by reference.
-// Runs at build time: the app imports only the resulting data, as `#compiled/lectures`.
+// Reads the built-in lectures from Markdown. The shorter lectures include steps of the longest by reference. Runs at
+// build time: the app imports only the resulting data, as `#compiled/lectures`.
 
 import { parseLesson, readLesson } from '#content/lessons/markdown/parse-lesson.ts'
 import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'

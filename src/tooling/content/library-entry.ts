@@ -1,6 +1,6 @@
-// Reads an example scenario of the library from Markdown. The file is written as a lesson with one scene (the scenario
-// that its steps show) and a few more fields in its front matter. Either its steps narrate the run, or it has only an
-// overview and an `until` time, for which a final step is generated.
+// Reads an example scenario of the library from Markdown. The file is written as a lesson with one scene and a few more
+// fields in its front matter. Either its steps narrate the run, or it has only an overview and an `until` time, for
+// which a final step is generated.
 
 import { BLANK_STEP, type LessonStep, listScenes } from '#content/lessons/lesson.ts'
 import type { MarkdownDocument } from '#content/lessons/markdown/document.ts'

@@ -99,7 +99,7 @@ const readField = (node: YamlNode, name: string): string =>
     .map(textSyntax.read)
     .join(', ')
 
-/** Lists the text of a lesson: its front matter, its recap, and each other section, which is a step (a page). */
+/** Lists the text of a lesson: its front matter, its recap, and each other section, which is a step. */
 function listLessonPieces(document: MarkdownDocument, english: MarkdownDocument): PiecesByName {
   const id = readField(english.frontMatter, 'id')
   const pieces: PiecesByName = new Map()

@@ -1,6 +1,5 @@
-// The single-file build is the whole app in one HTML file, which *Save as a web page* uses. This module writes the
-// build's chunks as a series of scripts, which app/boot/single-file.ts compiles on demand. A script can be used as soon
-// as it has arrived, so the chunks that a page needs first are written first.
+// Writes the single-file build's chunks as a series of scripts, which app/boot/single-file.ts compiles on demand. A
+// script can be used as soon as it has arrived, so the chunks that a page needs first are written first.
 
 import { sum } from 'd3-array'
 import type { Rolldown } from 'vite'

@@ -10,8 +10,8 @@ const VITE = fileURLToPath(new URL('bin/vite.js', import.meta.resolve('vite/pack
 const CONFIG = 'src/tooling/vite/single-file.config.ts'
 
 /**
- * Adds the single-file build (the whole app in one HTML file) to the site as `whitewater.html`, which *Save as a web
- * page* downloads. A child process builds it in parallel with the main build, so that `npm start` takes little longer.
+ * Adds the single-file build to the site as `whitewater.html`, which *Save as a web page* downloads. A child process
+ * builds it in parallel with the main build, so that `npm start` takes little longer.
  */
 export function singleFileCopyPlugin(): Plugin {
   let building: Promise<Buffer>
