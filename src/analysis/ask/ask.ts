@@ -1,7 +1,6 @@
 // Answers the questions that a user can ask about a cluster: whether a server would win an election, whether an entry
-// can be lost, what would commit it, and whether a new command would be committed. The answers come from experiments.
-// A `fork` is the cluster's saved state, and a `future` is a copy of the simulation that continues from that state.
-// The fork counts its futures in `forkCount`.
+// can be lost, what would commit it, and whether a new command would be committed. The answers come from experiments on
+// copies of the simulation.
 
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
@@ -177,7 +176,7 @@ function tryToCommitEntry(
 /** The answer to "Would a command sent now be committed?" */
 export interface ClusterProgressAnalysis {
   readonly kind: 'progress'
-  /** True if it is proven that no new command can be committed without an outside action, such as a restart. */
+  /** True if it is proven that no new command can be committed without an intervention. */
   readonly isRuledOut: boolean
   /** Whether the simulation, left to itself, halts because a server reaches a state that correct Raft rules out. */
   readonly haltsUnaided: boolean

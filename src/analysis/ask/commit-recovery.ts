@@ -1,6 +1,5 @@
 // Finds what a user could do to get a stalled cluster to commit, such as "restart S2 and heal the network". It lists
-// the actions that might help and tries sets of them, smallest first. Each set gets its own `future`: a copy of the
-// simulation that continues from `fork`, the cluster's saved state.
+// the actions that might help and tries sets of them, smallest first.
 
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'

@@ -227,7 +227,7 @@ function disableOtherElectionTimers(world: World, id: ServerId): void {
 const countAnswers = ({ voters, refusals }: Pick<ElectionTrial, 'voters' | 'refusals'>): number =>
   voters.length + refusals.length
 
-/** Collects one candidate's votes and refusals from the facts, which are the records of what each event did. */
+/** Collects one candidate's votes and refusals from the facts. */
 class VoteObserver implements SimulationObserver {
   private readonly id: ServerId
   private readonly host: Host

@@ -1,6 +1,4 @@
-// Runs experiments on copies of a simulation, to answer questions such as "Can this entry be lost?" A fork point saves
-// the cluster's state. Each continuation from it, called a future, can be given its own interventions: outside actions
-// such as crashes, partitions and commands. A script is a timed list of interventions.
+// Runs experiments on copies of a simulation, to answer questions such as "Can this entry be lost?"
 
 import { MANUAL_CLIENT_ID, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
@@ -11,10 +9,7 @@ import { toLatencyRange } from '#core/simulation/model/topology.ts'
 import { World } from '#core/simulation/world.ts'
 import { isLeaderHost, listNetworkLinkOverrides } from '../queries/world.ts'
 
-/**
- * One simulated continuation of a run: the interventions (crashes, restarts and so on) that reproduce it, and
- * its end time.
- */
+/** One simulated continuation of a run: the interventions that reproduce it, and its end time. */
 export interface ForkedSimulationScript {
   readonly script: readonly ScriptItem[]
   readonly until: Micros
@@ -54,7 +49,7 @@ export class SimulationForkPoint {
 }
 
 /**
- * A copy of the simulation that continues from a saved state. The caller applies interventions one at a time
+ * A future: a copy of the simulation that continues from a saved state. The caller applies interventions one at a time
  * and can wait for the effect of each. They are recorded as a script that can be replayed.
  */
 export class ForkedSimulation {

@@ -1,7 +1,5 @@
 // Answers "Can this entry still be lost?" by trying to lose it. For each server that lacks the entry, an experiment
 // partitions the network so that this server can be elected, and has it commit another entry at the same index.
-// Each experiment runs in a `future`, a copy of the simulation. The `fork` holds the saved state from which the futures
-// start. It also counts them, and limits how many events they may simulate in all.
 
 import { isServer, type ServerId, type Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'

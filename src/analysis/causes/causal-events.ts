@@ -22,11 +22,11 @@ export interface CausalEvent extends ExactPosition {
   readonly subject: CausalSubject
   /** Whether an explanation must include this event, even if nothing notable happened in it. */
   readonly isMilestone: boolean
-  /** Set only on a root cause, to say what kind it is. An intervention is an outside action, such as a crash. */
+  /** Set only on a root cause, to say what kind it is. */
   readonly origin?: 'intervention' | 'setting' | 'start'
 }
 
-/** What the text for a `CausalEvent` describes. A fact is a structured record of something that an event did. */
+/** What the text for a `CausalEvent` describes. */
 export type CausalSubject =
   /** All of the event's facts. */
   | { readonly kind: 'facts'; readonly facts: readonly Fact[] }
@@ -94,7 +94,6 @@ function toCausalEvent(
   { world }: SimulationHistory<unknown>,
   { event, at, facts, what }: ExecutedEvent,
 ): CausalEvent {
-  // Several events can share the time `at`, so a position also says how many of them to `skip` past.
   const { eventCountNow: eventsRunAtThisTime } = world
   const isIntervention = what.kind === 'Act'
   return {

@@ -1,6 +1,5 @@
 // A user can edit a server's variables or log by hand. When asked why a later event happened, this file finds the edits
 // that the event depends on: the event made a decision that reads the edited value, and the value was still in place.
-// An event's decisions are known from its facts, the structured records of what it did (such as `VoteGranted`).
 
 import { logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
@@ -58,7 +57,6 @@ export function findEditsReadBy(
 ): number[] {
   const { script } = history.world.setup
   const editEventsByTarget = new Map<string, number>()
-  // The script lists the user's actions. `interventionEvents[i]` is the index of the event that performed action i.
   for (const [scriptIndex, editEvent] of [...history.interventionEvents].entries()) {
     const edit = script[scriptIndex]?.act
     if (editEvent >= event || (edit?.kind !== 'SetVariable' && edit?.kind !== 'SetLog')) continue

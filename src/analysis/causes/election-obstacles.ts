@@ -1,6 +1,6 @@
 // Finds the reason that a caption gives for an election. `explainTimeout` replays the events before a timeout and lists
 // several causes, but a caption has space for only one. This file picks that obstacle, such as a cut link or a slow
-// disk. If elections keep repeating, it also finds their *standing* (persistent) cause: the most frequent obstacle.
+// disk. If elections keep repeating, it also finds their standing cause: the most frequent obstacle.
 
 import { greatest, groups, max } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -117,11 +117,11 @@ export class ElectionDiagnoser {
     return { ...obstacle, link: getLink(world, obstacle), winners: winners.slice(-PATTERN_ELECTIONS) }
   }
 
-  /** Lists the records of what has happened since the conditions last changed, as they do in a crash or a partition. */
+  /** Lists the facts since the conditions last changed, as they do in a crash or a partition. */
   private listFactsUnderPresentConditions(): FactRecord[] {
     const lastChange = findLastChangeOfConditions(this.history)
     const facts = this.listFactsSince(({ event }) => event > lastChange)
-    // The end of a disk stall also changes the conditions, although no outside action causes it.
+    // The end of a disk stall also changes the conditions, although no intervention causes it.
     const lastDiskRecovery = facts.findLastIndex(({ fact }) => fact.kind === 'DiskRecovered')
     return facts.slice(lastDiskRecovery + 1)
   }
@@ -160,7 +160,7 @@ function isInSameElection({ fact, event }: Timeout, latest: Timeout): boolean {
   return fact.term === latest.fact.term && event > latestTimerSetBy
 }
 
-/** Returns the event index of the latest outside action, such as a crash, that is not a client's command. */
+/** Returns the event index of the latest intervention that is not a client's command. */
 const findLastChangeOfConditions = ({ world, interventionEvents }: SimulationHistory<unknown>): number =>
   interventionEvents.findLast(
     (event, scriptIndex) =>

@@ -1,6 +1,6 @@
-// Answers the user's question "Why did this happen?" with a chain of causes. Each *link* of the chain is one item in
-// the list that the user sees. The chain leads back from an event, ideally to a root cause: an intervention (an outside
-// action, such as a crash) or a setting. From each event, the chain goes on to one of these:
+// Answers the user's question "Why did this happen?" with a chain of causes. Each link of the chain is one item in the
+// list that the user sees. The chain leads back from an event, ideally to a root cause: an intervention or a setting.
+// From each event, the chain goes on to one of these:
 // 1. The fault behind the state that decided the event's outcome, such as the partition that left a log behind.
 // 2. For a timeout, whatever kept heartbeats or votes from arriving in time.
 // 3. Otherwise, the event that triggered it, such as the sending of the message that arrived.
@@ -239,8 +239,8 @@ function appendTimeoutCause(
 const isIntervention = ({ what: trigger }: ExecutedEvent): boolean => trigger.kind === 'Act'
 
 /**
- * One event can send requests to several servers, but the chain came through only one. Drops the facts (the records of
- * what the event did) about requests to servers other than `recipient`, unless that would leave no facts.
+ * One event can send requests to several servers, but the chain came through only one. Drops the facts about requests
+ * to servers other than `recipient`, unless that would leave no facts.
  */
 function omitRequestsToOthers(executed: ExecutedEvent, recipient: NodeId | null): ExecutedEvent {
   const facts = executed.facts.filter((fact) => {
@@ -257,8 +257,6 @@ function linkToEvent(
   { world }: SimulationHistory<unknown>,
   { event, at, facts, what }: ExecutedEvent,
 ): CausalEvent {
-  // `at` and `skip` locate the link: a time, and how many of the events at that time have run. A milestone is a link
-  // that is shown even in the short form of an explanation.
   const link = { event, at, skip: world.eventCountNow, isMilestone: true }
   return {
     ...link,

@@ -21,10 +21,7 @@ import { type HarmlessFaults, NO_HARMLESS_FAULTS } from './violation-causes.ts'
 
 /** The key of a bug or an unsafe setting. */
 type SettingSuspect = keyof Settings
-/**
- * An action that may break Raft's assumptions, such as a disk loss. It is given by its index in the run's script, which
- * is the timed list of outside actions (interventions).
- */
+/** An action that may break Raft's assumptions, such as a disk loss. It is given by its index in the run's script. */
 type ActionSuspect = number
 type Suspect = SettingSuspect | ActionSuspect
 

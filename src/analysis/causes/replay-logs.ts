@@ -1,7 +1,6 @@
 // Collects the evidence for why a timer ran out. `replay` shows the events before the timeout to two observers:
 // - `LeadershipObserver` notes who led, and what interrupted them.
 // - `MessageObserver` notes which messages were lost or delayed, and how vote requests were answered.
-// They read the simulation's state (the `World`) and each event's facts, the structured records of what it did.
 
 import { isServer, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import { hasBugEffect } from '#core/bugs/bugs.ts'

@@ -1,10 +1,7 @@
 // Helps to answer "Why did this happen?" for a rejection or a retry. Such an event is triggered by a message or a
 // timer, but the real reason is a state that an earlier fault left behind. For example, a follower rejects entries
 // because its log is short, and its log is short because it was cut off. This file finds such states and faults from an
-// event's facts, the structured records of what the event did. Events are identified by their index in the run.
-//
-// Each result is a `StateCause`. Its `event` is where the state can be seen, and its `origin` is the event of the fault
-// behind that state, or `NO_EVENT` if there is none. Every `explain…` function returns a list of such causes.
+// event's facts. Events are identified by their index in the run.
 
 import { isServer, logIndex, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -53,7 +50,7 @@ export function findStateCauses(
   executed: ExecutedEvent,
   recipient: NodeId | null = null,
 ): StateExplanation {
-  // An outside action, such as a crash, has no cause within the run.
+  // An intervention has no cause within the run.
   const isOutsideAction = executed.what.kind === 'Act'
   if (isOutsideAction) return { causes: [], isDecisive: false, next: NO_EVENT }
 
@@ -138,13 +135,11 @@ function explainFact(
       return explainVoteRefusal(history, event, fact)
     case 'AppendReplyIgnored':
     case 'NextBackedUp':
-      // `staleMatchIndex` is set if the leader's matchIndex covers entries that the follower has since lost.
       if (fact.staleMatchIndex === undefined) return []
       return explainStaleMatchIndex(history, event, fact.server, fact.follower)
     case 'MatchAdvanced':
     case 'Committed':
     case 'CommitHeld':
-      // `lostBy` lists the servers that are counted as storing the entry, but have lost it.
       return (fact.lostBy ?? []).flatMap((id) => explainStaleMatchIndex(history, event, fact.server, id))
     case 'HeartbeatsSent':
     case 'EntriesSent':

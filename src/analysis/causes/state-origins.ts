@@ -1,7 +1,6 @@
-// Traces a state, such as a missing entry or an unreachable server, back to the intervention that brought it about.
-// An intervention is an outside action, such as a crash or a partition. The results help to answer "Why did this
-// happen?" Each function looks at the state just after the given event, and changes the history's position. An empty
-// result means that the function found nothing to blame.
+// Traces a state, such as a missing entry or an unreachable server, back to the intervention that brought it about. The
+// results help to answer "Why did this happen?" Each function looks at the state just after the given event, and
+// changes the history's position. An empty result means that the function found nothing to blame.
 
 import { type LogIndex, logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
@@ -198,7 +197,6 @@ export function findMessageFaults(history: History, { what: trigger, event }: Ex
   // A message is named by its link, its sequence number on that link, and its copy number, which is 0 for the original.
   const { from, to, n: sequenceNumber, copy } = trigger.flight.name
   const { script } = history.world.setup
-  // The script lists the interventions, and `interventionEvents` has the index of the event that performed each.
   return [...history.interventionEvents].flatMap((origin, scriptIndex): StateCause[] => {
     const intervention = script[scriptIndex]?.act
     if (origin > event || intervention === undefined || !('message' in intervention)) return []

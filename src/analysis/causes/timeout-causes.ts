@@ -1,6 +1,5 @@
 // Defines the reasons why heartbeats or votes can fail to arrive before a timer runs out, and traces each reason to its
-// origin. For example, the cause "the link was cut" has its origin in the partition that cut the link. An origin is a
-// setting, an earlier event, or an intervention (an outside action, such as a crash or a partition).
+// origin. For example, the cause "the link was cut" has its origin in the partition that cut the link.
 
 import { dequal } from 'dequal'
 import type { Micros, NodeId, ServerId, Term } from '#core/base/ids.ts'

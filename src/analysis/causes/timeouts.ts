@@ -59,7 +59,6 @@ function wasTimerSetByUser(
   { interventionEvents, world }: SimulationHistory<unknown>,
   { cause: timerSetBy }: ExecutedEvent,
 ): boolean {
-  // The script lists the user's actions. `interventionEvents[i]` is the index of the event that performed action i.
   const scriptIndex = interventionEvents.indexOf(timerSetBy)
   const wasSetByScript = scriptIndex >= 0
   return wasSetByScript && world.setup.script[scriptIndex]?.act.kind === 'SetTimer'

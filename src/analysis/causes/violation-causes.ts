@@ -1,7 +1,6 @@
-// Finds what to blame for a safety violation. Correct Raft is safe, so the run must have a *fault*: a deliberate bug,
-// an unsafe setting, a data loss, or a user's edit of a server. A *breach* is an event in which a fault took effect.
-// One bug, for example, can lead to many breaches. They are found among the run's facts, the structured records of what
-// each event did. The breach that is most closely tied to the violation is reported as its cause.
+// Finds what to blame for a safety violation. Correct Raft is safe, so the run must have a fault: a deliberate bug, an
+// unsafe setting, a data loss, or a user's edit of a server. The `Breach` that is most closely tied to the violation is
+// reported as its cause.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { hasBugEffect } from '#core/bugs/bugs.ts'
@@ -57,6 +56,7 @@ export interface HarmlessFaults {
 /** Treats every fault as a possible cause. */
 export const NO_HARMLESS_FAULTS: HarmlessFaults = { settings: [], events: [] }
 
+/** An event in which a fault took effect. One bug, for example, can lead to many breaches. */
 type Breach = Extract<ViolationCause, { record: FactRecord }>
 type Records = readonly FactRecord[]
 type LinearizabilityViolation = Extract<SafetyViolation, { kind: 'Linearizability' }>
@@ -181,7 +181,6 @@ function blameForgedValue(
   breaches: readonly Breach[],
   { evidence }: LinearizabilityViolation,
 ): Breach | undefined {
-  // `found` is the value that the client got, and `source` is the write that it could have come from.
   const isForged = evidence.found !== null && evidence.source === null
   if (!isForged) return undefined
   return breaches.findLast(({ record }) => mayHaveForgedEntries(record.fact))

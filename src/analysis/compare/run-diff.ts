@@ -1,7 +1,3 @@
-// Compares the whole histories of two runs, for *What if*, which plays a run beside a variant of it. It
-// finds the times at which different things happen, and the "lags": intervals in which the runs differ only
-// because one makes the same change a little later than the other.
-
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { entryAt, type Log } from '#core/raft/model/log.ts'
@@ -41,10 +37,7 @@ export function findRunDifferences(a: SimulationConfig, b: SimulationConfig, unt
   return { times, lags: findLags(runA.metrics, runB.metrics) }
 }
 
-/**
- * Simulates a run. Returns its facts (the records of what happened) by time, and when its commits, terms,
- * leaders and logs changed.
- */
+/** Simulates a run. Returns its facts by time, and when its commits, terms, leaders and logs changed. */
 function recordRun(
   setup: SimulationConfig,
   until: Micros,

@@ -1,6 +1,3 @@
-// Compares and edits scripts, mostly for *What if*, which plays a run beside a variant of it. A script is a run's
-// timed list of interventions, such as crashes and partitions.
-
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 

@@ -1,5 +1,5 @@
-// Compares the states of two runs at one instant, so that *What if*, which plays the runs side by side, can
-// highlight the servers, log entries, messages and links that differ.
+// Compares the states of two runs at one instant, so that *What if* can highlight the servers, log entries, messages
+// and links that differ.
 
 import type { LogIndex, ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'

@@ -1,6 +1,3 @@
-// Works out who led a run when, for the summary with which *What if* compares two runs. The input is a run's
-// status changes: the log of each server's role, term and state (such as up or down) over time.
-
 import type { Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 import { currentLeader } from '../queries/cluster.ts'
@@ -19,7 +16,7 @@ export interface LeadershipSummary {
   readonly leaderlessMicros: number
 }
 
-/** Summarizes a run's leadership between `from` and `to`. `statusChanges` must be sorted by time. */
+/** Summarizes a run's leadership between `from` and `to`, for *What if*. `statusChanges` must be sorted by time. */
 export function summarizeLeadership(
   statusChanges: readonly ServerStatusChange[],
   from: Micros,

@@ -1,5 +1,5 @@
-// In a "be the server" question, the user decides what a server does with a message. This file encodes each
-// possible answer as one number, which is the form in which lessons save and grade answers.
+// Encodes each possible answer to a "be the server" question as one number, which is the form in which lessons save and
+// grade answers.
 
 /**
  * An answer. If the question asks what a server commits, it is the new commitIndex. The other kinds of

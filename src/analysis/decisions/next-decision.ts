@@ -1,6 +1,5 @@
-// Finds the message that a "be the server" question asks about. The user is to decide what a server does
-// with that message, such as whether to grant a vote. This file simulates ahead until such a message
-// arrives, and chooses where playback pauses just before it.
+// Finds the message that a "be the server" question asks about. This file simulates ahead until such a message arrives,
+// and chooses where playback pauses just before it.
 
 import { isServer, type Micros, micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
@@ -66,7 +65,7 @@ export function findNextDecision(
   while (!hasRunAllEventsBefore(world, toRunPosition(start))) if (!advance()) break
 
   const position = () => getWorldPosition(world)
-  // The pause must come after every scripted action (`Act`), such as a crash, and every earlier input to the server.
+  // The pause must come after every intervention and every earlier input to the server.
   let earliestPause: StoredPosition = { at: start.at, skip: start.skip }
   let trigger: SimulationEventTrigger | null = null
   let result: DecisionInRun | null = null
@@ -132,8 +131,7 @@ function choosePausePosition(
 ): StoredPosition {
   const flightMicros = afterArrival.at - sentAt
   const at = micros(afterArrival.at - Math.floor(REMAINING_PATH_FRACTION * flightMicros))
-  // If the flight is too short to pause in, stop at the time of the arrival, one event before it. A position's `skip`
-  // is the number of events at its time that have already run.
+  // If the flight is too short to pause in, stop at the time of the arrival, one event before it.
   if (at === afterArrival.at) return { at, skip: afterArrival.skip - 1 }
   return at > earliestPause.at ? afterEventsAt(at) : earliestPause
 }

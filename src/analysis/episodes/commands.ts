@@ -1,7 +1,5 @@
-// Finds the client commands in a run's facts (the records of what happened), as "episodes": stretches that
-// the seek bar marks and replays. In a simulated run, an episode lasts from a client's request to its
-// outcome. A trace, which is recorded from another Raft implementation, has no clients, so there it lasts
-// from append to commit.
+// Finds the episodes of client commands. In a simulated run, an episode lasts from a client's request to its outcome. A
+// trace has no clients, so there it lasts from append to commit.
 
 import { dequal } from 'dequal'
 import { type ClientId, type LogIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'

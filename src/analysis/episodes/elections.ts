@@ -1,6 +1,5 @@
-// Finds the elections in a run's recorded facts, as "episodes": stretches that the seek bar marks and
-// replays. If terms 2 and 3 fail and S1 wins term 4, there are two episodes: one for terms 2 and 3, and one
-// for term 4.
+// Finds the episodes of elections. If terms 2 and 3 fail and S1 wins term 4, there are two episodes: one for terms 2
+// and 3, and one for term 4.
 
 import type { ServerId, Term } from '#core/base/ids.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'

@@ -1,7 +1,3 @@
-// An episode is a stretch of a run with one theme, such as an election, a command or a log repair. The seek
-// bar marks episodes and replays them. A run is either simulated or a "trace", which is recorded from
-// another Raft implementation.
-
 import type { Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 
@@ -11,7 +7,10 @@ export interface EpisodeBoundary {
   readonly at: Micros
 }
 
-/** An episode, from its first event through its last. Episodes can overlap. */
+/**
+ * A stretch of a run with one theme, such as an election, a command or a log repair, from its first event through its
+ * last. The seek bar marks episodes and replays them. They can overlap.
+ */
 export type Episode = {
   readonly start: EpisodeBoundary
   readonly end: EpisodeBoundary

@@ -1,6 +1,5 @@
-// A stage is one rule's share of a command or a log repair (§5.3). Handling one AppendEntries is a single
-// event in the simulation, but it can depose a leader, pass the consistency check, delete, append and apply.
-// Playback shows such an event one stage at a time, each with its own caption.
+// Handling one AppendEntries is a single event in the simulation, but it can depose a leader, pass the consistency
+// check, delete, append and apply. Playback shows such an event one stage at a time, each with its own caption.
 
 /**
  * The leader appends a command and sends it, the followers store it, the leader commits it, and the
@@ -18,7 +17,10 @@ const REPAIR_STAGES = ['request', 'stepDown', 'reject', 'backUp', 'match', 'dele
 
 export type RepairStage = (typeof REPAIR_STAGES)[number]
 
-/** `otherRepair` sums up an event of a repair whose own stages are not shown. */
+/**
+ * One rule's share of a command or a log repair (§5.3). `otherRepair` sums up an event of a repair whose own stages are
+ * not shown.
+ */
 export type Stage = CommandStage | RepairStage | 'otherRepair'
 
 /** Whether a stage belongs to a log repair, as opposed to a command. */

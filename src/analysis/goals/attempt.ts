@@ -1,9 +1,5 @@
-// Simulates attempts at a goal: a lesson step in which the user makes "moves", such as crashing a server,
-// until some conditions hold. The simulation is deterministic, so after each move it is already known
-// whether waiting will reach the goal, and where playback should pause for the next move if it will not.
-//
-// A goal's `time` is a mode. With `auto`, playback resumes after each move. With `manual`, it waits for Play.
-// A position in a run is a time (`at`) and the number of events at that time that have already run (`skip`).
+// Simulates attempts at a goal. The simulation is deterministic, so after each move it is already known whether waiting
+// will reach the goal, and where playback should pause for the next move if it will not.
 
 import { type Micros, micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
@@ -122,7 +118,7 @@ export function findNextPause(
 /** What the cluster will do after `now` if the user makes no further move. Durations are in µs. */
 interface Forecast {
   readonly now: Micros
-  /** The significant messages (all but routine heartbeats) that are due after `now`, in the order sent. */
+  /** The significant messages that are due after `now`, in the order sent. */
   readonly messages: readonly MessageTimes[]
   /** The longest election timeout. */
   readonly electionTimeout: number

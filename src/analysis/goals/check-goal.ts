@@ -1,6 +1,5 @@
-// Checks a goal for the author of a lesson. A goal is a step in which the user makes "moves", such as
-// crashing a server, until some conditions hold. The check simulates the author's solutions, to find out
-// whether they work and whether a user could play them with the controls on offer.
+// Checks a goal for the author of a lesson. The check simulates the author's solutions, to find out whether they work
+// and whether a user could play them with the controls on offer.
 
 import { dequal } from 'dequal'
 import { type Micros, micros } from '#core/base/ids.ts'
@@ -40,7 +39,6 @@ export function findGoalProblems(
 ): GoalProblem[] {
   const play = (moves: readonly GoalMove[]) =>
     findGoalOutcome(withGoalMoves(scene, stepPosition, moves), question.goal, stepPosition)
-  // `allow` lists general controls, such as crashing any server. `buttons` lists specific actions, such as "crash S2".
   if (question.allow.length + question.buttons.length === 0) return [{ kind: 'noControls' }]
 
   const withoutMoves = play([])

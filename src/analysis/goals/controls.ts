@@ -1,6 +1,3 @@
-// Which moves a user may make in a goal, a lesson step that asks them to bring the cluster into some state.
-// A goal offers general controls, such as `crash` for any server, and buttons for specific interventions.
-
 import { dequal } from 'dequal'
 import { GOAL_KEY, type GoalControl, type GoalQuestion } from '#core/scenario/goal.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'

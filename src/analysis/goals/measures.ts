@@ -1,6 +1,5 @@
-// Measurements of a simulated cluster, for the conditions that a lesson can set as a goal or assert, such as
-// "the vote is split". A server is "running" if it is neither down nor paused. The "newest leader" is the
-// running leader with the highest term.
+// Measurements of a simulated cluster, for the conditions that a lesson can set as a goal or assert, such as "the vote
+// is split". The "newest leader" is the running leader with the highest term.
 
 import { logIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'

@@ -1,13 +1,10 @@
-// A lesson can require that something has happened, such as `vote-refused` at S2. This file recognizes each
-// such "occurrence" among the facts that the simulation records.
-
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { RunOccurrence, RunOccurrenceKind } from '#core/scenario/conditions.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 
 /**
- * Whether a fact reports an occurrence of the given kind at the given server, or anywhere if `server` is
- * `null`. For a client's fact, the server is the one that the client talked to.
+ * Whether a fact reports an occurrence of the given kind, such as `vote-refused`, at the given server, or anywhere if
+ * `server` is `null`. For a client's fact, the server is the one that the client talked to.
  */
 export const isOccurrence = (fact: Fact, { kind, server }: RunOccurrence): boolean =>
   OCCURRENCE_TESTS[kind](fact) && (server === null || ('server' in fact && fact.server === server))

@@ -1,6 +1,5 @@
-// Some lessons set a goal that Raft makes impossible, such as losing a committed entry. To test that it
-// really is, the lesson checker plays random sequences of the moves (crashes, dropped messages and so on)
-// that the goal allows.
+// Some lessons set a goal that Raft makes impossible, such as losing a committed entry. To test that it really is, the
+// lesson checker plays random sequences of the moves that the goal allows.
 
 import { micros, millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'

@@ -34,7 +34,7 @@ export interface MessageTimes {
 /** A simulation that checks safety and remembers as much of its past as `ClusterConditions` ask about. */
 export class WatchedRun {
   readonly world: World
-  /** The records of what has happened since the start, or since the last call of `forgetFacts`. */
+  /** The facts since the start, or since the last call of `forgetFacts`. */
   facts: Fact[] = []
   /** The safety properties violated so far, in that order. */
   readonly violations = new Set<string>()

@@ -1,5 +1,5 @@
 // Generates random sets of logs that Raft can really produce, by running a tiny model of the protocol. They become
-// practice questions, and test cases for the log board, the page that analyzes logs that a user enters by hand.
+// practice questions, and test cases for the log board.
 
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'

@@ -1,8 +1,8 @@
 // Steers a simulated cluster into a chosen state, with commands such as "let S2 win term 3" or "delay this message".
 // The log board and practice questions use it to build a run that ends in a given set of logs.
 //
-// Each command comes down to interventions: outside actions on the cluster, such as a partition or a forced timeout.
-// They are recorded with their times in a script, from which the run can be played again.
+// Each command comes down to interventions. They are recorded with their times in a script, from which the run can be
+// played again.
 
 import { dequal } from 'dequal'
 import { logIndex, type Micros, millis, type ServerId, type Term } from '#core/base/ids.ts'

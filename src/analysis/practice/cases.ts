@@ -1,6 +1,4 @@
-// The types of randomly generated practice questions. A "case" is what the generator draws: a cluster, and
-// usually a message to ask about. Its "situation" names the branch of Raft's rules that it exercises. A case
-// has no answer, because the Raft core supplies that.
+// The types of randomly generated practice questions.
 
 import type { ServerId, Term } from '#core/base/ids.ts'
 import type { LogBoardServer } from '../logs/board.ts'
@@ -20,7 +18,7 @@ export const getPracticeServer = (cluster: PracticeCluster, id: ServerId): Pract
 
 interface Case<Kind, Situation> {
   readonly kind: Kind
-  /** What the question teaches. It gives the answer away, so do not show it. */
+  /** The branch of Raft's rules that the question exercises. It gives the answer away, so do not show it. */
   readonly situation: Situation
   /** The cluster just before the deciding event. A correct cluster can reach this state. */
   readonly cluster: PracticeCluster
@@ -84,5 +82,8 @@ export type WinnersSituation = 'longestLoses' | 'outdatedWins' | 'equalLogs' | '
 /** Asks which servers would win if they started the next election. */
 export type WinnersCase = Case<'winners', WinnersSituation>
 
-/** The case of a practice question of any kind. */
+/**
+ * What the generator draws for a practice question: a cluster, and usually a message to ask about. A case has no
+ * answer, because the Raft core supplies that.
+ */
 export type PracticeCase = VoteCase | AppendCase | CommitCase | WinnersCase

@@ -1,6 +1,6 @@
-// Draws the practice questions about elections: "does this server grant its vote?" and "which servers can
-// win?". Each `try` function is given a random cluster and a "situation", the branch of the rules that the
-// question should exercise. It returns `null` if the cluster does not fit, and the caller tries again.
+// Draws the practice questions about elections: "does this server grant its vote?" and "which servers can win?". Each
+// `try` function is given a random cluster and a situation to exercise. It returns `null` if the cluster does not fit,
+// and the caller tries again.
 
 import { type ServerId, term } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'

@@ -1,6 +1,5 @@
-// Generates practice questions from a seed. It picks a "situation" (the branch of Raft's rules to exercise),
-// draws random clusters until one fits, and simulates a run that leads up to the question. The Raft core
-// supplies the answer.
+// Generates practice questions from a seed. It picks a situation, draws random clusters until one fits, and simulates a
+// run that leads up to the question. The Raft core supplies the answer.
 
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { PracticeCase, PracticeCluster } from './cases.ts'

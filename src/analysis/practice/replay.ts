@@ -1,6 +1,5 @@
-// Turns a practice "case" (a generated cluster, and a message to ask about) into a simulated run that leads
-// up to that message. The learner can watch the run, and the right answer is whatever the Raft core does
-// when the message arrives.
+// Turns a practice case into a simulated run that leads up to the message in question. The learner can watch the run,
+// and the right answer is whatever the Raft core does when the message arrives.
 
 import { assert } from '#core/base/assert.ts'
 import { logIndex, type Micros, micros, millis, type ServerId, term } from '#core/base/ids.ts'
@@ -87,7 +86,6 @@ function deliver(run: ScriptedCluster, flight: InFlightMessage, kind: DecisionKi
   })
   assert(decision !== null, 'the message of a practice question calls for a decision')
   run.runUntil(() => !world.network.inFlight.all().some(({ serial }) => serial === flight.serial))
-  // The position just after the arrival: its time, and how many events at that time have run.
   const until = { at: arrivesAt, skip: world.eventCountNow }
   return { setup, at: micros(arrivesAt - PAUSE_BEFORE_ARRIVAL_MICROS), decision: { ...decision, until } }
 }

@@ -1,7 +1,6 @@
-// Draws the practice questions about replication: "what does the follower do with this AppendEntries?" and
-// "what is the leader's commitIndex after this reply?". Each `try` function is given a random cluster and a
-// "situation", the branch of the rules that the question should exercise. It returns `null` if the cluster
-// does not fit, and the caller tries again.
+// Draws the practice questions about replication: "what does the follower do with this AppendEntries?" and "what is the
+// leader's commitIndex after this reply?". Each `try` function is given a random cluster and a situation to exercise.
+// It returns `null` if the cluster does not fit, and the caller tries again.
 //
 // The returned case has two states of the cluster. `start` is just after the election, where its replay begins.
 // `cluster` is just before the message arrives, which is what the question shows.

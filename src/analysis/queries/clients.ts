@@ -1,6 +1,5 @@
-// Finds the user's commands that have had no reply, so that the page can point them out and offer to retry them.
-// An operation is one request by a simulated client to execute a command. If the user retries, a second operation has
-// the same command. A client's operations have rising `serial` numbers.
+// Finds the user's commands that have had no reply, so that the page can point them out and offer to retry them. If the
+// user retries, a second operation has the same command. A client's operations have rising `serial` numbers.
 
 import { dequal } from 'dequal'
 import type { ClientId, Micros } from '#core/base/ids.ts'

@@ -238,8 +238,8 @@ export const listOneWayLinks = (cluster: ClusterSummary): OneWayLinks[] =>
   )
 
 /**
- * Whether `candidate` provably cannot win the next election without an outside action, such as a restart. `false` does
- * not mean that it can win. The proof counts every server that might still vote for it, and finds no quorum.
+ * Whether `candidate` provably cannot win the next election without an intervention. `false` does not mean that it can
+ * win. The proof counts every server that might still vote for it, and finds no quorum.
  */
 export function isCandidateUnableToWin(cluster: ClusterSummary, candidate: ServerSummary): boolean {
   const { servers, settings, inFlightMessages } = cluster
@@ -289,7 +289,6 @@ function mayVoteInOngoingElection(
   return mayStillReply && canSendMessage(cluster, voter.id, candidate.id)
 }
 
-/** `lost` is the reason why the network will lose the message, if it will. */
 const willArrive = ({ lost }: InFlightMessage): boolean => lost === null
 
 /** Whether a server is running and has outgoing messages that are waiting for a disk write. */
@@ -314,7 +313,7 @@ export function findRunningVoterShortage(cluster: ClusterSummary): QuorumCount |
   return running.size === 0 || isQuorum(running) ? null : running
 }
 
-/** Whether the cluster has no running leader and provably cannot elect one without an outside action. */
+/** Whether the cluster has no running leader and provably cannot elect one without an intervention. */
 export const isClusterStuckWithoutLeader = (cluster: ClusterSummary): boolean =>
   cluster.servers.every((server) => isCandidateUnableToWin(cluster, server))
 

@@ -1,6 +1,3 @@
-// Divides a cluster with cut links into the sides of a network partition, and works out which side has a majority.
-// A cut is a `[from, to]` pair of servers, and blocks messages in that direction only.
-
 import { cross } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'

@@ -1,6 +1,5 @@
 // Summarizes what the safety checker has found in a simulation. The page and the command line both use this summary, so
-// they always agree. The checker reports in two ways: `notes` are findings after which the simulation goes on, and
-// `end.verdict` is a violation that stopped it.
+// they always agree.
 
 import type { ServerId } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'

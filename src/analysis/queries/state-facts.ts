@@ -1,6 +1,6 @@
-// Captions are written from facts: structured records, such as `BecameLeader`, that the built-in Raft reports as it
-// runs. The user's own Raft program and an imported trace report no facts, so this file derives them by comparing a
-// server's state before and after it handles a message or a timeout.
+// Captions are written from facts, which the built-in Raft reports as it runs. The user's own Raft program and an
+// imported trace report no facts, so this file derives them by comparing a server's state before and after it handles a
+// message or a timeout.
 
 import { AssertionFailedError } from '#core/base/assert.ts'
 import {
@@ -141,7 +141,6 @@ function logFacts(transition: ObservedTransition): RaftFact[] {
   const oldLog = before.log
   const newLog = after.log
   if (oldLog === null || newLog === null || oldLog === newLog) return []
-  // `base` is the last index that a snapshot has replaced.
   if (newLog.base !== oldLog.base) return snapshotFacts(transition, oldLog, newLog)
   const lastKept = findLastCommonIndex(oldLog, newLog)
   const first = logIndex(lastKept + 1)

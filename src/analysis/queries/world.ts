@@ -1,9 +1,5 @@
 // Queries on the full state of a simulation (a `World`), such as which servers store an entry and whether the entry is
 // committed. `summarizeCluster` reduces that state to the summary that the queries in cluster.ts take.
-// A host is the simulated machine that runs one server. `hosts` is ordered by server ID, starting at 1.
-//
-// `log.base` is the last index that a snapshot has replaced. A log knows the term and the command of each entry after
-// `base`, only the term of the entry at `base`, and nothing about earlier entries.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { type EntryPayload, isSamePayload } from '#core/raft/model/commands.ts'

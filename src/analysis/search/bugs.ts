@@ -1,8 +1,5 @@
-// A user can switch on deliberate bugs in Raft, such as voting twice, and then search random runs for a counterexample:
-// a run in which the bug does harm. This file has hints for each bug that help the search find such a run quickly.
-//
-// In the settings below, probabilities such as `loss` and `reorder` are in parts per million. An action is something
-// that the search does to the cluster at random, such as `Isolate` or `Bounce` (a crash and an immediate restart).
+// Hints for each deliberate bug that help the search find a counterexample quickly. In the settings below,
+// probabilities such as `loss` and `reorder` are in parts per million.
 
 import { millis } from '#core/base/ids.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'
@@ -152,7 +149,6 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   'read-before-applying': briefStaleRead({ reads: 'lease', followerReads: 'readIndex' }),
   'lead-without-quorum': hints('commitment', ANY_VIOLATION, { preferredSettings: [{ checkQuorum: true }] }),
   'vote-despite-leader': briefStaleRead({ reads: 'lease' }, 'Cut'),
-  // `LateTransfer` starts a leadership transfer and delays its TimeoutNow message.
   'keep-lease-during-transfer': briefStaleRead({ reads: 'lease' }, 'LateTransfer', 'LateTransfer'),
   'obey-stale-timeout-now': briefStaleRead(
     { reads: 'lease' },
@@ -187,7 +183,6 @@ const SEARCH_HINTS: Readonly<Partial<Record<SearchableBug['name'], SearchHints>>
   }),
   'reply-before-fsync': hints('commitment', LOST_ENTRY),
   'no-sessions': hints('retries', ['ExactlyOnce', ...WRONG_RESPONSE]),
-  // `RestartWithout` restarts a server without its vote, or with an empty disk.
   'faulty-disks': hints('votes', TWO_LEADERS_OR_LOST_ENTRY, { extraFaults: ['RestartWithout'] }),
 }
 

@@ -2,8 +2,7 @@
 // first one's election, and a lost entry with its commit. This file finds those earlier events, so that the explanation
 // of a violation can show both sides.
 //
-// It searches the run's facts, which are records of what happened in each event, such as `BecameLeader`. An event is
-// identified by its index in the run, so every `number[]` below is a list of event indexes.
+// An event is identified by its index in the run, so every `number[]` below is a list of event indexes.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
@@ -100,7 +99,6 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
       return latest(appendsCommand(violation.first))
     case 'Linearizability': {
       const { repeated, evidence } = violation
-      // `repeated` is a write that was applied twice, with the log indexes of both copies.
       const copies = repeated === undefined ? [] : [repeated.first, repeated.index].map(appendsCommand)
       return [...latest(becomesLeader(server), ...copies), ...operationEvents(records, evidence)]
     }
@@ -303,7 +301,6 @@ const MAX_OPERATIONS = 4
 /** Returns the events of the client responses and writes that explain a linearizability violation. */
 function operationEvents(records: Records, { operations, source }: LinearizabilityEvidence): number[] {
   const completed = operations.filter(({ answered }) => answered !== null).slice(-MAX_OPERATIONS)
-  // `source` is the latest write that the wrong value could have come from, if any.
   const involved = source === null ? operations : [...operations, source]
   const writes = involved.filter(isWrite).slice(-MAX_OPERATIONS)
   return [

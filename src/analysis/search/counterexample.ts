@@ -1,6 +1,3 @@
-// A counterexample is a simulated run that violates one of Raft's safety properties. This file defines it, and has the
-// checked simulation that both the random search and the shrinking of its results use to detect a violation.
-
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import {
   type NonFatalCheckerFinding,
@@ -80,7 +77,10 @@ export const createViolationKindFilter = (
 /** What the search needs to drive a run, however that run is checked. */
 export type SteppedSimulation = Pick<SafetyCheckedSimulation, 'world' | 'advance' | 'advanceTo'>
 
-/** A simulation that is checked after every event and stops at the first violation that matches a filter. */
+/**
+ * A simulation that is checked after every event and stops at the first violation that matches a filter. Both the
+ * random search and the shrinking of its results use it.
+ */
 export class SafetyCheckedSimulation {
   readonly world: World
   /** The first violation that matched the filter, or `null` if none has so far. */

@@ -1,5 +1,5 @@
-// One action of the random search for runs that violate safety. It targets bugs in which a leader serves reads under
-// its lease while a late TimeoutNow message gets another server elected.
+// One action of the counterexample search. It targets bugs in which a leader serves reads under its lease while a late
+// TimeoutNow message gets another server elected.
 
 import { micros } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
@@ -16,7 +16,7 @@ const DELAYS_IN_TIMEOUTS = [1, 2]
  * Starts a leadership transfer whose TimeoutNow arrives only after the leader has given up on it (Thesis §3.10).
  * Also cuts a link from the target, so that one server will not hear of the late election. Sometimes a copy of the
  * TimeoutNow arrives on time. Stops early if there is no leader, or if it does not send TimeoutNow at once.
- * @param intervene Applies an outside action to the cluster. Returns false if the run has ended.
+ * @param intervene Applies an intervention. Returns false if the run has ended.
  * @returns False if the run has ended, for example at a violation.
  */
 export function transferLate(

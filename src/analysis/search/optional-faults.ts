@@ -1,6 +1,5 @@
-// The counterexample search injects random faults into a simulated cluster to make Raft fail. This file has the faults
-// that it tries only if the user opts in: failures of a whole site (such as a data center), changes to learners
-// (members without a vote), slow disks and data loss.
+// The faults that the counterexample search tries only if the user opts in: failures of a whole site, changes to
+// learners, slow disks and data loss.
 
 import { unreachable } from '#core/base/assert.ts'
 import { MAX_SERVERS, micros, millis, serverId } from '#core/base/ids.ts'

@@ -1,6 +1,5 @@
-// The counterexample search simulates many short random runs, looking for one in which Raft fails. This file plans
-// each run: its cluster size, settings and length, and the actions, such as crashes, that it may inject. The choices
-// come from `SEARCH_STRATEGIES`, which has a strategy for each part of the protocol.
+// Plans each run of the counterexample search: its cluster size, settings and length, and the actions, such as crashes,
+// that it may inject. The choices come from `SEARCH_STRATEGIES`, which has a strategy for each part of the protocol.
 //
 // A seed determines a search's result, so any change in the order of the random draws changes what it finds.
 
@@ -180,10 +179,7 @@ const SHORT_CLIENT_TIMEOUTS: Partial<Settings> = { clientTimeout: millis(40), cl
 /** Latencies of 1 to 5 ms, so that many round trips fit into one timeout. */
 export const FAST_NETWORK_SETTINGS: Partial<Settings> = { latencyMin: millis(1), latencyMax: millis(5) }
 
-/**
- * The strategy for each part of the protocol. `CounterexampleSearchActionKind` explains the actions, such as `Bounce`
- * (a crash and an immediate restart) and `Heal` (restoring all links).
- */
+/** The strategy for each part of the protocol. */
 const SEARCH_STRATEGIES: Readonly<Record<RaftProtocolArea, SearchStrategy>> = {
   votes: {
     actionWeights: {

@@ -1,6 +1,5 @@
-// The actions of the counterexample search, which injects random faults into a simulated cluster to make Raft fail.
-// The search picks a kind of action, such as `Crash`. This file picks a target that suits the cluster's current state,
-// and returns interventions: the concrete outside actions that the simulator applies, such as "crash S2".
+// The actions of the counterexample search. The search picks a kind of action, such as `Crash`. This file picks a
+// target that suits the cluster's current state, and returns interventions, such as "crash S2".
 //
 // A seed determines a search's result, so any change in the order of the random draws changes what it finds.
 

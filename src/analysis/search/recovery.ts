@@ -1,7 +1,7 @@
 // Checks that a simulated cluster recovers from a list of faults. It finds bugs that harm progress rather than safety.
 //
 // Raft promises progress only while the network and a majority of the servers behave (§2, §5.6). The check therefore:
-// 1. Runs the script, a timed list of interventions (outside actions, such as crashes and partitions).
+// 1. Runs the script.
 // 2. Repairs every fault that is still in effect, and has a client send a new command.
 // 3. Waits a generous but finite time for a stable leader, and for every running member to apply that command.
 

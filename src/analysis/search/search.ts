@@ -4,7 +4,7 @@
 // The search tries one random scenario after another. For each, it:
 // 1. Draws a plan: a cluster size, settings and a list of allowed actions, such as `Crash` or `Wait`.
 // 2. Simulates that cluster while performing random actions from the list.
-// 3. Records what each action did as an "intervention", such as "crash S2", in a script that can replay the run.
+// 3. Records what each action did as an intervention, such as "crash S2", in a script that can replay the run.
 //
 // The seed and the scenario's index determine every random draw, so a search can be repeated or split among workers.
 
@@ -164,8 +164,7 @@ function planRecoveryFaults(
   const repairs = listFaultRepairs(world, leavesMinorityDown ? listCrashedMinority(world) : [])
   const crash = needsCrash ? createRandomInterventions('Crash', world, random) : []
 
-  // Schedule these interventions one after another, at the time at which the run ended. A script item's `skip` is the
-  // number of events with the same time that come before it.
+  // Schedule these interventions one after another, at the time at which the run ended.
   const { at, skip: eventsAtEndTime } = getWorldPosition(world)
   const ending = [...repairs, ...crash].map((act, i) => ({ at, skip: eventsAtEndTime + i, act }))
   const setup = { ...world.setup, script: [...world.setup.script, ...ending] }
@@ -193,8 +192,7 @@ function createFilter(options: CounterexampleSearchOptions): ViolationFilter {
 }
 
 /**
- * Returns what the plans should aim at. A target is one part of Raft (its `focus`), such as voting, with the settings
- * and actions that stress it. Each suspected bug gives one target. Without any, the wanted violations decide.
+ * Returns what the plans should aim at. Each suspected bug gives one target. Without any, the wanted violations decide.
  */
 function listTargets(options: CounterexampleSearchOptions): CounterexampleSearchTarget[] {
   const { wanted, extraFaults = [] } = options
@@ -263,7 +261,7 @@ export function executeSearchPlan<Run extends SteppedSimulation>(
     return createRandomInterventions(action, world, random).every(intervene)
   }
 
-  // Before a whole site (such as a data center) can fail, the servers have to be assigned to sites.
+  // Before a whole site can fail, the servers have to be assigned to sites.
   const needsSites = actions.includes('CrashSite')
   let isRunning = needsSites ? intervene(createRandomSites(settings, random)) : true
   // Start with an election, since little can happen without a leader.

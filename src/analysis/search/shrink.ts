@@ -1,5 +1,4 @@
-// Simplifies a failing run that the random search found, so that a person can follow it. A run is defined by its seed,
-// settings and script, which is a timed list of interventions: outside actions, such as crashes.
+// Simplifies a failing run that the random search found, so that a person can follow it.
 //
 // Each pass proposes simpler candidates, for example with fewer interventions or servers. Every candidate is simulated,
 // and kept if it still fails in the same way. The passes repeat until none makes progress or the budget is used up.
@@ -318,7 +317,6 @@ function* rounderThan(script: readonly ScriptItem[], i: number): Generator<numbe
   }
 }
 
-/** An item's `skip` is the number of events with the same time that come before it. */
 const isFirstAtItsTime = (item: ScriptItem): boolean => item.skip === 0
 
 /** Moves a script item to a time (µs), before any other event at that time. */

@@ -1,5 +1,5 @@
-// One action of the random search for runs that violate safety. It targets the bug in which a leader counts an
-// acknowledgment (a successful AppendEntries reply) from an earlier term. That does harm only in this sequence:
+// One action of the counterexample search. It targets the bug in which a leader counts an acknowledgment (a successful
+// AppendEntries reply) from an earlier term. That does harm only in this sequence:
 // 1. A follower acknowledges an entry that is on a minority, and the acknowledgment is delayed.
 // 2. The leader is deposed and loses the entry.
 // 3. It is elected again, and has another, uncommitted entry at that index.
@@ -22,8 +22,8 @@ const HOLD_DURATION = millis(5000)
 type Acknowledgment = InFlightMessage & { readonly message: AppendEntriesReply }
 
 /**
- * Returns the interventions (outside actions on the cluster) that take the sequence above one step further, or an empty
- * list if none applies now. Other random actions must leave a leader with entries on a minority, and then replace them.
+ * Returns the interventions that take the sequence above one step further, or an empty list if none applies now. Other
+ * random actions must leave a leader with entries on a minority, and then replace them.
  */
 export function pursueStaleReply(world: World): readonly Intervention[] {
   const acknowledgments = world.network.inFlight.all().filter(isAcknowledgment)
