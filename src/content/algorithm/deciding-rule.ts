@@ -1,6 +1,4 @@
-// While a server handles an input, such as a message or a timeout, it reports each rule of Raft that it evaluates. An
-// evaluation's outcome is `effect`, `none` (the rule's condition was false) or `broken` (a deliberate bug violated it).
-// This file picks the one evaluation that the Algorithm panel and the diagram emphasize for an event.
+// Picks the one rule evaluation that the Algorithm panel and the ring emphasize for an event.
 
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
 import type { HandledInput } from '#core/simulation/history/notable-events.ts'

@@ -1,6 +1,3 @@
-// A server reports each rule of Raft that it evaluates, with the values that it compared and the outcome. This file
-// turns such an evaluation into the text that the Algorithm panel shows for the rule.
-
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import { BASIC_RULE_DESCRIPTIONS } from './evaluations/basic-rules.ts'

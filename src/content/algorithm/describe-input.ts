@@ -1,5 +1,5 @@
-// The heading of the Algorithm panel, which lists the rules of Raft that a server has just evaluated. The heading says
-// which input the server was handling, such as a message or a timer, and lists a message's arguments.
+// The heading of the Algorithm panel. It says which input the server was handling, such as a message or a timer, and
+// lists a message's arguments.
 
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'

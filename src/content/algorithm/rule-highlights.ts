@@ -1,8 +1,7 @@
 // When the app emphasizes the rule of Raft that decided an event, it also highlights the state that the rule read or
 // wrote. This file lists that state for each rule: log entries, and variables of Figure 2 such as commitIndex.
 //
-// `values` are what the server reported when it evaluated the rule. Where they include `to`, it is a variable's new
-// value, and the variable's own field has the old one. The outcome `none` means that the rule's condition was false.
+// Where a rule's `values` include `to`, it is a variable's new value, and the variable's own field has the old one.
 
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'

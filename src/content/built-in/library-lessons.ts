@@ -1,5 +1,4 @@
-// Turns the library's example scenarios into lessons, so that a user's lesson can include their steps. A step is one
-// page of explanation, shown at one position in the scenario's run.
+// Turns the library's example scenarios into lessons, so that a user's lesson can include their steps.
 
 import type { Lesson } from '../lessons/lesson.ts'
 import { toLesson } from '../lessons/scenario-lesson.ts'
@@ -12,7 +11,7 @@ export const LIBRARY_LESSONS: readonly Lesson[] = SCENARIO_LIBRARY.map(toLibrary
 
 function toLibraryLesson({ id, title, description, scenario, steps: stepDetails }: LibraryEntry): Lesson {
   const lesson = toLesson(scenario)
-  // A step's scene is the scenario that the step shows. The title and the steps belong to the lesson, not the scene.
+  // The title and the steps belong to the lesson, not the scene.
   const scene = { ...scenario, name: '', steps: [] }
   // A scenario cannot store its steps' IDs, titles and assertions, so the library keeps them in a parallel list.
   const steps = lesson.steps.map((step, i) => ({ ...step, ...stepDetails[i], scene }))

@@ -15,7 +15,7 @@ import { translateLesson } from '../lessons/translate-lesson.ts'
  * If you change its goal, add the old goal to `FORMER_GOALS` in replay.ts, so that existing assignments still pass.
  */
 export interface CourseChallenge extends Lesson {
-  /** The scenario that the step shows. Its script (the timed list of actions) is the model solution. */
+  /** The scenario that the step shows. Its script is the model solution. */
   readonly scenario: Scenario
   readonly question: GoalQuestion
 }

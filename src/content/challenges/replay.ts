@@ -1,5 +1,5 @@
-// Grades a challenge that was handed in as homework. The student's solution is a script: a timed list of actions on
-// the cluster, such as crashes. It is replayed in the challenge's scenario to see whether it reaches the goal.
+// Grades a challenge that was handed in as homework. The student's script is replayed in the challenge's scenario to
+// see whether it reaches the goal.
 
 import { findGoalOutcome } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'

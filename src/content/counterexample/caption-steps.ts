@@ -1,5 +1,4 @@
-// Turns the story of a failure into steps: pages that the user goes through one by one, each with a position in the
-// run, a text, and the servers and entries to highlight. The input is a caption for each event that led to the failure.
+// Turns the story of a failure into steps. The input is a caption for each event that led to the failure.
 
 import { joinSentences } from '#core/i18n/join.ts'
 import {

@@ -1,7 +1,7 @@
-// Puts into words the chain of events that led to something, such as a safety violation or an election. Each event
-// gets a caption, written mostly from its facts: the records of what happened in it, such as `VoteGranted`.
+// Puts into words the chain of events that led to something, such as a safety violation or an election. Each event gets
+// a caption, written mostly from its facts.
 //
-// The important events are marked as milestones. Only those become steps, the pages of a guided explanation.
+// The important events are marked as milestones. Only those become steps.
 
 import type { CausalEvent, CausalSubject } from '#analysis/causes/causal-events.ts'
 import { unreachable } from '#core/base/assert.ts'

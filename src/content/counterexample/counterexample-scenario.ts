@@ -1,5 +1,5 @@
-// Packages a counterexample, a run in which the random search found a safety violation, so that it can be opened and
-// shared like any other scenario. It gets a name and steps: pages of text that lead through the run to the violation.
+// Packages a counterexample so that it can be opened and shared like any other scenario. It gets a name and steps that
+// lead through the run to the violation.
 
 import { findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'

@@ -1,5 +1,4 @@
-// The text for the optional faults: groups of faults that the user can add to the random search for a run in which
-// Raft fails. The search dialog and the command line both show it.
+// The text for the optional faults of the counterexample search. The search dialog and the command line both show it.
 
 import type { OptionalFaultGroup } from '#analysis/search/optional-faults.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'

@@ -1,7 +1,3 @@
-// The recovery search injects faults, repairs them, sends a new command, and gives the cluster a time limit to work
-// again. This file packages a run that missed the limit as a scenario that can be opened and shared. The scenario has
-// steps: pages of text, each tied to a position in the run.
-
 import { replayEvent } from '#analysis/causes/causal-events.ts'
 import type { RecoveryCounterexample, RecoveryFailure, RecoveryObstacle } from '#analysis/search/recovery.ts'
 import { micros } from '#core/base/ids.ts'
@@ -92,7 +88,7 @@ function replayUntilFaultsStop({ run, stoppedAfterEvents }: RecoveryFailure): Wo
   return world
 }
 
-/** Describes each outside action on the cluster: the faults, their repairs and the new command. Each gets a step. */
+/** Describes each intervention: the faults, their repairs and the new command. Each gets a step. */
 function captionInterventions({ run, stoppedAfterEvents }: RecoveryFailure): CaptionedEvent[] {
   const history = new SimulationHistory(run, () => NULL_CHECKER)
   history.seek(stoppedAfterEvents)

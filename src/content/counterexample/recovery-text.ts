@@ -1,5 +1,4 @@
-// The sentences that explain a failed recovery check. That check ends a run's faults, sends a new command, and gives
-// the cluster a time limit to elect a stable leader and apply the command. The obstacle is what is still missing then.
+// The sentences that explain why a run has failed `checkRecovery`.
 
 import type { RecoveryFailure, RecoveryObstacle } from '#analysis/search/recovery.ts'
 import { unreachable } from '#core/base/assert.ts'

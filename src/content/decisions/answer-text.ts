@@ -1,6 +1,4 @@
-// In a decision question, the learner plays a server and decides what to do with a message that is about to arrive.
-// This file has the answers to choose from, and their labels. An answer is a number, whose meaning depends on the kind
-// of decision: for `commit` it is the new commitIndex, and for `append` it can include the first index to erase.
+// The answers to choose from in a "be the server" question, and their labels.
 
 import {
   APPEND_ANSWERS,
@@ -29,7 +27,6 @@ export function formatDecisionAnswer(kind: DecisionKind, answer: DecisionAnswer)
     case 'vote':
       return answer === VOTE_ANSWERS.grant ? t('Grant the vote') : t('Refuse the vote')
     case 'append': {
-      // A wrong answer that none of the other labels describes.
       if (answer === OTHER_LOG_ANSWER) return t('A different log')
       const index = getFirstErasedIndex(answer)
       if (index !== null) return t('Accept, and erase from index {index}', { index })

@@ -1,6 +1,5 @@
-// Prepares a decision question for a step (one page) of a lesson. In such a question, the learner plays a server and
-// decides what to do with a message that is about to arrive, such as whether to grant a vote. The lesson's author names
-// only the server and the kind of decision. The message and the right answer come from simulating the scenario.
+// Prepares a "be the server" question for a step. The lesson's author names only the server and the kind of decision.
+// The message and the right answer come from simulating the scenario.
 
 import { isDecidedByBug } from '#analysis/decisions/decision.ts'
 import {

@@ -1,8 +1,5 @@
-// In a decision question, the learner plays a server and decides what to do with a message, such as whether to grant
-// a vote. This file writes the explanation of the right answer, which addresses that server as "you".
-//
-// A `Decision` records how the real Raft code handled the message. `getRuleValues` returns the values that it compared
-// for one rule of Raft, so the explanation uses the same numbers as the algorithm did.
+// Explains the right answer to a "be the server" question, addressing the server as "you". The numbers come from
+// `getRuleValues`, so they are the same ones that the algorithm used.
 
 import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'

@@ -1,6 +1,6 @@
 // In one lesson question, the learner picks two majorities: the servers that store an entry, and those that vote in the
 // next election. This file builds a scenario from that choice, which shows why the entry survives: some server, the
-// "shared voter", is in both. The scenario has a script of timed actions, and steps (pages of text) that explain them.
+// "shared voter", is in both.
 
 import { formatNodeName, logIndex, millis, serverId, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'

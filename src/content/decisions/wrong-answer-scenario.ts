@@ -1,5 +1,5 @@
-// In a decision question, the learner plays a server and decides what to do with a message. This file shows what a
-// wrong answer leads to, by running the lesson's own scenario with the deliberate bug that makes the same mistake.
+// Shows what a wrong answer to a "be the server" question leads to, by running the lesson's own scenario with the
+// deliberate bug that makes the same mistake.
 //
 // Every bug also has a demonstration of its own, but that names RPCs, fields and safety properties that a beginner has
 // not met yet.
@@ -16,9 +16,9 @@ import { highlightEntry, type ScenarioStep } from '#core/scenario/step.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 
 /**
- * Returns the lesson's scenario with the bug switched on, and with a step (a page of text) before and after the
- * decision. Returns `null` unless the harm is visible right afterward, in that the message's receiver and sender have
- * committed different commands at one index.
+ * Returns the lesson's scenario with the bug switched on, and with a step before and after the decision. Returns `null`
+ * unless the harm is visible right afterward, in that the message's receiver and sender have committed different
+ * commands at one index.
  */
 export function buildWrongAnswerScenario(
   lessonScenario: Scenario,
@@ -64,7 +64,6 @@ function findCommittedConflict(scenario: Scenario, { message, until }: DecisionI
   const sender = world.hostOf(message.from)?.server
   if (receiver === undefined || sender === undefined) return null
   const index = logIndex(Math.min(receiver.commitIndex, sender.commitIndex))
-  // A log has no entries up to its `base`, which is 0 or the last index that a snapshot has replaced.
   if (index <= Math.max(receiver.log.base, sender.log.base)) return null
   const ownCommand = formatEntryPayload(entryAt(receiver.log, index).command)
   const command = formatEntryPayload(entryAt(sender.log, index).command)

@@ -1,5 +1,3 @@
-// Turns the answers to a lesson's questions into text for the reader, and finds the author's explanation of them.
-
 import { serverId } from '#core/base/ids.ts'
 import { tInContext } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'

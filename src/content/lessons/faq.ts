@@ -6,7 +6,7 @@ export interface FaqEntry {
   readonly text: string
   /** The ID of the lesson. */
   readonly lesson: string
-  /** The 1-based number of the step, which is one page of the lesson. */
+  /** The 1-based number of the step. */
   readonly step: number
 }
 

@@ -1,5 +1,5 @@
-// A lesson can include steps (pages) of a built-in lesson or scenario by reference, instead of copying them. These
-// functions give such a step its ID and its section, and record where it came from: its origin.
+// A lesson can include steps of a built-in lesson or scenario by reference, instead of copying them. These functions
+// give such a step its ID and its section, and record its origin.
 
 import type { BuiltInId, Lesson, LessonStep } from './lesson.ts'
 

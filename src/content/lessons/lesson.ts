@@ -1,6 +1,4 @@
-// The data model of a lesson, and small queries on it. A lesson is a list of steps, each of which is one page or slide.
-// Most steps pause a simulated run at some time and explain it. The scenario that defines that run is the step's scene.
-// The picture beside the text is usually the ring, the diagram of the servers and their messages.
+// The data model of a lesson, and small queries on it.
 
 import { dequal } from 'dequal'
 import type { StepPosition } from '#analysis/episodes/step-stages.ts'
@@ -70,8 +68,8 @@ export interface Lesson {
    */
   readonly isDeck?: boolean
   /**
-   * The name under which the learner's unfinished attempt at a goal is stored while the tab is open. A goal is a task
-   * that is solved by acting on the cluster. Only a lesson with a single goal can have this name.
+   * The name under which the learner's unfinished attempt at a goal is stored while the tab is open. Only a lesson with
+   * a single goal can have this name.
    */
   readonly attemptName?: string
   /** Set if the lesson is homework: the IDs of the items that its teacher chose to grade. See `listLessonPoints`. */
@@ -113,7 +111,9 @@ export interface LessonSource {
   readonly url: string
 }
 
-/** A step of a lesson. It shows a position in a run, an experiment, or only its text and perhaps an image. */
+/**
+ * One page or slide of a lesson. It shows a position in a run, an experiment, or only its text and perhaps an image.
+ */
 export interface LessonStep extends ScenarioStep, StepPosition, StepDetails {
   /** The run that the step shows, or `null` if it shows none. The steps of one run share the object. */
   readonly scene: Scenario | null

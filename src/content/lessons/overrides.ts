@@ -1,5 +1,5 @@
-// A lesson can include a step (a page) of a built-in lesson by reference, and still change its words or its picture.
-// The lesson then stores only those changes, the overrides, so that the rest of the step stays up to date.
+// A lesson can include a step of a built-in lesson by reference, and still change its words or its picture. The lesson
+// then stores only those changes, the overrides, so that the rest of the step stays up to date.
 
 import { dequal } from 'dequal'
 import type { Question } from '#core/scenario/step.ts'

@@ -1,15 +1,15 @@
-// A scenario can carry steps, which are pages of text that explain its run. This file wraps them in a `Lesson`, so that
-// the lesson player can show them.
-
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { PictureId } from '#core/scenario/step.ts'
 import { translateStepText, translateStoredName } from '#core/scenario/stored-text.ts'
 import { BLANK_LESSON, BLANK_STEP, type Lesson } from './lesson.ts'
 
-/** Returns the steps that explain a scenario, such as a counterexample, as a lesson in the active language. */
+/**
+ * Returns the steps that explain a scenario, such as a counterexample, as a lesson in the active language, so that the
+ * lesson player can show them.
+ */
 export function toLesson(scene: Scenario): Lesson {
   const hasOwnPictures = scene.steps.some(({ shows }) => shows.length > 0)
-  // An empty list shows only the ring, the diagram of servers and messages.
+  // An empty list shows only the ring.
   const defaultPictures: readonly PictureId[] = hasOnlyElections(scene) ? [] : ['ring', 'logs']
   return {
     ...BLANK_LESSON,

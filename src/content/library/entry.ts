@@ -1,5 +1,3 @@
-// The types and chapters of the scenario library, the built-in list of example runs that a user can open and watch.
-
 import { msg } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
@@ -36,7 +34,7 @@ export interface ScenarioLibraryEntry {
   readonly chapter: ScenarioLibraryChapter
   /** The URL fragment of the lesson, or of its step, that teaches what the scenario shows; `null` if none does. */
   readonly lessonFragment: string | null
-  /** Whether the scenario's steps (its pages) explain the run, rather than only mark which part of it to watch. */
+  /** Whether the scenario's steps explain the run, rather than only mark which part of it to watch. */
   readonly isNarrated: boolean
   /** The group of related examples that this one is compared with; `null` if it stands alone. */
   readonly variantGroup: VariantGroup | null

@@ -1,5 +1,3 @@
-// The languages that the app is translated into, and the choice of one from the user's preferences.
-
 /// <reference path="./po.d.ts" />
 import { type Catalog, SOURCE_CATALOG } from '#core/i18n/translate.ts'
 

@@ -1,5 +1,3 @@
-// Lists client commands, such as `x←1`, within a sentence of a caption.
-
 import { groups } from 'd3-array'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -1,5 +1,5 @@
-// The text of the marks on the seek bar. Each mark is a button that replays an episode: a stretch of a run with one
-// theme, such as an election or a log repair. One mark can stand for several episodes that lie close together.
+// The text of the marks on the seek bar. Each mark is a button that replays an episode. One mark can stand for several
+// episodes that lie close together.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -55,7 +55,6 @@ export function describeEpisode(episode: Episode, othersInMark: number): string 
   }
 }
 
-/** In a series of terms that nobody has won, `splitTerm` is the first one whose vote was split, if any. */
 function describeElection({ winner, term, splitTerm }: Extract<Episode, { kind: 'election' }>): string {
   if (winner !== null)
     return t('Replay the election of {server} in term {term}', {
@@ -84,6 +83,6 @@ function describeCommand(episode: CommandEpisode): string {
   }
 }
 
-/** Returns the command's text. In a trace recorded from another implementation, the text may be empty. */
+/** Returns the command's text. In a trace, the text may be empty. */
 const formatCommand = ({ command }: CommandEpisode): string =>
   typeof command === 'string' ? command : formatCommandAsInLog(command)

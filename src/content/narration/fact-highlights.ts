@@ -1,5 +1,4 @@
-// Chooses what to draw attention to after an event. The simulator records each thing that happened during the event as
-// a fact, such as `BecameLeader`. This file picks the fact to narrate, and the servers and log entries to highlight.
+// Chooses what to draw attention to after an event: the fact to narrate, and the servers and log entries to highlight.
 
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'

@@ -1,6 +1,5 @@
-// Describes an intervention: an outside action on the cluster, such as a crash, a partition or a client command. Each
-// kind has a short label for the timeline (`S4 crashed`) and a sentence (`S4 crashes`). C1 is the client that the user
-// controls, and a site is a named location of servers, such as a data center.
+// Describes interventions. Each kind has a short label for the timeline (`S4 crashed`) and a sentence (`S4 crashes`).
+// C1 is the client that the user controls.
 
 import { formatNodeName, type NodeId, serverId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'

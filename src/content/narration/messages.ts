@@ -1,5 +1,3 @@
-// Describes the messages that servers and clients exchange, with a name for use in a sentence, a title and a summary.
-
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'

@@ -1,5 +1,3 @@
-// Describes a server whose links to some peers are cut in only one direction, so that requests or replies are lost.
-
 import type { OneWayLinks } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'

@@ -15,5 +15,5 @@ export const OPENING_MESSAGES = {
   leads: msg(/* id: statusLeads */ '{server} leads the cluster.'),
 }
 
-/** The ID of an opening caption. A caption's sentence, held as an ID and its values, is called a claim. */
+/** The ID of an opening caption. */
 export type OpeningClaimId = keyof typeof OPENING_MESSAGES

@@ -1,5 +1,3 @@
-// Compares a count of servers with the quorum, as in `2 of 5 servers are up; a quorum requires 3.`
-
 import type { QuorumCount } from '#analysis/queries/cluster.ts'
 import { msg, t } from '#core/i18n/translate.ts'
 
@@ -32,8 +30,7 @@ export function describeRunningVoterShortage(running: QuorumCount, serverCount: 
 
 /**
  * Returns a phrase such as `2 of 5 servers` or `1 of 3 new members`, with the simplest noun that is accurate: "voters"
- * if the configuration has learners, "servers" if every server was counted, and otherwise "members". During joint
- * consensus (§6), `set` says whether the `old` or the `new` members were counted. At other times, it is `only`.
+ * if the configuration has learners, "servers" if every server was counted, and otherwise "members".
  * @param serverCount The total number of servers, including non-members.
  */
 export function describeQuorumCount(

@@ -1,5 +1,3 @@
-// Describes a change of the simulation's settings, such as `loss 5%, PreVote on`, for captions and timeline labels.
-
 import type { Micros } from '#core/base/ids.ts'
 import type { BugId } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -14,7 +12,7 @@ type SettingKey = keyof Settings
 /** Probabilities are stored in parts per million. */
 const PPM_PER_PERCENT = 10_000
 
-/** The display name of each setting, except the bug switches, each of which deliberately breaks a Raft rule. */
+/** The display name of each setting, except the bug switches. */
 const SETTING_NAMES: Readonly<Record<Exclude<SettingKey, BugId>, string>> = {
   electionTimeoutMin: t('shortest election timeout'),
   electionTimeoutMax: t('longest election timeout'),

@@ -1,5 +1,3 @@
-// Text about sites: the named locations, such as data centers, in which servers and clients can be placed.
-
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'

@@ -1,6 +1,5 @@
-// The text of a what-if comparison, in which the original run plays beside a copy with some change, such as a crash.
-// This file builds the question that the comparison asks, the list of changes, and a summary of each run's outcome.
-// An intervention is an outside action on the cluster, such as that crash.
+// The text of a what-if comparison: the question that it asks, the list of changes, and a summary of each run's
+// outcome.
 
 import type { ClusterStateDiff, ServerDiffField } from '#analysis/compare/state-diff.ts'
 import type { LeadershipSummary } from '#analysis/compare/status-diff.ts'

@@ -1,6 +1,5 @@
-// Turns a randomly generated practice question into a lesson with one step (one page). Most questions ask for a
-// decision: the learner plays a server and says how it handles a message. A question whose `decision` is `null` instead
-// asks who can win the next election.
+// Turns a randomly generated practice question into a lesson with one step. Most questions ask for a decision. A
+// question whose `decision` is `null` instead asks who can win the next election.
 
 import type { Decision } from '#analysis/decisions/decision.ts'
 import type { PracticeQuestion } from '#analysis/practice/practice.ts'
@@ -29,9 +28,7 @@ export function buildPracticeLesson(question: PracticeQuestion): Lesson {
   const scenario = { ...setup, engine: ENGINE_VERSION, name: '', view, steps: [] }
   const details = {
     id: kind,
-    // The step's assertions, which state what is true of the cluster at this step.
     claims: decision === null ? { winners: solution } : {},
-    // The rules of Figure 2 to mark beside the step.
     rules: decision === null ? (['requestVote.upToDate'] as const) : findDecidingRules(decision),
   }
   return {
@@ -51,7 +48,6 @@ function buildQuestion({ decision }: PracticeQuestion): Pick<ScenarioStep, 'text
       ),
       question: { kind: 'winners', text: t('Who can win the next election?'), reply: '' },
     }
-  // `right` is the correct answer. Once it is revealed, the run plays to `until`, just after the message is handled.
   const { kind, message, answer: right, until } = decision
   const { to: server, from: sender } = message
   const [text, title] = describeDecision(decision)

@@ -1,5 +1,4 @@
-// The full-text index behind the course's search. It finds passages (a lesson's step or description, or a library
-// scenario's description) by their terms, which are stemmed words with synonyms merged.
+// The full-text index behind the course's search.
 //
 // There are three MiniSearch indexes, whose documents are passages, single headings and whole lessons. In each, a
 // document's ID is its position in the corresponding list. Besides single terms, they hold two kinds of synthetic term,

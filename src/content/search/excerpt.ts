@@ -1,5 +1,4 @@
-// Builds the quotation that is shown under a search result, with the words that match the query marked. Words are
-// compared as terms, which means after stemming and with synonyms merged.
+// Builds the quotation that is shown under a search result, with the words that match the query marked.
 
 import { greatest, sum } from 'd3-array'
 import { tokenize } from './tokenize.ts'

@@ -1,5 +1,5 @@
-// Divides the course and the scenario library into passages: the pieces of text that a search can find. There is one
-// passage for each lesson's description, each step (page) of a lesson, and each library scenario.
+// Divides the course and the scenario library into passages. There is one passage for each lesson's description, each
+// step of a lesson, and each library scenario.
 
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'

@@ -1,6 +1,5 @@
 // Interprets a query typed into the course's search: whether it is a question, which words are misspelled or
-// unfinished, and whether it is about Raft at all. A term is a word after stemming, with synonyms merged. A term is
-// known if the course or the scenario library uses it.
+// unfinished, and whether it is about Raft at all. A term is known if the course or the scenario library uses it.
 
 import { sum } from 'd3-array'
 import MiniSearch from 'minisearch'

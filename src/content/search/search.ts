@@ -1,8 +1,7 @@
 // Searches the course and the scenario library for keywords or a question.
 //
-// 1. The query's spelling is corrected, and it is reduced to terms: stemmed words, with synonyms merged.
-// 2. The index scores the passages that have those terms. A passage is a step (page) of a lesson, or the description of
-//    a lesson or library scenario.
+// 1. The query's spelling is corrected, and it is reduced to terms.
+// 2. The index scores the passages that have those terms.
 // 3. The lessons are ranked, and each result quotes one passage.
 
 import { groups } from 'd3-array'

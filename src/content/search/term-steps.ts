@@ -1,5 +1,3 @@
-// Finds where the course teaches each glossary term, so that a search for the term leads to that step (lesson page).
-
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '../narration/glossary.ts'
@@ -11,8 +9,9 @@ export interface LessonStepAddress {
 }
 
 /**
- * Finds the step that teaches each glossary term: the first one that lists it under `teaches`, or else the first that
- * has it in bold, as a definition does, or else the first that mentions it. Terms that no step mentions are left out.
+ * Finds the step that teaches each glossary term, to which a search for the term leads: the first one that lists it
+ * under `teaches`, or else the first that has it in bold, as a definition does, or else the first that mentions it.
+ * Terms that no step mentions are left out.
  */
 export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<GlossaryEntry, LessonStepAddress> {
   const steps = lessons.flatMap(({ id, steps }) =>

@@ -1,5 +1,4 @@
-// Parses lesson files that users have written. A lesson is a list of steps (pages), and a file can include steps from
-// built-in lessons and library scenarios.
+// Parses lesson files that users have written. A file can include steps from built-in lessons and library scenarios.
 //
 // Parsing or checking a lesson simulates its scenarios on the page's thread, so a careless or hostile file could
 // freeze the page. Three budgets, counted in simulated events, prevent that: one for reading a lesson, one for reading

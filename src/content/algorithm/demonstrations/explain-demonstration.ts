@@ -1,6 +1,3 @@
-// Adds explanatory text to a demonstration, the short scripted run that shows what a deliberate bug does to Raft.
-// The text comes in steps: pages that the user goes through, each tied to a time in the run.
-
 import { unreachable } from '#core/base/assert.ts'
 import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'

@@ -1,10 +1,5 @@
-// The text that the Algorithm panel shows when a server evaluates one of the rules in the paper's Figure 2.
-//
-// Each function below takes the values that the server reported for a rule, and returns `[condition, action]`, such as
-// `['term 3 < currentTerm 4', 'reply success = false']`. An empty string shows nothing. The action is either one text,
-// or a text for each outcome: `effect` (the rule applied), `none` (its condition was false) and `broken` (a deliberate
-// bug violated the rule). The second argument, `brokenBy`, names the setting that switched that bug on.
-// Where a rule reports `to`, that is the new value of the variable that it changes, such as commitIndex.
+// The text that the Algorithm panel shows when a server evaluates one of the rules in the paper's Figure 2. Where a
+// rule reports `to`, that is the new value of the variable that it changes, such as commitIndex.
 
 import { formatNodeName, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'

@@ -1,10 +1,5 @@
 // The text that the Algorithm panel shows when a server evaluates a rule of one of Raft's extensions: snapshots,
 // PreVote, CheckQuorum, sessions, reads, batching, pipelining, membership changes and leadership transfer.
-//
-// Each function below takes the values that the server reported for a rule, and returns `[condition, action]`, such as
-// `['currentTerm = 3', 'propose term 4']`. An empty string shows nothing. The action is either one text, or a text
-// for each outcome: `effect` (the rule applied), `none` (its condition was false) and `broken` (a deliberate bug
-// violated the rule). The second argument, `brokenBy`, names the setting that switched that bug on.
 
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'

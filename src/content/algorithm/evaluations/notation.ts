@@ -1,6 +1,4 @@
-// The Algorithm panel describes each rule of Raft that a server evaluates as a condition and an action, in the paper's
-// notation: for example, `term 3 < currentTerm 4` and `reply success = false`. This file has the types, phrases and
-// formatters that the descriptions of basic Raft and of its extensions share.
+// The types, phrases and formatters that the descriptions of all rules share. They use the paper's notation.
 
 import { formatNodeName, type LogIndex, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -9,8 +7,9 @@ import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import { formatNodeList } from '../../narration/sentence.ts'
 
 /**
- * What a server compared, and what it did as a result. `actions` is either one text, or a text for each outcome:
- * `effect` (the rule applied), `none` (its condition was false) and `broken` (a deliberate bug violated the rule).
+ * What a server compared, and what it did as a result, such as `['term 3 < currentTerm 4', 'reply success = false']`.
+ * An empty string shows nothing. `actions` is either one text, or a text for each outcome: `effect` (the rule applied),
+ * `none` (its condition was false) and `broken` (a deliberate bug violated the rule).
  */
 export type Description = readonly [condition: string, actions: string | Partial<Record<RuleOutcome, string>>]
 

@@ -1,5 +1,5 @@
 // The lessons of the built-in course. They are written as Markdown files in this folder, which the build compiles into
-// `#compiled/course`. An outage is a lesson that reenacts a real incident, and then shows a remedy for it.
+// `#compiled/course`.
 
 import { lessons } from '#compiled/course'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -15,12 +15,15 @@ export const translateCourse = (): Lesson[] => lessons.map(translateLesson)
  */
 export const COURSE_LESSONS: readonly Lesson[] = translateCourse()
 
-/** The lessons modeled on public incident reports, in recommended order. */
+/**
+ * The lessons modeled on public incident reports, in recommended order. Each reenacts the incident, and then shows a
+ * remedy.
+ */
 export const OUTAGES: readonly Lesson[] = COURSE_LESSONS.filter(({ chapter }) => chapter === 'Outages')
 
 /**
- * Returns an outage's scenario without and with its remedy. The lesson shows a series of scenarios, its scenes. The
- * first is the outage. The last what-if question proposes the remedy, and the scene that follows has it applied.
+ * Returns an outage's scenario without and with its remedy. The lesson's first scene is the outage. The last what-if
+ * question proposes the remedy, and the scene that follows has it applied.
  * @throws If either scene is missing.
  */
 export function getOutageRuns(lesson: Lesson): { outage: Scenario; remedied: Scenario } {

@@ -1,6 +1,5 @@
-// Checks a lesson's step against a simulation of its scene, the scenario that it shows. The lesson editor reports the
-// problems to the author. Three things are checked: the assertions in the step's `expect` field, a goal that the
-// learner must reach by acting on the cluster, and a decision that the learner makes in place of a server.
+// Checks a lesson's step against a simulation of its scene. The lesson editor reports the problems to the author. Three
+// things are checked: the assertions in the step's `expect` field, its goal, and its "be the server" decision.
 
 import { dequal } from 'dequal'
 import { forecastElections } from '#analysis/ask/elections.ts'

@@ -1,6 +1,6 @@
-// Validates one step (page) of a lesson, by putting it into a scenario and running the scenario validator. That
-// validator uses the field names and units of scenario files, so its finding is translated into an error that has the
-// names, units and line numbers of the lesson's Markdown.
+// Validates one step of a lesson, by putting it into a scenario and running the scenario validator. That validator uses
+// the field names and units of scenario files, so its finding is translated into an error that has the names, units and
+// line numbers of the lesson's Markdown.
 
 import { revealInvisibleChars } from '#core/base/visible.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -41,8 +41,8 @@ export function checkStep(
   step: ScenarioStep,
   section: Pick<Section, 'line' | 'fields'>,
 ): void {
-  // A step that sets the learner a goal adds the actions that solve it to the scenario's script of timed actions.
-  // Any other step leaves the script alone, so it is checked in a blank scenario, which is faster to validate.
+  // A goal adds its solution to the scenario's script. Any other step leaves the script alone, so it is checked in a
+  // blank scenario, which is faster to validate.
   const hasGoal = step.question?.kind === 'goal'
   const context = hasGoal ? scenario : { ...DEFAULT_SCENE, servers: countScenarioServers(scenario) }
   const scenarioWithStep = { ...context, steps: [step] }

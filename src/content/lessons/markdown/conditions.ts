@@ -1,6 +1,6 @@
 // How conditions on a cluster are written in a lesson's YAML, such as `{leaders: [S1], committed: 2+}`. They state what
 // the learner must achieve (`goal`), when that has become impossible (`deadEnd`), and what the author asserts about the
-// run (`expect`). Each `Syntax` below both reads and writes one kind of value. See "Conditions" in docs/lessons.md.
+// run (`expect`). See "Conditions" in docs/lessons.md.
 
 import { FIGURE_3_PROPERTIES, NON_FATAL_SAFETY_PROPERTIES } from '#core/check/properties.ts'
 import {

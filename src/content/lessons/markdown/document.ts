@@ -69,7 +69,6 @@ const MAX_SLUG_LENGTH = 60
  * @throws MarkdownError If it has HTML or anything else that would be left out when it is shown.
  */
 export function parseMarkdownDocument(source: string): MarkdownDocument {
-  // `frontMatter` is the YAML at the top of the file, and `head` is the same with the `---` lines around it.
   const { head, frontMatter, body } = splitFrontMatter(source)
   const lexedPieces = groupBlocks(listBlocks(body, countLines(head) + 1))
   const { sections, includes } = readPieces(lexedPieces)

@@ -1,6 +1,5 @@
 // The YAML fields of a lesson's Markdown file. Those of the whole lesson are in the front matter, and those of a step
-// (one page) are in a block quote below its `##` heading. A `Syntax` reads and writes one kind of value. The fields are
-// described for authors in docs/lessons.md.
+// are in a block quote below its `##` heading. The fields are described for authors in docs/lessons.md.
 
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import { t } from '#core/i18n/translate.ts'

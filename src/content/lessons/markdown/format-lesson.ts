@@ -1,8 +1,5 @@
 // Writes a lesson as Markdown. The editor does this after every change, so the author's own formatting must survive:
 // each part that has not changed is copied from the original file, and only the other parts are formatted again.
-//
-// A step is one page. Its scene is the simulated run that it shows, which a `scenario` block above it defines.
-// A step with an `origin` comes from a built-in lesson or scenario, and is written as part of an `include` block.
 
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
@@ -103,7 +100,6 @@ function formatIncludedSteps(steps: [LessonStep, ...LessonStep[]], original: Ori
   return isUnchanged ? source.text : carryComments(source?.text, formatInclude(steps))
 }
 
-/** Leftovers are parts of the original file that yield no step, such as an `include` of a lesson that is gone. */
 const listLeftoversAbove = (step: LessonStep, { leftovers }: OriginalText): string[] =>
   leftovers.filter(({ stepId }) => stepId === step.id).map(({ text }) => text)
 
@@ -204,11 +200,11 @@ interface SceneBlock {
   /** The step that the block goes above. */
   readonly first: LessonStep
   /**
-   * The scenario to write. A step can set the learner a goal, and list actions that solve it, such as `crash S1`.
-   * The parser adds those actions to the scenario, so they are left out here, or they would happen twice.
+   * The scenario to write. The parser adds the moves of a goal's solution to the scenario, so they are left out here,
+   * or they would happen twice.
    */
   scenario: Scenario
-  /** A step can ask the learner to decide for a server. This is when the last such decision is made, in µs, or 0. */
+  /** When the last "be the server" decision is made, in µs, or 0. */
   lastDecisionAt: number
 }
 

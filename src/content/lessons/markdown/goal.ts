@@ -1,6 +1,4 @@
-// How a goal is written in a lesson's YAML. A goal is a task in which the learner acts on a live cluster, for example
-// by crashing servers, until some conditions hold. A move is one such action (an `Intervention`), with the time to wait
-// before it. See "Goals" in docs/lessons.md.
+// How a goal is written in a lesson's YAML. See "Goals" in docs/lessons.md.
 
 import { dequal } from 'dequal'
 import { micros } from '#core/base/ids.ts'
@@ -137,7 +135,7 @@ export const writeGoalFields = (question: GoalQuestion): GoalFields => ({
 
 /**
  * Lists the moves of a step's solution as timed script items, or none if the step has no goal. They are added to the
- * scenario that the step shows (its scene), so that later steps continue from the solved goal.
+ * step's scene, so that later steps continue from the solved goal.
  */
 export const listSolutionItems = ({ at, question }: ScenarioStep) =>
   question?.kind === 'goal' ? scheduleGoalMoves(at, question.solution) : []

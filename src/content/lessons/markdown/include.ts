@@ -1,4 +1,4 @@
-// Reads and writes the `include` block, with which a lesson takes steps (pages) from a built-in lesson or scenario by
+// Reads and writes the `include` block, with which a lesson takes steps from a built-in lesson or scenario by
 // reference. The block names the source and picks steps from it. Any further fields are overrides, which change the
 // first of those steps. See docs/lessons.md. For example:
 //

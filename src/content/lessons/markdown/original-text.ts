@@ -1,8 +1,5 @@
-// Remembers how each part of a lesson's Markdown file was written. When the editor changes one step (a page), the
-// formatter copies the other parts from this record, so that the author's formatting and comments survive.
-//
-// The parser cuts the file into pieces: the front matter, `#` headings, steps, `include` blocks and `scenario` blocks.
-// A scene is the scenario that some consecutive steps show, as set up by the `scenario` blocks above them.
+// Remembers how each part of a lesson's Markdown file was written. When the editor changes one step, the formatter
+// copies the other parts from this record, so that the author's formatting and comments survive.
 
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getWrittenSection } from '../include.ts'
@@ -45,10 +42,7 @@ interface WrittenSteps {
 export interface WrittenScene {
   /** Empty if the lesson's first steps have no block, and so show the default cluster. */
   readonly text: string
-  /**
-   * The scenario as the blocks describe it. A step can set the learner a goal, and list actions that solve it, such as
-   * `crash S1`. The parser adds those actions to the steps' scenario, but they are not in this one.
-   */
+  /** The scenario as the blocks describe it, before the parser adds the solutions of the steps' goals. */
   withoutSolutions: Scenario
   /** The earlier scenes that the blocks extend, as in `from: intro`. */
   readonly extendedScenes: readonly WrittenScene[]

@@ -1,6 +1,6 @@
-// Turns a parsed Markdown document into a `Lesson`. Each `##` section becomes a step (one page), and each `include`
-// block adds steps of a built-in lesson. A `scenario` block starts a scene: the simulated run that the steps below it
-// show. A step may set the learner a goal. Its solution joins the scene's script, so later steps continue from it.
+// Turns a parsed Markdown document into a `Lesson`. Each `##` section becomes a step, and each `include` block adds
+// steps of a built-in lesson. A `scenario` block starts a scene. A goal's solution joins the scene's script, so later
+// steps continue from it.
 
 import { findSolutionEnd } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
@@ -169,7 +169,6 @@ function readSteps(sections: readonly Section[]): PlacedStep[] {
   // The `scenario` blocks that no step with a cluster has followed yet.
   let unusedScenarios: YamlNode[] = []
   const drafts: StepDraft[] = []
-  // `upgradeSection` converts the field names of earlier versions of the format.
   for (const section of sections.map(upgradeSection)) {
     for (const node of section.scenarios) openScene = { scenario: readScene(node, scenesById) }
     const fields = stepFieldsSyntax.read(section.fields)
@@ -257,7 +256,6 @@ function findStepEnd(scenario: Scenario, step: ScenarioStep): StoredPosition {
 /** Reads the next step of a scene, and adds it to the scene. */
 function readStep(section: Section, fields: StepFields, scene: OpenScene): ScenarioStep {
   const { scenario, last } = scene
-  // A position is a time, `at`, and how many of the events at that time have run, `skip`.
   const { at, skip } = fields.at ?? (last ? findStepEnd(scenario, last) : afterEventsAt(micros(0)))
   const hasQuestion = asksQuestion(section)
   const { text, questionText } = splitStepText(section, hasQuestion)

@@ -1,6 +1,6 @@
-// How each kind of question is written in a lesson's Markdown: which fields its step (page) has, and what follows its
-// `###` heading. No field names the kind. Instead, the parser tries every kind, and exactly one must fit.
-// A reply is the explanation that is shown with the answer. See "Questions" in docs/lessons.md.
+// How each kind of question is written in a lesson's Markdown: which fields its step has, and what follows its `###`
+// heading. No field names the kind. Instead, the parser tries every kind, and exactly one must fit. See "Questions" in
+// docs/lessons.md.
 
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -116,7 +116,7 @@ const QUESTION_SYNTAXES: { [Kind in Question['kind']]: QuestionSyntax<Question &
       typeof answer === 'number' ? { kind: 'number', text, right: answer, reply } : null,
     write: ({ right, reply }) => ({ fields: { answer: right }, reply }),
   },
-  // A task in which the learner acts on the cluster. It needs a solution, unless the learner is meant to fail.
+  // A goal needs a solution, unless the learner is meant to fail.
   goal: {
     read(source) {
       const question = readGoal(source.fields, source)

@@ -1,6 +1,5 @@
-// Reads and writes a lesson's `scenario` block. The block defines a scene, the simulated run that the steps below it
-// show: its servers, settings and script, which is a timed list of actions such as crashes. See docs/lessons.md.
-// In code, a scene is a `Scenario` without steps.
+// Reads and writes a lesson's `scenario` block, which defines the scene of the steps below it. See docs/lessons.md. In
+// code, a scene is a `Scenario` without steps.
 
 import { dequal } from 'dequal'
 import { type Micros, type ServerId, type Term, term } from '#core/base/ids.ts'

@@ -1,6 +1,3 @@
-// A section of a parsed Markdown file: a `##` heading and all that is below it. In a lesson, each section is one step
-// (a page), which may end with a question. A reply is the explanation that is shown once the question is answered.
-
 import type { LessonImage } from '../lesson.ts'
 import type { YamlNode } from './yaml.ts'
 
@@ -16,13 +13,13 @@ export interface SectionText {
   readonly options: readonly { readonly text: string; readonly reply: string; readonly isChecked: boolean }[]
   /** The items of a plain list after the prompt. */
   readonly hints: readonly string[]
-  /** The paragraphs after the prompt or the options. */
+  /** The explanation that is shown once the question is answered: the paragraphs after the prompt or the options. */
   readonly reply: string
   /** The speaker notes, which are written as HTML comments. */
   readonly notes: string
 }
 
-/** A section's text, with its heading, its fields and its place in the file. */
+/** A `##` heading and all that is below it, with its place in the file. In a lesson, each section is one step. */
 export interface Section extends SectionText {
   /** The 1-based line of the heading. */
   readonly line: number

@@ -1,5 +1,5 @@
 // How a lesson's step says what to draw: its `focus` field picks the pictures, and its `highlight` field picks the
-// targets to emphasize in them. The default picture is the ring, the diagram of servers and messages.
+// targets to emphasize in them.
 
 import { logIndex } from '#core/base/ids.ts'
 import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'

@@ -1,5 +1,5 @@
-// How the simulator's basic values, such as times, servers and messages, are written in a lesson's YAML. Each `Syntax`
-// both reads and writes one kind of value. Times are held in microseconds. See docs/lessons.md.
+// How the simulator's basic values, such as times, servers and messages, are written in a lesson's YAML. Times are held
+// in microseconds. See docs/lessons.md.
 
 import { type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'

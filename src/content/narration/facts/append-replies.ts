@@ -1,13 +1,6 @@
 // The sentences that captions and the event list show when a leader handles a reply to AppendEntries (Raft §5.3): it
 // raises matchIndex after an acknowledgment, lowers nextIndex after a rejection, or ignores the reply.
 //
-// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
-// a simpler `summary` for beginners.
-//
-// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
-// sentences that assert the same thing share an ID.
-// `remark(text)` makes a general statement, which needs no such check.
-//
 // The leader's matchIndex can count entries that the follower does not have. Usually the follower has lost them. If the
 // fact says `isMiscounted`, the follower may never have had them.
 
@@ -93,7 +86,6 @@ function describeLowerNextIndex(fact: FactOfKind<'NextBackedUp'>, server: Server
       '{server} moved {follower}’s nextIndex back (<b>{from} → {to}</b>).',
       values,
     )
-  // `staleMatchIndex` is the leader's matchIndex, and is set only if it counts entries that the follower lacks.
   const followerLostEntries = fact.staleMatchIndex !== undefined && !fact.isMiscounted
   if (followerLostEntries)
     return claim(

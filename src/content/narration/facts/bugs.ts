@@ -1,8 +1,5 @@
-// The sentences for a server that breaks a rule of Raft. The user can turn on deliberate bugs, such as voting twice,
-// to see what each rule is for. When a bug changes what a server does, the caption and the event list name the mistake.
-//
-// A *claim* is such a sentence, with an ID by which tests check it. `msg` marks a string for translation, `<b>` marks
-// the words to show in bold, and an `id:` comment gives a message a name that tests can refer to.
+// The sentences for a server that breaks a rule of Raft. When a deliberate bug changes what a server does, the caption
+// and the event list name the mistake.
 
 import type { BugId, BugTriggeredFact } from '#core/bugs/bugs.ts'
 import { msg } from '#core/i18n/translate.ts'

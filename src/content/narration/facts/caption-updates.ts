@@ -1,8 +1,6 @@
 // Caption sentences that depend on more than the event itself. A caption usually has a headline and a second sentence,
 // both taken from the event. But whether a new entry "can still be lost", for example, depends on the other servers'
 // logs and changes as the run goes on. The caption checks the state of the run, and picks such a sentence from here.
-//
-// Each sentence is a *claim*: a message and its values, with an ID by which tests check that it is true.
 
 import type { ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
@@ -19,7 +17,7 @@ export const describeOnlyCopy = (command: ClientCommand): Claim =>
 
 /**
  * Returns the second sentence for a follower that has deleted an uncommitted entry that was on a majority (Figure 8).
- * Returns `null` if `fact`, the record of what happened, reports anything else.
+ * Returns `null` if `fact` reports anything else.
  */
 export const describeErasedMajority = ({ fact }: { readonly fact: Fact }): Claim | null =>
   fact.kind === 'EntriesErased' && fact.wasOnMajority
@@ -44,8 +42,7 @@ export const CAPTION_UPDATES = {
   // After "Entry 3 is committed", when the leader cannot tell that it is (§5.4.2).
   nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),
 
-  // After a commit: Raft's guarantee, or the reason why it does not apply to this run. An *edit* is a change that the
-  // user makes by hand to a server's state or to a message.
+  // After a commit: Raft's guarantee, or the reason why it does not apply to this run.
   entryIsNeverLost: claim('neverLost', 'Raft guarantees it will never be lost.'),
   entriesAreNeverLost: claim('neverLost', 'Raft guarantees they will never be lost.'),
   guaranteeExcludesForcing: claim(

@@ -1,12 +1,10 @@
-// The IDs of the sentences that captions say about events. Such a sentence is called a *claim*, and its ID names what
-// it asserts: "S1 votes for S2." and "S1 voted for S2 in term 3." both have the ID `voted`. To see an ID's wording,
-// search for the ID in this folder. IDs that are easy to confuse have an example beside them.
+// The IDs of the claims about events. An ID names what is asserted, so several wordings can share one. To see them,
+// search for the ID in this folder.
 //
-// Some IDs come in two tenses, such as `stepsDown` and `steppedDown`. The present tense is for a caption's summary for
-// beginners ("S1 steps down."), and the past tense is for its technical statement ("S1 stepped down.").
+// Some IDs come in two tenses, such as `stepsDown` and `steppedDown`. The present tense is for a caption's summary, and
+// the past tense is for its statement.
 //
-// Tests use the ID to pick an *oracle*, a function that checks the sentence against the run. The oracles are in
-// `src/ui/cluster/caption/testing/oracles`. Listing an ID here without giving it an oracle is a type error.
+// Each ID has an oracle in `src/ui/cluster/caption/testing/oracles`. Listing an ID here without one is a type error.
 
 import type { BugId } from '#core/bugs/bugs.ts'
 
@@ -34,7 +32,7 @@ export type EventClaimId =
   | 'gotSurplusVote'
   | 'gotVote'
   | 'grantedPreVote'
-  | 'hadNoRecordAndIsUpToDate' // "It had no record of a vote, and S2’s log is at least as up-to-date."
+  | 'hadNoRecordAndIsUpToDate'
   | 'hadNoRecordOfVote'
   | 'hadNotVoted'
   | 'hadNotVotedAndIsUpToDate'
@@ -43,10 +41,10 @@ export type EventClaimId =
   | 'hasNoCluster'
   | 'hasNoElectionTimer'
   | 'heardFromLeader'
-  | 'heardNobody' // A leader "did not hear from any other voter within an election timeout."
-  | 'heardNoLeader' // A voter "has not heard from a leader recently."
+  | 'heardNobody'
+  | 'heardNoLeader'
   | 'heardNoLeaderAndIsUpToDate'
-  | 'heardOnly' // A leader "heard only from S2 within an election timeout."
+  | 'heardOnly'
   | 'heardTooFew'
   | 'ignoredPreVoteReply'
   | 'ignoredVote'
@@ -96,7 +94,7 @@ export type EventClaimId =
   | 'voteRequestsHeld'
   | 'votesOnce'
   | 'voteTally'
-  | 'voteWasSplit' // "Split vote in term 3 between S1 and S2", and how many votes it takes to win
+  | 'voteWasSplit'
   | 'wasDeniedPreVote'
   | 'wasDeniedVote'
   | 'wasElected'
@@ -139,13 +137,13 @@ export type EventClaimId =
   | 'logIsOnDisk'
   | 'logsMatch'
   | 'matchAdvanced'
-  | 'matchAdvancedOnTrust' // After an edit: "S1 believes that S2 has all entries up to index 4."
+  | 'matchAdvancedOnTrust'
   | 'matchAdvancedOverLostEntry'
   | 'matchAdvancedOverMissingEntry'
   | 'messageHeld'
   | 'movedNextIndexBack'
   | 'noReplyYet'
-  | 'ownMatchCountsLostEntries' // "Its matchIndex for S2 is 4, which still counts entries that S2 has lost."
+  | 'ownMatchCountsLostEntries'
   | 'pipelineIsFull'
   | 'pipeliningIsOff'
   | 'previousEntryDiffers'
@@ -205,9 +203,9 @@ export type EventClaimId =
   | 'leaderWasSuperseded'
   | 'learnedCommit'
   | 'learnedEarlierCommit'
-  | 'majoritiesHadOldEntry' // Joint consensus: "Majorities of both the old and new members have it."
-  | 'majorityHadOldEntry' // In the technical explanation: "A majority has it."
-  | 'majorityHasOldEntry' // In the summary: "A majority has entry 2." The entry is from an earlier term.
+  | 'majoritiesHadOldEntry'
+  | 'majorityHadOldEntry'
+  | 'majorityHasOldEntry'
   | 'minorityHadOldEntry'
   | 'neverLost'
   | 'nobodyKnowsCommit'
@@ -230,7 +228,7 @@ export type EventClaimId =
   | 'clientSent'
   | 'clientTimedOut'
   | 'commandHasNoSession'
-  | 'commandIsClosed' // "C1 is no longer waiting for that command."
+  | 'commandIsClosed'
   | 'commandIsRepeated'
   | 'commandSucceeded'
   | 'commandWasLost'
@@ -262,7 +260,7 @@ export type EventClaimId =
   | 'newerValueWasRead'
   | 'openedSession'
   | 'othersConfirmed'
-  | 'ranOutOfPatience' // Why a client gave up: "It has no result after 2 s."
+  | 'ranOutOfPatience'
   | 'readIsStale'
   | 'readWithoutConfirming'
   | 'readWithoutLeader'
@@ -374,7 +372,7 @@ export type EventClaimId =
   | 'lostUnsyncedEntries'
   | 'lostUnwrittenEntries'
   | 'lostVote'
-  | 'noEffectAnswered' // "No effect: S1 has no request to resend to S2."
+  | 'noEffectAnswered'
   | 'noEffectDown'
   | 'noEffectNoCommand'
   | 'noEffectNoEntries'
@@ -383,7 +381,7 @@ export type EventClaimId =
   | 'noEffectNotPaused'
   | 'noEffectNotStalled'
   | 'noEffectPaused'
-  | 'noEffectUp' // "No effect: S1 is up."
+  | 'noEffectUp'
   | 'nothingChanged'
   | 'onlyCopyIsOnDisk'
   | 'releasedMessages'
@@ -395,7 +393,7 @@ export type EventClaimId =
   | 'timerDidNothing'
   | 'usesClusterDiskLatency'
   | 'writesInstantly'
-  // Edits, which the user makes by hand to a server's state or to a message
+  // Edits
   | 'correctedNextIndex'
   | 'editIsTolerated'
   | 'editIsUnsafe'
@@ -422,7 +420,7 @@ export type EventClaimId =
   | 'variableWasEdited'
   | 'voteWasCleared'
   | 'voteWasEdited'
-  // The network, including sites: groups of servers such as data centers
+  // The network, including sites
   | 'clientIsAtServer'
   | 'clientIsInSite'
   | 'clientIsOutside'
@@ -486,7 +484,7 @@ export type EventClaimId =
   | 'serversLostUnwrittenEntries'
   | 'serversRestarted'
   | 'serversWereAdded'
-  // Sentences that cover several servers or commands, such as "S1 and S2 vote for S3."
+  // Sentences that cover several servers or commands
   | 'catchesUp'
   | 'commandIsCommitted'
   | 'commandsAreCommitted'

@@ -1,10 +1,9 @@
-// A caption is made of *claims*: sentences that keep their ID and their raw values as data until they are shown.
-// This file creates claims, and turns them into translated text:
+// Creates claims, and turns them into translated text:
 //
 //   formatClaim(claim('voted', '{server} votes for {candidate}.', { server: 1, candidate: 2 }))  // "S1 votes for S2."
 //
-// Keeping the data lets tests check that captions are true without parsing text. `caption-properties.test.ts` uses the
-// ID to pick an *oracle*, a function that checks the values against the run, so the wording is free to change.
+// Keeping a claim as data lets tests check that captions are true without parsing text. `caption-properties.test.ts`
+// uses the ID to pick an *oracle*, a function that checks the values against the run, so the wording is free to change.
 
 import type { QuorumCount } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type LogIndex, type Micros, type NodeId } from '#core/base/ids.ts'
@@ -41,7 +40,7 @@ import type { EventClaimId, ReportClaimId } from './claim-ids.ts'
 import { STAGE_MESSAGES, type StageClaimId } from './stage-claims.ts'
 import { STATE_MESSAGES, type StateClaimId } from './state-claims.ts'
 
-/** One sentence of a caption, before it is translated. */
+/** One sentence about a run, which keeps its ID and its raw values as data until it is translated and shown. */
 export interface Claim {
   /** Names what the sentence asserts, and selects the oracle that checks it. `null` for an unchecked `remark`. */
   readonly id: ClaimId | null

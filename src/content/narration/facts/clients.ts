@@ -1,13 +1,3 @@
-// The sentences that captions and the event list show about clients' commands, retries and sessions. A session lets
-// the servers recognize a retried command, so that it takes effect only once (Raft §8, Thesis §6.3).
-//
-// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
-// a simpler `summary` for beginners.
-//
-// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
-// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
-// `remark(text)` makes a general statement, which needs no such check.
-
 import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { CommandHandlingFact } from '#core/raft/model/client-facts.ts'
 import type { ClientSideFact, FactOfKind } from '#core/simulation/model/facts.ts'
@@ -175,7 +165,7 @@ const CLIENT_SIDE_FORMATTERS: FactFormatters<ClientSideFact['kind'] | 'CommandLo
   }),
 }
 
-/** Formatters for client requests, replies, retries and sessions (Raft §8). */
+/** Formatters for client requests, replies, retries and sessions (Raft §8, Thesis §6.3). */
 export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE_FORMATTERS, ...CLIENT_SIDE_FORMATTERS }
 
 /** Describes a server that turns a client away because it is not the leader. `leader` is `null` if it knows of none. */

@@ -1,8 +1,5 @@
 // The sentences for one action that changes several servers or links at once, such as "Crash all servers". The
-// simulator records each change as a separate *fact*, but a caption has space for only one, so it merges them first.
-//
-// Each formatter takes a merged fact. It returns a technical `statement`, and may add a `summary` for beginners and an
-// `explanation`. `claim(id, message, values)` declares one sentence, with an ID by which tests check it.
+// simulator records each change as a separate fact, but a caption has space for only one, so it merges them first.
 
 import type { ServerId } from '#core/base/ids.ts'
 import type { CombinedFact, FactOfKind } from '#core/simulation/model/facts.ts'

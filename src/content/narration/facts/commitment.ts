@@ -1,11 +1,5 @@
 // The sentences that captions and the event list show when entries are committed and applied (Raft §5.3, §5.4.2).
 //
-// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
-// a simpler `summary` for beginners.
-//
-// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
-// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
-//
 // A server can be wrong about what is committed, for example after the user edits its state by hand (`afterEdit`).
 // The sentences then say only what the server did, or add a warning.
 
@@ -126,7 +120,7 @@ function explainMissingReplicas(
 
 /**
  * Says which entries are committed, and adds a warning if the leader broke a commit rule. The usual second sentence,
- * "Raft guarantees it will never be lost", is left to the caption, which knows whether the run has voided that promise.
+ * Raft's guarantee, is left to the caption, which knows whether the run has voided that promise.
  */
 function summarizeCommit(fact: FactOfKind<'Committed'>, { first, last }: EntryRange): Claim[] {
   const isSingleEntry = first === last

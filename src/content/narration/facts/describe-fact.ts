@@ -1,14 +1,11 @@
 // Turns what happens in a run into translated text for captions and the event list.
 //
-// A *fact* is a structured record of something that happened during a simulation event, such as a granted vote. Each
-// kind of fact has a formatter, which describes it in up to three ways:
+// Each kind of fact has a formatter, which describes it in up to three ways:
 // - `summary`, for beginners: "S1 sees term 3 and steps down."
 // - `statement`, the technical account: "S1 stepped down."
 // - `explanation`, the details that follow the statement, such as which message had the higher term.
 //
-// A formatter returns these sentences as *claims*: data that tests can check against the run, and that is translated
-// only here. A claim's ID picks the check, so several sentences may share it. An inline `id:` comment lets tests look
-// up one exact wording.
+// A formatter returns these sentences as claims, which are translated only here.
 
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
@@ -96,7 +93,7 @@ function appendExplanation({ statement, explanation = [] }: FactDescription): re
 
 /**
  * Returns a sentence for a simulation event that recorded no facts, such as `S1 finished writing to disk.`
- * @param trigger What caused the event: a message, a timer, a disk, a client or an action in the script (`Act`).
+ * @param trigger What caused the event: a message, a timer, a disk, a client or an intervention (`Act`).
  */
 export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): EventSentence {
   const description = listClaimsWithoutFacts(trigger)

@@ -1,8 +1,5 @@
-// The sentences that captions and the event list show for an *edit*: a change that the user makes by hand to a server's
+// The sentences that captions and the event list show for an edit: a change that the user makes by hand to a server's
 // variable, log or election timer, or to a message in flight. Some edits are harmless; others void Raft's guarantees.
-//
-// A `fact` is the record of the edit. A `claim` is one sentence about it, with an ID by which tests check it, and a
-// `remark` is a general truth about Raft.
 
 import { unreachable } from '#core/base/assert.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'

@@ -1,12 +1,3 @@
-// The sentences that captions and the event list show about terms, votes and elections (Raft §5.1, §5.2), including
-// pre-votes, in which a server asks whether it could win before it starts an election (Thesis §9.6).
-//
-// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
-// a simpler `summary` for beginners.
-//
-// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
-// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
-
 import { unreachable } from '#core/base/assert.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import {
@@ -76,7 +67,6 @@ const isPreVote = (rule: string): boolean => rule === PRE_VOTE_RULE
 
 function describeCandidacy(fact: FactOfKind<'BecameCandidate'>, server: ServerId): FactDescription {
   const { term, again: wasCandidateBefore } = fact
-  // `heldFor` lists the recipients whose messages cannot leave until a disk write finishes.
   const isWaitingForDisk = fact.heldFor !== undefined
   const [simpleCause, technicalCause] = explainCandidacy(fact)
   return {
@@ -244,7 +234,7 @@ function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'B
 
 /**
  * Says why a server became a candidate, first in simple words and then technically. `FewPreVotes` and `StaleTransfer`
- * arise only from the deliberate bugs that the user can turn on.
+ * arise only from deliberate bugs.
  */
 function explainCandidacy(fact: FactOfKind<'BecameCandidate'>): Reason {
   const { why, term, again: wasCandidateBefore, waited, keepsTerm } = fact
@@ -366,7 +356,10 @@ function describeTermChange(
   }
 }
 
-/** Formatters for pre-votes, and for servers that step down or do not start an election (Thesis §6.2, Raft §6). */
+/**
+ * Formatters for pre-votes (Thesis §9.6), and for servers that step down or do not start an election
+ * (Thesis §6.2, Raft §6).
+ */
 export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
   (PreVoteFact | LeaderEligibilityFact)['kind']
 > = {

@@ -1,6 +1,4 @@
-// The types and helpers that all fact formatters share. A *fact* is a structured record of something that happened in
-// a run, such as a granted vote. Its *formatter* returns the sentences that captions and the event list show for it.
-// Each sentence is a `Claim`: a message with its values, which is translated only when it is shown.
+// The types and helpers that all fact formatters share.
 
 import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { ClientSideFact, FactAnnotations, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
@@ -38,10 +36,7 @@ export type Reason = readonly [summary: Claim, technical: Claim]
 /** Returns a reason that is simple enough to need only one wording. */
 export const simpleReason = (sentence: Claim): Reason => [sentence, sentence]
 
-/**
- * Says that a reply is waiting for a disk write, or returns `null` if it is not. `heldFor` lists the recipients whose
- * messages cannot leave until the write finishes.
- */
+/** Says that a reply is waiting for a disk write, or returns `null` if it is not. */
 export const describeReplyWaitingForDisk = ({ heldFor }: FactAnnotations): Claim | null =>
   heldFor === undefined ? null : claim('replyHeld', 'The reply is waiting for a disk write.')
 

@@ -1,8 +1,6 @@
 // The sentences for a server that finds itself in a state that correct Raft rules out (Figure 3), such as hearing from
 // a second leader of its own term. The run halts there. It takes a deliberate bug or a broken assumption, such as a
 // disk that loses data, to get this far.
-//
-// A `claim` is a sentence about the run, with an ID by which tests check it. A `remark` is a general truth about Raft.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'

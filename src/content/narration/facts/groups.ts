@@ -1,7 +1,5 @@
 // The captions that sum up several similar things in one sentence: "S1 and S2 vote for S3." instead of one caption for
-// each vote. The caller groups the *facts*, which are the records of what happened, and this file words each group.
-//
-// A `claim` is one sentence about the run, with an ID by which tests check it. A `remark` is a general truth.
+// each vote. The caller groups the facts, and this file words each group.
 
 import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'

@@ -1,8 +1,5 @@
 // The sentences that captions and the event list show for a leadership transfer (Thesis §3.10). The leader stops
 // accepting commands, brings the target's log up to date, and sends it TimeoutNow, which makes it start an election.
-//
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { LeadershipTransferFact } from '#core/raft/model/membership-facts.ts'

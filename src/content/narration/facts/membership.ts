@@ -1,10 +1,3 @@
-// The sentences that captions and the event list show when servers join or leave the cluster (Raft §6, Thesis ch. 4).
-// A configuration has `voters`, the new voters `next` during joint consensus, and perhaps non-voting `learners`.
-//
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
-// against the run. A `remark` is a general truth about Raft.
-
 import type { ServerId } from '#core/base/ids.ts'
 import { type Configuration, isLearner, listLearners } from '#core/raft/model/configuration.ts'
 import type { MembershipFact } from '#core/raft/model/membership-facts.ts'

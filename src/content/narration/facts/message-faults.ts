@@ -1,10 +1,3 @@
-// The sentences that captions and the event list show when the network or the user interferes with one message, such
-// as "Lost in transit: S1’s vote request to S4."
-//
-// Each formatter takes a *fact*, the simulator's record of one such event. It returns a technical `statement`, and may
-// add a `summary` for beginners. A `claim` is one sentence, with an ID by which tests check it against the run. An
-// `id:` comment labels a string for use in tests.
-
 import { unreachable } from '#core/base/assert.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { FactOfKind, MessageFact } from '#core/simulation/model/facts.ts'

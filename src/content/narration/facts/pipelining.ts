@@ -1,9 +1,3 @@
-// The sentences that captions and the event list show about the optimizations of log replication (Thesis §10.2):
-// sending commands in batches, sending more entries before the last ones are acknowledged, and writing to disk.
-//
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add an `explanation`. A `claim` is one sentence, with an ID by which tests check it against the run.
-
 import type { ReplicationOptimizationFact } from '#core/raft/model/replication-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'

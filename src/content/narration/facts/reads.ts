@@ -1,10 +1,6 @@
 // The sentences that captions and the event list show about reads that bypass the log (Thesis §6.4). The leader takes
-// its commitIndex as the read's *readIndex*, and confirms that it still leads, by heartbeats or by a lease. The read is
+// its commitIndex as the read's readIndex, and confirms that it still leads, by heartbeats or by a lease. The read is
 // answered once the log is applied up to the readIndex, either by the leader or by a follower that asked for the index.
-//
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`. A `claim` is one sentence, with an ID by which tests check it
-// against the run. An `id:` comment labels a string for use in tests.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'

@@ -1,12 +1,5 @@
 // The sentences that captions and the event list show as a leader sends entries and heartbeats, and as its followers
 // accept or reject them (Raft §5.3). The sentences for the leader's handling of replies are in `append-replies.ts`.
-//
-// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
-// a simpler `summary` for beginners.
-//
-// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
-// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
-// `remark(text)` makes a general statement, which needs no such check.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'

@@ -1,9 +1,3 @@
-// The sentences that captions and the event list show about *sites*: named groups of servers that are close together
-// and can fail together, such as data centers.
-//
-// Each formatter takes the record of one change. It returns a `summary` for beginners, a technical `statement` and
-// perhaps an `explanation`. `claim(id, message, values)` declares one sentence, with an ID by which tests check it.
-
 import type { SiteFact } from '#core/simulation/model/facts.ts'
 import { claim } from './claim.ts'
 import type { FactFormatters } from './fact-description.ts'

@@ -1,9 +1,3 @@
-// The sentences that captions and the event list show when a server takes, sends or installs a snapshot (Raft §7).
-//
-// Each formatter takes a *fact*, the record of one decision by `server`. It returns a technical `statement`, and may
-// add a `summary` for beginners and an `explanation`, in which `null` items are skipped. A `claim` is one sentence,
-// with an ID by which tests check it against the run. A `remark` is a general truth about Raft.
-
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import type { SnapshotFact } from '#core/raft/model/replication-facts.ts'

@@ -1,8 +1,5 @@
-// The captions that walk a learner through replicating a command or repairing a follower's log (§5.3), one *stage* at
-// a time. A stage is what one rule of Raft contributes, such as the consistency check or the deletion of entries.
-//
-// The messages are in ICU MessageFormat, and `msg` marks them for translation. Tests check each sentence against the
-// run by its ID, in `src/ui/cluster/testing/stage-claim-oracles.ts`.
+// The captions that walk a learner through replicating a command or repairing a follower's log (§5.3), one stage at a
+// time. Tests check each sentence against the run by its ID, in `src/ui/cluster/testing/stage-claim-oracles.ts`.
 
 import { msg } from '#core/i18n/translate.ts'
 

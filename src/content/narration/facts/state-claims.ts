@@ -1,9 +1,8 @@
 // The caption sentences that describe the state of the cluster, as opposed to one event: who leads, what is wrong, and
 // what the user can do about it. A caption often pairs two of them, so "it" refers to the sentence before.
 //
-// The messages are in ICU MessageFormat, and `msg` marks them for translation. Tests check each sentence against the
-// run by its ID, in `src/ui/cluster/caption/testing/oracles`. They check a piece of advice by following it in a copy
-// of the run. An `id:` comment gives a message a name that other tests can refer to.
+// Tests check each sentence against the run by its ID, in `src/ui/cluster/caption/testing/oracles`. They check a piece
+// of advice by following it in a copy of the run.
 
 import { msg } from '#core/i18n/translate.ts'
 import { ONE_WAY_MESSAGES } from '../one-way-links.ts'

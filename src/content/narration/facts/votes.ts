@@ -1,8 +1,6 @@
-// The sentences that say why a server grants or refuses its vote (§5.2, §5.4.1). A vote has two conditions: the server
-// has not voted for another candidate in this term, and the candidate's log is at least as up-to-date as its own. The
-// user can turn on bugs that skip either condition, and then no sentence may say that the condition was met.
+// The sentences that say why a server grants or refuses its vote (§5.2, §5.4.1). A deliberate bug can skip the one-vote
+// rule or the comparison of logs, and then no sentence may say that the condition was met.
 //
-// A `fact` is the record of the server's decision, and a `claim` is one sentence, with an ID by which tests check it.
 // Where a fact compares terms or last log entries, `mine` is the voter's and `theirs` is the candidate's.
 
 import { unreachable } from '#core/base/assert.ts'

@@ -1,13 +1,6 @@
 // The sentences that captions and the event list show for what happens around the Raft servers: crashes, disk
 // failures, cut links, changes of settings, and actions by the user that had no effect.
 //
-// Each formatter turns a fact, the record of one event, into a technical `statement`. It may add an `explanation`, and
-// a simpler `summary` for beginners.
-//
-// `claim(id, text, values)` makes one sentence. The ID picks the test that checks the sentence against the run, so
-// sentences that assert the same thing share an ID. An inline `id:` comment lets tests look up one exact wording.
-// `remark(text)` makes a general statement, which needs no such check.
-//
 // The placeholder `{log}` takes a log's length, and prints as "an empty log" or "a log of 3 entries".
 
 import type { ServerId } from '#core/base/ids.ts'
@@ -313,7 +306,7 @@ function describeCrash(fact: FactOfKind<'ServerCrashed'>, server: ServerId): Fac
 
 /**
  * Describes an operator's recovery from a lost quorum: `voters` become the whole cluster, and continue from the log of
- * `server`. `lost` has the committed entries that this log lacks, or is `null` if it lacks none.
+ * `server`.
  */
 function describeForcedConfiguration(
   { voters, lost }: FactOfKind<'ConfigurationForced'>,

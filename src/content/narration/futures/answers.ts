@@ -1,9 +1,7 @@
 // The text of the answers to three questions that the user can ask about the cluster: can this entry still be lost,
 // what must happen before it is committed, and can the cluster make progress?
 //
-// The analysis has already been done, by simulating futures: possible continuations of the run from its current state.
-// If `rulesIntact` is false, a deliberate bug or a fault such as disk loss has broken Raft's assumptions. The answers
-// then cannot rely on Raft's guarantees.
+// Unless `rulesIntact`, the answers cannot rely on Raft's guarantees.
 
 import type { ClusterProgressAnalysis, EntryCommitAnalysis } from '#analysis/ask/ask.ts'
 import type { CommitRecoveryAction, CommitRecoveryPlan } from '#analysis/ask/commit-recovery.ts'
@@ -210,10 +208,7 @@ function answerDecidedCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswer
     : REPLACED_UNDER_BUG
 }
 
-/**
- * Answers when nothing has been committed at the entry's index yet. `recoveryPlan` holds the fewest actions found, such
- * as restarts, that get the entry committed. It has no actions if waiting is enough.
- */
+/** Answers when nothing has been committed at the entry's index yet. */
 function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerText {
   const { recoveryPlan } = commit
   const reasons = listReasonsNotCommitted(commit)
@@ -303,7 +298,6 @@ function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCom
     return t(
       /* id: awaitsAcknowledgments */ 'The entry is waiting for a leader to learn that a quorum stores it.',
     )
-  // `set` names the voters that were counted: `old` or `new` during joint consensus (§6), and `only` otherwise.
   const hasSingleConfiguration = stored.set === 'only'
   return hasSingleConfiguration
     ? t(

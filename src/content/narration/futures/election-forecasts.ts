@@ -70,7 +70,6 @@ function describeDefeat(forecast: ElectionForecast): string {
     const refusingVoters = refusals.filter(({ why }) => why.kind === kind).map(({ voter }) => voter)
     if (refusingVoters.length > 0) return describeRefusal(kind, refusingVoters, forecast)
   }
-  // `skipsOwnVote` is set by a deliberate bug.
   return skipsOwnVote
     ? t(/* id: losesWithoutOwnVote */ 'loses: it does not vote for itself, and gets too few other votes')
     : t(/* id: losesTooSlow */ 'loses: too few votes arrive in time')

@@ -1,5 +1,4 @@
-// Explains what a safety violation is blamed on, such as a deliberate bug, lost data or an unsafe setting. The cause is
-// looked up among the run's facts, which are the simulator's records of what happened in each event.
+// Explains what a safety violation is blamed on, such as a deliberate bug, lost data or an unsafe setting.
 
 import {
   findViolationCause,

@@ -1,8 +1,6 @@
 // The text about the safety properties that are checked during a run: each property's name and definition, and a
 // description of each way to violate it. Violations come from deliberate bugs, unsafe settings, manual edits and faults
 // that Raft does not tolerate.
-//
-// `t` translates a string. An inline `id:` comment lets tests look up that string without repeating its wording.
 
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type NodeId, type ServerId } from '#core/base/ids.ts'

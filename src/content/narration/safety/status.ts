@@ -130,7 +130,7 @@ export function formatSimulationHaltTitle(fact: Fact | null): string {
 
 /**
  * Explains why a run cannot continue.
- * @param fact The simulator's record of what halted the run, or `null` if a safety violation did.
+ * @param fact What halted the run, or `null` if a safety violation did.
  * @param brokenAssumption The assumption of Raft that the run had broken by then, if any.
  */
 export function describeHaltReason(
