@@ -1,5 +1,3 @@
-// Checks a manual edit of a server or an in-flight message, such as setting `currentTerm`, before it is made.
-
 import { dequal } from 'dequal'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { describeNoEffect } from '#content/narration/facts/world.ts'
@@ -9,8 +7,8 @@ import type { Edit } from '#core/simulation/model/script.ts'
 import type { Frame } from '../protocol/protocol.ts'
 
 /**
- * Returns a translated sentence that says why an edit cannot be made in the displayed state, or `null` if it
- * can. The edit's values need not be valid: they may be fractions, `NaN` or out of range.
+ * Returns a translated sentence that says why a manual edit of a server or a message cannot be made in the displayed
+ * state, or `null` if it can. The edit's values need not be valid: they may be fractions, `NaN` or out of range.
  */
 export function findEditError(
   { servers, inFlightMessages }: Pick<Frame, 'servers' | 'inFlightMessages'>,

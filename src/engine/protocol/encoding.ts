@@ -1,5 +1,5 @@
-// Shrinks the *frames* (states of the cluster) that the worker posts to the page many times a second.
-// Consecutive frames are mostly alike, so the encoder uses two techniques, which the decoder reverses:
+// Shrinks the frames that the worker posts to the page many times a second. Consecutive frames are mostly alike, so the
+// encoder uses two techniques, which the decoder reverses:
 // - A server's fields, and the frame's rarely changing fields, are left out unless they have changed.
 // - Immutable objects (messages, log entries, client operations) are *interned*: sent once, and then named by
 //   ID.

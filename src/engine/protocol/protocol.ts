@@ -1,8 +1,5 @@
-// The requests that the page sends to a simulation or trace worker, and the responses that it gets back.
-//
-// A run is a sequence of *events*: a message arrives, a timer fires, or a scripted *intervention*, such as a
-// crash, happens. *Facts* record what happened in an event. A *frame* is the cluster's state between two
-// events. All times are in simulated µs.
+// The requests that the page sends to a simulation or trace worker, and the responses that it gets back. All times are
+// in simulated µs.
 
 import type { ClusterQuestion, ClusterQuestionAnswer } from '#analysis/ask/ask.ts'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
@@ -191,7 +188,7 @@ export interface Frame {
   readonly cuts: ClusterSummary['cuts']
   /** The directed links with their own network settings. */
   readonly links: ClusterSummary['links']
-  /** The sites (such as data centers) that the cluster is spread over, and where the clients are. */
+  /** The sites that the cluster is spread over, and where the clients are. */
   readonly topology: Topology
   readonly clients: readonly ClientViewModel[]
   readonly settings: Settings

@@ -1,7 +1,3 @@
-// Builds a *frame*: the plain data about the simulated cluster at one position that the worker posts to the
-// page to be drawn. A `Host` is a simulated machine, with a Raft server, a disk and a clock of its own. That
-// clock may run fast or slow, so the server's deadlines are converted to simulation time.
-
 import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import { findViolationAtEvent, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
 import { listCutLinks, listNetworkLinkOverrides } from '#analysis/queries/world.ts'
@@ -42,12 +38,8 @@ import type {
 const MAX_MESSAGES_PER_FRAME = 600
 
 /**
- * Builds the frame for `history`'s current position.
- * @param epoch The revision number of the scenario.
- * @param time The simulated time to show, which may lie after the last event.
- * @param reached Whether this is the requested position, as opposed to progress toward it.
- * @param window The range of log entries to include.
- * @param recordDelta The records of messages and events that the page does not have yet.
+ * Builds the frame for `history`'s current position. The parameters other than `history` and `window` become the
+ * frame's fields of the same names.
  */
 export function buildFrame(
   history: SafetyCheckedSimulationHistory,
@@ -70,12 +62,9 @@ export function buildFrame(
     eventCount: world.eventCount,
     time,
     reached,
-    // The frame stays valid until the next event.
     until: history.nextEventTime(),
-    // How many of the processed events share the last event's timestamp.
     eventCountNow: world.eventCountNow,
     committed: world.committed,
-    // The time of the last event, which may be earlier than `time`.
     at: world.now,
     scriptDone: world.scriptDone,
     servers: world.hosts.map((host) =>
@@ -99,7 +88,6 @@ export function buildFrame(
     changes: history.listLastChanges(),
     end: isEnd ? history.end : null,
     violation,
-    // The bugs and faults without which the failure would still happen.
     ...(hasFailed && {
       harmlessFaults: findHarmlessFaults(world.setup, { at: world.now, event: world.event, violation }),
     }),
@@ -125,7 +113,10 @@ const MAX_INBOX_MESSAGES = 60
 /** A shared empty list, which saves an allocation per server and frame. */
 const NONE: readonly never[] = []
 
-/** Builds the data that the UI shows for one simulated server, including the requested range of its log. */
+/**
+ * Builds the data that the UI shows for one simulated server, including the requested range of its log. The server's
+ * clock may run fast or slow, so its deadlines are converted to simulation time.
+ */
 export function buildSimulatedServerViewModel(
   host: Host,
   { settings, now }: World,
@@ -156,7 +147,6 @@ export function buildSimulatedServerViewModel(
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
     tail: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,
-    // The messages that queue up while the server is paused.
     waiting: host.inbox.slice(0, MAX_INBOX_MESSAGES),
     waitingCount: host.inbox.length,
     snapshot: buildSnapshot(server),
@@ -276,7 +266,6 @@ function buildMembershipChange(
 /** Returns the terms of the last few entries of `log`, oldest first, for the miniature log under a server. */
 export function getTermsOfLastLogEntries(log: Log): Term[] {
   const tail: Term[] = []
-  // The entries up to `log.base` have been compacted into a snapshot.
   const firstIndex = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1
   for (let i = firstIndex; i <= log.length; i++) tail.push(termAt(log, logIndex(i)))
   return tail

@@ -1,6 +1,3 @@
-// Answers two questions about a simulation's past for the page: which events led to a safety violation, and
-// which event put an entry into a server's log.
-
 import { type CausalEvent, findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import { findViolationAtEvent } from '#analysis/queries/safety.ts'
 import { logHasEntry } from '#analysis/queries/world.ts'
@@ -10,15 +7,14 @@ import { termAt } from '#core/raft/model/log.ts'
 import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 
 /**
- * Lists the events that led to a violation at the given event index, or none if there is no violation. Either
- * the safety checker found it, or a server reported it with an `Impossible` fact.
+ * Lists the events that led to a violation at the given event index, or none if there is no violation. Either the
+ * safety checker found it, or a server reported it with an `Impossible` fact. The latter halts the run, so the fact is found
+ * at the history's end.
  */
 export function findViolationCauses(history: SafetyCheckedSimulationHistory, event: number): CausalEvent[] {
   const violation = findViolationAtEvent(history, event)
   if (violation !== null) return findEventsBehindViolation(history, { ...violation, violation })
 
-  // A server reports `Impossible` when it reaches a state that correct Raft rules out. That halts the run, so
-  // the fact is found at the history's end, and not among the checker's violations.
   const { end } = history
   if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
   const { at } = end

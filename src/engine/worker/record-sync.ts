@@ -1,5 +1,4 @@
-// Keeps the page's copy of a run's *records* in sync with the worker's. Records are the run's messages,
-// server status changes and facts (structured notes of what happened in each event).
+// Keeps the page's copy of a run's records in sync with the worker's.
 //
 // Each response carries one numbered batch, which covers the events from `from` up to but not including
 // `upTo`. The page's next request acknowledges that number. If it does not, the batches start over.

@@ -1,6 +1,4 @@
-// Answers the page's requests inside the simulation worker. `SimulationWorkerApi` documents each of them. The
-// main one is for a *frame*: the cluster's state at a position, along with new *records* of the run's
-// messages and events.
+// Answers the page's requests inside the simulation worker. `SimulationWorkerApi` documents each of them.
 //
 // Seeking, searching forward and hashing stop after a time slice, so that the worker stays responsive. The
 // response then says that it is incomplete (`reached: false` or `'later'`), and the page repeats the request.
@@ -121,8 +119,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   }
 
   /**
-   * Moves the history toward a position. A breakpoint is a Raft rule at which the user wants to pause. If such a rule
-   * took effect on the way, the history goes back to that event, and this counts as having `reached` the position.
+   * Moves the history toward a position. If a breakpoint's rule took effect on the way, the history goes back to that
+   * event, and this counts as having `reached` the position.
    */
   private seek(
     { position, breakpoints }: Pick<WorkerRequestParams['frame'], 'position' | 'breakpoints'>,
@@ -146,7 +144,6 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     const hasUnsentEvents = batch.upTo < recording.end
     const hasUnsentMessageUpdates = recording.changed.size > 0
     const unfinished = request.areRecordsMissing || hasUnsentEvents || hasUnsentMessageUpdates
-    // `knownTo` is the time up to which the run has been simulated.
     return { ...batch, knownTo, unfinished }
   }
 

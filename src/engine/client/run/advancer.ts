@@ -1,9 +1,8 @@
 // Works out how far playback advances each time the screen is redrawn, and moves the playhead that far.
 //
 // Three kinds of time meet here:
-// - Simulated time is the cluster's clock, in µs. Its names end in `At` or `Micros`.
-// - Viewing time is how long playback takes at the default speed, in ms, including its pauses at important events.
-//   A schedule maps viewing time to positions in the run.
+// - Simulated time is in µs. Its names end in `At` or `Micros`.
+// - Viewing time is in ms.
 // - Real time is the user's clock, in ms. At 2× speed, 16 ms of real time cover 32 ms of viewing time.
 //
 // An *advance* is given in real time: how long ordinary playback would take to get that far. When playback hurries,
@@ -97,13 +96,13 @@ export class PlaybackAdvancer {
   }
 
   /**
-   * Returns the advance after the user has pressed Step forward (›), which plays up to the next important event.
-   * Playback hurries through the idle time before that event, but only where the compared run can hurry too.
+   * Returns the advance after the user has pressed Step forward (›), which plays up to the next key event. Playback
+   * hurries through the idle time before that event, but only where the compared run can hurry too.
    */
   measureSteppingAdvance(elapsedRealMs: number): number {
     const { schedule } = this.clock
     const { currentMs, userSpeed } = this
-    // If no important event is coming, the button shows a round of heartbeats instead. Do not rush those messages.
+    // If no key event is coming, the button shows a round of heartbeats instead. Do not rush those messages.
     const isShowingHeartbeats = this.state.getState().stepping === 'heartbeats'
     if (isShowingHeartbeats && !isPausedAtEvent(schedule, currentMs)) return elapsedRealMs
     const hurriedViewingMs = schedule.measureSteppingAdvance(currentMs, elapsedRealMs * userSpeed)
@@ -112,11 +111,11 @@ export class PlaybackAdvancer {
   }
 
   /**
-   * Moves the playhead forward by at most the given advance. `frame` is the displayed state of the cluster. If
-   * the playhead leaves the time that it covers, this requests the next frame from the simulation worker.
+   * Moves the playhead forward by at most the given advance. `frame` is the displayed frame. If the playhead leaves the
+   * time that it covers, this requests the next frame from the simulation worker.
    */
   advance(frame: Frame, advanceRealMs: number): void {
-    // The schedule learns where to pause from the worker's records of what happened in each event. Wait for them.
+    // The schedule learns where to pause from the worker's records. Wait for them.
     if (this.lacksRecords() || this.compared?.lacksRecords()) return
     const { playhead } = this
     const { schedule } = this.clock

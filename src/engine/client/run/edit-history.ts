@@ -1,5 +1,5 @@
-// Undo and redo for a scenario, the document that defines a simulation. Each change also remembers playback
-// positions, so that undoing or redoing it shows the place in the run where it was made.
+// Undo and redo for a scenario. Each change also remembers playback positions, so that undoing or redoing it shows the
+// place in the run where it was made.
 
 import { applyPatches, enablePatches, type Patch } from 'immer'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -110,8 +110,8 @@ function applyChange(edits: EditHistory, change: ScenarioChange): EditHistory {
 }
 
 /**
- * Lists the scenario versions that were lost by editing after an undo, newest first. Omits duplicates, and
- * versions whose script (the list of crashes, commands and so on) is a prefix of the current one.
+ * Lists the scenario versions that were lost by editing after an undo, newest first. Omits duplicates, and versions
+ * whose script is a prefix of the current one.
  */
 export function listAbandonedScenarioVersions({
   scenario,

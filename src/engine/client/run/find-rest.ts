@@ -1,7 +1,7 @@
 // Finds where the Step back (‹) and Step forward (›) buttons stop, simulating no further than it takes to know.
 //
-// A position at which playback comes to rest like this is a `Rest`, or a *stop* in this file. There is a stop:
-// - after each group of key events, which are similar important events with one caption, such as a round of votes;
+// This file calls a `Rest` a stop. There is a stop:
+// - after each group of key events;
 // - at each safety violation, and at the end of the run;
 // - where only routine heartbeats are in flight (the cluster is *quiet*), if the cluster is stuck in a new way, such
 //   as without a majority.
@@ -199,7 +199,7 @@ const listCachedGroups = ({ player, records }: Run): KeyEventGroup[] =>
 function listCandidateStops(run: Run, frame: Frame): Rest[] {
   const { records } = run
   const violations = frame.safety.pauseEvents.flatMap((event) => {
-    // Take the event's time from its last fact (a record of what happened). Skip it if none of its facts is cached.
+    // Take the event's time from its last fact. Skip it if none of its facts is cached.
     const eventCount = event + 1
     const factCount = records.factsUpTo(eventCount)
     const lastFact = records.facts[factCount - 1]

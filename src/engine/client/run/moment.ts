@@ -1,9 +1,3 @@
-// Builds a *moment*: everything that is needed to draw one instant of playback. It has the cluster's state, the
-// records of what has happened so far, and the progress of animations.
-//
-// Animations run in *viewing time*, the milliseconds that playback takes at the default speed. Viewing time keeps
-// running while playback stops the simulated clock to show an important event.
-
 import type { Repair } from '#analysis/episodes/repairs.ts'
 import type { InnerStage, Stage } from '#analysis/episodes/stages.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -34,10 +28,7 @@ export interface PlaybackMoment {
    * before and after that event. It stays at 1 until the next animation begins.
    */
   readonly transition: number
-  /**
-   * The records of what happened, such as a granted vote, in event order. Those from `factCount` on lie in the
-   * future and must not be drawn.
-   */
+  /** The facts, in event order. Those from `factCount` on lie in the future and must not be drawn. */
   readonly facts: readonly FactRecord[]
   readonly factCount: number
   /** The recorded messages, in sending order. Those with `event >= frame.eventCount` lie in the future. */
@@ -59,11 +50,7 @@ export interface PlaybackMoment {
   findRepairOf(record: FactRecord): Readonly<Repair> | undefined
 }
 
-/**
- * Playback shows a client command or a log repair in *stages*, each with its own caption. For example, a follower
- * deletes its conflicting entries in one stage, and copies the leader's in the next. This is a stage that playback
- * has reached. Times are in milliseconds of viewing time.
- */
+/** A stage that playback has reached. Times are in milliseconds of viewing time. */
 export interface ShownStage {
   readonly kind: Stage
   /** The stage's facts that have happened so far. The first one determines its kind. */

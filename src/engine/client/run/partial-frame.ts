@@ -1,7 +1,5 @@
-// Shows the cluster's state in the middle of an event. Playback presents some events in *stages*, one per
-// Raft rule: a single AppendEntries may match, delete entries and then append others. The simulation only
-// runs whole events, so this file takes the state after the event (a *frame*) and undoes the *facts*, or
-// recorded changes, that belong to later stages.
+// Shows the cluster's state in the middle of an event. The simulation only runs whole events, so this file takes the
+// frame after the event and undoes the facts that belong to later stages.
 
 import type { InnerStage } from '#analysis/episodes/stages.ts'
 import { logIndex, NEVER, type Term } from '#core/base/ids.ts'
@@ -10,8 +8,8 @@ import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
 
 /**
- * An `InnerStage` is a stage after which playback can stop inside an event. For each, this lists the kinds of fact that
- * can begin the next stage. The event's facts are cut just before the first fact of such a kind.
+ * For each inner stage, the kinds of fact that can begin the next stage. The event's facts are cut just before the
+ * first fact of such a kind.
  */
 const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
   // A repair's request arrives. Its recipient adopts the term at once, unless that deposes it as leader.

@@ -1,5 +1,5 @@
-// Playback can pass several events between one frame (a state of the cluster) and the next. This file finds
-// the safety violation or breakpoint among them at which it must pause.
+// Playback can pass several events between one frame and the next. This file finds the safety violation or breakpoint
+// among them at which it must pause.
 
 import type { Frame } from '../../protocol/protocol.ts'
 

@@ -1,12 +1,13 @@
-// The states of a `Player`, which say what moves it while its run is playing.
-
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { PlaybackPosition } from '../schedule/playback-position.ts'
 import type { Pacing } from '../schedule/schedule.ts'
 import type { SharedClockFollower } from './shared-clock.ts'
 
-/** A player starts in `ordinary` mode. `Player.playTo` takes it through `planning` and `approaching`, and back. */
+/**
+ * What moves a `Player` while its run is playing. A player starts in `ordinary` mode. `Player.playTo` takes it through
+ * `planning` and `approaching`, and back.
+ */
 export type PlayerMode =
   /** Playback has no destination. It pauses at breakpoints, at safety violations and at the end of the run. */
   | { readonly kind: 'ordinary' }

@@ -1,13 +1,5 @@
-// The playback controls of a run: seeking, playing to a position, and stepping with the ‹ and › buttons.
-//
-// The player is always in one mode:
-// - `ordinary`: it plays with no destination.
-// - `planning`, then `approaching`: `playTo` waits until its destination is simulated, and then plays up to it.
-// - `stepping`: after a press of ›, it plays up to the next `Rest`, which is a position at which stepping stops.
-// - `following`: another run's clock sets the time.
-//
-// A `Frame` is the state of the cluster at one position. A *schedule* maps positions to *viewing time*: the
-// milliseconds that playback takes to reach them at the default speed, Auto, including pauses at important events.
+// The playback controls of a run: seeking, playing to a position, and stepping with the ‹ and › buttons. The player is
+// always in one `PlayerMode`.
 
 import type { StoreApi } from 'zustand/vanilla'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
@@ -81,9 +73,8 @@ export class Player {
   constructor(state: StoreApi<RunState>, records: RunRecordsCache, run: PlayerHost) {
     this.run = run
     this.clock = new ViewingClock(state, records, {
-      // Playback can show one event in *stages*, one per Raft rule. That is impossible for a trace or a learner's
-      // program, whose order of rules is unknown. Compared runs have no stages either: they share only the time, so
-      // they would differ if one of them stopped inside an event.
+      // Stages are impossible for a trace or a learner's program, whose order of rules is unknown. Compared runs have
+      // no stages either: they share only the time, so they would differ if one of them stopped inside an event.
       hasStages: () => !run.isRecorded && !run.hasProgram && this.companion === null && !this.isFollowing(),
       choosePacing: () => this.choosePacing(),
     })
@@ -108,7 +99,7 @@ export class Player {
     const hasPaused = before.playing && !playing
     const hasResumed = !before.playing && playing
     if (hasPaused) this.playhead.cancelPlaybackRequest()
-    // `ruleStop` names the Raft rule at which playback last paused, as for a breakpoint. Playing makes it obsolete.
+    // Playing makes `ruleStop` obsolete.
     if (playing && this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
     // `state.stepping` stays set while paused at a rest, but the mode is `stepping` only on the way there.
     const isHeadingForRest = this.mode.kind === 'stepping'
@@ -261,7 +252,7 @@ export class Player {
     return frame === null ? 0 : this.clock.getTime(frame, this.now, schedule)
   }
 
-  /** Skips to the end of the displayed event's animation, its *transition*. Call it when pausing to show a result. */
+  /** Skips to the end of the displayed event's transition. Call it when pausing to show a result. */
   finishTransition(): void {
     this.clock.displayed = null
     requestRedraw()
@@ -407,7 +398,6 @@ export class Player {
    */
   private pauseBetweenAppendAndSend(frame: Frame): void {
     const { at, eventCount, lastEvent } = frame
-    // An `Act` event is an action of the user or the script.
     const hasUserAppendedCommand =
       lastEvent?.what?.kind === 'Act' && lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
     const isPausedAtEvent = this.now === at && !this.state.getState().playing
@@ -454,8 +444,8 @@ export class Player {
   }
 
   /**
-   * Returns a position between two viewing times to start playing from: just before the first intervention
-   * there, such as a crash, or else at `earliestMs`.
+   * Returns a position between two viewing times to start playing from: just before the first intervention there, or
+   * else at `earliestMs`.
    */
   private findLateStart(earliestMs: number, latestMs: number): RunPosition {
     const earliest = this.currentSchedule.positionAt(earliestMs)

@@ -1,8 +1,8 @@
-// Fetches *frames* from the simulation worker and displays them. A frame is the cluster's state between two events.
+// Fetches frames from the simulation worker and displays them.
 //
-// A seek asks for a position in the run, such as "after 40 events". Playback instead asks for a *viewing time*, such
-// as "3 s into the animation", which includes the pauses at important events. The playback schedule turns that into a
-// position, but it can only guess about the part of the run that is not simulated yet. So:
+// A seek asks for a position in the run, such as "after 40 events". Playback instead asks for a viewing time, such as
+// "3 s into the animation". The playback schedule turns that into a position, but it can only guess about the part of
+// the run that is not simulated yet. So:
 // 1. Request the frame at the guessed position.
 // 2. Store the records of messages and events that come with the frame. They extend the schedule.
 // 3. If the schedule now gives another position, request that one. Otherwise, display the frame.
@@ -148,7 +148,7 @@ export class Playhead {
   }
 
   private request(request: PositionRequest): Promise<void> {
-    // `ruleStop` names the Raft rule at which playback has stopped. Any move makes it obsolete.
+    // Any move makes `ruleStop` obsolete.
     if (this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
     this.pending = request
     this.fetchIfNeeded()
@@ -204,10 +204,7 @@ export class Playhead {
     this.fetchIfNeeded()
   }
 
-  /**
-   * Returns the displayed position: its time, and how many of the events at that very time have run (`skip`). `frame`
-   * is the displayed frame.
-   */
+  /** Returns the displayed position. `frame` is the displayed frame. */
   currentPosition(frame: Frame): StoredPosition {
     const at = Math.floor(this.now) as Micros
     return { at, skip: countEventsShownAt(frame, at) }
@@ -234,10 +231,7 @@ export class Playhead {
     this.publishStage()
   }
 
-  /**
-   * Updates `RunState.stage`. Playback shows some events in stages: a follower first deletes entries and then appends
-   * others, for example. The stage says how much of the frame's last event has been shown.
-   */
+  /** Updates `RunState.stage`. */
   publishStage(): void {
     const { frame, stage: published } = this.state.getState()
     const stage = frame === null ? undefined : this.findStage(frame)

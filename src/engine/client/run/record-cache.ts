@@ -3,9 +3,8 @@ import { RunRecords } from '#core/simulation/history/records.ts'
 import type { RunRecordsDelta } from '../../protocol/protocol.ts'
 
 /**
- * The page's copy of what the worker has recorded about a run: messages, server status changes and facts
- * (structured notes of what happened in each event). The worker sends them in numbered updates, or deltas.
- * The cache is mutated in place, so check `version` to detect changes.
+ * The page's copy of what the worker has recorded about a run: messages, server status changes and facts. The worker
+ * sends them in numbered updates, or deltas. The cache is mutated in place, so check `version` to detect changes.
  */
 export class RunRecordsCache extends RunRecords {
   /** How far the run has been simulated, in µs. */

@@ -1,7 +1,5 @@
-// The page's handle on one simulation. A *scenario* defines it: a seed, settings and a script of
-// *interventions*, such as crashes and client commands. A worker simulates the scenario and answers with
-// *frames*, each the state of the cluster at one position, along with *records* of the messages and events
-// around it.
+// The page's handle on one simulation. A worker simulates the scenario and answers with frames, along with records of
+// the messages and events around them.
 
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'

@@ -1,6 +1,5 @@
-// The *What if* feature plays two runs side by side. The second has no clock of its own: it follows the first
-// one's simulated time, and forwards its seeks there. This file has that clock's interface, and the logic for
-// following it.
+// In *What if*, the second run has no clock of its own: it follows the first one's simulated time, and forwards its
+// seeks there. This file has that clock's interface, and the logic for following it.
 
 import { dequal } from 'dequal'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
@@ -51,7 +50,7 @@ export class SharedClockFollower {
 
   /**
    * Says what the player must do to show the clock's current time:
-   * - `{ now }`: keep the displayed frame (the cluster's state), and draw it at this time.
+   * - `{ now }`: keep the displayed frame, and draw it at this time.
    * - `{ position }`: fetch the frame at this position.
    * - `null`: nothing. The right frame has been requested, and has yet to arrive.
    * @param frame The displayed frame, or `null` if it is about to be replaced.

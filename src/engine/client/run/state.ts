@@ -1,5 +1,3 @@
-// The state that the views of a run (one open simulation) subscribe to, and its initial values.
-
 import type { InnerStage } from '#analysis/episodes/stages.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -18,8 +16,8 @@ type RunStatus =
   | { readonly kind: 'failed'; readonly message: string }
 
 /**
- * The active tool of the cluster diagram, which mostly decides what a click on a server does. `command` and
- * `members` open an input box.
+ * The active tool of the ring, which mostly decides what a click on a server does. `command` and `members` open an
+ * input box.
  */
 export type ClusterDiagramTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members'
 
@@ -35,10 +33,7 @@ export interface RunState extends EditHistory {
   readonly edited: boolean
   /** The displayed state of the cluster; `null` until the worker's first response. */
   readonly frame: Frame | null
-  /**
-   * Playback shows some events in stages, one per Raft rule. This is set while the frame's last event has
-   * been shown only up to and including this stage.
-   */
+  /** Set while the frame's last event has been shown only up to and including this stage. */
   readonly stage: InnerStage | undefined
   /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
   readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
@@ -98,9 +93,9 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
 export const hasInterventionsAhead = ({ frame, scenario }: RunState): boolean =>
   (frame?.scriptDone ?? 0) < scenario.script.length
 
-/** What playback shows at a rest, which is a position at which the ‹ and › buttons stop. */
+/** What playback shows at a rest. */
 export type RestKind =
-  /** The important events that share one caption, such as a round of votes. */
+  /** A group of key events, such as a round of votes. */
   | 'keyEvents'
   /** A problem that will not go away by itself, such as the lack of a majority. */
   | 'stuck'

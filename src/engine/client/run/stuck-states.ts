@@ -1,6 +1,5 @@
-// Recognizes the ways in which a cluster can be stuck until the user intervenes. When the user steps through a run
-// from one important event to the next, playback makes an extra stop wherever the cluster is stuck in a new way, so
-// that a caption can explain it.
+// Recognizes the ways in which a cluster can be stuck until the user intervenes. Stepping has an extra rest wherever
+// the cluster is stuck in a new way, so that a caption can explain it.
 
 import {
   areConnected,
@@ -23,7 +22,6 @@ export function listStuckStates(frame: Frame): string[] {
   const { servers, diagnosis, safety, clients } = frame
   // Predict nothing after a deliberate bug or an unsafe edit, which can get a cluster out of any state.
   if (safety.hasHadUnsafeSetting || safety.hasUnsafeEdit) return []
-  // A standing cause is an obstacle, such as a cut link, that explains why elections keep repeating.
   if (diagnosis?.standingCause) return ['repeating elections']
 
   const reachesQuorum = (server: ServerViewModel) => canServerReachQuorum(frame, server)

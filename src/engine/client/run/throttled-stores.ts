@@ -1,6 +1,5 @@
-// Limits how often React renders during playback and long seeks. Views subscribe to copies of a run's store
-// in which `frame`, the displayed state of the cluster, changes less often. The load is measured in *facts*
-// (recorded happenings, such as a vote or a commit) per second of real time.
+// Limits how often React renders during playback and long seeks. Views subscribe to copies of a run's store in which
+// `frame` changes less often. The load is measured in facts per second of real time.
 
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { beginWork } from '../pending-work.ts'
@@ -117,9 +116,8 @@ function throttleFrames(
 }
 
 /**
- * Playback shows some events in stages: a follower first deletes entries and then appends others, for example. Midway,
- * this gives the views a frame with the later stages undone. The run's own store keeps the complete frame, because a
- * user's action, such as a crash, can only take effect after the whole event.
+ * In the middle of an event, gives the views a frame with the later stages undone. The run's own store keeps the
+ * complete frame, because a user's action, such as a crash, can only take effect after the whole event.
  */
 function withShownFrame(state: RunState): RunState {
   const { frame, stage } = state

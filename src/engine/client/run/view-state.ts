@@ -1,5 +1,5 @@
-// A scenario's *view state* is the playback position and selection with which it opens. These functions
-// capture it from an open run, so that a link, an exported file or an autosave reopens where the user was.
+// Captures a scenario's view state from an open run, so that a link, an exported file or an autosave reopens where the
+// user was.
 
 import { dequal } from 'dequal'
 import { MAX_SERVERS, type Micros } from '#core/base/ids.ts'

@@ -1,10 +1,3 @@
-// Tracks a run's *viewing time*: the milliseconds that playback takes to reach a position at the default
-// speed. It keeps running while simulated time stands still to show an important event, whole or in *stages*
-// (one per Raft rule).
-//
-// A *schedule* maps viewing time to positions and back. A run has one for each *pacing*: ordinary playback,
-// playback without stages, and stepping with the ‹ and › buttons.
-
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { Frame } from '../../protocol/protocol.ts'
@@ -28,9 +21,9 @@ interface ClockOptions {
 }
 
 /**
- * Keeps a run's schedules up to date with the worker's records of it, and tracks the displayed viewing time.
- * The displayed frame (the cluster's state) does not determine that time, because one frame stays on screen
- * throughout all the stages of its last event.
+ * Keeps a run's schedules, one for each `Pacing`, up to date with the worker's records of it, and tracks the displayed
+ * viewing time. The displayed frame does not determine that time, because one frame stays on screen throughout all the
+ * stages of its last event.
  */
 export class ViewingClock {
   /**

@@ -1,10 +1,8 @@
-// Divides the events of a run into *parts*, which playback shows one after another, each under a caption.
+// Divides the events of a run into parts, which playback shows one after another, each under a caption.
 //
-// A routine event has no parts, and most other events have one. But an event that replicates a command or repairs a
-// log (§5.3) can be shown in *stages*, with a part for each. For example, when S2 handles one AppendEntries, the logs
+// A routine event has no parts, and most other events have one. But an event that replicates a command or repairs a log
+// (§5.3) can be shown in stages, with a part for each. For example, when S2 handles one AppendEntries, the logs
 // `match`, S2 has to `delete` an entry, and then it can `copy` the leader's.
-//
-// The input is each event's *facts*: records of what happened in it, such as `EntriesErased`.
 
 import { type Repair, type RepairEvent, RepairTracker } from '#analysis/episodes/repairs.ts'
 import { listResends } from '#analysis/episodes/resends.ts'
@@ -30,11 +28,8 @@ import {
 /** What playback shows of an event under one caption. */
 export interface EventPart {
   /**
-   * Decides which parts share a caption. This file sets these fields:
-   * - `topic`: the sort of event, which decides how long playback pauses. `'stage'` is the default for a stage.
-   * - `reason`: a key, such as a range of entries. Only parts with equal keys share a caption.
-   * - `joins`: which earlier caption the part may share. It can be none (`never`), only the one on screen (`latest`),
-   *   or one that no other topic has followed (`uninterrupted`).
+   * Decides which parts share a caption. For a stage, the topic is `'stage'` by default, and `reason` is a key such as
+   * a range of entries.
    */
   readonly category: KeyEventCategory
   /** The facts that the caption describes. Never empty. */

@@ -1,9 +1,5 @@
-// Groups *key events*, the events that get a caption and a pause in playback. Four servers granting their votes, for
-// example, become one group with one caption.
-//
-// An event's *topic* is its broad class, such as `voteRefused`. Its *category* adds the details that the events of a
-// group must share, such as the term and the reason for refusing. A topic that keeps coming up, as in endless
-// elections, reaches a repetition limit and gets no more captions.
+// Groups key events. A topic that keeps coming up, as in endless elections, reaches its repetition limit and gets no
+// more captions.
 
 import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -24,16 +20,13 @@ export interface KeyEventGroup extends KeyEventCategory {
   readonly event: number
   /** The simulated time of that event, in µs. */
   readonly at: number
-  /** How many milliseconds into playback that event happens and its pause starts, at Auto speed (the default). */
+  /** The viewing time at which that event happens and its hold starts, in milliseconds. */
   readonly viewingMs: number
   /** All recorded facts of the group's events, in order. It grows as the run is simulated further. */
   readonly facts: readonly FactRecord[]
   /** The first position that has the group's caption. */
   readonly start: PlaybackPosition
-  /**
-   * The position at which the ‹ and › (step back and forward) buttons stop to show the group. For the latest group, it
-   * can still move later.
-   */
+  /** The position at which stepping stops to show the group. For the latest group, it can still move later. */
   readonly rest: PlaybackPosition
   /**
    * When the network falls quiet after the group, in simulated µs: just after all messages but routine heartbeats have

@@ -1,7 +1,5 @@
-// Says which events are "key events": those that get a caption, and at which playback holds (stands still).
-// An event is classified by its facts, the records of what happened in it. Each key event has a topic, such as
-// `commit`, that sets how playback treats it. Similar key events, such as a round of votes, form a group
-// with one caption.
+// Says which events are key events, judging by their facts. Each key event has a topic that sets how playback treats
+// it.
 
 import type { Stage } from '#analysis/episodes/stages.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
@@ -23,7 +21,7 @@ interface KeyEventTraits {
   /** Whether a caption must mention the event even if something more important happens too. See `isEssentialFact`. */
   readonly isEssential?: true
   /**
-   * Where the ‹ and › (step back and forward) buttons stop for a group. By default, it is right after the events.
+   * Where stepping stops for a group. By default, it is right after the events.
    * - `underWay`: once the messages that the events sent are partway across the network.
    * - `delivered`: once all messages other than routine heartbeats have arrived.
    */
@@ -91,7 +89,7 @@ const KEY_EVENT_TOPICS = {
   bug: REPEATABLE,
   request: { ...PER_COMMAND, isBrief: true },
   // All the remaining topics occur only where playback shows a command, or the repair of a follower's log (§5.3), in
-  // detail. It then divides the events into *stages*, such as send, store and commit, each with a caption.
+  // stages.
   send: { ...ALWAYS, isBrief: true, steppingStopsWhen: 'underWay' },
   backUp: { ...REPEATABLE, repetitionLimit: 8 },
   // A follower that is being repaired receives some of the entries that it lacks, but not all.

@@ -1,8 +1,7 @@
-// Chooses how fast simulated time passes at Auto speed, between the "holds" at which playback stands still
-// for a caption. Playback slows down while a significant message (anything but a routine heartbeat) is in
-// flight, and speeds up smoothly when none is.
+// Chooses how fast simulated time passes at Auto speed, between holds. Playback slows down while a significant message
+// is in flight, and speeds up smoothly when none is.
 //
-// "Viewing time" is the time that playback takes, in ms. A "rate" is in simulated µs per ms of viewing time.
+// A "rate" is in simulated µs per ms of viewing time.
 
 import type { Settings } from '#core/simulation/model/settings.ts'
 

@@ -1,7 +1,3 @@
-// Where playback is in a run, and which frame belongs there. A frame is the state of the cluster after some
-// number of events, which the page requests from the simulation worker. It is valid from `frame.at` until
-// `frame.until`.
-
 import { INNER_STAGES, type InnerStage } from '#analysis/episodes/stages.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'

@@ -1,6 +1,5 @@
-// When a shared link plays its run up to the shared position, playback fast-forwards through quiet
-// stretches: those without a key event, which is an event that gets a caption. All durations are in "viewing
-// time", the milliseconds that playback takes at Auto speed.
+// When a shared link plays its run up to the shared position, playback fast-forwards through quiet stretches: those
+// without a key event. All durations are in milliseconds of viewing time.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MAX_READING_MS } from './reading-time.ts'

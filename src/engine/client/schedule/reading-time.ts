@@ -45,7 +45,7 @@ const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
   reply: 2600,
 }
 
-/** The same for each stage, when playback shows a command or a log repair one rule at a time. */
+/** The same for each stage. */
 const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   append: 2700,
   send: 3700,

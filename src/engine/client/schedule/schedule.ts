@@ -1,14 +1,13 @@
 // The timetable of playback. A vote or a crash takes no simulated time, but the viewer needs time to see it. The
-// schedule therefore maps *viewing time*, the milliseconds that playback takes at Auto speed (the default), to
-// positions in a run. It is a list of segments. For example:
+// schedule therefore maps viewing time to positions in a run. It is a list of segments. For example:
 //
 // - Travel: simulated time passes, quickly while the cluster is idle and slowly while messages matter.
-// - Hold: S1 times out, and simulated time stands still to show that. Such a *key event* gets a caption.
+// - Hold: S1 times out, and simulated time stands still to show that. This key event gets a caption.
 // - Travel: its RequestVotes cross the network.
 // - Wait: the first vote is next, but simulated time stands still until the previous caption has been read.
-// - Hold: S2 votes. The other votes join the same *group* of key events, and share its caption.
+// - Hold: S2 votes. The other votes join the same group, and share its caption.
 //
-// The schedule also works out where *stepping*, with the ‹ and › buttons, stops for each group: `group.rest`.
+// The schedule also works out each group's rest.
 
 import type { Repair } from '#analysis/episodes/repairs.ts'
 import { INNER_STAGES, type Stage } from '#analysis/episodes/stages.ts'
@@ -55,8 +54,7 @@ const UNDER_WAY_FRACTION = 0.45
 const MIN_STEPPING_WAIT_MS = 1
 
 /**
- * How a schedule paces a run. One event can be shown in several *stages*, each with a caption: a follower that handles
- * an AppendEntries first deletes entries, then copies the leader's, then applies them.
+ * How a schedule paces a run.
  * - `auto` hurries through repetition, and shows only the instructive commands and repairs in stages.
  * - `wholeEvents` is the same without stages. Lessons use it.
  * - `stepping` is for the ‹ and › buttons and for replays. It shows every stage, and has no limit on repetition.
@@ -91,7 +89,7 @@ interface Segment extends Stretch, PlaybackPosition {
 type MutableGroup = { -readonly [Key in keyof KeyEventGroup]: KeyEventGroup[Key] }
 
 /**
- * Converts between viewing time and positions in a run. Call `extend` as the run's records come in.
+ * Converts between viewing time, in milliseconds, and positions in a run. Call `extend` as the run's records come in.
  *
  * The schedule up to a position depends only on the records before it and on the script's actions at that
  * instant, so neither simulating further nor editing the future changes it. Beyond its records, it assumes
@@ -259,10 +257,7 @@ export class PlaybackSchedule {
     this.addForecast()
   }
 
-  /**
-   * Slows playback down for a *significant* message, which brings its recipient new information. Only such a message
-   * has a `significantTransitTime`.
-   */
+  /** Slows playback down for a significant message. Only such a message has a `significantTransitTime`. */
   private readMessage(message: MessageRecord): void {
     const { sentAt, significantTransitTime = 0 } = message
     this.restWhileUnderWay(message)
@@ -276,10 +271,7 @@ export class PlaybackSchedule {
     this.postponeQuiet(sentAt)
   }
 
-  /**
-   * A group's `quietAt` is the time at which the network falls quiet after it, or `null` if the next group comes
-   * first. If a significant message is sent before the latest group's `quietAt`, this postpones that time.
-   */
+  /** If a significant message is sent before the latest group's `quietAt`, this postpones that time. */
   private postponeQuiet(sentAt: number): void {
     const group = this.groups.at(-1)
     if (group?.quietAt == null || sentAt >= group.quietAt) return

@@ -1,6 +1,4 @@
-// The page's side of the connection to the Web Worker that runs a simulation or replays a recorded trace. Its
-// main request is for a *frame*: the cluster's state at a position, plus any new records of the run's
-// messages and events.
+// The page's side of the connection to the Web Worker that runs a simulation or replays a recorded trace.
 
 import { t } from '#core/i18n/translate.ts'
 import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
