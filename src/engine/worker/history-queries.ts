@@ -8,8 +8,8 @@ import { NO_EVENT } from '#core/simulation/model/event-index.ts'
 
 /**
  * Lists the events that led to a violation at the given event index, or none if there is no violation. Either the
- * safety checker found it, or a server reported it with an `Impossible` fact. The latter halts the run, so the fact is found
- * at the history's end.
+ * safety checker found it, or a server reported it with an `Impossible` fact. The latter halts the run, so the fact is
+ * found at the history's end.
  */
 export function findViolationCauses(history: SafetyCheckedSimulationHistory, event: number): CausalEvent[] {
   const violation = findViolationAtEvent(history, event)
