@@ -1,6 +1,3 @@
-// The Algorithm tab beside the playback of a *trace*, which is the event log of the user's own Raft implementation. The
-// checker's findings are *problems*, which violate a safety rule, or less serious *warnings*.
-
 import { useMemo } from 'react'
 import { RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { t } from '#core/i18n/translate.ts'

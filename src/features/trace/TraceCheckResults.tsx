@@ -1,6 +1,3 @@
-// The report on a *trace* (the event log of the user's own Raft implementation) as a plain page. It replaces the usual
-// playback when the trace has no events, or more servers than can be drawn.
-
 import { useEffect, useRef } from 'react'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -21,7 +18,10 @@ import { TraceConventionsForm } from './TraceConventionsForm.tsx'
 import { TraceFormatGuide } from './TraceFormatGuide.tsx'
 import type { SeekableTraceProblem, TraceCheckResult } from './worker/protocol.ts'
 
-/** Shows the result of checking a trace that cannot be played back. */
+/**
+ * Shows the result of checking a trace that cannot be played back, because it has no events or more servers than can be
+ * drawn.
+ */
 export function TraceCheckResults({ trace, result }: { trace: LoadedTrace; result: TraceCheckResult }) {
   const { servers, events: eventCount, problems, warnings } = result
   const [firstProblem, ...otherProblems] = problems

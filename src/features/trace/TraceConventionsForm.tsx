@@ -1,7 +1,3 @@
-// Raft implementations differ in their *conventions*, such as whether log indexes start at 0 or 1, and in their names
-// for messages, fields and roles. The checker infers these from a trace. In this form, the user corrects wrong guesses.
-// The corrections are called a *mapping*, and can be saved as a file for the command line's `--mapping` option.
-
 import { type ReactNode, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -25,7 +21,10 @@ const SETTINGS = Object.keys(TRACE_CONVENTION_CHOICES) as (keyof typeof TRACE_CO
 /** The conventions that map each of the program's own names to what it means. */
 const NAME_TABLES = Object.keys(TRACE_NAME_CHOICES) as (keyof typeof TRACE_NAME_CHOICES)[]
 
-/** Shows the conventions with which a trace was read, and lets the user override them and check it again. */
+/**
+ * Shows the conventions with which a trace was read, and lets the user override them and check it again. The resulting
+ * mapping can be saved as a file, for the command line's `--mapping` option.
+ */
 export function TraceConventionsForm({ trace, result }: { trace: LoadedTrace; result: TraceCheckResult }) {
   const { conventions, runStarts } = result
   const appliedMapping = trace.request.mapping

@@ -1,5 +1,5 @@
-// Shows the two documents on traces inside the "Check your Raft" page. A *trace* is the event log that the user's own
-// Raft implementation writes for the checker. A build plugin splits each Markdown file into sections at its headings.
+// Shows the two documents on traces inside the "Check your Raft" page. A build plugin splits each Markdown file into
+// sections at its headings.
 
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'

@@ -8,14 +8,14 @@ import { useTraceFilePicker } from './TracePicker.tsx'
 import { useTrace } from './trace-context.ts'
 
 /**
- * The site header during the playback of a trace, which is the event log of the user's own Raft implementation. It
- * shows the trace's name and size, with buttons that close it or open another.
+ * The site header during the playback of a trace. It shows the trace's name and size, with buttons that close it or
+ * open another.
  */
 export function TraceHeader() {
   const { name, playback, result } = useTrace()
   const { input: hiddenFileInput, choose: openFileDialog } = useTraceFilePicker()
   const { names, eventCount } = playback.metadata
-  // A trace can hold several runs of the cluster. They are counted once the check has finished.
+  // The runs are counted once the check has finished.
   const runCount = result?.runStarts.length ?? 1
   const title = (
     <>

@@ -1,6 +1,5 @@
-// The "Check your Raft" page. A *trace* is the event log that the user's own Raft implementation writes. Once one is
-// open, the page plays it back. Until then, or if it cannot be played, the page shows a file picker with the format
-// guide, the progress or a plain report.
+// The "Check your Raft" page. Once a trace is open, the page plays it back. Until then, or if it cannot be played, the
+// page shows a file picker with the format guide, the progress or a plain report.
 
 import { useEffect } from 'react'
 import { useStore } from 'zustand'

@@ -1,9 +1,5 @@
-// The Trace tab beside the playback of a *trace*, which is the event log of the user's own Raft implementation. It
-// quotes the lines at the playhead, explains what the checker found there, and ends with the result for the whole
-// trace.
-//
-// A *finding* is either a problem (a safety rule is violated) or a less serious warning. A playback position is an
-// `eventCount`: the number of trace events played so far.
+// The Trace tab beside the playback of a trace. It quotes the lines at the playhead, explains what the checker found
+// there, and ends with the result for the whole trace.
 
 import { useEffect, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -32,7 +28,6 @@ export function TracePanel() {
   const findings = useTraceFindings()
   const explainedProblem = useExplainedProblem(problem, eventCount)
   const { playback, result } = useTrace()
-  // The lines of several files are numbered as one sequence. This finds the file, and the line number within it.
   const locate = (line: number) => locateTraceLine(playback.metadata, line)
   const describeLocation = (mergedLine: number, server: number) => {
     const { file, line } = locate(mergedLine)

@@ -1,6 +1,3 @@
-// The ways to open a *trace*, the event log of the user's own Raft implementation, on the "Check your Raft" page:
-// choosing files, pasting, or loading the example.
-
 import { ClipboardPaste, FolderOpen } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'

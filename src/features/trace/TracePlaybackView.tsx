@@ -1,7 +1,3 @@
-// Plays back a *trace*, the event log of the user's own Raft implementation. It reuses the simulator's layout, the
-// `Workbench`, with its *ring* (the diagram of servers and messages) and timeline, and fills in its own header, caption
-// and side tabs.
-
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { DisplayFormatScope } from '#ui/cluster/DisplayFormatScope.tsx'
@@ -35,7 +31,10 @@ const PANELS: SidePanelTabs = [
   { id: 'events', label: t('Events'), Body: EventListPanel },
 ]
 
-/** Plays back a recorded trace in the cluster diagram and timeline, next to the lines of the trace file. */
+/**
+ * Plays back a trace in the simulator's `Workbench`, with its own header, caption and side tabs, next to the lines of
+ * the trace file.
+ */
 export function TracePlaybackView({ trace }: { trace: PlayableTrace }) {
   // Show server names, log indexes and terms as the user's program writes them.
   const { names, numbering } = trace.playback.metadata

@@ -10,10 +10,7 @@ import { useTrace } from './trace-context.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
 
-/**
- * Lists the safety properties in Figure 3 of the Raft paper, each with the checker's verdict on the open trace, which
- * is the event log of the user's own Raft implementation.
- */
+/** Lists the safety properties in Figure 3 of the Raft paper, each with the checker's verdict on the open trace. */
 export function TraceSafetyPanel() {
   const { result } = useTrace()
   if (result === null) return <p className="panel">{t('The trace is still being checked.')}</p>

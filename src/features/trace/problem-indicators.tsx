@@ -1,6 +1,5 @@
 // The caption bar, status chip and timeline markers that point out the checker's findings during the playback of a
-// *trace*, the event log of the user's own Raft implementation. A *finding* is either a problem (a safety rule is
-// violated) or a less serious warning. Its `eventCount` is its playback position: the number of events played.
+// trace.
 
 import { Check, CircleHelp, TriangleAlert, X } from 'lucide-react'
 import { useRef } from 'react'

@@ -1,7 +1,3 @@
-// Gives components access to the *trace* that is being played back: the event log of the user's own Raft
-// implementation. The checker's findings in it are *problems*, which violate a safety rule, and less serious
-// *warnings*.
-
 import { createContext, useContext } from 'react'
 import { useThrottledRunState } from '#ui/hooks/run-context.ts'
 import type { LoadedTrace } from './state/trace-check.ts'

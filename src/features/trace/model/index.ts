@@ -1,5 +1,5 @@
-// The trace checker's interface for Build Raft, the feature in which learners write their own Raft. Build Raft records
-// a simulation of the learner's code with `TraceWriter`, parses and checks those lines, and describes what is wrong.
+// The trace checker's interface for Build Raft, which records a simulation of the learner's code with `TraceWriter`,
+// parses and checks those lines, and describes what is wrong.
 
 export { checkTrace } from './checks/checker.ts'
 export type { TraceFinding, TraceRuleId } from './checks/finding.ts'

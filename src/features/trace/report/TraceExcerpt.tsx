@@ -10,10 +10,7 @@ interface Props {
   readonly field?: string | null
 }
 
-/**
- * Quotes a line of a trace (the event log of the user's Raft implementation) at which the checker found something, with
- * up to two lines of context on each side.
- */
+/** Quotes a line of a trace at which the checker found something, with up to two lines of context on each side. */
 export function TraceExcerpt({ line, result, field = null }: Props) {
   const rows = listLinesAround(result, line).flatMap((nearbyLine) => {
     const text = result.texts.get(nearbyLine)

@@ -1,5 +1,5 @@
-// Shows a few consecutive lines of a *trace*, the event log of the user's own Raft implementation. A line is usually a
-// JSON object, which is hard to read, so it gets a title such as "S2 received RequestVote from S3".
+// A line of a trace is usually a JSON object, which is hard to read, so it gets a title such as "S2 received
+// RequestVote from S3".
 
 import { t } from '#core/i18n/translate.ts'
 import { formatInteger } from '#ui/components/format.ts'

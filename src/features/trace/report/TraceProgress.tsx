@@ -1,5 +1,4 @@
-// The "How the run ended" section of the report on a *trace*, the event log of the user's own Raft implementation. A
-// trace can hold several *runs* of the cluster. The section covers the last one, and the first few earlier ones that
+// The "How the run ended" section of the report on a trace. It covers the last run, and the first few earlier ones that
 // hung.
 
 import { Fragment, type ReactNode } from 'react'

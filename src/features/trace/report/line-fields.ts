@@ -1,4 +1,4 @@
-// Arranges a line of a *trace*, the event log of the user's own Raft implementation, as a title and labeled fields:
+// Arranges a line of a trace as a title and labeled fields:
 //
 //   {"node":2,"event":"recv","peer":3,"type":"RequestVote","msg":{"Term":4},"term":4,"vote":3}
 //

@@ -1,5 +1,4 @@
-// Sections of the report on a *trace*, the event log of the user's own Raft implementation. Both the panel beside the
-// playback and the plain report page use them.
+// Sections of the report on a trace. Both the panel beside the playback and the plain report page use them.
 
 import { CircleCheck } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'

@@ -1,6 +1,3 @@
-// When the user opens or drops a file, decides whether it goes to the trace checker. A *trace* is the event log of the
-// user's own Raft implementation.
-
 /** How many bytes from the start of a file `isTraceFile` needs. */
 export const TRACE_FILE_DETECTION_BYTES = 20_000
 

@@ -1,6 +1,5 @@
-// Holds the state of the "Check your Raft" page, and opens and closes its *trace*: the event log of the user's own Raft
-// implementation. A worker parses the trace and then checks it against Raft's rules. Playback can begin as soon as it
-// is parsed: the same worker feeds a `Run`, the object through which the UI otherwise plays a simulation.
+// Holds the state of the "Check your Raft" page, and opens and closes its trace. A worker parses the trace and then
+// checks it against Raft's rules. Playback can begin as soon as it is parsed: the same worker feeds a `Run`.
 
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -1,8 +1,5 @@
-// Explains how something came about in a *trace*, the event log of the user's own Raft implementation. A trace does not
-// record causes, so they are inferred: a receipt is caused by its send, and a send by what the sender did before.
-//
-// Each event is one line of the trace, with its server's state `before` and `after`. An `eventIndex` is its place in
-// playback order.
+// Explains how something came about in a trace. A trace does not record causes, so they are inferred: a receipt is
+// caused by its send, and a send by what the sender did before.
 
 import type { CausalEvent } from '#analysis/causes/causal-events.ts'
 import type { TraceEvent } from '../model/events/event.ts'
@@ -40,7 +37,6 @@ export const findTraceCausalChain = (replay: TraceReplay, eventIndex: number): C
 
 function toCausalEvent(replay: TraceReplay, eventIndex: number): CausalEvent {
   const at = replay.timeOf(eventIndex)
-  // Several events can share a time. `skip` is this one's place among them, counted from 1.
   const countBeforeThatTime = replay.countEventsUpTo(at - 1)
   const skip = eventIndex + 1 - countBeforeThatTime
   return {

@@ -1,5 +1,4 @@
-// The worker behind the "Check your Raft" page. It handles one *trace*, the event log of the user's Raft
-// implementation:
+// The worker behind the "Check your Raft" page. It handles one trace:
 //
 // 1. Parse the files, reporting progress.
 // 2. Start answering playback requests on the port that came with the request, so that the user can already watch.
@@ -25,7 +24,7 @@ self.onmessage = async ({ data: request, ports: [playbackPort] }: MessageEvent<T
       respond({ kind: 'progress', fractionRead }),
     )
     const { names, events } = trace
-    // Larger clusters are still checked, but do not fit in the cluster diagram.
+    // Larger clusters are still checked, but do not fit in the ring.
     const canPlay = events.length > 0 && names.length <= MAX_SERVERS
     const session = canPlay ? new TraceReplaySession(new TraceReplay(trace), lines) : null
     if (session !== null && playbackPort !== undefined) {

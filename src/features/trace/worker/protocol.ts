@@ -1,5 +1,5 @@
-// The messages between the "Check your Raft" page and its worker, which parses and checks a *trace*: the event log of
-// the user's own Raft implementation. Line numbers start at 1, and continue from one file of a trace to the next.
+// The messages between the "Check your Raft" page and its worker. Line numbers start at 1, and continue from one file
+// of a trace to the next.
 
 import type { Numbering } from '#core/base/display-format.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
@@ -50,7 +50,7 @@ export interface TraceMetadata extends Pick<ParsedTrace, 'files'> {
 
 /** The checker's report, extended with the playback positions and line texts that the UI needs. */
 export interface TraceCheckResult extends TraceReport, Pick<ParsedTrace, 'files'> {
-  /** The first line of each run. A trace can hold several runs of the cluster, one after another. */
+  /** The first line of each run. */
   readonly runStarts: readonly number[]
   /** The first violation of each property in Figure 3 of the Raft paper that is violated. */
   readonly violations: readonly (TraceLinePosition & {

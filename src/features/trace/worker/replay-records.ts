@@ -1,9 +1,5 @@
-// Converts a *trace*, the event log of the user's own Raft implementation, to the data that the simulator's views draw:
-// the *records* for the timeline (messages, and *facts* that say what happened in an event), and the messages in
-// flight.
-//
-// Each event is one line of the trace, and is identified by its index in playback order. A playback position is an
-// `eventCount`, the number of events played. A message's *serial* is its index in send order.
+// Converts a trace to the data that the simulator's views draw: the timeline's records of messages and facts, and the
+// messages in flight. A message's serial is its index in send order.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -111,10 +107,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   }
 }
 
-/**
- * Counts the messages that the first `eventCount` events have put in flight. A message's `after` is the index of the
- * event that sent it or, if the trace did not log the sending, of the last event before its estimated departure.
- */
+/** Counts the messages that the first `eventCount` events have put in flight. */
 const countMessagesSent = ({ messages }: TraceReplay, eventCount: number): number =>
   countLeadingMatches(messages, ({ after: departureEvent }) => departureEvent < eventCount)
 
@@ -217,7 +210,7 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
     // When the message leaves the network, by arriving or by being lost. `seq` breaks ties.
     at: Math.round(endsAt) as Micros,
     seq: serial,
-    // The animation has one *leg*, a stretch at constant speed. It starts at time `legAt` from the point `legFrom`.
+    // The animation has a single leg.
     legAt: Math.round(sentAt) as Micros,
     legFrom: initialProgress,
     arrivesAt: Math.round(reachesRecipientAt) as Micros,

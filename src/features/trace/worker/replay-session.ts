@@ -1,10 +1,3 @@
-// Plays back a *trace*, the event log of the user's own Raft implementation, through the same requests that the page
-// sends to a simulation. The main one asks for a *frame*: the state of the cluster at one playback position.
-//
-// Each event is one line of the trace, with its server's state `before` and `after`. `eventCount` is the number of
-// events played, so the latest has the index `eventCount - 1`. A `node` is a server's index, counted from 0. *Facts*
-// are structured notes of what happened in an event.
-
 import type { SafetyCheckSummary } from '#analysis/queries/safety.ts'
 import {
   type LogIndex,
@@ -197,7 +190,7 @@ export class TraceReplaySession implements TraceWorkerApi {
     return { eventCount: null, searchedTo }
   }
 
-  /** Whether an event is of the kind to jump to. `act` stands for an outside action on the cluster. */
+  /** Whether an event is of the kind to jump to. `act` stands for an intervention. */
   private isLandmark(what: WorkerRequestParams['find']['what'], eventIndex: number): boolean {
     const facts = deriveReplayFacts(this.replay, eventIndex)
     switch (what) {

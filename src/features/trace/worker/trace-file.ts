@@ -1,6 +1,5 @@
-// The trace worker's handling of a *trace*, the event log of the user's own Raft implementation: parsing its files,
-// checking it, and preparing the result for the page. It also keeps the text of the lines, so that the page can quote
-// them. Line numbers start at 1, and continue from one file of a trace to the next.
+// The trace worker's handling of a trace: parsing its files, checking it, and preparing the result for the page. It
+// also keeps the text of the lines, so that the page can quote them.
 
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { FIGURE_3_PROPERTIES } from '#core/check/properties.ts'
@@ -64,17 +63,14 @@ export async function checkTraceAsync(trace: ParsedTrace): Promise<TraceVerdict>
   }
 }
 
-/**
- * Builds the report for the UI, adding playback positions and the text of nearby lines. The report has two kinds of
- * findings: *problems*, which violate a safety rule, and less serious *warnings*.
- */
+/** Builds the report for the UI, adding playback positions and the text of nearby lines. */
 export function buildTraceCheckResult(
   trace: ParsedTrace,
   verdict: TraceVerdict,
   lines: TraceLineStore,
   positionOf: (line: number) => TraceLinePosition = () => START_POSITION,
 ): TraceCheckResult {
-  // Use the same short server names as the cluster diagram.
+  // Use the same short server names as the ring.
   const report = buildTraceReport({ ...trace, names: shortenServerNames(trace.names) }, verdict)
   const withEventCount = <Note extends LineNote>(note: Note) => ({
     ...note,
@@ -84,8 +80,6 @@ export function buildTraceCheckResult(
     const { line, then: consequences } = finding
     return { ...finding, ...positionOf(line), severity, consequences: consequences.map(withEventCount) }
   }
-  // A trace can hold several runs, each the life of one cluster. For a run, `since` has notes on the lines at which
-  // progress stopped, and `lastActions` has notes on what each server did last.
   const progress = report.progress.map((run) => ({
     ...run,
     since: run.since.map(withEventCount),

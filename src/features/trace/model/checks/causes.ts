@@ -2,8 +2,8 @@
 // so that the report can lead with the bug. For example, a server that votes twice in term 4 explains two leaders in
 // term 4.
 //
-// A finding is one violation of one of the checker's rules. Coming first does not make a finding the cause: the two
-// must be on the same line, or what the first puts at risk must overlap what the second shows to be damaged.
+// Coming first does not make a finding the cause: the two must be on the same line, or what the first puts at risk must
+// overlap what the second shows to be damaged.
 
 import type { TraceFinding, TraceFindingDetails, TraceRuleId } from './finding.ts'
 

@@ -1,9 +1,5 @@
-// Checks a trace, the log that someone's Raft program wrote, against the rules of Raft. Every rule is applied to every
-// transition (one line of the trace, with the server's state before and after), and each violation becomes a finding.
-// Findings that merely repeat or follow from another are then dropped, so that the user sees the cause.
-//
-// A finding's severity is `problem` if it endangers safety, and `warning` if it does not. A `consequence` is a broken
-// safety property, which may be the result of another server's bug.
+// Every rule is applied to every transition, and each violation becomes a finding. Findings that merely repeat or
+// follow from another are then dropped, so that the user sees the cause.
 
 import type { TraceRun } from '../events/event.ts'
 import { TraceHistory } from '../history/history.ts'

@@ -1,6 +1,3 @@
-// The results of checking a trace, the log that someone's Raft program wrote, against the rules of Raft. A trace holds
-// one or more runs, each the life of one cluster.
-
 import type { RunProgress } from '../progress/progress.ts'
 import type { MissingEvidence } from './rules/evidence.ts'
 import type { TRACE_RULES } from './rules/rules.ts'

@@ -1,5 +1,4 @@
-// The events of a trace, as the checker and the replay see them. A trace is a file in which someone's Raft program
-// records what its servers do, one event per line. The types here are the result of normalizing those lines: servers
+// The events of a trace, as the checker and the replay see them. They are the result of normalizing its lines: servers
 // are numbered, terms and indexes follow the paper, and each event carries the server's whole known state.
 
 import type { LogIndex, Term } from '#core/base/ids.ts'

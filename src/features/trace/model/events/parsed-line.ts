@@ -1,6 +1,5 @@
-// What the reader of a trace format produces. A trace is a file in which someone's Raft program records what its
-// servers do, one event per line. The `Recorded…` and `Raw…` types hold values as that program wrote them. A later
-// pass, normalization, converts them to the paper's names and numbering.
+// What the reader of a trace format produces. The `Recorded…` and `Raw…` types hold values as the program wrote them.
+// A later pass, normalization, converts them to the paper's names and numbering.
 
 /** One trace line in a format-independent form, with the program's own names and numbering. */
 export interface ParsedTraceLine<Message = TraceMessage | RawTraceMessage> {

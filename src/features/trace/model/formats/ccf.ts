@@ -106,7 +106,7 @@ export class CcfTraceReader implements TraceLineReader {
         }
       }
       default:
-        // `isKnown` marks this as an extension of Raft, rather than a message that could not be understood.
+        // This is an extension of Raft, rather than a message that could not be understood.
         return { kind: 'Other', name, term, isKnown: true }
     }
   }
@@ -118,9 +118,8 @@ const readEntryId = (packet: JsonFieldReader, indexKey: string, termKey: string)
 })
 
 /**
- * Returns the voters of the active configuration. As for other fields of the state, `undefined` means unchanged and
- * `null` means unknown. The voters are unchanged if the line has no list of configurations. They are unknown if that
- * list is empty, and during a change.
+ * Returns the voters of the active configuration. The voters are unchanged (`undefined`) if the line has no list of
+ * configurations. They are unknown (`null`) if that list is empty, and during a change.
  */
 function votersOf(event: JsonFieldReader): string[] | null | undefined {
   const active = event.get('configurations')

@@ -11,9 +11,6 @@
 //     1->2 MsgVote Term:2 Log:1/3
 //
 // An entry is written as term/index. Each kind of line has a pattern and a method that reads the pattern's groups.
-//
-// In the state that a method reports, an absent or `undefined` field is unchanged, and `null` is unknown. The exception
-// is `vote`, where `null` means that the server has not voted.
 
 import type {
   LineParseResult,
@@ -209,7 +206,7 @@ export class EtcdLogReader implements TraceLineReader {
   private readSnapshot(node: string, groups: Groups): LineParseResult {
     const snapshot = { index: Number(groups['index']), term: Number(groups['logTerm']) }
     this.memoryOf(node).log = { base: snapshot.index, last: snapshot.index, lastTerm: snapshot.term }
-    // `from: null` replaces the whole log instead of a suffix.
+    // Replace the whole log instead of a suffix.
     const emptyLog = { from: null, entries: [], length: 0 }
     return this.createLine(node, 'state', { snapshot, log: emptyLog, commit: snapshot.index })
   }

@@ -2,8 +2,7 @@
 // This file works out how far the order of the lines and their timestamps can be trusted between servers, so that the
 // checker does not report a bug that is only clock skew.
 //
-// A transition is one line of the trace, with the server's state before and after. Transitions are numbered in a causal
-// order, which puts each send before its receipt but is otherwise only a best guess.
+// Transitions are numbered in causal order, which between servers is partly a guess.
 
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { isLeaderRequest } from '../events/parsed-line.ts'
@@ -79,7 +78,6 @@ function hasReceiptBeforeSend(
   { identicalMessages }: SendReceivePairing,
   isInterleaved: boolean,
 ): boolean {
-  // Each group of identical messages lists the positions in `events` at which they were `sent` and `received`.
   return identicalMessages.some(({ sent, received }) => {
     const firstSend = sent[0]
     const firstReceipt = received[0]

@@ -2,9 +2,7 @@
 // announced, or lose entries that it has acknowledged. This file tracks those commitments (promises, not committed log
 // entries) for the trace checker.
 //
-// A transition is one line of the trace, with the server's state before and after. Each transition inherits the
-// commitments of the server's previous one, plus any that the previous one made. A term or log that the trace does not
-// show is `null`.
+// Each transition inherits the commitments of the server's previous one, plus any that the previous one made.
 
 import { isLeaderRequest, type RecordedEntryId } from '../events/parsed-line.ts'
 import { listNamedEntries, outcomeOf } from './logs.ts'
@@ -20,7 +18,7 @@ export function recordServerCommitments(transitions: readonly TraceTransition[])
     if (next === null) continue
     next.announcedTerm = announcedTermAfter(transition)
     next.lastLeaderContact = lastLeaderContactAfter(transition)
-    // Forget the entry at a gap, which is a place where lines of the server may be missing.
+    // Forget the entry at a gap.
     next.acceptedEntry = next.followsGap ? null : acceptedEntryAfter(transition)
     next.acknowledged = acknowledgedAfter(transition)
   }

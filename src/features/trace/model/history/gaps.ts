@@ -23,7 +23,6 @@ export function createGapTest(
   const isLossyThroughout =
     proofs.length >= Math.max(MIN_PROOFS_OF_LOSS, distinctMessageCount / MESSAGES_PER_PROOF_OF_LOSS)
   if (isLossyThroughout) return () => true
-  // An event's own `followsGap` marks the gaps that were already noticed while the trace was read.
   if (proofs.length === 0) return ({ followsGap }) => followsGap
 
   const lossyTerms = new Set(proofs.map(({ peer, message }) => `${peer} ${message?.term}`))
@@ -41,7 +40,6 @@ function findProofsOfLoss(
 ): TraceEvent[] {
   const loggedSends = listLoggedSends(events)
   const lastLineTimes = new Map(events.map(({ node, at }) => [node, at]))
-  // Each group of identical messages lists the positions in `events` at which they were `sent` and `received`.
   const neverSent = identicalMessages.filter(({ sent }) => sent.length === 0)
   const firstReceipts = neverSent.map(({ received }) => events[received[0] as number] as TraceEvent)
   return firstReceipts.filter(({ peer, message, isLoggedBeforeHandling, at }) => {

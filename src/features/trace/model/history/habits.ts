@@ -1,9 +1,6 @@
 // Raft leaves implementations some choices, such as when to save state and whether to ignore candidates while there is
-// a leader. This file infers a traced program's choices, its "habits", from a whole run, so that the checker can tell a
-// legitimate variant from a bug.
-//
-// A transition is one line of the trace, with the server's state before and after. A value that the trace
-// does not show is `null`. A transition `followsGap` if lines of its server may be missing directly before it.
+// a leader. This file infers a traced program's habits from a whole run, so that the checker can tell a legitimate
+// variant from a bug.
 
 import { max, median, min } from 'd3-array'
 import type { TraceMessage } from '../events/parsed-line.ts'
@@ -21,7 +18,10 @@ export interface ProgramHabits {
    * they adopt the request's, or leave it at 0.
    */
   readonly hasExactReplyTerms: boolean
-  /** Whether servers reply as soon as they handle a request, so that they must have saved their state by then. */
+  /**
+   * Whether servers reply as soon as they handle a request (at the same timestamp), so that they must have saved their
+   * state by then.
+   */
   readonly repliesAtOnce: boolean
   /** Whether the lines of a server show the replies that it sends. */
   readonly logsReplies: boolean
@@ -120,7 +120,7 @@ function measureHeartbeats(appends: readonly TraceTransition[]): number | null {
   return pauses.length < MIN_HEARTBEAT_SAMPLES ? null : (median(pauses) ?? null)
 }
 
-/** Whether a line applies an entry. On other lines, `appliedIndex` is 0. */
+/** Whether a line applies an entry. */
 const appliesEntry = ({ appliedIndex }: TraceTransition): boolean => appliedIndex > 0
 
 function measureLongestApply(transitions: readonly TraceTransition[]): number {

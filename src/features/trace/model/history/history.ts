@@ -1,6 +1,5 @@
 // Indexes one run of a traced Raft cluster, so that the checker's rules can look beyond the line that they judge: what
-// each server did in each term, which entries were committed, and in which order things can have happened. Each line of
-// the trace becomes a transition, which is the line with its server's state before and after.
+// each server did in each term, which entries were committed, and in which order things can have happened.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { TraceEvent, TraceRun } from '../events/event.ts'
@@ -18,10 +17,9 @@ import { TraceTransition } from './transition.ts'
 
 /** A run's transitions, and what can be inferred from all of them together. */
 export class TraceHistory {
-  /** In causal order: a message is sent before it is received. */
+  /** In causal order. */
   readonly transitions: TraceTransition[]
   readonly servers: readonly number[]
-  /** The choices that the traced program makes where Raft leaves it free, such as when it saves its state. */
   readonly habits: ProgramHabits
   /** Each server's last transition, indexed by server. A server that wrote no line has none. */
   readonly lastTransitions: (TraceTransition | undefined)[] = []
@@ -49,7 +47,6 @@ export class TraceHistory {
     const pairing = pairSendsWithReceives(events)
     const transitions = createTransitions(events, pairing)
     pairRequestsWithReplies(transitions)
-    // Note on each transition which term its server had announced, and which entries it had acknowledged.
     recordServerCommitments(transitions)
     this.transitions = transitions
     this.servers = servers
@@ -158,7 +155,7 @@ export class TraceHistory {
     // A line that changes nothing keeps the same state object.
     const isStateUnchanged = transition.before === transition.after
     if (log === null || isStateUnchanged) return
-    // `base` is the last compacted index. The log keeps that entry's term, but none before it.
+    // The log keeps the term of the entry at `base`, but none before it.
     const lowestIndex = Math.max(1, log.base)
     const highestIndex = Math.min(commit ?? 0, log.length)
     // Go down from commitIndex until reaching the entries that an earlier line showed as committed.
@@ -244,10 +241,7 @@ function findSendingTransitions(
   return sendingTransitions
 }
 
-/**
- * Whether some message was received more often than it was sent. The pairing groups identical messages, and lists for
- * each group the positions in the file at which they were `sent` and `received`.
- */
+/** Whether some message was received more often than it was sent. */
 function hasDuplicatedMessage({ identicalMessages }: SendReceivePairing): boolean {
   return identicalMessages.some(({ sent, received }) => {
     // Allow one extra receipt of a repeated message: its sender may have been killed before it logged the last copy.

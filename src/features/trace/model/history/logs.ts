@@ -1,6 +1,5 @@
 // Queries on the Raft logs and messages that a trace shows. Unlike in a running server, an entry's term may be unknown,
-// so comparisons report only the differences that are certain. A log's `base` is its last compacted index, and its
-// `length` is its last index.
+// so comparisons report only the differences that are certain.
 
 import type { Log, LogEntry } from '#core/raft/model/log.ts'
 import type { RecordedEntryId, TraceMessage } from '../events/parsed-line.ts'

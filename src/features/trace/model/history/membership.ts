@@ -1,6 +1,5 @@
 // Guesses whether servers join or leave the cluster during a traced run. The checker needs to know the voters to count
-// a majority, and a trace need not record its configurations. An event is one line of the trace, and a transition is an
-// event linked to the same server's `previous` one.
+// a majority, and a trace need not record its configurations.
 
 import type { TraceEvent } from '../events/event.ts'
 import type { TraceTransition } from './transition.ts'

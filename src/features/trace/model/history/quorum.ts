@@ -2,11 +2,7 @@
 // those who stored an entry when it committed the entry. The checker's rules then decide whether that was a majority.
 //
 // A trace can be incomplete, so a voter's support may be unknown. The evidence is the voter's own lines of the trace,
-// and the lines at which the leader received its replies. A `TraceTransition` is one such line, with the server's state
-// before and after. "Log" always means the Raft log here.
-//
-// `causalPosition` numbers all servers' lines so that each send comes before its receipt. Beyond that, the order is a
-// guess, so `history.mayPrecede(a, b)` also accepts an `a` that is numbered later if the clocks allow it to be earlier.
+// and the lines at which the leader received its replies. "Log" always means the Raft log here.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { TraceHistory } from './history.ts'

@@ -1,6 +1,6 @@
 // Links each request that a server receives in a trace with the reply that it sends, which may be on a later line.
 // Traces need not give RPCs an ID, so a link is often inferred from the order of the lines, and left out where that is
-// ambiguous. A transition is one line of the trace, with the server's state before and after.
+// ambiguous.
 
 import { group } from 'd3-array'
 import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'

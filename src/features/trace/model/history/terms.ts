@@ -1,6 +1,5 @@
 // Indexes a traced run of a Raft cluster by server and term: who voted for whom, what each leader's log was, and how
-// far the followers had matched it. The checker's rules that compare servers look their evidence up here. The records
-// point to transitions: lines of the trace, each with the server's state before and after.
+// far the followers had matched it. The checker's rules that compare servers look their evidence up here.
 
 import type { Log } from '#core/raft/model/log.ts'
 import { isLeaderRequest, isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
@@ -109,7 +108,7 @@ export class TermRecords {
 
     history.hasLed = true
     if (log === null) return
-    // `base` is the last compacted index, so an equal `base` means that there was no compaction in between.
+    // An equal `base` means that there was no compaction in between.
     const supersedesLastVersion = history.leaderLogs.at(-1)?.base === log.base
     if (supersedesLastVersion) history.leaderLogs.pop()
     history.leaderLogs.push(log)

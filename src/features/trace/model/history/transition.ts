@@ -1,6 +1,3 @@
-// A trace is the log that someone's Raft program wrote while it ran. The checker reads it as a series of transitions:
-// one line of the trace, with the server's state before and after. Rules judge one transition at a time.
-//
 // Programs log in different ways, which accounts for most of the special cases here:
 // - Most write a `recv` line after handling the message. etcd and CCF write it first (`isLoggedBeforeHandling`), so the
 //   effects show only on later lines.
@@ -28,7 +25,10 @@ const NO_FIELDS: readonly StateField[] = []
  */
 export class TraceTransition {
   readonly event: TraceEvent
-  /** The position among all servers' transitions in causal order, where a message is sent before it is received. */
+  /**
+   * The position among all servers' transitions in causal order, where a message is sent before it is received. Beyond
+   * that, the order is a guess (see `TraceHistory.mayPrecede`).
+   */
   readonly causalPosition: number
   /** The same server's neighboring transitions. */
   readonly previous: TraceTransition | null

@@ -1,7 +1,3 @@
-// Conventions are the ways in which a user's Raft program, and so its trace, may differ from the paper without being
-// wrong: it may count entries from 0, keep a dummy entry at the start of its log, or have its own names for messages.
-// The checker infers them from the trace. A mapping, from a JSON file or from the page's form, overrides the inference.
-
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 
@@ -70,14 +66,18 @@ type Choices = typeof TRACE_CONVENTION_CHOICES
 type Names = typeof TRACE_NAME_CHOICES
 
 /**
- * How a program writes its trace: one choice for each convention, and the tables `types`, `fields` and `roles`, which
- * map the program's names to the paper's, or to `null` if they are not understood.
+ * The ways in which a program's trace may differ from the paper without being wrong, such as counting entries from 0.
+ * They are inferred from the trace. There is one choice for each convention, and the tables `types`, `fields` and
+ * `roles`, which map the program's names to the paper's, or to `null` if they are not understood.
  */
 export type TraceConventions = { readonly [K in keyof Choices]: Choices[K][number] } & {
   readonly [K in keyof Names]: Readonly<Record<string, Names[K][number] | null>>
 }
 
-/** The user's overrides for inferred conventions. A name that maps to `null` is still inferred. */
+/**
+ * The user's overrides for inferred conventions, from a JSON file or from the page's form. A name that maps to `null`
+ * is still inferred.
+ */
 export type TraceMapping = Partial<TraceConventions>
 
 /** Looks up a program's name in one of a mapping's tables. A name such as `constructor` is not found by accident. */

@@ -1,6 +1,5 @@
 // Infers which field of a traced program's messages holds each of the values that Figure 2 lists. For example, an
-// AppendEntries request may have its prevLogIndex in `_prev_log_index`, `prevIdx` or `pLI`. A field's "meaning" is
-// the paper's name for it.
+// AppendEntries request may have its prevLogIndex in `_prev_log_index`, `prevIdx` or `pLI`.
 
 import type { RawFieldValue } from '../events/parsed-line.ts'
 import { normalizeName } from '../formats/fields.ts'

@@ -1,5 +1,5 @@
-// Builds the simulator's `Log` objects from the entries that a trace records. In a `Log`, `length` is the last index,
-// and `buffer` holds the entries after index `base`. Earlier entries are compacted or, in a trace, were never shown.
+// Builds the simulator's `Log` objects from the entries that a trace records. The entries up to a log's `base` are
+// compacted, or were never shown.
 
 import { logIndex, term as toTerm } from '#core/base/ids.ts'
 import {

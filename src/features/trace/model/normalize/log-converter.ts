@@ -39,7 +39,7 @@ export class LogConverter {
     this.repeatsSnapshots = hasRepeatedSnapshot(lines)
   }
 
-  /** Call this before the first line of each run, that is, of each separate cluster in the trace. */
+  /** Call this before the first line of each run. */
   beginRun(): void {
     this.mayHaveLostSnapshot.clear()
   }
@@ -61,7 +61,6 @@ export class LogConverter {
     const { log, snapshot } = this.applySnapshot(line, before)
     if (recordedLog === undefined) return { log, snapshot }
 
-    // The layout `unlogged` means that the trace does not show at which index a compacted log starts.
     const snapshotIndex = snapshot ?? 0
     const isFirstIndexUnknown =
       isWhole && snapshotIndex !== 0 && this.conventions.snapshotLayout === 'unlogged'
@@ -101,7 +100,6 @@ export class LogConverter {
     const snapshot = logIndex(lastIncluded.index)
     const staysUnknown = before.log === null && !isWholeLog(line.state.log)
     if (staysUnknown) return { log: null, snapshot }
-    // `rebase` makes the log begin just after the given entry.
     return { log: this.logs.rebase(before.log, lastIncluded), snapshot }
   }
 
@@ -131,7 +129,6 @@ export class LogConverter {
    * earlier entries are unknown, and the result is an empty log that begins at `first`.
    */
   private findLogToExtend(log: Log | null, first: number, { previousTerm }: RecordedLog): Log {
-    // By giving `previousTerm`, the term of the entry before `first`, a line declares the earlier entries unknown.
     const keepsEarlierEntries = previousTerm === undefined
     if (keepsEarlierEntries && log !== null && first <= log.length + 1) return log
     const previousEntry = { index: Math.max(0, first - 1), term: previousTerm ?? 0 }

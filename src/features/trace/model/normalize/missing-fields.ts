@@ -7,6 +7,7 @@ import type { TraceConventions } from './conventions.ts'
 
 /** A field that some type of message lacks, and the unrecognized fields that could stand for it. */
 export interface MissingField {
+  /** The field's name in Figure 2. */
   readonly meaning: NonNullable<TraceConventions['fields'][string]>
   readonly candidates: readonly string[]
 }

@@ -40,7 +40,6 @@ export function interpretMessages(lines: readonly NumberedTraceLine<AnyMessage>[
   const { kindByType, schemas, lineSchemas, omitsZeros } = collectSchemas(lines, mapping)
   const types = resolveUnknownTypes(kindByType, new Set(lineSchemas.flatMap(({ message }) => message ?? [])))
 
-  // `identifyFields` fills in each schema's `names`, and adds the names that it has seen to `fields`.
   const fields = new Map<string, FieldMeaning | null>()
   const missingFields = schemas.flatMap((schema) => identifyFields(schema, fields, mapping))
 
@@ -187,7 +186,6 @@ function toTraceMessage(
     case 'InstallSnapshotReply':
       return { kind, term, rpc }
     default:
-      // `ignore` marks a message that is recognized but that no check needs, such as a client's.
       return { kind: 'Other', name: type, term, isKnown: kind === 'ignore' }
   }
 }

@@ -3,7 +3,7 @@
 //
 // 1. Work out what the program's names for messages, fields and roles mean.
 // 2. Infer its other conventions, such as counting entries from 0. The user's `mapping` overrides any inference.
-// 3. Split the lines into runs. A run is the life of one cluster, such as one test of a suite.
+// 3. Split the lines into runs.
 // 4. Convert each line to an event with the server's full state, carrying over what the line leaves out.
 
 import { dequal } from 'dequal'
@@ -294,7 +294,7 @@ class LineConverter {
 
 /**
  * Whether a line's log replaces all that was known of the server's log. A whole log does. So does a suffix that comes
- * with `previousTerm`, which declares the entries before the suffix unknown.
+ * with `previousTerm`.
  */
 function replacesKnownLog(log: RecordedLog | null | undefined): boolean {
   return log?.previousTerm !== undefined || isWholeLog(log)

@@ -2,14 +2,7 @@
 // a follower that receives one entry with prevLogIndex -1 and then has a log of length 1 counts entries from 0.
 //
 // Where lines can disagree, as about the first index, each piece of evidence counts as a ballot and the most common
-// answer wins, so that a few odd or buggy lines do not shift all the others. "The paper's numbering" counts entries and
-// terms from 1. A dummy is a placeholder that some programs keep in front of the first real entry.
-//
-// Once a line's `snap` field names a snapshot, the "snapshot layout" says what its `log` field holds:
-// - `after`: only the entries after the snapshot.
-// - `dummy`: a dummy, and then those entries.
-// - `whole`: all entries, including those that the snapshot covers.
-// - `unlogged`: entries that begin at an index that the trace does not show.
+// answer wins, so that a few odd or buggy lines do not shift all the others.
 
 import { greatest } from 'd3-array'
 import type { NumberedTraceLine, RecordedEntryId, RecordedLog } from '../events/parsed-line.ts'
@@ -264,8 +257,8 @@ export function compactsWithoutSnap(lines: readonly NumberedTraceLine[], numberi
     const oldCommit = commits.get(node) ?? 0
     const commit = state.commit ?? oldCommit
     commits.set(node, commit)
-    // A follower's bugs can look like compaction, so only the kinds of line on which a leader appends or commits
-    // count. That includes `state` lines, which record a change without saying what caused it.
+    // A follower's bugs can look like compaction, so only the kinds of line on which a leader appends or commits count.
+    // That includes `state` lines.
     const mayBeLeaderAction =
       event === 'propose' || event === 'state' || (event === 'recv' && message?.kind === 'AppendEntriesReply')
     const hasShrunkOrCommitted = before !== undefined && (after.last < before.last || commit > oldCommit)

@@ -1,7 +1,5 @@
-// Converts the terms and indexes in a traced program's messages and entries to the paper's numbering, in which the
-// first entry has index 1 and the first leader has term 1. The conventions say what the program calls those: if its
-// `firstIndex` is 0, for example, every index goes up by 1. Some programs begin their log with a dummy entry, which
-// has no counterpart in the paper.
+// Converts the terms and indexes in a traced program's messages and entries to the paper's numbering. If the program's
+// `firstIndex` is 0, for example, every index goes up by 1. A dummy entry has no counterpart in the paper.
 
 import type { RecordedEntryId, RecordedLogEntry, TraceMessage } from '../events/parsed-line.ts'
 import type { TraceConventions } from './conventions.ts'

@@ -1,5 +1,5 @@
-// Splits a trace into runs. A run is the life of one cluster: a test suite writes many of them to one file, often with
-// the same server names, and checking them as one cluster would report terms that go backward and logs that vanish.
+// Splits a trace into runs. A test suite writes many of them to one file, often with the same server names, and
+// checking them as one cluster would report terms that go backward and logs that vanish.
 //
 // A `run` field on the lines settles the matter. Without one:
 // 1. Cut each server's lines into segments, at each "fresh start", where the server starts with empty state.

@@ -1,9 +1,6 @@
-// Parses a trace, the file in which someone's Raft program records what its servers do, one event per line.
-//
 // Each line is offered to the readers of all supported formats until one of them understands a line, which decides the
-// format. A line that cannot be read is skipped and listed for the user. At the end, the lines are normalized:
-// converted from the program's own names and numbering to the paper's. Several files can be merged into one trace,
-// whose line numbers run on from one file to the next.
+// format. A line that cannot be read is skipped and listed for the user. At the end, the lines are normalized. Several
+// files can be merged into one trace, whose line numbers run on from one file to the next.
 
 import { range } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'

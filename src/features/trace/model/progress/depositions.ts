@@ -1,8 +1,6 @@
 // Finds the leaders in a traced run that were deposed by one of their own followers: the follower timed out and its
 // RequestVote reached the leader, so the leader was running and within reach. A streak of such depositions suggests
 // that heartbeats are too rare for the election timeout.
-//
-// The evidence is in transitions: lines of the trace, each with the server's state before and after.
 
 import type { TraceHistory } from '../history/history.ts'
 import type { TraceTransition } from '../history/transition.ts'

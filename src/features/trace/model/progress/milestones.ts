@@ -1,8 +1,5 @@
 // Finds the last signs of progress in a traced run of a Raft cluster: a leader reached a majority, or an entry was
 // committed. The checker uses them to say whether the cluster was stuck when the run ended.
-//
-// A transition is one line of the trace, with the server's state before and after. A "contact" is a transition that
-// shows a leader in touch with a majority: it wins, commits, or has reached enough voters since its previous contact.
 
 import { isLeaderRequest } from '../events/parsed-line.ts'
 import type { TraceHistory } from '../history/history.ts'
@@ -17,7 +14,10 @@ import { estimateElectionTimeout } from './waiting.ts'
  */
 export const MIN_CONTACTS_TO_COMMIT = 20
 
-/** A transition that shows `leader` in contact with a majority of the voters. */
+/**
+ * A transition that shows `leader` in contact with a majority of the voters: it wins, commits, or has reached enough
+ * voters since its previous contact.
+ */
 export interface MajorityContact {
   readonly transition: TraceTransition
   readonly leader: number

@@ -3,10 +3,9 @@
 // 1. Are leaders being deposed one after another?
 // 2. Is a leader in contact with a majority? If not, why not?
 // 3. Do its entries get committed and applied?
-// 4. If all is well, are any single servers left out ("stragglers")?
+// 4. If all is well, are any single servers left out?
 //
-// A transition is one line of the trace, with the server's state before and after. Waits are measured from a transition
-// to the end of the run, in the run's own election timeouts.
+// Waits are measured from a transition to the end of the run, in the run's own election timeouts.
 
 import { greatest } from 'd3-array'
 import type { TraceEvent } from '../events/event.ts'
@@ -101,7 +100,6 @@ const MIN_FRUITLESS_WINS = 2 * MIN_DEPOSED_LEADERS
 /** The evidence about the end of a run. */
 interface RunEnd {
   readonly history: TraceHistory
-  /** The last commits and "contacts". A contact is a transition that shows a leader in touch with a majority. */
   readonly milestones: Milestones
   /** The run's first transition. */
   readonly first: TraceTransition
@@ -278,7 +276,6 @@ function mayBePartition(symptom: StallSymptom, end: RunEnd): boolean {
 function isSilentWhenCutOff({ role }: TraceTransition, { recordedKinds }: TraceHistory): boolean {
   const isRoleUnknown = role === null
   const mayBeLeader = role === 'leader' || isRoleUnknown
-  // `recordedKinds` has a key of the form `recv <kind>` for each kind of message that some server receives.
   const usesPreVote = recordedKinds.has('recv PreVote')
   return mayBeLeader || usesPreVote
 }
@@ -290,8 +287,7 @@ function startsElection({ event, role, term, oldTerm }: TraceTransition): boolea
 
 /** Finds an entry that the leader does not commit, or that too many servers do not apply. */
 function findStuckEntry(end: RunEnd): Stall | null {
-  // A commit is due while the leader has an uncommitted entry of its own term. The stall is lasting only if the
-  // leader has reached a majority many times meanwhile.
+  // The stall is lasting only if the leader has reached a majority many times meanwhile.
   const { commitDueSince, contactsWhileCommitDue } = end.milestones
   if (commitDueSince !== null && isNoticeablyOld(commitDueSince, end)) {
     const stall = createStall('uncommitted', commitDueSince, end)

@@ -1,6 +1,3 @@
-// Finds a committed log entry that a server in a traced run has failed to apply to its state machine, and checks
-// whether the entry is overdue. A transition is one line of the trace, with the server's state before and after.
-
 import type { Log } from '#core/raft/model/log.ts'
 import type { TraceHistory } from '../history/history.ts'
 import { findTerm } from '../history/logs.ts'

@@ -1,6 +1,5 @@
-// Measures how long a traced run went on after some transition (one line of the trace, with the server's state before
-// and after). Programs differ in speed by orders of magnitude, so a wait is measured in the run's own election
-// timeouts.
+// Measures how long a traced run went on after some transition. Programs differ in speed by orders of magnitude, so a
+// wait is measured in the run's own election timeouts.
 
 import { max, quantile, sum } from 'd3-array'
 import { isLeaderRequest } from '../events/parsed-line.ts'

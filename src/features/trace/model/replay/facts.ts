@@ -1,6 +1,5 @@
-// Lets the page narrate a replayed trace as it does a simulation. The simulator emits facts, which are structured
-// records such as BecameLeader or VoteRefused, and captions are written from them. A trace has no facts, so they are
-// derived here from each event: one line of the trace, with the server's state before and after it.
+// Lets the page narrate a replayed trace as it does a simulation. Captions are written from facts, which a trace lacks,
+// so they are derived here from each event.
 
 import {
   deriveStateFacts,

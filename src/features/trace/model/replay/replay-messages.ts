@@ -1,6 +1,5 @@
 // Lists the messages that the replay of a trace draws in flight. A trace may log both ends of a message or only one, so
-// a missing time is estimated. An event is one line of the trace. It is identified by its index in the timeline, which
-// has the events in chronological order.
+// a missing time is estimated.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { NO_PEER, type TraceEvent } from '../events/event.ts'

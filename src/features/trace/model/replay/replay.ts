@@ -1,8 +1,5 @@
-// Answers questions about a trace at any point of its playback, such as a server's state or its term's leader.
-//
-// An event is one line of the trace. An `eventIndex` is its place in the timeline, which is in chronological order, and
-// an `eventCount` names the point after that many events. A `node` is a server's index in the trace's list of names.
-// A run is the life of one cluster: a trace can hold several, and no state carries over from one to the next.
+// Answers questions about a trace at any point of its playback, such as a server's state or its term's leader. No state
+// carries over from one run to the next.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
@@ -246,7 +243,7 @@ export class TraceReplay {
   }
 }
 
-/** Returns a log's entry at `index`, if it has one. Its `buffer` holds only the entries after index `base`. */
+/** Returns a log's entry at `index`, if it has one. */
 const findEntry = (log: Log, index: LogIndex) => log.buffer[index - 1 - log.base]
 
 /** Returns the term that a message proves to have begun, or 0. A PreVote names a term that has not begun. */

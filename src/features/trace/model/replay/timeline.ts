@@ -1,5 +1,5 @@
 // Lays out the events of a trace on the single time axis that playback needs. The servers' clocks may disagree or be
-// missing, and a file may hold several runs, each the life of one cluster, which are played one after another.
+// missing, and a file may hold several runs, which are played one after another.
 
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'

@@ -1,5 +1,5 @@
 // Links the trace checker's rules to the statements of Figure 2 that the page's Algorithm panel lists, so that the
-// panel can point to the statement that a traced program violates. A finding is one violation of a checker's rule.
+// panel can point to the statement that a traced program violates.
 
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { TraceRuleId } from '../checks/finding.ts'

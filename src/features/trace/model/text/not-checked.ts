@@ -1,7 +1,6 @@
 // Writes the "Not checked" section of a trace's report. The checker skips a rule wherever the trace lacks evidence that
 // the rule needs, such as the servers' logs or a message's term. For each kind of missing evidence, this section lists
-// the skipped rules and says how to supply the evidence: by logging more, or with a mapping, which tells the checker
-// what the program's own names mean.
+// the skipped rules and says how to supply the evidence: by logging more, or with a mapping.
 
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -50,7 +49,6 @@ const MESSAGE_FIELDS: { readonly [Missing in MissingEvidence]?: readonly Missing
 function describeItem(trace: ParsedTrace, unchecked: UncheckedRules): ReportedUncheckedRules {
   const { missing, rules, lines } = unchecked
   const { reason, advice } = MISSING_EVIDENCE_TEXT[missing]
-  // A missing field's `meaning` is its name in Figure 2.
   const absentFields = trace.missingFields.filter(({ meaning }) => MESSAGE_FIELDS[missing]?.includes(meaning))
   // Users decide what a trace in Whitewater's own format records. With other formats, they can only add more servers.
   const isFixable = trace.format === 'native' || missing === 'otherServers'
@@ -74,10 +72,7 @@ function lacksStateThroughout({ events }: ParsedTrace, missing: MissingEvidence)
   return events.some(({ stated: stateFieldsOnLine }) => stateFieldsOnLine.length > 0)
 }
 
-/**
- * Suggests which of the program's fields to map to the missing ones, or returns `null` if it has no suggestion. A
- * missing field's `candidates` are the unrecognized fields that could stand for it.
- */
+/** Suggests which of the program's fields to map to the missing ones, or returns `null` if it has no suggestion. */
 function suggestMapping(fields: readonly MissingField[]): string | null {
   const names = [...new Set(fields.flatMap(({ candidates }) => candidates))]
   if (names.length === 0) return null

@@ -26,8 +26,7 @@ export interface TraceReport {
   /** Other departures from the paper, and the reasons for a lack of progress. */
   readonly warnings: readonly ReportedTraceProblem[]
   /**
-   * How the last run ended, preceded by the first few earlier runs that hung. A run is the life of one cluster, such as
-   * one test of a suite. The list is empty if there are no events.
+   * How the last run ended, preceded by the first few earlier runs that hung. The list is empty if there are no events.
    */
   readonly progress: readonly ReportedProgress[]
   /** The rules that the trace has too little information to check, grouped by what is missing. */
@@ -88,8 +87,8 @@ export function buildTraceReport(trace: ParsedTrace, verdict: TraceVerdict = che
 /**
  * Folds findings into the report's items.
  *
- * A finding that an earlier one explains is a *consequence*, and is listed under its root cause. Of the other findings,
- * the first of each rule gets an item, and the later ones are listed under it as repetitions.
+ * A finding that an earlier one explains is listed under its root cause. Of the other findings, the first of each rule
+ * gets an item, and the later ones are listed under it as repetitions.
  */
 function groupFindings(trace: ParsedTrace, findings: readonly TraceFinding[]): ReportedTraceProblem[] {
   const rootCauseOf = findRootCauses(findings)
@@ -109,7 +108,6 @@ function groupFindings(trace: ParsedTrace, findings: readonly TraceFinding[]): R
       const repeatLines = [...new Set(repeats.map(({ line }) => line))].filter(
         (line) => line !== finding.line,
       )
-      // `again` and `then` are the JSON report's names for repetitions and consequences.
       const then = summarizeFirstOfEachRule(trace, consequencesOf.get(finding) ?? [])
       return { ...describeTraceFinding(trace, finding), again: repeatLines, then }
     })
@@ -151,8 +149,6 @@ export function describeTraceFinding<Rule extends TraceRuleId>(
   { rule, line, node, details, severity }: TraceFinding<Rule>,
 ): ReportedTraceProblem {
   const format = createTraceFormatter(names, conventions)
-  // Some violations are only warnings, because a safe variant of Raft would do the same. `safeVariant` is a sentence
-  // that tells the user what the risk is.
   const { describe, hint, field = null, safeVariant = '' } = TRACE_RULE_TEXT[rule]
   const [sentence, detail] = describe(format.server(node), details, format)
   const { section } = TRACE_RULES[rule]

@@ -1,6 +1,5 @@
 // Writes the "Progress" section of a trace's report: whether the cluster was still making progress at the end, since
-// which line it or one of its servers was stuck, and what each server did last. A trace can hold several runs, each the
-// life of one cluster, such as one test of a suite.
+// which line it or one of its servers was stuck, and what each server did last.
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -38,7 +37,6 @@ export function describeProgress(
 ): ReportedProgress[] {
   const format = createTraceFormatter(names, conventions)
   const numbered = runs.map((progress, i) => ({ progress, run: i + 1 }))
-  // A stall is lasting unless it may be an ordinary election or repair that the end of the run cut short.
   const stalledRuns = numbered
     .slice(0, -1)
     .filter(({ progress }) => progress.status === 'stalled' && progress.stall.isLasting)

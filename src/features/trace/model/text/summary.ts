@@ -1,6 +1,5 @@
 // The parts of a trace's report that the page and the command line word alike: the headline, references to lines, and
-// the list of conventions. Conventions are the traced program's own ways of naming and numbering things, such as
-// counting entries from 0, as the checker has inferred them.
+// the list of conventions.
 
 import { formatList } from '#core/i18n/join.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'

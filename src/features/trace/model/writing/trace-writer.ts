@@ -46,7 +46,7 @@ export class TraceWriter implements SimulationObserver {
   /** Indexed by server ID minus 1, as `world.hosts` is. */
   private readonly written: WrittenState[] = []
   private at = 0 as Micros
-  /** Whether the current event is an outside action (an `Act`). An election that it forces is not a timeout. */
+  /** Whether the current event is an intervention (an `Act`). An election that it forces is not a timeout. */
   private isIntervention = false
   /** The messages of the current event that have not been written yet. */
   private received: Message | null = null

@@ -1,9 +1,8 @@
 // Checks that a follower in a trace raises its commitIndex no further than its leader's request allows (Figure 2 of the
 // Raft paper, "AppendEntries RPC", step 5).
 //
-// The rule checks a transition: one line of the trace, with the server's state before and after. The new commitIndex
-// may show on the request's own line or on a `state` line, which names no cause. So the rule first looks for the
-// requests that may be responsible, and then reports a commitIndex that none of them allows.
+// The new commitIndex may show on the request's own line or on a `state` line, which names no cause. So the rule first
+// looks for the requests that may be responsible, and then reports a commitIndex that none of them allows.
 
 import { max } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'
@@ -72,12 +71,7 @@ function isStateLineWithoutInstall(transition: TraceTransition, history: TraceHi
   return snapshotIsWithinOldLog && findSnapshotRequest(transition, history) === undefined
 }
 
-/**
- * Lists the transitions that received a leader's request which may have raised commitIndex, the likeliest first.
- *
- * If this line itself receives a request, `possibleCauses` holds that one. If it receives no message, as on a `state`
- * line, `possibleCauses` holds the requests among the server's nearest received messages, before and after.
- */
+/** Lists the transitions that received a leader's request which may have raised commitIndex, the likeliest first. */
 function listRequestsBehindCommit(transition: TraceTransition, history: TraceHistory): TraceTransition[] {
   const nearby = isStateLineWithoutInstall(transition, history)
     ? transition.possibleCauses.filter((request) => mayHaveArrivedBy(request, transition, history))
@@ -128,7 +122,7 @@ function omitsLeaderCommit(request: TraceTransition): boolean {
 /** Returns the highest commitIndex that a request allows. A value that the trace omits sets no limit. */
 function findCommitLimit(request: TraceTransition): number {
   if (request.accepted === false) return 0
-  // `entryId` holds prevLogIndex, or a snapshot's last index. Without it, the index of the last new entry is unknown.
+  // Without `entryId`, the index of the last new entry is unknown.
   const lastNewIndex = request.entryId === null ? NO_LIMIT : lastCoveredIndex(request.received)
   const leaderCommit = request.leaderCommit ?? NO_LIMIT
   return Math.min(leaderCommit, lastNewIndex)

@@ -1,9 +1,5 @@
 // Checks which AppendEntries requests a follower in a trace accepts (Figure 2 of the Raft paper, "AppendEntries RPC",
 // step 2). `prev` is the entry that a request names with prevLogIndex and prevLogTerm.
-//
-// Each rule checks a transition: one line of the trace, with the server's state before (`oldLog`) and after (`log`). A
-// rule runs if the trace shows the values in `needs`. For example, `accepted` is `null` if no reply or change of
-// state shows the answer, and the rule is then listed as not checked. `isSafeVariant` makes a violation only a warning.
 
 import type { Log } from '#core/raft/model/log.ts'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'

@@ -1,11 +1,5 @@
 // Checks how a leader's request changes a follower's log in a trace (Figure 2 of the Raft paper, "AppendEntries RPC",
 // steps 3 and 4). A trace can omit things, so a rule reports a violation only after ruling out innocent explanations.
-//
-// A transition is one line of the trace, with the server's state before (`oldLog`) and after (`log`). `unchangedLength`
-// counts the entries that the two logs share, and a log's `base` is its last compacted index.
-//
-// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
-// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks.
 
 import { max } from 'd3-array'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'

@@ -1,12 +1,8 @@
 // Checks how the servers in a trace apply entries to their state machines. Figure 2 of the Raft paper says: "If
 // commitIndex > lastApplied: increment lastApplied, apply log[lastApplied]".
 //
-// The rules check transitions: lines of the trace, each with the server's state before and after. An `apply` line has
-// the entry's index as `appliedIndex`, which is 0 on other lines. Programs often apply entries on another thread, or in
-// the middle of a message handler, so `apply` lines can be out of order with the server's other lines.
-//
-// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. It returns
-// `unchecked('previousLine')` if earlier lines of the server may be missing. `event.starts` marks a start or restart.
+// Programs often apply entries on another thread, or in the middle of a message handler, so `apply` lines can be out of
+// order with the server's other lines.
 
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceTransition } from '../../history/transition.ts'
@@ -167,7 +163,6 @@ const appliesInOrder = defineRule({
       { lastApply, apply: transition, transitionsSince },
       history,
     )
-    // `isSafeVariant` makes the violation only a warning.
     if (goesBack) return violates({ index, lastIndex }, { isSafeVariant: startsOver(index, snapshotIndexes) })
     const lastSkippedIndex = index - 1
     if (maySkip(lastSkippedIndex, snapshotIndexes, history)) return holds()

@@ -1,10 +1,6 @@
 // Checks the elections in a trace against Figure 2 of the Raft paper, "Rules for Servers: Candidates".
 //
-// Each rule checks a transition: one line of the trace, with the server's state before (`oldTerm`, `oldRole`) and after
-// (`term`, `role`). One handler can write several lines, so its full effect may show only in `stateAfterHandler`.
-//
-// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
-// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks.
+// One handler can write several lines, so its full effect may show only in `stateAfterHandler`.
 
 import { group } from 'd3-array'
 import { NO_VOTE } from '../../events/event.ts'
@@ -37,7 +33,7 @@ const electionIncrementsTerm = defineRule({
 
 /**
  * Whether the handler of a transition changes currentTerm. The change can show on the handler's own line, on a later
- * one, or just before on a `state` line, which records a change of state without its cause.
+ * one, or just before on a `state` line.
  */
 function handlerChangesTerm({ term, oldTerm, previous, stateAfterHandler }: TransitionWith<'term'>): boolean {
   const changesHere = term !== oldTerm
@@ -111,7 +107,6 @@ const roleStandsInForVote = oncePerRun(({ transitions }) =>
     const isRequestFromSameTerm = receives(transition, 'RequestVote') && transition.isInOwnTerm
     const refusesRival = isRequestFromSameTerm && accepted === false
     if (!refusesRival || role !== 'candidate' || vote !== NO_VOTE) return false
-    // In a RequestVote, `entryId` holds lastLogIndex and lastLogTerm.
     const rivalsLastEntry = transition.entryId
     return rivalsLastEntry !== null && log !== null && !isLessUpToDate(rivalsLastEntry, lastEntryOf(log))
   }),
@@ -148,12 +143,12 @@ const electedByMajority = defineRule({
     const wasAlreadyLeader = oldRole === 'leader' && messageTerm === term
     const details = { term, servers: voterCount, keptRole: wasAlreadyLeader }
 
-    // Did a majority vote? `proven` lists the voters that certainly did, and `possible` also those that may have.
+    // Did a majority vote?
     if (votes.possible.length < majority)
       return violates({ ...details, supporters: votes.proven, isAheadOfReplies: false })
     if (votes.proven.length < majority) return unchecked('otherServers')
 
-    // Had their replies arrived? `heard` lists those that certainly had, and `possiblyHeard` also those that may have.
+    // Had their replies arrived?
     const winsBeforeReplies =
       votes.possiblyHeard.length < majority && areCountedVotesLogged(transition, history)
     if (winsBeforeReplies) return violates({ ...details, supporters: votes.heard, isAheadOfReplies: true })

@@ -1,8 +1,8 @@
 // Rules that find out why the cluster in a trace, or one of its servers, has stopped working (§5.6). A partition or a
 // lossy network can look the same as a bug, so these are warnings.
 //
-// Each rule is tied to a transition: one line of the trace, with the server's state before and after. A rule about the
-// whole run selects the run's first transition, and one about a server selects its last, so that each is checked once.
+// Each rule is tied to a transition. A rule about the whole run selects the run's first transition, and one about a
+// server selects its last, so that each is checked once.
 
 import { median } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -54,7 +54,6 @@ const serverKeepsRunning = defineRule({
   check({ node }, history) {
     const progress = progressAtEnd(history)
     if (progress.status !== 'progressing') return holds()
-    // A straggler is a server that has long taken no part in the others' progress.
     const straggler = progress.stragglers.find((server) => server.node === node)
     if (straggler === undefined) return holds()
     const { symptom, since: lastActivity, wait } = straggler
@@ -142,7 +141,6 @@ const leadersStayInOffice = defineRule({
     if (streak.length < MIN_DEPOSED_LEADERS) return holds()
     if (!history.hasTimestamps) return unchecked('timestamps')
     const silence = median(streak, ({ timeout, lastContact }) => timeout.event.at - lastContact.event.at) ?? 0
-    // The run's median heartbeat interval. It is `null` if there were too few heartbeats to measure it.
     const interval = history.habits.heartbeatMicros
     // This timeout has already begun the next term.
     const firstDeposedTerm = transition.term - 1

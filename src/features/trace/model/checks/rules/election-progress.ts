@@ -1,8 +1,5 @@
 // Finds out why the elections in a trace produce no leader (§5.2). A single failure can be chance, so the rule waits
 // for a streak of failed terms.
-//
-// A transition is one line of the trace, with the server's state before and after. `node` is the server that wrote the
-// line, and `peer` is the other end of its message.
 
 import { greatest, group } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -195,7 +192,6 @@ function takesPart(server: number, { term, candidates }: Election, history: Trac
  */
 function explainAbstention(refusal: TraceTransition, { habits }: TraceHistory): FailureCause | null {
   const { ignoresTerm, entryId: candidatesLastEntry, log } = refusal
-  // Whether the program follows §4.2.3 is inferred from the whole run, as 'yes', 'no' or 'maybe'.
   const mayProtectLeader = habits.ignoresCandidates !== 'no'
   if (ignoresTerm) return mayProtectLeader ? null : 'termIgnored'
   if (candidatesLastEntry === null || log === null) return null

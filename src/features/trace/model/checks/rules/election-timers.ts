@@ -1,10 +1,6 @@
 // Checks when the servers in a trace reset their election timers (§5.2). A trace does not show timers, so the rules
 // infer resets from when timeouts occur, measured against the run's own heartbeats and timeouts. A single odd timeout
-// can be chance, so each rule looks for supporting evidence.
-//
-// A transition is one line of the trace, with the server's state before and after. Its `lastLeaderContact` is the
-// latest earlier transition at which the server started or heard from a current leader. All times are in µs.
-// Both rules need `isAfterHandling`: a line that was written after its event was handled, and so shows the effects.
+// can be chance, so each rule looks for supporting evidence. All times are in µs.
 
 import { extent } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -24,7 +20,6 @@ const heartbeatResetsTimer = defineRule({
   when: (transition) => transition.event.kind === 'timeout' && followedLeader(transition),
   needs: ['isAfterHandling'],
   check({ event, lastLeaderContact }, history) {
-    // The run's median heartbeat interval, or `null` if it cannot be measured.
     const interval = history.habits.heartbeatMicros
     if (!history.hasTimestamps) return unchecked('timestamps')
     if (lastLeaderContact === null || interval === null) return unchecked('heartbeats')

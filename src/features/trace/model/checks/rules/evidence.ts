@@ -1,6 +1,5 @@
 // Traces of Raft programs differ in what they record. Each of the checker's rules lists the evidence that it needs from
-// a transition (one line of the trace, with the server's state before and after). Where some is missing, the rule is
-// reported as not checked, with the reason.
+// a transition. Where some is missing, the rule is reported as not checked, with the reason.
 
 import type { TraceTransition } from '../../history/transition.ts'
 
@@ -17,7 +16,7 @@ export type TransitionEvidence =
   | 'oldRole'
   | 'oldCommit'
   | 'oldLog'
-  // The line's message. `entryId` is the index and term that a request refers to, such as prevLogIndex and prevLogTerm.
+  // The line's message.
   | 'peer'
   | 'messageTerm'
   | 'entryId'

@@ -1,13 +1,7 @@
 // Rules that find out why committed entries do not reach a server's state machine in a trace (§5.3). An entry can get
 // stuck at four points: the follower does not store it, the leader does not say that it is committed, the follower
 // ignores that, or the server does not apply it. A single delay proves nothing, so the rules wait until a server
-// `isStuck`: the symptom has occurred a given number of times, over several heartbeat intervals.
-//
-// A transition is one line of the trace, with the server's state before and after. `next` is the same server's next
-// transition, so `next === null` selects its last line. A log's `base` is its last compacted index.
-//
-// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
-// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks.
+// `isStuck`.
 
 import { extent, least } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
@@ -150,7 +144,7 @@ function listTransitionsSinceLogChanged(transitions: readonly TraceTransition[])
   return lastChange === undefined ? transitions : transitions.slice(transitions.indexOf(lastChange) + 1)
 }
 
-/** Whether a transition resizes the log or overwrites an entry. `unchangedLength` counts the untouched entries. */
+/** Whether a transition resizes the log or overwrites an entry. */
 function changesLog({ log, oldLog, unchangedLength }: TraceTransition): boolean {
   const changesLength = log?.length !== oldLog?.length
   const writesEntries = unchangedLength < (log?.length ?? 0)

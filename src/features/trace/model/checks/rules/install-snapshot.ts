@@ -1,8 +1,5 @@
 // Checks the snapshots that the servers in a trace take and install (§7 and Figure 13 of the Raft paper). The rules
 // `RejectsStaleTerm` and `DeletesOnlyConflicts`, in other files, cover the figure's steps 1 and 6.
-//
-// The rule checks a transition: one line of the trace, with the server's state before (`oldLog`) and after (`log`). A
-// log's `base` and `baseTerm` are the index and term of the last entry that its snapshot covers.
 
 import { rollup } from 'd3-array'
 import type { TraceHistory } from '../../history/history.ts'

@@ -1,6 +1,3 @@
-// Decides when a symptom in a trace, such as a refused request, has repeated for long enough to report a server as
-// stuck.
-
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceTransition } from '../../history/transition.ts'
 
@@ -12,8 +9,8 @@ const MIN_HEARTBEATS = 4
 export const MIN_BACKGROUND_REPEATS = 2 * MIN_REPEATS
 
 /**
- * Whether a symptom has occurred at least `minCount` times, and over too long a time to be one burst of messages. The
- * first argument lists one server's transitions (lines of the trace) that show the symptom, oldest first.
+ * Whether a symptom, such as a refused request, has occurred at least `minCount` times, and over too long a time to be
+ * one burst of messages. The first argument lists one server's transitions that show the symptom, oldest first.
  */
 export function isStuck(
   transitions: readonly TraceTransition[],

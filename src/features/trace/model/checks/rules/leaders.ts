@@ -1,12 +1,5 @@
 // Checks what the leaders in a trace append, send and commit (Figure 2 of the Raft paper, "Rules for Servers:
 // Leaders").
-//
-// Each rule checks a transition: one line of the trace, with the server's state before (`oldCommit`, `oldLog`) and
-// after (`commit`, `log`). `history.inTerm` gives all that a server did in one term.
-//
-// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
-// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks,
-// such as 'previousLine' if some of the server's lines may be missing.
 
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
@@ -296,12 +289,12 @@ function checkCopies(
   const copies = tallyCopies(history, transition, { term: leaderTermOf(transition), index, voters })
   const { voterCount: servers, majority } = copies
 
-  // Did a majority store the entry? `proven` lists the voters that certainly did, and `possible` adds those that may.
+  // Did a majority store the entry?
   if (copies.possible.length < majority)
     return violates({ index, servers, supporters: copies.proven, isAheadOfReplies: false })
   if (copies.proven.length < majority) return unchecked('otherServers')
 
-  // Had their replies arrived? `heard` lists those that certainly had, and `possiblyHeard` adds those that may have.
+  // Had their replies arrived?
   const isAheadOfReplies =
     copies.possiblyHeard.length < majority && areCountedRepliesLogged(transition, history)
   if (isAheadOfReplies) return violates({ index, servers, supporters: copies.heard, isAheadOfReplies })

@@ -1,10 +1,6 @@
 // Rules that find out why a leader in a trace does not replicate or commit entries (§5.3): it never lowers nextIndex
 // after a refusal, never sends an entry, or never commits one that a majority stores. A single delay proves nothing, so
-// each rule waits until the leader `isStuck`: a symptom has occurred a given number of times, over several heartbeats.
-//
-// The rules read transitions: lines of the trace, each with the server's state before and after. In a transition,
-// `node` is the server that wrote the line, and `peer` is the other end of its message. A rule runs on the
-// transitions that `when` selects, if the trace shows the values in `needs`.
+// each rule waits until the leader `isStuck`.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Log } from '#core/raft/model/log.ts'

@@ -1,11 +1,5 @@
 // Checks how the servers in a trace ask for votes and grant them (Figure 2 of the Raft paper, "RequestVote RPC"). Some
 // traces show votes only as messages and others only in votedFor, so the rules use whichever evidence there is.
-//
-// A transition is one line of the trace, with the server's state before and after. `node` wrote the line, and `peer` is
-// the other end of its message. `vote` is votedFor: `NO_VOTE` if it is empty, and `null` if the trace does not show it.
-//
-// A rule runs on the transitions that `when` selects, if the trace shows the values in `needs`. `isAfterHandling` there
-// requires a line that was written after its event was handled. `unchecked` names the evidence that the trace lacks.
 
 import { NO_VOTE } from '../../events/event.ts'
 import type { RecordedEntryId } from '../../events/parsed-line.ts'
@@ -60,7 +54,7 @@ const requestVoteMatchesLog = defineRule({
   },
 })
 
-/** A transition that sends or receives RequestVote. Its `entryId` holds lastLogIndex and lastLogTerm. */
+/** A transition that sends or receives RequestVote. */
 type VoteRequestTransition = TransitionWith<'messageTerm' | 'entryId'>
 
 /**
@@ -398,9 +392,8 @@ function hasNoUseForCandidate({ role, term, lastLeaderContact }: TransitionWith<
 }
 
 /**
- * Whether a refusal may be meant to protect a current leader. With PreVote or Thesis §4.2.3, a server refuses
- * votes for as long as it believes that there is a leader.
- * `habits.ignoresCandidates` is 'yes' if the run shows that this program follows §4.2.3.
+ * Whether a refusal may be meant to protect a current leader. With PreVote or Thesis §4.2.3, a server refuses votes for
+ * as long as it believes that there is a leader.
  */
 function mayProtectLeader(
   { term, oldTerm }: TraceTransition,

@@ -1,10 +1,7 @@
-// What a rule of the trace checker can conclude about a transition: one line of the trace, with the server's state
-// before and after.
-
 import type { TraceTransition } from '../../history/transition.ts'
 import type { MissingEvidence } from './evidence.ts'
 
-/** A rule's conclusion. `Details` are the values that the description of a violation needs. */
+/** A rule's conclusion about a transition. `Details` are the values that the description of a violation needs. */
 export type RuleResult<Details> =
   | { readonly kind: 'holds' }
   | { readonly kind: 'unchecked'; readonly missing: MissingEvidence }

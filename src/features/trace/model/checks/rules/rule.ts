@@ -1,6 +1,4 @@
-// How to write a rule for the trace checker, which looks for departures from Raft in the log of someone's program. A
-// rule checks one transition at a time: one line of the trace, with the server's state before and after. It can also
-// consult the history, an index of the whole run.
+// A rule checks one transition at a time. It can also consult the history of the whole run.
 
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { TraceHistory } from '../../history/history.ts'
@@ -12,10 +10,7 @@ import type { RuleResult } from './rule-result.ts'
 export interface TraceRule<Needs extends TransitionEvidence, Details> {
   /** Where the paper states the rule. */
   readonly section: PaperSection
-  /**
-   * A `problem` endangers safety, and a `warning` does not. A `consequence` is a safety property that a correct server
-   * can violate because of another server's bug.
-   */
+  /** See `TraceFinding.severity`. */
   readonly severity: 'problem' | 'consequence' | 'warning'
   /** Selects the transitions to which the rule applies. They are checked in causal order. */
   readonly when: (transition: TraceTransition) => boolean
@@ -67,7 +62,7 @@ export function createRunMemory(): (history: TraceHistory, key: string, value: n
   }
 }
 
-/** Whether `first` comes before `second` in the run's causal order, where a message is sent before it is received. */
+/** Whether `first` comes before `second` in the run's causal order. */
 export const comesBefore = (first: TraceTransition, second: TraceTransition): boolean =>
   first.causalPosition < second.causalPosition
 

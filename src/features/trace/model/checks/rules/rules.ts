@@ -15,8 +15,8 @@ import { SAFETY_RULES } from './safety.ts'
 import { STATE_RULES } from './state.ts'
 
 /**
- * Every rule of Raft that a trace (the log of someone's Raft program) is checked against, by name. The order matters:
- * when one line has several problems, only the first is reported, so likelier causes come first.
+ * Every rule of Raft that a trace is checked against, by name. The order matters: when one line has several problems,
+ * only the first is reported, so likelier causes come first.
  */
 export const TRACE_RULES = {
   ...STATE_RULES,

@@ -1,12 +1,10 @@
 // Checks a trace against the five properties that Raft guarantees at all times (Figure 3 of the Raft paper).
 //
-// Each rule sees the run's transitions in order: lines of the trace, each with the server's state before and after.
-// Most rules compare the current transition with what earlier ones showed. `oncePerRun` gives them a table per run to
-// remember that in. A rule's `needs` are the values that the trace must show. A rule with no `needs` tests for them
-// itself, and returns `unchecked` with the missing one.
+// Each rule sees the run's transitions in order. Most rules compare the current transition with what earlier ones
+// showed. `oncePerRun` gives them a table per run to remember that in. A rule with no `needs` tests for its evidence
+// itself, and returns `unchecked` with what is missing.
 //
-// A violation with the severity `consequence` may stem from another server's bug. In a violation's details, `other` is
-// the server that this one conflicts with.
+// In a violation's details, `other` is the server that this one conflicts with.
 
 import { extent } from 'd3-array'
 import type { Log } from '#core/raft/model/log.ts'
@@ -186,7 +184,7 @@ const leaderCompleteness = defineRule({
   },
 })
 
-/** Whether a line applies an entry. On other lines, `appliedIndex` is 0. */
+/** Whether a line applies an entry. */
 const appliesEntry = ({ appliedIndex }: TraceTransition): boolean => appliedIndex > 0
 
 /** No two servers commit or apply different entries at the same index. */

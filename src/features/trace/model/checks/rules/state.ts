@@ -1,13 +1,8 @@
 // Checks how the servers in a trace handle terms, and what they keep across a restart (Figure 2 of the Raft paper:
 // "State", and the rule about terms in "Rules for Servers: All Servers").
 //
-// Each rule checks a transition: one line of the trace, with the server's state before (`oldTerm`) and after (`term`).
-// `when` selects the transitions, and `needs` lists what the trace must show there. If something is missing, the rule
-// is reported as not checked. `unchecked(x)` reports the same, where `x` names what is missing.
-//
 // A crash may lose state that the server had not yet sent to anyone, so the rules ask what it had sent. They also allow
-// for `habits`, the choices that this program was seen to make. For example, it `repliesAtOnce` if it answers requests
-// at the timestamp at which they arrive, which leaves no time to save in the background.
+// for the program's `habits`.
 
 import { NO_VOTE } from '../../events/event.ts'
 import { mayKnowLeader } from '../../history/habits.ts'
@@ -80,7 +75,6 @@ const voteIsKept = defineRule({
   section: '§5.2',
   severity: 'problem',
   when: (transition) => restarts(transition) || changes(transition, 'vote'),
-  // `isAfterHandling` requires a line that was written after its event was handled, so that it shows the effects.
   needs: ['vote', 'term', 'oldTerm', 'isAfterHandling'],
   check(transition, history) {
     const { term, oldTerm, vote, event } = transition

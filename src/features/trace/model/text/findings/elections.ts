@@ -1,9 +1,3 @@
-// What the trace checker's report says when a user's Raft program breaks a rule about voting or becoming leader.
-//
-// For each rule, `describe` returns a sentence about what the server did, and then the evidence or the consequence.
-// `hint` says where to look in the program, and `field` is the field of the trace line to highlight. `safeVariant` is
-// added when the violation is only a warning, because a safe variant of Raft would do the same.
-
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'

@@ -7,7 +7,7 @@ import { SERVER_STATE_FINDINGS } from './server-state.ts'
 
 /**
  * The text for each rule that the trace checker applies to a user's Raft program: the rule's name, how to describe a
- * violation of it (a finding), and a hint about where to look for the bug.
+ * violation of it, and a hint about where to look for the bug.
  */
 export const TRACE_RULE_TEXT: TraceRuleTexts = {
   ...SERVER_STATE_FINDINGS,

@@ -62,7 +62,10 @@ interface TraceRuleText<Rule extends TraceRuleId> {
   readonly hint: string | ((details: TraceFindingDetails<Rule>) => string)
   /** Added when a violation is only a warning, because a safe variant of Raft would do the same. */
   readonly safeVariant?: string
-  /** `server` is the name of the server at fault. The detail gives the evidence or the consequence. */
+  /**
+   * Returns a sentence about what the server did, and a detail. `server` is the name of the server at fault. The detail
+   * gives the evidence or the consequence.
+   */
   readonly describe: (
     server: string,
     details: TraceFindingDetails<Rule>,

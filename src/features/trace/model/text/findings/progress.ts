@@ -1,8 +1,6 @@
 // What the trace checker's report says when a user's Raft program fails to make progress: elections fail, followers
-// never catch up, or entries are never committed or applied.
-//
-// For each rule, `describe` returns the symptom and then the evidence for it. The durations that it receives are in
-// microseconds. `hint` says where to look in the program, and `field` is the field of the trace line to highlight.
+// never catch up, or entries are never committed or applied. The durations that `describe` receives are in
+// microseconds.
 
 import { describeDuration } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -1,16 +1,7 @@
-// What the trace checker's report says when a user's Raft program breaks a rule about replicating, committing or
-// compacting the log.
-//
-// Each rule has a `hint` about where to look in the program, and usually a `field` of the trace line to highlight.
-// A message's fields are capitalized (`Success`), and those of the server's state are not (`log`).
-// `describe` returns two texts: what the server did, and the evidence or the consequence. Its `format` writes servers,
-// indexes and terms as the program does. If a safe variant of Raft would do the same, the violation is only a warning,
-// and the sentence `safeVariant` is added to say when it is safe.
-
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 
-/** The text for each replication rule, by the rule's ID. */
+/** The text for each rule about replicating, committing or compacting the log, by the rule's ID. */
 export const REPLICATION_FINDINGS = {
   ConsistencyCheck: {
     name: t('the consistency check'),

@@ -1,8 +1,5 @@
 // What the trace checker's report says when a user's Raft program violates one of the five safety properties in
-// Figure 3 of the paper.
-//
-// `describe` returns a sentence about the violation, and then the evidence or the consequence. Its `other` is the
-// second server involved. `hint` says where to look in the program, and `field` which field of the line to highlight.
+// Figure 3 of the paper. `other` is the second server involved.
 
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'

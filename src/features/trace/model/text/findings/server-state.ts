@@ -1,10 +1,3 @@
-// What the trace checker's report says when a server of a user's Raft program mishandles its term, its persistent state
-// or its state machine.
-//
-// `describe` returns what the server did, followed by the evidence or the consequence. `hint` says where to look in the
-// program. `field` names the field of the trace line to highlight, and is capitalized if it belongs to a message.
-// `safeVariant` is added when the violation is only a warning, because a safe variant of Raft would do the same.
-
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 

@@ -1,5 +1,5 @@
-// What the trace checker's report says about a stall: a cluster that had stopped making progress when its trace ended.
-// The report quotes the line at which the stall began, and "from here on" refers to that line.
+// What the trace checker's report says about a stall. The report quotes the line at which the stall began, and "from
+// here on" refers to that line.
 
 import { describeDuration } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
