@@ -1,8 +1,3 @@
-// The grid of the log board, the page on which users enter Raft logs: a row per server and a cell per entry.
-//
-// The board's own indexes, as in a `LogBoardCell`, count from 1. If the user's logs start at index 205, each log begins
-// with 4 filler entries that are not shown. The user's entry 205 is then the board's entry 5, and `shift` is 200.
-
 import { useEffect, useRef } from 'react'
 import {
   getLogBoardNumbering,
@@ -45,7 +40,10 @@ const SIZES = { minCellSize: 38, minFontSize: 14 } as const
 /** The "+" cell after a log. The look `expected` draws an empty, dotted cell, so the term is never shown. */
 const APPEND_CELL = { term: 0, look: 'expected', label: '+' } as const
 
-/** The board's logs and their legend. Each entry is a button, as are each name and the "+" after each log. */
+/**
+ * The board's logs, with a row per server and a cell per entry, and their legend. Each entry is a button, as are each
+ * name and the "+" after each log.
+ */
 export function EditableLogGrid(props: Props) {
   const { board, analysis, selected, onChange } = props
   const grid = useRef<HTMLDivElement>(null)

@@ -1,6 +1,3 @@
-// The answers beside the logs that a user entered on the log board (the *board*), and below a solved log puzzle. Its
-// buttons open the simulator with a run that demonstrates an answer.
-
 import { Check, CircleHelp, Info, Play, Plus, X } from 'lucide-react'
 import { useRef } from 'react'
 import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
@@ -40,7 +37,10 @@ interface Props {
   readonly onChange?: LogBoardChangeHandler
 }
 
-/** Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost. */
+/**
+ * Shows whether Raft can produce the user's logs, who can win an election, and whether an entry can be lost. Its
+ * buttons open the simulator with a run that demonstrates an answer.
+ */
 export function LogAnalysisPanel({ analysis, isStale, cell, onChange }: Props) {
   if (analysis === null) return <p className="board-loading">{t('Analyzing the logs…')}</p>
   const { board, result, losses } = analysis

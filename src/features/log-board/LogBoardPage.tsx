@@ -47,7 +47,7 @@ export function LogBoardPage({ route }: { route: RouteOfKind<'board'> }) {
   return <LogPuzzlePage key={logs} logs={logs.slice(PUZZLE_ROUTE_PREFIX.length)} />
 }
 
-/** The editor for the *board* (each server's log, term and vote), with the answers about it alongside. */
+/** The editor for the board, with the answers about it alongside. */
 function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   const { board, input, enterText, selected, change, select, undo } = useLogBoardEditor(route)
 

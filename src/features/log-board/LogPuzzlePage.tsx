@@ -1,5 +1,5 @@
-// A log puzzle shows each server's log (the *board*) and asks three questions: can a correct cluster reach this state,
-// who can win an election, and is a given entry committed? The log board's analysis supplies the correct answers.
+// A log puzzle shows a board and asks three questions: can a correct cluster reach this state, who can win an election,
+// and is a given entry committed? The log board's analysis supplies the correct answers.
 
 import { Check, RotateCcw, X } from 'lucide-react'
 import { useState } from 'react'

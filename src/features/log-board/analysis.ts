@@ -1,6 +1,3 @@
-// Prepares the log board's analysis for presentation: which entry to explain first, and the guided scenario in which
-// the simulator arrives at the logs that the user entered (the *board*).
-
 import { getLogBoardNumbering, type LogBoardCell, type LogBoardState } from '#analysis/logs/board.ts'
 import { type Micros, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -24,7 +21,7 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
  * the last entry on a majority, or `null` if there is none.
  */
 export function pickLogEntryToExplain({ board, losses }: AnalyzedLogs): LogBoardCell | null {
-  // If the user's logs start at a later index, such as 5, filler entries take the place of entries 1 to 4. Skip them.
+  // Skip the hidden entries.
   const fillerCount = getLogBoardNumbering(board).hidden
   const cells = board.flatMap(({ log }, s) =>
     log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell).slice(fillerCount),
@@ -32,7 +29,6 @@ export function pickLogEntryToExplain({ board, losses }: AnalyzedLogs): LogBoard
   const onMajority = cells
     .filter((cell) => findServersWithEntry(board, cell).length * 2 > board.length)
     .sort((a, b) => b.index - a.index)
-  // For each server and entry, `losses` has an election that would overwrite the entry, or `null` if it is safe.
   const canBeLost = ({ server, index }: LogBoardCell) => (losses[server - 1]?.[index - 1] ?? null) !== null
   return onMajority.find(canBeLost) ?? onMajority[0] ?? null
 }
@@ -42,7 +38,7 @@ const STEP_DEFAULTS = { targets: [], shows: ['logs'], question: null, notes: '' 
 
 /**
  * Builds the scenario that "Watch how" opens at time 0: an introduction, a step for each leader and a conclusion.
- * A step is a page of text at one position of the run, and `replay` is the run from empty logs to the board's.
+ * `replay` is the run from empty logs to the board's.
  * @param enteredCount How many of the board's servers the user entered. Any others were added because the logs
  *   are only possible in a larger cluster.
  */
@@ -53,7 +49,6 @@ export function buildWatchHowScenario(
   const scenario = buildScenarioProducingLogs(board, replay)
   // That scenario opens at the end of its run.
   const endOfRun = { at: scenario.view.at, skip: scenario.view.skip }
-  // `withSimulatorNames` makes a sentence call the servers by the short names that they have in the simulator.
   const introduction: ScenarioStep = {
     ...START,
     ...STEP_DEFAULTS,

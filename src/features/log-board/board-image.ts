@@ -1,5 +1,5 @@
-// Lays out the image that "Export image" saves on the log board: the Raft logs that the user entered, optionally with
-// the answers about them. All sizes are in pixels.
+// Lays out the image that "Export image" saves on the log board: the logs, optionally with the answers about them. All
+// sizes are in pixels.
 
 import { formatCitation } from '#content/narration/paper-sections.ts'
 import type { TextShape } from '#ui/cluster/logs/scene/shapes.ts'

@@ -1,6 +1,3 @@
-// Converts the *board* (the Raft logs that a user entered on the log board) to the rows that the grid and the exported
-// image draw. The analysis of the logs decides how each entry is filled and outlined.
-
 import {
   findEntryCommand,
   getLogBoardNumbering,
@@ -43,7 +40,6 @@ export function listBoardLogs(
   analysis: BoardAnswers | null,
   selected: LogBoardCell | null = null,
 ): StaticLog[] {
-  // Each stored log counts from 1. If the user's logs start at index 5, four filler entries come first, undrawn.
   const { firstIndex, hidden: fillerCount } = getLogBoardNumbering(board)
   const conflicts = listConflicts(board, analysis)
   // Entries are normally tinted (`stored`). Where commit statuses are shown, a tint means "not committed", so an entry
@@ -84,7 +80,7 @@ function listConflicts(board: LogBoardState, analysis: BoardAnswers | null): rea
   // Ignore an analysis from before the last edit.
   if (analysis === null || analysis.board !== board) return []
   const { result } = analysis
-  // With `largerCluster`, the logs are possible after all, in a cluster with more servers than the user entered.
+  // With `largerCluster`, the logs are possible after all.
   if (result.kind !== 'impossible' || result.largerCluster) return []
   return result.why.cells
 }

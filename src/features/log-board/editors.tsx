@@ -1,9 +1,3 @@
-// The controls below the log board's grid. They edit the *board*: each server's log, label, term and vote, as well as
-// the leader and the commit index.
-//
-// The board's own indexes, as in a `LogBoardCell`, count from 1. If the user's logs start at index 205, each log begins
-// with 4 filler entries that are not shown. The user's entry 205 is then the board's entry 5, and `shift` is 200.
-
 import { Trash2 } from 'lucide-react'
 import { type CSSProperties, useState } from 'react'
 import {
@@ -105,7 +99,7 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const longest = Math.max(commitIndex, ...board.map(({ log }) => log.length))
   const { hidden: fillerCount, shift } = getLogBoardNumbering(board)
-  // Offer the visible entries and the current choice. Also offer the last filler entry, so that the user can say that
+  // Offer the visible entries and the current choice. Also offer the last hidden entry, so that the user can say that
   // no visible entry is committed.
   const commitChoices = Array.from({ length: longest }, (_, i) => i + 1).filter(
     (index) => index >= fillerCount || index === commitIndex,

@@ -1,7 +1,5 @@
-// Immutable edits of the log board (the Raft logs, terms and votes that a user enters), and the keys that make them.
-//
-// A *cell* is a server and an index into its log. If the user's logs begin at a later index, each log starts with
-// `hidden` entries in place of the earlier ones. Cells count those entries, but they cannot be selected or edited.
+// Immutable edits of a board, and the keys that make them. Cells count the hidden entries, but those cannot be selected
+// or edited.
 
 import {
   findLogBoardCommit,

@@ -1,6 +1,3 @@
-// The React state of the log board, the page on which users enter Raft logs. The *board* is what they have entered:
-// each server's log, term and vote. A *cell* is one entry in the grid of logs.
-
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'

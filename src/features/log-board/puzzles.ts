@@ -1,6 +1,3 @@
-// Grades a log puzzle. The puzzle shows each server's log (the *board*) and asks three questions: can a correct cluster
-// reach this state, who can win an election, and is the entry at a given *cell* of the grid committed?
-
 import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'

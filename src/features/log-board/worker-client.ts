@@ -1,5 +1,5 @@
-// Runs the analysis of the logs that a user entered (a *board*) in a worker, because its search can be slow. The search
-// cannot be interrupted, so a request that has become outdated and takes too long is aborted by replacing the worker.
+// Runs the analysis of a board in a worker, because its search can be slow. The search cannot be interrupted, so a
+// request that has become outdated and takes too long is aborted by replacing the worker.
 
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'

@@ -1,6 +1,6 @@
-// Answers the questions of the log board, the page on which a user enters each server's log (the *board*):
-// 1. Can Raft produce these logs? Search for a *history* (each term's leader and what it replicated), and confirm it
-//    by replaying it in the simulator. If there is no history, look for the rule that the logs break.
+// Answers the questions of the log board:
+// 1. Can Raft produce these logs? Search for a history, and confirm it by replaying it in the simulator. If there is no
+//    history, look for the rule that the logs break.
 // 2. Who can win an election now?
 // 3. Which entries are committed? Search again for each entry: for a history that commits it, and for one that does
 //    not. Say that all three servers have one entry, from term 1. The leader of term 1 may have replicated it, which
@@ -114,7 +114,7 @@ export function computeCommitStatuses(board: LogBoardState): readonly (readonly 
 function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix): StatusOrUnknown[] {
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const statuses = new Array<StatusOrUnknown>(commitIndex).fill('yes')
-  // If the user's logs start at a later index, such as 5, filler entries take the place of entries 1 to 4. Skip them.
+  // Skip the hidden entries.
   const fillerCount = getLogBoardNumbering(board).hidden
   const unsearchedLength = Math.max(commitIndex, fillerCount)
   while (statuses.length < unsearchedLength) statuses.push(null)

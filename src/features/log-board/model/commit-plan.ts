@@ -1,5 +1,4 @@
-// A user who enters logs on the log board may also enter a commit index. The simulated run that reproduces those logs
-// (the *replay*) should end with that commit index, but a leader commits whatever a majority acknowledges. This file
+// A replay should end with the board's commit index, but a leader commits whatever a majority acknowledges. This file
 // plans which leader commits, and which replies have to be lost so that no leader commits more.
 //
 // For example, all logs are `1 1 1` (three entries from term 1) and the commit index is 2. The leader commits two

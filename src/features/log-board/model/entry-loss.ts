@@ -1,5 +1,5 @@
-// Answers "Is this entry safe?" for the logs that a user entered on the log board (the *board*). An entry can be lost
-// exactly if a server that lacks it can become the leader. The possibilities are tried from the simplest:
+// Answers "Is this entry safe?" for a board. An entry can be lost exactly if a server that lacks it can become the
+// leader. The possibilities are tried from the simplest:
 // 1. Such a server can win an election now.
 // 2. It is down, and can win after it restarts.
 // 3. It can win after all crashed servers restart.
@@ -154,8 +154,7 @@ export function simulateEntryLoss(
   const latestTerm = Math.max(...cluster.ids.map((id) => cluster.server(id).currentTerm))
   cluster.startElection(winner, (latestTerm + 1) as Term, cluster.ids)
   cluster.runUntil(() => cluster.server(winner).role === 'leader')
-  // The winner appends one entry, and replicates its log to every server. `write` sends it client commands until its
-  // log has the given length, and uses any commands that the user entered on the board.
+  // The winner appends one entry, and replicates its log to every server.
   const newLength = cluster.server(winner).log.length + 1
   cluster.write(winner, newLength, board)
   cluster.runUntil(() => cluster.ids.every((id) => cluster.isEqualUpTo(newLength, id, winner)))

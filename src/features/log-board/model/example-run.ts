@@ -1,8 +1,8 @@
-// Builds the run behind the log board's "Watch how" button, which shows a cluster arriving at the logs that the user
-// entered (the *board*). The input is a *history*: each term's leader, and what it appended and replicated.
+// Builds the run behind the log board's "Watch how" button, which shows a cluster arriving at the board's logs. The
+// input is a history.
 // 1. Simplify the history, so that it takes fewer partitions and restarts.
 // 2. Replay it in the simulator. If the run misses the entered votes or commit index, try another history.
-// 3. Remove the scripted actions that turn out to make no difference.
+// 3. Remove the interventions that turn out to make no difference.
 
 import { findLogBoardCommit, type LogBoardState } from '#analysis/logs/board.ts'
 import type { LeaderTermHistory } from './history.ts'

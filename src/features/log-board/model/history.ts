@@ -1,5 +1,4 @@
-// Decides whether Raft can produce the logs that a user entered on the log board (the *board*), by searching for a
-// *history*: the leader of each term, the entries it appended, and the followers that received them.
+// Decides whether Raft can produce a board's logs, by searching for a history.
 //
 // The search starts from the entered logs and undoes one term at a time, until all logs are empty:
 // 1. Pick a leader for the term, and remove its entries of that term.
@@ -130,8 +129,8 @@ export const MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS = 5
 const MAX_ATTEMPTS = 20_000
 
 /**
- * A history under construction, as a linked list with the last term first. `cost` estimates how many scripted actions,
- * such as timeouts and partitions, it takes to show the history in the simulator. The search prefers a low cost.
+ * A history under construction, as a linked list with the last term first. `cost` estimates how many interventions it
+ * takes to show the history in the simulator. The search prefers a low cost.
  */
 interface Path {
   readonly cost: number

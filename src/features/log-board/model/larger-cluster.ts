@@ -1,6 +1,5 @@
-// The log board is a page on which users enter Raft logs (the *board*) to see whether Raft can produce them. People
-// often enter only the logs that matter to them, such as a leader's and one follower's. Those servers may be unable to
-// reach that state on their own, so this file looks for the rest of the cluster.
+// People often enter only the logs that matter to them, such as a leader's and one follower's. Those servers may be
+// unable to reach that state on their own, so this file looks for the rest of the cluster.
 //
 // For example, two servers cannot have the logs `1` and `2` (one entry each, from terms 1 and 2): the first would have
 // refused to vote for the second. A third server with an empty log can have elected both.

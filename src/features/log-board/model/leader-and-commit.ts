@@ -1,6 +1,5 @@
-// Besides each server's log, a user of the log board may enter the current leader and a commit index. This file checks
-// both against the logs, and picks defaults for what the user leaves out. Simple contradictions are found directly.
-// The others take *the search* in `history.ts`, which looks for a sequence of leaders that produces the logs.
+// Checks a board's leader and commit index against the logs, and picks defaults for what the user leaves out. Simple
+// contradictions are found directly. The others take the search in `history.ts`.
 //
 // For example, take the logs S1 `1 2`, S2 `1` and S3 `1`, with each entry written as its term. S2 cannot be the leader
 // of term 2, because it lacks an entry from that term. The commit index cannot be 2, because only S1 has that entry.
@@ -141,7 +140,6 @@ export function findHistoryReachingCommitIndex(
   const cell = findLogBoardCommit(board)
   if (cell === null) return findLeaderHistoryProducingLogs(board, constraints)
   const { server, log } = findMajorityPrefix(board)
-  // A constraint identifies an entry by the `length` of the log that ends with it, which is the entry's index.
   // Committing an entry commits all earlier ones, so stop before an entry that has to remain uncommitted.
   const { uncommitted } = constraints
   const lastCommittable =

@@ -1,6 +1,4 @@
-// On the log board, a user enters each server's log, and optionally terms, votes, a leader and a commit index (together
-// the *board*). A *replay* is a simulated run that ends in that state. This file shortens its script of *interventions*
-// (timeouts, partitions, commands and so on). They were generated without looking ahead, so some are needless.
+// Shortens a replay's script. Its interventions were generated without looking ahead, so some are needless.
 //
 // Going from the last intervention to the first, try to drop it, or to merge it with the next partition. For example,
 // "split off S1, S2 and S3" followed by "split off S1 and S2" may work as well with the second alone, done earlier.

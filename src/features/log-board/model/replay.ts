@@ -1,6 +1,5 @@
-// Turns a *history* (each term's leader, and what it appended and replicated) into a run of the real simulator that
-// ends in the state that a user entered on the log board (the *board*). The run confirms the history, and the user can
-// watch it. No timer fires on its own: a script of timeouts, partitions and client commands drives everything.
+// Turns a history into a run of the real simulator that ends in a board's state. The run confirms the history, and the
+// user can watch it. No timer fires on its own: a script of timeouts, partitions and client commands drives everything.
 //
 // For each term:
 // 1. Let the losing candidates collect the votes that the user entered for them.
@@ -10,8 +9,6 @@
 //
 // For example, S1 has two entries from term 1, S2 has one, and S3 has none. The script partitions S1 and S2 from S3,
 // times out S1, writes one entry, isolates S1, and writes another.
-//
-// On the board, `null` means that the user left a value open. A votedFor of `'nobody'` means that no vote was cast.
 
 import {
   findLogBoardCommit,
@@ -148,11 +145,6 @@ class ReplayBuilder {
   private readonly board: LogBoardState
   private readonly history: LeaderTermHistory
   private readonly earlyRequests: readonly EarlyRequest[]
-  /**
-   * The simulation. `connect` partitions the given servers from the rest. Before it restores a link, it waits for the
-   * messages in flight, which `connectNow` does not. `delay` keeps a message in flight until `release`. So does `hold`,
-   * which then waits for all other messages.
-   */
   private readonly cluster: ScriptedCluster
   /** The server and commit index that the user entered, if any. */
   private readonly commit: LogBoardCell | null

@@ -1,11 +1,9 @@
-// Finds the reason to show when Raft cannot produce the state that a user entered on the log board (the *board*).
+// Finds the reason to show when Raft cannot produce a board.
 // 1. Check the rules that need no search. For example, with each entry written as its term, `2 1` has a falling term,
 //    and `1 2` next to `1 1 2` would take two leaders in term 2.
-// 2. Otherwise, search for a *history*: a sequence of elections and replications that ends in the entered state. If
-//    there is none even when the current leader is ignored, blame an election that the logs require, or else a vote.
-//    If there is none only with the current leader, blame that leader. Otherwise, blame the commit index.
-//
-// A *cell* is a place to highlight in the grid of logs: an entry, or a server's name.
+// 2. Otherwise, search for a history. If there is none even when the current leader is ignored, blame an election that
+//    the logs require, or else a vote. If there is none only with the current leader, blame that leader. Otherwise,
+//    blame the commit index.
 
 import {
   findLogBoardCommit,

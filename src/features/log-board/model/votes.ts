@@ -1,9 +1,6 @@
-// On the log board, a user may enter a server's currentTerm and votedFor along with its log. This file works out what
-// those values imply about past elections. For example, "S2 is in term 3 and voted for S1" implies that S1 was a
-// candidate in term 3, that S1's log was at least as up-to-date as S2's at the time of the vote, and that neither voted
-// for anyone else in that term.
-//
-// A value that the user left unspecified is `null`. A votedFor of `'nobody'` says that the server has not voted.
+// Works out what the currentTerm and votedFor values on a board imply about past elections. For example, "S2 is in term
+// 3 and voted for S1" implies that S1 was a candidate in term 3, that S1's log was at least as up-to-date as S2's at
+// the time of the vote, and that neither voted for anyone else in that term.
 
 import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'

@@ -1,5 +1,5 @@
-// The log board's worker. It receives the Raft logs that a user entered, and replies with their analysis and with how
-// each entry could be lost. The search behind the analysis is too slow for the main thread.
+// The log board's worker. It receives a board, and replies with its analysis and with how each entry could be lost. The
+// search behind the analysis is too slow for the main thread.
 
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { analyzeLogBoard } from '../model/analyze.ts'

@@ -1,6 +1,3 @@
-// The messages of the log board's worker. A request is a *board*: the log, term and vote that a user entered for each
-// server.
-
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import type { LogBoardAnalysis } from '../model/analyze.ts'
 import type { LogEntryOverwritePlan } from '../model/entry-loss.ts'

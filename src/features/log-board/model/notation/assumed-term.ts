@@ -1,12 +1,9 @@
-// Part of the parser for logs that users type or paste. Exercises often give logs as commands alone, without terms:
+// Exercises often give logs as commands alone, without terms:
 //
 //   A: add mov
 //   B: add
 //
 // If such logs agree at every index, one leader can have created all of their entries, so they are read as term 1.
-//
-// Each position of a log is a token. Its kind is `entry` if it has a term, `command` if it has only a command, `blank`
-// for a placeholder such as `-`, and `omitted` for `…`.
 
 import { t } from '#core/i18n/translate.ts'
 import { type BoardTextContext, fail } from './board-error.ts'

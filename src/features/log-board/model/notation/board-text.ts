@@ -1,12 +1,9 @@
-// Converts between text and the state of the log board (the *board*), the page on which users enter Raft logs:
+// Converts between text and a board:
 //
 //   index 10 11 12              an optional row of indexes
 //   S1: 1 1 2 term 2            a log: a label, the term of each entry, and keywords
 //   S2: 1 1 down
 //   leader: S1                  a *remark*: a line without a log that gives the leader, its term or the commit index
-//
-// The board's own indexes always count from 1. If the user's logs start at index 205, each log gets 4 *hidden* filler
-// entries in front. The user's entry 205 is then the board's entry 5, and the difference of 200 is the *shift*.
 //
 // `parseBoard` lists the phases of parsing. Each may reject the text with `fail`, or add a note on what it assumed.
 // In this file, `s` is a server's 0-based position.
@@ -148,8 +145,7 @@ function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
     )
   if (mixesSemicolonsAndLineBreaks(text))
     notes.add(t('Each semicolon was read as the end of a server’s log.'))
-  // Entries may be pairs of an index and a term, such as `(3,2)`. A `PAIR_ORDER_LINE`, such as `(index, term)`, only
-  // says which comes first.
+  // A `PAIR_ORDER_LINE` only says which number of a pair comes first.
   const hasPairs = findPairNotation(text) !== null
   return texts
     .filter((line) => !DECORATION.test(line) && !PAIR_ORDER_LINE.test(line))

@@ -1,5 +1,5 @@
-// The compact form in which links and local storage hold the log board: the Raft logs, terms and votes that a user
-// entered. A link is decoded by rewriting it as the text that a user would type, so that both get the same validation.
+// The compact form in which links and local storage hold a board. A link is decoded by rewriting it as the text that a
+// user would type, so that both get the same validation.
 
 import {
   getLogBoardNumbering,
@@ -35,8 +35,6 @@ import { listShownEntries, readEntryCommand } from './commands.ts'
  * In commands and labels, anything but an ASCII letter or digit is written as its hexadecimal code between underscores.
  */
 export function encodeClusterLogsForUrl(board: LogBoardState): string {
-  // The board's logs count from 1, but the link has the user's indexes. Logs that start at index 205 are stored after
-  // 4 filler entries, so `hidden` is 4 and `shift` is 200.
   const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
   const servers = board.map(
     ({ log: wholeLog, currentTerm, votedFor, up, isLeader, commitIndex, label }, s) => {
@@ -131,7 +129,7 @@ function withLabelsAndCommands(board: LogBoardState, extras: readonly LabelAndCo
   const { hidden } = getLogBoardNumbering(board)
   return board.map((server, s) => {
     const { label, commands = [] } = extras[s] ?? {}
-    // The filler entries at the start of the log have no commands.
+    // The hidden entries at the start of the log have no commands.
     const commandByEntry = [...Array<string>(hidden).fill(''), ...commands]
     const entries = server.log.map((term, i) => ({
       term,

@@ -32,7 +32,7 @@ export function normalizeEntryCommand(text: string): string {
 
 /**
  * Lists the entries of server `s` (0-based), with an empty `command` where none was given. Leaves out the hidden
- * entries, which fill the start of each log if the user's logs begin at a later index.
+ * entries.
  */
 export function listShownEntries(board: LogBoardState, s: number): { term: number; command: string }[] {
   const { hidden } = getLogBoardNumbering(board)

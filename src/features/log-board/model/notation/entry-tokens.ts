@@ -1,6 +1,6 @@
 // Splits a Raft log that a user typed or pasted into tokens, one per position. For example, `… 2 3:x=1 -` gives an
-// `omitted` token, two `entry` tokens and a `blank`. An entry is a term, possibly with its index (a *pair*, as in
-// `(3,2)`) and its command.
+// `omitted` token, two `entry` tokens and a `blank`. An entry is a term, possibly with its index (as in `(3,2)`) and
+// its command.
 //
 // Every character other than a separator ends up in a token, so that nothing is dropped before `read-logs.ts` has
 // checked it.
@@ -165,7 +165,7 @@ export const toPlainCommand = (text: string): string =>
 
 /** What may end a field: a separator with more text after it, spaces, the end, or the next field as in `t2i3`. */
 const FIELD_END = String.raw`\s*[:./@-]\s*(?=\S)|\s+|$|(?=[ti]\d)`
-/** A *field* is one number of an entry. A `T` in front marks it as the term, and an `I` as the index. */
+/** A field is one number of an entry. A `T` in front marks it as the term, and an `I` as the index. */
 const FIELD = new RegExp(String.raw`^([ti]?)(\d+)(?:${FIELD_END})`, 'i')
 /** Text that ends in brackets. In `2(add)`, `outside` is `2` and `inside` is `add`. */
 const ENDS_IN_BRACKETS = /^(?<outside>[^([{⟨]*)[([{⟨](?<inside>[^()[\]{}⟨⟩]*)[)\]}⟩]$/

@@ -1,4 +1,4 @@
-// Part of the parser for Raft logs that users type or paste. Logs often have a row of indexes above them:
+// Logs often have a row of indexes above them:
 //
 //   index  1 2 3
 //   S1:    1 1 2

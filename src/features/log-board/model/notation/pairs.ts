@@ -1,5 +1,4 @@
-// Part of the parser for Raft logs that users type or paste. It handles *pairs*: entries that give both their index and
-// their term. Authors disagree on the order: the entry at index 3 from term 2 may be written `(3,2)` or `2.3`. Unless a
+// Authors disagree on the order of a pair: the entry at index 3 from term 2 may be written `(3,2)` or `2.3`. Unless a
 // line of the text declares the order, it is inferred from which number counts up, or else the user is asked.
 
 import { t } from '#core/i18n/translate.ts'

@@ -1,8 +1,7 @@
-// Part of the parser for Raft logs that users type or paste. It turns the tokens of each line into that server's
-// entries. A token either becomes an entry, is mentioned in a note to the user, or is an error.
+// Turns the tokens of each line into that server's entries. A token either becomes an entry, is mentioned in a note to
+// the user, or is an error.
 //
-// An entry is written as its term (`2`), or as a *pair* of numbers (`(3,2)`). A pair is normally an index and a term,
-// in either order, but may also be a term and a numeric command. In this file, `s` is a server's 0-based position.
+// In this file, `s` is a server's 0-based position.
 
 import { type Term, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -56,7 +55,7 @@ export function readLogs(
   // The user can declare with the line `(term, command)` that the second number of each pair is a command.
   if (hasCommandPairs(context.text)) return parse(writtenLogs.map((log) => log.map(toTermAndCommand)))
   const mayHaveCommands = writtenLogs.flat().some((entry) => isUnmarkedPair(entry) && entry.command === null)
-  // A *choice* is an answer that the user can pick when the text is ambiguous. This one adds that line to the text.
+  // This choice adds that line to the text.
   const commandsChoice = mayHaveCommands ? offerCommandPairs(context.text) : null
   if (commandsChoice === null) return parse(writtenLogs)
 

@@ -1,6 +1,5 @@
-// Part of the parser for Raft logs that users type or paste, one server per line. Almost any word can be a server's
-// label, so a line such as `Figure 7` or `nextIndex: 3 3 2` looks like a log. This file rejects such lines, because
-// reading one as a log would change the size of the cluster, and with it every answer.
+// Almost any word can be a server's label, so a line such as `Figure 7` or `nextIndex: 3 3 2` looks like a log. This
+// file rejects such lines, because reading one as a log would change the size of the cluster, and with it every answer.
 
 import { t } from '#core/i18n/translate.ts'
 import { type BoardTextContext, fail } from './board-error.ts'

@@ -1,8 +1,8 @@
-// The sentences with which the log board answers questions about the logs that a user entered (the *board*): who can
-// win an election, whether an entry is safe, and what each leader did to produce the logs.
+// The sentences with which the log board answers questions about a board: who can win an election, whether an entry is
+// safe, and what each leader did to produce the logs.
 //
 // The user may give the servers labels. A function that takes the board uses those labels by itself. Call any other
-// inside `withServerLabels` or `withSimulatorNames`, which set the names that `formatNodeName` returns.
+// inside `withServerLabels` or `withSimulatorNames`.
 
 import {
   findLogBoardCommit,

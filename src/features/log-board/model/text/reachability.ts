@@ -1,7 +1,3 @@
-// Writes the log board's main answer: can a correct Raft cluster reach the state that the user entered (the *board*)?
-// The analysis first takes the entered servers to be the whole cluster, and finds the state `possible`, `impossible` or
-// `undecided`. If it needed more servers to reach exactly that state, it also has a `largerCluster`.
-
 import {
   findLogBoardCommit,
   getLogBoardNumbering,
@@ -28,12 +24,14 @@ export interface ReachabilityAnswer {
   readonly withMoreServers: readonly string[]
 }
 
-/** Returns the answer that the page, its exported image, the puzzles and the command line all give. */
+/**
+ * Says whether a correct cluster can reach a board. This is the answer that the page, its exported image, the puzzles
+ * and the command line all give.
+ */
 export function answerWhetherLogsCanOccur(
   analysis: LogBoardAnalysis,
   board: LogBoardState,
 ): ReachabilityAnswer {
-  // Inside the callback, `formatNodeName` returns the user's own labels for the servers instead of S1, S2 and so on.
   return withServerLabels(analysis.largerCluster?.board ?? board, () => {
     const proof = analysis.kind === 'impossible' ? explainUnreachableLogs(analysis.why, board) : null
     return {
@@ -131,7 +129,7 @@ function describeLargerClusters(analysis: LogBoardAnalysis, board: LogBoardState
 
 /** Returns a sentence for each distinct log of the servers after the first `enteredCount`. */
 function describeAddedLogs(board: LogBoardState, enteredCount: number): string[] {
-  // If the user's logs start at index 5, say, the analysis puts 4 placeholder entries in front. Leave those out.
+  // Leave out the hidden entries.
   const { hidden: placeholderCount } = getLogBoardNumbering(board)
   const added = board
     .map(({ log }, s) => ({ id: serverId(s + 1), log: log.slice(placeholderCount).join(', ') }))

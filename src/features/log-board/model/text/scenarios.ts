@@ -1,6 +1,5 @@
-// Builds the scenarios with which the log board opens the simulator: how the logs that the user entered (the *board*)
-// can arise, a cluster that starts from them, and how one of their entries can be lost. A *replay* is the simulated run
-// from empty logs to the entered ones, which the board's analysis has already found.
+// Builds the scenarios with which the log board opens the simulator: how a board's logs can arise, a cluster that
+// starts from them, and how one of their entries can be lost.
 
 import {
   findLogBoardCommit,
@@ -45,7 +44,6 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
       text: withSimulatorNames(board, () =>
         joinSentences(
           describeLeaderActionsInTerm(leaderTerm, voters.get(leaderTerm.term) ?? []),
-          // `commitPlan` says what this leader commits, and which replies to it are lost.
           describeCommitInTerm(commitPlan),
         ),
       ),
@@ -152,8 +150,6 @@ export function describeSimulatorDifferences(board: LogBoardState): string {
     const label = board[s]?.label
     return label === undefined || label === server ? [] : t('{server} for {label}', { server, label })
   })
-  // The simulator's logs start at index 1. If the user's start at 205, it puts 4 placeholder entries in front, so the
-  // user's index 205 is its index 5. The difference, here 200, is `shift`.
   const { firstIndex, hidden: placeholderCount, shift } = getLogBoardNumbering(board)
   return joinSentences(
     renamed.length === 0

@@ -1,12 +1,12 @@
-// On the log board, users can give the servers labels of their own, such as `(a)` or `Node 0`. These helpers make
-// sentences use those labels in place of S1, S2 and so on.
-
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { withDisplayFormat } from '#core/base/display-format.ts'
 import { formatNodeName, type ServerId, serverId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 
-/** Calls the synchronous function `write`, during which `formatNodeName` returns the labels, and returns its result. */
+/**
+ * Calls the synchronous function `write`, during which `formatNodeName` returns the board's labels (such as `Node 0`
+ * for S1), and returns its result.
+ */
 export const withServerLabels = <Text>(board: LogBoardState, write: () => Text): Text =>
   withDisplayFormat({ serverNames: board.map(({ label }) => label) }, write)
 

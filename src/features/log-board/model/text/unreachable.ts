@@ -1,6 +1,3 @@
-// Puts into sentences the reason why Raft cannot produce the logs that a user entered on the log board. Each reason
-// names two *cells* of the grid of logs (entries or servers) that contradict each other.
-
 import { type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -23,8 +20,8 @@ const explain = (rule: PaperSection, ...sentences: string[]): ExplanationWithCit
 })
 
 /**
- * Explains why the board's servers cannot produce the logs that the user entered, using the user's indexes.
- * Call it inside `withServerLabels`, which makes `formatNodeName` return the user's names for the servers.
+ * Explains why the board's servers cannot produce the logs that the user entered, using the user's indexes. Call it
+ * inside `withServerLabels`.
  */
 export function explainUnreachableLogs(
   reason: UnreachableLogsReason,
