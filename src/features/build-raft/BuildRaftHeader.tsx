@@ -26,7 +26,7 @@ const PROGRAM_LINKS: MenuItems = PROGRAMS.map(({ path, label }) => ({
   href: BUILD_URL_FRAGMENT + path,
 }))
 
-/** The header of Build Raft, the page on which a learner programs Raft. Its menus open programs and share links. */
+/** The header of Build Raft. Its menus open programs and share links. */
 export function BuildRaftHeader() {
   const session = useProgramSession()
   const programsButton = (

@@ -1,5 +1,4 @@
-// Build Raft is the page on which a learner programs Raft, in numbered stages. This file decides what each of its
-// addresses opens:
+// What each address of Build Raft opens:
 //
 //   #/build            the learner's own program
 //   #/build/5          the same program, at stage 5

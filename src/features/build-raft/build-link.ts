@@ -1,5 +1,5 @@
-// Encodes and decodes the links that are shared from Build Raft, the page on which a learner programs Raft. A link
-// (`#/build/b1.…`) holds the exercise's stage, a scenario and, if its author chooses, the code.
+// A link that is shared from Build Raft (`#/build/b1.…`) holds the stage, a scenario and, if its author chooses, the
+// code.
 
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'

@@ -1,7 +1,5 @@
 // Plays one test against a learner's Raft program, and reduces a run that fails to a short scenario that the page can
-// open. A test applies interventions, such as crashes and partitions, and may then expect a goal, such as a new leader.
-// A run fails by an `error` in the program, by a rule that one `handler` call or the whole `trace` violates, or by a
-// `stall`, which means that it does not make progress.
+// open.
 
 import type { StartRun } from '#analysis/search/search.ts'
 import { shrinkStepwise } from '#analysis/search/shrink.ts'

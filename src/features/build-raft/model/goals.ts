@@ -1,6 +1,6 @@
 // The progress that tests expect from a cluster that runs a learner's Raft program, such as electing a leader or
-// applying a command. Each program chooses its own messages, so these functions wait for states, not for messages.
-// If the state is not reached in time, they fail the run with a stall, which names the progress that is missing.
+// applying a command. Each program chooses its own messages, so these functions wait for states, not for messages. If
+// the state is not reached in time, they fail the run with a stall.
 
 import { greatest } from 'd3-array'
 import { dequal } from 'dequal'

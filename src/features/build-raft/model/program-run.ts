@@ -1,6 +1,4 @@
-// One test run of a learner's Raft program. A test drives the run with interventions, such as crashes, and waits for
-// progress. The run can fail in four ways: the program has an error, one handler call breaks a rule, the run's trace
-// breaks a rule, or the cluster stalls, which means that it does not make the progress that the test expects.
+// One test run of a learner's Raft program. A test drives the run with interventions and waits for progress.
 
 import { mode } from 'd3-array'
 import { millis } from '#core/base/ids.ts'
@@ -36,7 +34,10 @@ export interface ProgramStall {
   readonly server?: number
 }
 
-/** Why a run of a learner's program failed. `line` counts from 1 in the program. */
+/**
+ * Why a run of a learner's program failed: an `error` in the program, a rule that one `handler` call or the whole
+ * `trace` violates, or a `stall`. `line` counts from 1 in the program.
+ */
 export type ProgramFailure = { readonly line: number } & (
   | { readonly kind: 'error'; readonly fault: ProgramFault }
   | ({ readonly kind: 'handler' } & HandlerFinding)

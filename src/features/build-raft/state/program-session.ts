@@ -1,6 +1,5 @@
-// The state and actions behind Build Raft, the page on which a learner programs Raft in numbered stages. Pressing Run
-// starts two workers with the editor's code. One simulates the cluster on screen. The other performs the check, which
-// runs the tests of every stage up to the open one.
+// Pressing Run starts two workers with the editor's code. One simulates the cluster on screen. The other performs the
+// check.
 
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { serverId } from '#core/base/ids.ts'

@@ -1,5 +1,5 @@
-// Starts the workers that run a learner's Raft program, either to simulate the cluster on screen or to check the
-// program against the exercise's tests. A check that hangs is terminated here, since its worker cannot interrupt it.
+// Starts the workers that play or check a learner's program. A check that hangs is terminated here, since its worker
+// cannot interrupt it.
 
 import { connectFrameSource, type FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
@@ -30,7 +30,7 @@ export interface ProgramCheck {
 }
 
 interface CheckOptions {
-  /** The exercise has numbered stages. The tests of stages 1 to `lastStage` are run. */
+  /** The tests of stages 1 to `lastStage` are run. */
   readonly lastStage: number
   /** Whether to spend a few more seconds on shortening the counterexample. */
   readonly shrinks?: boolean

@@ -1,5 +1,3 @@
-// Replaces all of the code in Build Raft's editor, as when the learner opens a file or resets or restores the code.
-
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { MAX_PROGRAM_LENGTH } from '../model/sandbox/program-error.ts'

@@ -41,8 +41,8 @@ const COMMANDS: readonly UiCommandId[] = [
 ]
 
 /**
- * Build Raft, the page on which a learner programs Raft: a task and an editor, beside a cluster that runs the code.
- * Load this module lazily, since it includes the editor.
+ * Build Raft: a task and an editor, beside a cluster that runs the code. Load this module lazily, since it includes the
+ * editor.
  */
 export function BuildRaftPage({ options, brief, header }: Props) {
   const [session] = useState(() => new ProgramSession(options))

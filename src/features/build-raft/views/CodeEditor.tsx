@@ -79,7 +79,6 @@ function useLineMarks(view: EditorView | null, height: number): void {
     view.dispatch({ effects: setLineMarks.of({ ran: rangesThatRan, fault: faultLine }) })
     // Do not scroll away from code that the user is reading or writing, except to show a fault.
     const isInUse = view.hasFocus || (playing && view.dom.matches(':hover'))
-    // An event calls a handler, such as `onRequestVote`. These are the lines on which that handler began and ended.
     const handlerLines = event?.calls[0]?.lines
     if (faultLine !== null) reveal(view, faultLine, faultLine)
     else if (handlerLines !== undefined && rangesThatRan.length > 0 && !isInUse)

@@ -19,7 +19,7 @@ import { useProgramSession, useProgramState, useShownEvent } from './program-con
 
 /**
  * The cluster that runs the learner's Raft program, with the simulator's usual actions and playback controls. Next to
- * the ring of servers is either the program's variables or, from the stage that teaches replication on, the logs.
+ * the ring is either the program's variables or, from the stage that teaches replication on, the logs.
  */
 export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> }) {
   const session = useProgramSession()

@@ -1,7 +1,3 @@
-// The bar below the editor of a learner's Raft program. Its Run button restarts the cluster and starts a check, which
-// runs the tests of every stage of the exercise up to the open one. The bar then offers the next stage, or the failing
-// run (the counterexample).
-
 import { Play } from 'lucide-react'
 import { type ReactNode, useEffect } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -22,7 +18,9 @@ interface Props {
   readonly children: ReactNode
 }
 
-/** The Run button, with the result of the check that it starts and what to do next. */
+/**
+ * The Run button, with the result of the check that it starts and a way on to the next stage or to the counterexample.
+ */
 export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
   const session = useProgramSession()
   const check = useProgramState((state) => state.check)

@@ -1,5 +1,5 @@
-// The instructions above the editor in Build Raft, where a learner programs Raft in numbered stages. A bar has the
-// title and a button for each stage. Below it, one of two panes can be open: the stage's task, or the API reference.
+// Above the editor, a bar has the title and a button for each stage. Below it, one of two panes can be open: the
+// stage's task, or the API reference.
 
 import { Check, ChevronDown, ChevronUp, X } from 'lucide-react'
 import { useEffect, useState } from 'react'

@@ -1,6 +1,3 @@
-// The hooks through which the components of Build Raft read the learner's program: its session (the code, the stage and
-// the check), and what the program did at the position of the run that is on screen.
-
 import { createContext, useContext } from 'react'
 import { useStore } from 'zustand'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
@@ -27,8 +24,8 @@ export const useProgramState = <T>(selector: (state: ProgramSessionState) => T):
   useStore(useProgramSession().state, selector)
 
 /**
- * Selects from the program's part of the displayed frame, which is the worker's latest report of the cluster's state.
- * Returns `null` while there is no frame, or the frame still belongs to an earlier run.
+ * Selects from the program's part of the displayed frame. Returns `null` while there is no frame, or the frame still
+ * belongs to an earlier run.
  */
 function useProgramView<T>(select: (view: ProgramView, playing: boolean) => T): T | null {
   const run = useRun()

@@ -1,7 +1,3 @@
-// Two jobs of the worker that runs a learner's Raft program. A check runs the tests of each stage of the exercise, and
-// reports a verdict and a failing run. A trace repeats a test in which the program hung, and reports each line that
-// runs, so that the page can point at the last one.
-
 import { type FailedRun, playStageTest, shrinkFailedRun, toPlayableSetup } from '../model/failed-run.ts'
 import type { ProgramFailure } from '../model/program-run.ts'
 import { ProgramSandbox } from '../model/sandbox/sandbox.ts'
@@ -25,7 +21,7 @@ export async function runProgramJob(
   report({ kind: 'done' })
 }
 
-/** Runs the tests. If asked to, it then *shrinks* a failing run: it searches for a shorter run that also fails. */
+/** Runs the tests. If asked to, it then shrinks a failing run. */
 async function check(
   { source, lastStage, shrinks: shouldShrink }: ProgramJob & { kind: 'check' },
   report: Report,
@@ -66,7 +62,7 @@ async function check(
 }
 
 function findServerAtFault(failure: ProgramFailure): number | undefined {
-  // This `trace` is not the job. It means that a handler call broke a rule of the checker for recorded runs (traces).
+  // This `trace` is not the job. It means that a handler call broke a rule of the trace checker.
   if (failure.kind === 'trace') return failure.call.server
   return 'server' in failure ? failure.server : undefined
 }

@@ -16,7 +16,7 @@ type ProgramTask =
   | {
       readonly kind: 'check'
       readonly lastStage: number
-      /** Whether to *shrink* a failing run, which means to search for a shorter run that also fails. */
+      /** Whether to search for a shorter run that also fails. */
       readonly shrinks: boolean
     }
   /** Repeat a test that hung, and report each line of the program as it runs, to find out where it hangs. */
@@ -44,5 +44,5 @@ export type ProgramJobReport =
   /** `alive` means that a check is slow but has not hung. `done` is the last report of a job. */
   | { readonly kind: 'alive' | 'done' }
 
-/** Returns the program's part of a frame (the cluster's state at one position), or `undefined` if there is none. */
+/** Returns the program's part of a frame, or `undefined` if there is none. */
 export const getProgramView = (frame: Frame | null) => frame?.program as ProgramView | undefined

@@ -7,8 +7,8 @@ import { ProgramError } from '../model/sandbox/program-error.ts'
 import { ProgramSandbox } from '../model/sandbox/sandbox.ts'
 
 /**
- * A simulation worker's session in which the servers run a learner's Raft program. To each frame, which is the state
- * of the cluster that the page draws, it adds the program's calls and fields, and the events at which playback pauses.
+ * A simulation worker's session in which the servers run a learner's Raft program. To each frame, it adds the program's
+ * calls and fields, and the events at which playback pauses.
  */
 export class ProgramWorkerSession extends SimulationWorkerSession implements ProgramWorkerApi {
   private readonly sandbox: CallableProgram

@@ -1,10 +1,5 @@
 // Checks each call of a handler in a learner's Raft program, such as `onRequestVote`, against Figure 2. These are the
-// rules that a trace of states and messages cannot show, such as those about timers and disks. The exercise has
-// numbered stages, and a rule counts only from the stage that teaches it.
-//
-// Each rule is a function of one call's record. There, `before` and `state` hold the server's variables before and
-// after the call. `lines` says which line of the program did what. For example, `lines.votedFor` is the last line that
-// changed votedFor, and is undefined if none did. `lines.first` declares the handler, and `lines.last` ran last.
+// rules that a trace of states and messages cannot show, such as those about timers and disks.
 
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { HandlerCallRecord } from '../cluster/program-cluster.ts'

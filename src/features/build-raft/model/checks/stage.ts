@@ -1,7 +1,4 @@
-/**
- * The number of each stage of Build Raft, the exercise in which a learner programs Raft one part at a time.
- * A rule of Raft is checked from the stage that teaches it onward.
- */
+/** The number of each stage of Build Raft. A rule of Raft is checked from the stage that teaches it onward. */
 export const STAGE = {
   askForVotes: 1,
   vote: 2,

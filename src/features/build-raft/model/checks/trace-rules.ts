@@ -1,6 +1,5 @@
-// Checks a run of a learner's Raft program with the trace checker, which tests a log of the servers' states and
-// messages against Figures 2 and 3. A violation is then followed back to the handler call and the line of the program
-// that caused it. The exercise has numbered stages, and a rule counts only from the stage that teaches it.
+// Checks a run of a learner's Raft program with the trace checker. A violation is then followed back to the handler
+// call and the line of the program that caused it.
 
 import {
   checkTrace,

@@ -1,5 +1,5 @@
-// Converts the requests and replies of a learner's Raft program into the simulator's message types. The simulated
-// network, the trace checker and the diagram understand only those types.
+// The simulated network, the trace checker and the ring understand only the simulator's message types, so a learner's
+// requests and replies are converted into those.
 
 import { logIndex, type ServerId, serverId, term } from '#core/base/ids.ts'
 import type {

@@ -1,6 +1,6 @@
-// Runs a learner's program in place of the built-in Raft. Each input to a server, such as a message or a timeout,
-// becomes a call of one of the program's handlers. The program owns the Raft state, which is copied into the
-// simulator's `Server` after each call. The timers, the state machine and the replies to clients are handled here.
+// Runs a learner's program in place of the built-in Raft. Each input to a server becomes a call of one of the program's
+// handlers. The program owns the Raft state, which is copied into the simulator's `Server` after each call. The timers,
+// the state machine and the replies to clients are handled here.
 
 import { dequal } from 'dequal'
 import { logIndex, micros, NEVER, serverId, term } from '#core/base/ids.ts'

@@ -1,6 +1,3 @@
-// Summarizes one call of a handler in a learner's Raft program: the lines that ran, the fields that changed and
-// the messages that were sent. The page shows this in the caption below the cluster, and highlights the lines.
-
 import { dequal } from 'dequal'
 import type { JournalEntry } from '../cluster/call-journal.ts'
 import type {
@@ -65,7 +62,6 @@ export function summarizeCall(
     returned: reply ?? acceptsCommand,
     persists: saved !== null,
     changedAfterSave: PERSISTENT_FIELDS.find((name) => saved && !dequal(saved[name], result.state[name])),
-    // `lines.timer` is the line that reset the election timer, if any did.
     resetsTimer: lines.timer !== undefined,
     isRoutine:
       HEARTBEAT_HANDLERS.includes(handler) &&

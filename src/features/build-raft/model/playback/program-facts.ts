@@ -1,6 +1,6 @@
-// Reconstructs what the diagram needs in order to draw a learner's Raft program. Vote and replication tallies are drawn
-// from a server's records of its peers. Decisions are drawn from facts, which are structured notes such as "vote
-// granted". The built-in Raft provides both, but for a program they have to be inferred from each handler call.
+// Reconstructs what the ring needs in order to draw a learner's Raft program. Vote and replication tallies are drawn
+// from a server's records of its peers. Decisions are drawn from facts. The built-in Raft provides both, but for a
+// program they have to be inferred from each handler call.
 
 import { deriveStateFacts, listReferenceFacts } from '#analysis/queries/state-facts.ts'
 import { logIndex } from '#core/base/ids.ts'
@@ -105,8 +105,8 @@ function listDecisions(before: Server, { message, reply }: HandlerCallRecord): R
   const kinds = isGrant ? ['VoteGranted'] : ['VoteRefused', 'AppendRefused']
   const referenceFacts = listReferenceFacts(before, message).filter(({ kind }) => kinds.includes(kind))
   if (!isGrant) return referenceFacts
-  // Build a bare fact for a granted vote. The built-in Raft's fact would make the diagram show a comparison of
-  // the logs, which the program may not have made.
+  // Build a bare fact for a granted vote. The built-in Raft's fact would make the ring show a comparison of the logs,
+  // which the program may not have made.
   const again = referenceFacts.some((fact) => fact.kind === 'VoteGranted' && fact.again)
   return [
     {

@@ -1,6 +1,6 @@
-// The code that runs beside a learner's Raft program, inside the sandbox's JavaScript interpreter (the *guest*). It
-// provides `Server`, the class that the program extends, calls the program's handlers, and records what they do. The
-// guest takes it as source text, which `GUEST_RUNTIME` at the end of this file assembles from the parts below.
+// The code that runs beside a learner's Raft program, in the guest. It provides `Server`, the class that the program
+// extends, calls the program's handlers, and records what they do. The guest takes it as source text, which
+// `GUEST_RUNTIME` at the end of this file assembles from the parts below.
 //
 // The parts share these variables:
 // - `instances` holds each server's object, peers and random seed by ID. `instance` is the one being called.

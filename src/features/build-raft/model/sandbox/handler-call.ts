@@ -1,6 +1,6 @@
-// A learner's Raft program runs in a sandbox, which the simulator enters once for each call of a handler. This file
-// defines the data that goes in (`HandlerCall`) and comes out (`HandlerResult`). The program is untrusted, so all
-// that comes out is validated here, and an invalid value is blamed on the line of the program that produced it.
+// A learner's Raft program runs in a sandbox, which the simulator enters once for each call of a handler. The program
+// is untrusted, so all that comes out is validated here, and an invalid value is blamed on the line of the program that
+// produced it.
 
 import { ProgramError, type ProgramFault } from './program-error.ts'
 
@@ -92,6 +92,7 @@ export interface CallInspection {
 
 /** Everything that one call of a handler did. */
 export interface HandlerResult {
+  /** The server's variables after the call. */
   readonly state: ProgramState
   /** A leader's matchIndex for each peer, in order, with `null` where it has none. */
   readonly matchIndexes: readonly (number | null)[]
@@ -107,7 +108,10 @@ export interface HandlerResult {
   readonly reply: ProgramReply | null
   /** What `onCommand` returned, if that was a Boolean. */
   readonly acceptsCommand: boolean | null
-  /** The line that declares the handler, the last line to run, and the last line that had each effect. */
+  /**
+   * The line that declares the handler (`first`), the last line to run (`last`), and the last line that had each
+   * effect. For example, `votedFor` is the last line that changed votedFor, and is undefined if none did.
+   */
   readonly lines: { readonly first: number; readonly last: number } & {
     readonly [Effect in LineEffect]?: number
   }

@@ -1,5 +1,4 @@
-// Grades a learner's Raft program, for the page, for homework and for the command line. The exercise has numbered
-// stages, each with its own tests. They run in order, and the first test that fails decides the verdict.
+// Grades a learner's Raft program, for the page, for homework and for the command line.
 
 import { type FailedRun, playStageTest } from '../failed-run.ts'
 import type { ProgramFailure } from '../program-run.ts'

@@ -1,6 +1,3 @@
-// Puts the failure of a learner's Raft program into words: an error in the code, a violated rule, or a stall, in which
-// the cluster stops making progress. The page and the command line show the sentence along with the line at fault.
-
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -2,12 +2,6 @@
 //
 // A test only sets up a situation and waits for progress. Raft's rules are checked throughout the run and decide what
 // is wrong, so every legal way of handling the situation passes. No test needs what a later stage teaches.
-//
-// In a `directedTest`, no election timer expires by itself. Its second argument is the number of servers, or the terms
-// of the entries in each server's initial log. Servers are numbered from 1.
-//
-// `expectAgreement` sends the leader a command and waits until the servers apply it. `expectRecovery` first ends all
-// faults, and then does the same. `ROUND_MS` is enough time for one heartbeat and its reply.
 
 import { range } from 'd3-array'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -342,8 +336,7 @@ const overwriteCommitBy = (rival: number) =>
 const FIGURE_8_LOGS_OF_S3 = [[1], [1, 2]]
 
 const KEEP_COMMITTED = [
-  // These come first, because they have `sequels`: interventions that are added to the run if it breaks the named rule.
-  // A learner who plays on then sees how the premature commit is lost.
+  // These come first, because they have `sequels`. A learner who plays on then sees how the premature commit is lost.
   ...FIGURE_8_LOGS_OF_S3.map(
     (logOfS3): StageTest => ({
       ...directedTest(

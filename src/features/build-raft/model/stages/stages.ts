@@ -1,5 +1,5 @@
-// In Build Raft, a learner implements Figure 2 in stages. This file holds each stage's instructions, and the scenario
-// in which the learner watches their code run. In the texts, backticks mark code.
+// Each stage's instructions, and the scenario in which the learner watches their code run. In the texts, backticks mark
+// code.
 
 import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'

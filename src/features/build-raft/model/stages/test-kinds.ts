@@ -1,6 +1,3 @@
-// The three kinds of test for a learner's Raft program. A directed test controls every election and fault itself.
-// A library test plays a scenario from the site's library. A random test injects faults drawn from a fixed seed.
-
 import { planCounterexampleSearchRun } from '#analysis/search/plan.ts'
 import { executeSearchPlan } from '#analysis/search/search.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -21,7 +18,7 @@ const MANUAL_TIMERS: Partial<Settings> = {
 }
 
 /**
- * Returns a test in which only `drive` starts elections.
+ * Returns a test in which only `drive` starts elections and causes faults.
  * @param cluster The number of servers, or the terms of the entries in each server's log.
  */
 export function directedTest(
@@ -70,8 +67,8 @@ const SEARCH_TARGETS = (['votes', 'commitment', 'replication'] as const).map((fo
 }))
 
 /**
- * Returns a test that injects the random faults of run `number` of the simulator's search for counterexamples.
- * The faults then end, and the cluster has to agree on a new command.
+ * Returns a test that injects the seeded faults of run `number` of the simulator's search for counterexamples. The
+ * faults then end, and the cluster has to agree on a new command.
  */
 export const randomTest = (number: number): StageTest => ({
   name: t('Random faults, run {number}', { number }),
