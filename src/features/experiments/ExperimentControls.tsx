@@ -1,6 +1,3 @@
-// The bar below an experiment's results, with which the user changes its conditions. An experiment compares several
-// variants of a scenario, called series, and simulates each of them with many seeds.
-
 import { minIndex, range } from 'd3-array'
 import { SlidersHorizontal } from 'lucide-react'
 import { micros, millis } from '#core/base/ids.ts'
@@ -61,7 +58,7 @@ function SettingSliders({ definition }: Props) {
   const varied = listVariedKeys(definition.vary)
   const change = (settings: Partial<Settings>) => setExperiment(withSettings(definition, settings))
   const variesLatency = varied.has('latencyMin') || varied.has('latencyMax')
-  // If the servers are placed in sites (data centers), the latencies between the sites apply instead of this setting.
+  // If the servers are placed in sites, the latencies between the sites apply instead of this setting.
   const showsLatency = !variesLatency && !startsWithSites(definition.scenario)
   const involvesCommands = METRICS[definition.metric].needsCommands || clientRate > 0
   // The latency slider moves both ends of the range, and keeps the distance between them.

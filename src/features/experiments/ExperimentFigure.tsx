@@ -22,10 +22,7 @@ type Outcome =
   | { readonly kind: 'measured'; readonly results: ExperimentResults }
   | { readonly kind: 'failed'; readonly message: string }
 
-/**
- * Runs an experiment and shows its plot and table without controls, for an exported slide or the speaker window.
- * `source` is the ID of a built-in experiment, or an experiment encoded as in a link.
- */
+/** Runs an experiment and shows its plot and table without controls, for an exported slide or the speaker window. */
 export function ExperimentFigure({ source }: FeatureSlotProps['experimentFigure']) {
   const [outcome, setOutcome] = useState<Outcome | null>(null)
 

@@ -11,8 +11,8 @@ import './experiments.css'
 import './experiment-step.css'
 
 /**
- * Runs an experiment and shows its results as one page of a lesson. The presenter can move the sliders, which does not
- * change the lesson. `source` is the ID of a built-in experiment, or an experiment encoded as in a link.
+ * Runs an experiment and shows its results as one step of a lesson. The presenter can move the sliders, which does not
+ * change the lesson.
  */
 export function ExperimentSlide({ source, onWatch }: FeatureSlotProps['experimentView']) {
   const { definition, error } = useExperimentFromSource(source)

@@ -59,7 +59,7 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
   const openInSimulator = useOpenInSimulator()
   const watchRun = (scenario: Scenario) => {
     openInSimulator(scenario)
-    // Start paused, so that the user can read the scenario's first page, which says what is measured. Its Next button
+    // Start paused, so that the user can read the scenario's first step, which says what is measured. Its Next button
     // plays the run.
     pausePlayback(run)
   }

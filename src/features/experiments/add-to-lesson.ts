@@ -17,8 +17,8 @@ import { encodeExperimentSource } from './state/persistence.ts'
 import { experimentStore } from './state/store.ts'
 
 /**
- * Appends the open experiment to a saved lesson as a new step (a page), and opens the lesson in the editor. Reports a
- * failure in a toast, and never rejects.
+ * Appends the open experiment to a saved lesson as a new step, and opens the lesson in the editor. Reports a failure in
+ * a toast, and never rejects.
  * @param lessonId If it is `null` or the lesson has been deleted, a new lesson is named after the experiment.
  */
 export async function addExperimentToLesson(lessonId: string | null): Promise<void> {
@@ -35,10 +35,7 @@ export async function addExperimentToLesson(lessonId: string | null): Promise<vo
   }
 }
 
-/**
- * Appends a section to the lesson's Markdown, or creates a lesson if there is none with this ID. Returns its ID.
- * @param source Identifies the experiment: a built-in ID, or the experiment encoded as in a link.
- */
+/** Appends a section to the lesson's Markdown, or creates a lesson if there is none with this ID. Returns its ID. */
 async function appendExperimentStep(lessonId: string | null, title: string, source: string): Promise<string> {
   const { formatFrontMatter, formatSection } = await import('#content/lessons/markdown/document.ts')
   const step = formatSection({ id: `experiment-${createRandomId()}`, title }, { experiment: source })

@@ -1,6 +1,3 @@
-// The experiments that the Experiments page lists. Each one names a scenario, the variants of it to compare (`vary`,
-// one per series of the plot), the metric to measure, the number of runs per series, and each run's time limit.
-
 import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
 import { millis, serverId, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { msg } from '#core/i18n/translate.ts'

@@ -5,9 +5,8 @@ import type { Host } from '#core/simulation/cluster/host.ts'
 import type { World } from '#core/simulation/world.ts'
 
 /**
- * Answers which servers of a simulation can reach each other, cheaply enough for a metric to ask after every event.
- * The answers change only with a scripted intervention, such as a crash or a partition, or with a leader's
- * configuration, so they are cached until then.
+ * Answers which servers of a simulation can reach each other, cheaply enough for a metric to ask after every event. The
+ * answers change only with an intervention or with a leader's configuration, so they are cached until then.
  */
 export class Connectivity {
   private readonly world: World

@@ -1,6 +1,3 @@
-// An experiment compares variants of one scenario, called series, by simulating each with many seeds. This file defines
-// the form in which users write an experiment, and expands that form into one complete, validated scenario per series.
-
 import { type ServerId, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -55,7 +52,8 @@ export interface Variation {
 export class InvalidExperimentError extends Error {}
 
 /**
- * Applies each variation to the scenario, and checks that the result can be run.
+ * Applies each variation to the scenario, which gives one complete scenario per series, and checks that the result can
+ * be run.
  * @throws InvalidExperimentError if a series is not a valid scenario, cannot be measured, or is too large.
  */
 export function resolveExperiment(definition: ExperimentDefinition): Experiment {
@@ -135,7 +133,7 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
     script:
       servers < base.servers ? base.script.filter((item) => !isOnMissingLink(item, servers)) : base.script,
     settings: { ...base.settings, ...settings },
-    // Drop the selection and the explanatory steps, which may refer to servers that a smaller cluster lacks.
+    // Drop the selection and the steps, which may refer to servers that a smaller cluster lacks.
     view: { ...base.view, selection: null },
     steps: [],
   })

@@ -1,6 +1,5 @@
 // Reads and writes experiments as JSON files, in the format that docs/experiments.md describes. A link holds the same
-// JSON, compressed. A file has one `scenario`, a list `vary` that says how each series of the plot differs from that
-// scenario, and options such as the `metric` to measure.
+// JSON, compressed.
 
 import { MAX_SERVERS, millis } from '#core/base/ids.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'

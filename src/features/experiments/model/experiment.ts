@@ -1,7 +1,3 @@
-// An experiment in the form in which it is run, and the statistics of its results. It has several series, each a
-// variant of one scenario, and simulates each series once per seed. A scenario's script lists its interventions: timed
-// outside actions, such as crashes and partitions.
-
 import type { Micros } from '#core/base/ids.ts'
 import { RandomPurpose, randomIntBetween } from '#core/base/random.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'

@@ -10,8 +10,8 @@ import type { Measurement } from './metrics.ts'
 
 /**
  * Returns the scenario that opens when the user picks one run (0-based) of an experiment to watch. The scenario replays
- * that run, and has two steps, or pages of explanation. The first appears where the measurement starts and defines the
- * metric. The second appears where the measurement ends and states the result.
+ * that run, and has two steps. The first appears where the measurement starts and defines the metric. The second
+ * appears where the measurement ends and states the result.
  */
 export function explainRun(
   experiment: Experiment,

@@ -1,6 +1,6 @@
-// An experiment runs one script of interventions (crashes, partitions and so on) with many seeds. The script names
-// servers by number, but its author means roles: "crash S3" was written because S3 was the leader. With another seed,
-// another server leads. This file rewrites a script so that it keeps its meaning.
+// An experiment runs one script with many seeds. The script names servers by number, but its author means roles: "crash
+// S3" was written because S3 was the leader. With another seed, another server leads. This file rewrites a script so
+// that it keeps its meaning.
 //
 // Below, a *name* is a server ID as the script has it, and a *server* is the ID that the name stands for in this run.
 
@@ -47,7 +47,7 @@ export function followLeader(original: SimulationConfig, run: SimulationConfig, 
   for (const [i, item] of run.script.entries()) {
     const originalLeader = originalLeaders.get(item.at)
     if (originalLeader !== undefined && !hasGivenUp && item.at + delay <= limit) {
-      // Stop just before the item. `skip` is the number of events in the same microsecond that come first.
+      // Stop just before the item.
       advanceWorldTo(world, (item.at + delay) as Micros, item.skip)
       const mustWaitForLeader = i === firstFaultIndex && findLeaderHost(world.hosts) === null
       if (mustWaitForLeader) {

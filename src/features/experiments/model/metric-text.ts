@@ -1,5 +1,3 @@
-// How the results of an experiment present each metric, the quantity that is measured in every simulated run.
-
 import { t } from '#core/i18n/translate.ts'
 import { METRICS, type MetricId } from './metrics.ts'
 

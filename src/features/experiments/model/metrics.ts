@@ -1,8 +1,6 @@
 // The quantities that an experiment can measure. Each reduces one simulated run to one number.
 //
-// A metric is given a `World`, the simulated cluster, at time 0, and advances it event by event. The world's script
-// lists its interventions, such as crashes and client commands, and `scriptDone` counts those applied so far. A world
-// halts if it cannot go on, for example after a safety violation. Times are in µs, except in a metric's value.
+// A metric is given a `World` at time 0, and advances it event by event. Times are in µs, except in a metric's value.
 
 import { logHasEntry } from '#analysis/queries/world.ts'
 import { type ClientId, isServer, type Micros, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'

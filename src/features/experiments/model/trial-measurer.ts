@@ -1,6 +1,6 @@
 // Runs the trials of an experiment within a budget of simulation events, so that an oversized experiment fails quickly
-// with advice instead of running for hours. A trial is one simulated run: one series (a variant of the scenario) with
-// one seed. Each trial adds an equal share of the total to the budget, and then spends the events that it needs.
+// with advice instead of running for hours. Each trial adds an equal share of the total to the budget, and then spends
+// the events that it needs.
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -1,6 +1,4 @@
-// Draws the plot of an experiment's results, without any interaction. Each point is one simulated run, and each series
-// is one variant of the scenario. A `distribution` plot has a cumulative curve per series, and a `sweep` has a column
-// of dots per series. A run that was stopped before it had a final value is unfinished, and is drawn as ×.
+// Draws the plot of an experiment's results, without any interaction. An unfinished run is drawn as ×.
 
 import { line, symbol, symbolCross, symbolsFill } from 'd3'
 import { memo } from 'react'

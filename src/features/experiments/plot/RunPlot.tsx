@@ -1,6 +1,3 @@
-// The interactive plot of an experiment's results. Each point is one simulated run, and belongs to a series, one of the
-// variants that the experiment compares. Picking a point shows its value in a tooltip, and opening it replays the run.
-
 import { least } from 'd3-array'
 import { Play } from 'lucide-react'
 import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useMemo, useRef, useState } from 'react'
@@ -24,8 +21,9 @@ interface Props {
 const PICK_RADIUS_PX = 48
 
 /**
- * A plot that fills its container, and in which the user picks a run to watch. A mouse picks by hovering and opens
- * with a click. A tap only picks, since it cannot be aimed as precisely. The arrow keys pick, and Enter opens.
+ * A plot that fills its container, and in which the user picks a run to watch. A picked run's value appears in a
+ * tooltip. A mouse picks by hovering and opens with a click. A tap only picks, since it cannot be aimed as precisely.
+ * The arrow keys pick, and Enter opens.
  */
 export function RunPlot({ data, emphasized, onWatch }: Props) {
   const box = useRef<HTMLDivElement>(null)

@@ -1,6 +1,5 @@
-// Computes the geometry of the plot of an experiment's results. Every point is one simulated run, and every series is
-// one variant of the scenario. A run is unfinished if it was stopped before it had a final value. Positions are in
-// pixels, and lengths in em are multiples of the font size.
+// Computes the geometry of the plot of an experiment's results. Positions are in pixels, and lengths in em are
+// multiples of the font size.
 
 import {
   curveStepAfter,

@@ -18,9 +18,9 @@ interface Props {
 }
 
 /**
- * The table below an experiment's plot, which is also the plot's legend. Each row gives the statistics of one series (a
- * variant of the scenario), with buttons that replay its median and worst runs. Two columns appear only when needed:
- * the number of runs that were stopped unfinished, and the result that the Raft paper reports for the same setup.
+ * The table below an experiment's plot, which is also the plot's legend. Each row gives the statistics of one series,
+ * with buttons that replay its median and worst runs. Two columns appear only when needed: the number of runs that were
+ * stopped unfinished, and the result that the Raft paper reports for the same setup.
  */
 export const ResultsTable = memo(function ResultsTable({ results, onEmphasize, onWatch }: Props) {
   const { definition, experiment } = results

@@ -1,5 +1,5 @@
 // The Export menu's downloads: an experiment's definition as JSON, its measurements as CSV, or an SVG or PNG image. The
-// image has a heading, the plot, and a table with one row per series (one variant of the experiment's scenario).
+// image has a heading, the plot, and a table with one row per series.
 
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
@@ -154,7 +154,7 @@ function Figure({ results }: { results: ExperimentResults }) {
 
 /**
  * Describes the latency and message loss. Returns an empty string if they differ between the series, or if the servers
- * are placed in sites (data centers), whose latencies apply instead.
+ * are placed in sites, whose latencies apply instead.
  */
 function describeNetwork({ definition, experiment }: ExperimentResults): string {
   const descriptions = new Set(

@@ -1,7 +1,3 @@
-// Turns an experiment's measurements into the numbers of its table, the input of its plot, and CSV. A series is one
-// variant of the experiment's scenario, with one measurement per run. A run is unfinished if it was stopped before its
-// metric had a final value.
-
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { formatCsv } from '#services/persistence/csv.ts'

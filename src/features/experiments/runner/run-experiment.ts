@@ -1,6 +1,5 @@
-// Runs an experiment in parallel on Web Workers. A trial is one simulated run: one series (a variant of the scenario)
-// with one seed. Trials are numbered by run and then by series, and are handed to the workers in batches of consecutive
-// numbers. A worker gets another batch whenever it finishes one, and the measurements are put back in order.
+// Runs an experiment in parallel on Web Workers. Trials are handed to the workers in batches of consecutive numbers. A
+// worker gets another batch whenever it finishes one, and the measurements are put back in order.
 
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
 import { InvalidExperimentError } from '../model/definition.ts'

@@ -1,6 +1,6 @@
-// Starts the Web Workers that simulate an experiment's runs (its trials), and keeps them for a while between
-// experiments. A new worker must load its script and warm up the JIT compiler, which takes longer than a small
-// experiment, and dragging a slider restarts the experiment many times per second.
+// Starts the Web Workers that simulate an experiment's trials, and keeps them for a while between experiments. A new
+// worker must load its script and warm up the JIT compiler, which takes longer than a small experiment, and dragging a
+// slider restarts the experiment many times per second.
 
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
 import type { TrialRequest, TrialResponse } from '../worker/session.ts'

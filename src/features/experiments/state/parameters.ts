@@ -1,5 +1,5 @@
-// An experiment compares variants of a scenario, called series. This file recognizes which parameter differs between
-// them, such as the election timeout, in order to name the series and their axis in the plot and the table.
+// Recognizes which parameter differs between an experiment's series, such as the election timeout, in order to name the
+// series and their axis in the plot and the table.
 
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -63,8 +63,8 @@ export function listSeriesNames(definition: Pick<ExperimentDefinition, 'vary'>):
 }
 
 /**
- * Whether the script places the servers in sites (data centers) at time 0. The latencies between the sites then apply
- * to the servers instead of the latency settings.
+ * Whether the script places the servers in sites at time 0. The latencies between the sites then apply to the servers
+ * instead of the latency settings.
  */
 export const startsWithSites = ({ script }: Scenario): boolean =>
   script.some(({ at, act }) => at === 0 && act.kind === 'SetSites' && act.sites.length > 0)

@@ -1,6 +1,5 @@
 // Opens experiments from the URL, a lesson or a file. Keeps the open one in the URL, and also in session storage,
-// because the URL has a size limit. A "source" is the text that identifies an experiment in a URL or a lesson: the ID
-// of a built-in experiment, or the whole experiment, encoded.
+// because the URL has a size limit.
 
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'

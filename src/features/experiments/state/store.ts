@@ -1,6 +1,5 @@
-// The open experiment, its results so far, and the functions that start and stop its simulations. An experiment has
-// several series (variants of a scenario), each with many runs. The state outlives the Experiments page, so that a user
-// who leaves to watch one run finds the results again on returning.
+// The open experiment, its results so far, and the functions that start and stop its simulations. The state outlives
+// the Experiments page, so that a user who leaves to watch one run finds the results again on returning.
 
 import { dequal } from 'dequal'
 import { useStore } from 'zustand'

@@ -1,4 +1,4 @@
-// The message loop of a Web Worker that simulates an experiment's runs (its trials). Each request gets one response.
+// The message loop of a Web Worker that simulates an experiment's trials. Each request gets one response.
 
 import { type TrialRequest, TrialWorkerSession } from './session.ts'
 

@@ -1,6 +1,5 @@
 // The messages between the page and a worker that simulates an experiment, and the worker's handling of them. The page
-// loads an experiment and then asks for batches of trials. A trial is one simulated run: one variant of the scenario
-// with one seed. Every request gets exactly one response.
+// loads an experiment and then asks for batches of trials. Every request gets exactly one response.
 
 import { assert } from '#core/base/assert.ts'
 import { InvalidExperimentError } from '../model/definition.ts'
