@@ -1,6 +1,4 @@
-// The entry point of the three homework pages: a teacher puts an assignment together, a student works on it, and the
-// teacher grades the files that students hand in. The app has no backend, so a link holds the whole assignment. The
-// route's `source` is that encoded text.
+// The app has no backend, so a link holds the whole assignment. The route's `source` is that encoded text.
 
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'

@@ -1,6 +1,3 @@
-// Prepares a lesson for grading as homework. The lesson is either built into the course or written by the teacher (an
-// *own* lesson), and the teacher chooses which of its questions are worth a point.
-
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
 import { WatchedRun } from '#analysis/goals/watched-run.ts'
@@ -51,8 +48,8 @@ export function assignOwnLesson(
 }
 
 /**
- * If a step (a page of the lesson) asks which servers can win an election, simulates the elections and records the
- * winners as its correct answer. Returns any other step unchanged, and also one that exceeds the budget of events.
+ * If a step asks which servers can win an election, simulates the elections and records the winners as its correct
+ * answer. Returns any other step unchanged, and also one that exceeds the budget of events.
  */
 function withWinners(step: LessonStep): LessonStep {
   const { scene, question } = step
@@ -61,7 +58,7 @@ function withWinners(step: LessonStep): LessonStep {
     const stateAtStep = new WatchedRun(scene).advanceTo(step).world.snapshot()
     const forecasts = forecastElections(scene, stateAtStep)
     const winners = forecasts.filter(({ wins }) => wins).map(({ server }) => server)
-    // `claims` holds what a step asserts about its run. Grading takes the correct answer from `claims.winners`.
+    // Grading takes the correct answer from `claims.winners`.
     return { ...step, claims: { ...step.claims, winners } }
   } catch (error) {
     if (error instanceof EventBudgetError) return step

@@ -1,13 +1,5 @@
 // A homework assignment, and its encoding as a link. The app has no backend, so the link holds the whole assignment.
 //
-// An assignment has four kinds of *items*:
-// - Lessons, which are built into the course or written by the teacher (*own* lessons).
-// - Practice: generated questions on one of Raft's rules.
-// - Challenges, in which the student steers a cluster to a goal.
-// - Build Raft, in which the student programs Raft in numbered stages.
-//
-// In a lesson, the teacher chooses what *counts*, or earns one point: any graded question, and finishing the lesson.
-//
 // Links outlive updates of the app, so decoding accepts older layouts and notes what has changed since.
 
 import { PRACTICE_GENERATOR_VERSION, PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'

@@ -1,6 +1,5 @@
-// Turns the graded homework files of a whole class into the report on the teacher's grading page: one result per
-// student, the files that do not count, and the questions that were missed most often. A student who worked on several
-// computers may hand in several files.
+// A student who worked on several computers may hand in several files. The report on the teacher's grading page still
+// has one result per student.
 
 import { activeCatalog } from '#core/i18n/translate.ts'
 import type { GradedFile, ItemGrade, RejectedFile } from './grading.ts'
@@ -98,8 +97,8 @@ const serializeWork = ({ submission, statedScore }: GradedFile): string =>
 const isUnchecked = ({ check }: GradedFile): boolean => check?.verdict === null
 
 /**
- * Lists the questions that anyone missed, most often missed first. The programming exercise is left out: its stages
- * build on each other, so one mistake also fails all later stages.
+ * Lists the questions that anyone missed, most often missed first. Build Raft is left out: its stages build on each
+ * other, so one mistake also fails all later stages.
  */
 function listMissedQuestions(students: readonly StudentResult[]): MissedQuestion[] {
   const questions = new Map<string, MissedQuestion>()

@@ -1,7 +1,4 @@
 // Grades one student's homework, both for the student's own progress page and from the file that they hand in.
-//
-// Each of these is worth one point: a lesson's question, a generated practice question, a *challenge* (steering a
-// cluster to a goal, handed in as a *script* of actions), and a *stage* of the programming exercise Build Raft.
 
 import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
 import { solvesChallenge } from '#content/challenges/replay.ts'

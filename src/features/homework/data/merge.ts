@@ -1,8 +1,5 @@
 // Combines the homework that one student did on several computers. The teacher's grading page and the student's page
 // both use this rule, so they show the same score.
-//
-// A submission holds *answers* to questions, *scripts* (lists of actions that steer a cluster to a challenge's goal)
-// and a program. Its grade has one *mark* for each point that can be earned.
 
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { type GradedSubmission, type ItemGrade, type Mark, tallyMarks } from './grading.ts'
@@ -17,9 +14,9 @@ export interface MergedSubmission extends GradedSubmission {
 /**
  * Merges submissions of one student to one assignment, question by question. The score does not depend on their order.
  *
- * Only the first answer to a question counts, but nothing proves which came first. So a wrong or revealed answer
- * takes precedence over a correct one, and answering again elsewhere never gains a point. A challenge may be tried any
- * number of times, so any solution counts. Of the programs, the one that passes the most test stages counts.
+ * Only the first answer to a question counts, but nothing proves which came first. So a wrong or revealed answer takes
+ * precedence over a correct one, and answering again elsewhere never gains a point. A challenge may be tried any number
+ * of times, so any solution counts. Of the programs, the one that passes the most stages counts.
  */
 export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmission[]): MergedSubmission {
   const answers = new Map<string, readonly number[]>()

@@ -1,11 +1,8 @@
-// The code that a student hands in for Build Raft, the exercise of programming Raft, and how it is checked. The
-// exercise has *stages*, numbered from 1. Each adds tests to the earlier ones, and is worth one point.
-
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { checkProgramInWorker, type ProgramVerdict } from '../../build-raft/index.ts'
 import { type Assignment, stageCodec } from './assignment.ts'
 
-/** A student's code. */
+/** The code that a student hands in for Build Raft. */
 export interface SubmittedProgram {
   /** The version that is graded: the latest of those that passed the most stages. */
   readonly source: string

@@ -1,5 +1,5 @@
 // The sentences and the CSV export of the teacher's homework report. Most of the sentences are notes on a student's
-// *result files* (the files that they hand in), such as that a file seems to have been edited.
+// result files, such as that a file seems to have been edited.
 //
 // The functions that return `string[]` return one sentence or none, so that callers can spread them into a list.
 
@@ -65,10 +65,7 @@ export function describeIrregularities({
   return joinSentences(...notes)
 }
 
-/**
- * Whether a file was saved by a version of the app in which the assignment's questions were different. Only such a file
- * has an `outdatedCount`, the number of its answers that no longer fit. That number can be 0.
- */
+/** Whether a file was saved by a version of the app in which the assignment's questions were different. */
 const isOutdated = ({ outdatedCount }: GradedFile): boolean => outdatedCount !== undefined
 
 /** Whether an app update could explain an item's missing points. */
@@ -115,8 +112,8 @@ export function describeOutdatedFile({ outdatedCount = 0 }: GradedFile): string[
 
 /** Says so if the score or the stage that a file states differs from what grading has found. */
 function describeScoreMismatch({ statedScore, grade, submission, check }: GradedFile): string[] {
-  // The programming exercise gives a point per stage of tests. Even an honest file's code can pass fewer stages here
-  // than it states, on a slower computer. It can also pass stages that the student never ran.
+  // Even an honest file's code can pass fewer stages here than it states, on a slower computer. It can also pass stages
+  // that the student never ran.
   const statedStagePoints = check?.statedStage ?? 0
   const gradedStagePoints = submission.program?.passedStage ?? 0
   const wasCodeChecked = Boolean(check?.verdict)

@@ -1,6 +1,5 @@
-// Writes and reads the *result file*: the JSON file that a student hands in as homework. It holds answers to questions,
-// *scripts* (lists of actions that steer a cluster to a challenge's goal) and code, but not the assignment itself. A
-// student can edit the file, so reading validates everything.
+// Writes and reads result files. Each holds a student's answers, scripts and code as JSON, but not the assignment
+// itself. A student can edit the file, so reading validates everything.
 
 import { generatePracticeQuestion, PRACTICE_GENERATOR_VERSION } from '#analysis/practice/practice.ts'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
@@ -67,17 +66,14 @@ export const isChallengeScript = (
 
 /**
  * Lists the IDs under which answers are saved, which are the same for all students. There is one for each practice
- * question, and one for each *lesson point*: something in a lesson that earns a point, such as a question.
+ * question, and one for each point of a lesson.
  */
 export const listQuestionIds = (assignment: Assignment): readonly string[] => [
   ...listLessonPointIds(assignment),
   ...listAnyStudentsPractice(assignment).map(({ id }) => id),
 ]
 
-/**
- * Lists the practice questions for an arbitrary student. `name` identifies a question, and `id` is the key of its saved
- * answer. The two differ only if an update has changed the form of the answer. Both are the same for all students.
- */
+/** Lists the practice questions for an arbitrary student. Their `name` and `id` are the same for all students. */
 const listAnyStudentsPractice = (assignment: Assignment) => getAssignmentVariant(assignment, '').practice
 
 /**
@@ -167,7 +163,6 @@ function readResult(assignment: Assignment, json: Record<string, unknown>): Pars
   if (invalidScriptCount > 0 && !isOutdated) return 'damaged'
 
   const ungradedCount = assignment.removedChallengeIds.filter((id) => Object.hasOwn(scripts, id)).length
-  // The programming exercise is assigned up to a stage of its tests. 0 means not at all.
   const isProgramAssigned = assignment.lastStage > 0
   return {
     submission: {

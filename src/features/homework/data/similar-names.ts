@@ -1,5 +1,3 @@
-// Finds student names that may be two spellings of one person's name, so that homework pages can point them out.
-
 /** Compares text without regard to case, accents, punctuation or spaces. */
 const { compare } = new Intl.Collator('en', { sensitivity: 'base', ignorePunctuation: true })
 

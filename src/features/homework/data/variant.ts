@@ -1,5 +1,4 @@
-// Gives each student their own *variant* of a homework assignment: different practice questions, and a different order
-// of the options in lessons. The variant is derived from the student's name, so grading can reproduce it.
+// A student's variant of an assignment is derived from their name, so that grading can reproduce it.
 
 import { PRACTICE_GENERATOR_VERSION, type PracticeKind } from '#analysis/practice/practice.ts'
 import { Hasher } from '#core/base/hash.ts'

@@ -1,5 +1,5 @@
-// The Assign homework page. The assignment being edited is the *draft*. The browser stores one draft, which the page
-// normally continues. When opened from one of the teacher's lessons, the page starts a new draft with that lesson.
+// The Assign homework page. The browser stores one draft, which the page normally continues. When opened from one of
+// the teacher's lessons, the page starts a new draft with that lesson.
 
 import { useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'

@@ -1,7 +1,3 @@
-// The form in which a teacher chooses what a homework assignment contains: their own lessons, built-in lessons,
-// *practice* (generated questions on a rule), *challenges* (steering a cluster to a goal) and stages of the programming
-// exercise Build Raft. The *draft* is the assignment being edited.
-
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
 import { PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'

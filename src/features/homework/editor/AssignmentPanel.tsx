@@ -1,6 +1,5 @@
-// The side panel of the Assign homework page, from which the teacher hands out the *draft* (the assignment being
-// edited). A link holds the whole assignment, so its length is limited and it has no images. A saved web page holds
-// more, and is suggested when a link falls short.
+// A link holds the whole assignment, so its length is limited and it has no images. A saved web page holds more, and is
+// suggested when a link falls short.
 
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -40,7 +39,10 @@ interface Props {
   readonly onClear: () => void
 }
 
-/** Offers a draft as a link and as a web page, and lets the teacher choose what counts in its lessons. */
+/**
+ * The side panel of the Assign homework page. It offers a draft as a link and as a web page, and lets the teacher
+ * choose what counts in its lessons.
+ */
 export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props) {
   const assignment = useMemo(() => resolveAssignment(draft), [draft])
   const encoded = useEncodedDraft(draft)

@@ -1,5 +1,5 @@
-// What the buttons do on the Assign homework page. The *draft* is the assignment being edited. Each action encodes the
-// draft's link itself, because encoding is asynchronous and the link on screen may be that of an earlier draft.
+// What the buttons do on the Assign homework page. Each action encodes the draft's link itself, because encoding is
+// asynchronous and the link on screen may be that of an earlier draft.
 
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'

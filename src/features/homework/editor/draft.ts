@@ -1,5 +1,5 @@
-// Applies a teacher's choices to the *draft*, which is the homework assignment being edited. A draft holds a copy of
-// the text of the teacher's own lessons, so editing such a lesson later does not change a link that was sent.
+// A draft holds a copy of the text of the teacher's own lessons, so editing such a lesson later does not change a link
+// that was sent.
 
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
@@ -14,8 +14,7 @@ import type { AssignedLesson } from '../data/assigned-lesson.ts'
 import { type AssignmentDefinition, MAX_NAME_LENGTH, resolveAssignment } from '../data/assignment.ts'
 
 /**
- * Applies a change to a draft, and updates `counted`, which lists what is worth a point in each lesson. A newly added
- * lesson gets its default points.
+ * Applies a change to a draft, and updates `counted`. A newly added lesson gets its default points.
  *
  * Challenges and questions that an app update has removed are dropped here rather than when the draft is loaded, so
  * that an untouched draft still gives the link that was sent.
@@ -70,7 +69,7 @@ export function addOwnLesson(draft: AssignmentDefinition, text: string): Assignm
   })
 }
 
-/** Counts a draft's lessons, kinds of practice and challenges. The programming exercise is one more, if assigned. */
+/** Counts a draft's lessons, kinds of practice and challenges. Build Raft is one more, if assigned. */
 export const countItems = ({
   lessons,
   ownLessons = [],

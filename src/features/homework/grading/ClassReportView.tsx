@@ -1,5 +1,3 @@
-// The tables on the teacher's homework grading page, which summarize the files that a class has handed in.
-
 import { memo, type ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
@@ -18,7 +16,6 @@ const MAX_MISSED_QUESTIONS = 10
 /** Shows a class's scores and code, the files that do not count, and the most-missed questions. */
 export const ClassReportView = memo(function ClassReportView({ report }: { report: ClassReport }) {
   const uncounted = listUncountedFiles(report)
-  // Every student is graded on the same items (lessons and exercises), and each item gets a column.
   const itemTitles = report.students[0]?.grade.items.map(({ title }) => title) ?? []
   return (
     <>
@@ -96,7 +93,7 @@ export const ClassReportView = memo(function ClassReportView({ report }: { repor
   )
 })
 
-/** A student's result in Build Raft, the programming exercise. Renders nothing if they handed in no code. */
+/** A student's result in Build Raft. Renders nothing if they handed in no code. */
 function ProgramRow({ result }: { result: StudentResult }) {
   const { student, program } = result.submission
   if (program === undefined) return null

@@ -1,6 +1,3 @@
-// The teacher's two pages for grading homework. `AssignmentChooser` asks which assignment to grade. `GradingPage` then
-// takes the students' *result files* (the files that they hand in) and grades them in the browser.
-
 import { Download, FolderOpen } from 'lucide-react'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -172,7 +169,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
 function useGradedFiles(assignment: Assignment) {
   const [files, setFiles] = useState<readonly (GradedFile | RejectedFile)[]>([])
   const [pendingCount, setPendingCount] = useState(0)
-  // The stage of tests that a student's program is going through, or `null` if no program is being checked.
+  // The stage that a student's program is going through, or `null` if no program is being checked.
   const [checkedStage, setCheckedStage] = useState<number | null>(null)
   const grader = useRef<{ signal: AbortSignal; check: ProgramChecker }>(null)
   useEffect(() => {

@@ -1,6 +1,4 @@
-// Keeps homework in the browser: the assignment that a teacher is editing (the *draft*), and each student's work. That
-// work consists of answers to questions, *scripts* (lists of actions that solve a challenge in the simulator), and a
-// program for the exercise Build Raft, which is tested in numbered *stages*.
+// Keeps homework in the browser: the teacher's draft and each student's work.
 //
 // A student's work is in localStorage, under keys of the form `whitewater.homework.<assignment>.<question>.<student>`.
 
@@ -46,9 +44,7 @@ export const EMPTY_DRAFT: AssignmentDefinition = {
   practice: [],
   challenges: [],
   ownLessons: [],
-  // No stage of Build Raft is assigned.
   lastStage: 0,
-  // The teacher's choice of what earns a point in each lesson.
   counted: [],
 }
 
@@ -173,8 +169,8 @@ export function importSubmission(assignment: Assignment, file: GradedSubmission)
 }
 
 /**
- * Returns the ID under which the code editor saves a student's program. It is also the localStorage key of the *best
- * version*, which is the code that has passed the most stages.
+ * Returns the ID under which the code editor saves a student's program. It is also the localStorage key of the best
+ * version.
  */
 export const getProgramId = (assignment: Assignment, student: string): string =>
   getAnswerKey(assignment, student, PROGRAM_ITEM_ID)

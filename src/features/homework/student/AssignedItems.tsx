@@ -1,6 +1,6 @@
-// The pages on which a student does the items of a homework assignment: a lesson, a *challenge* (steering a cluster to
-// a goal) or generated practice questions. Each wraps the app's ordinary page for that item, connects it to the
-// student's saved work, and links back to the assignment.
+// The pages on which a student does the items of a homework assignment: a lesson, a challenge or generated practice
+// questions. Each wraps the app's ordinary page for that item, connects it to the student's saved work, and links back
+// to the assignment.
 
 import { type ComponentProps, useCallback, useMemo, useState } from 'react'
 import { generatePracticeQuestion, type PracticeKind } from '#analysis/practice/practice.ts'
@@ -43,8 +43,7 @@ export function AssignedLessonPage({
 }: Props & { lesson: Lesson }) {
   const { source, stepNumber } = route
   const { student } = submission
-  // The index of the furthest step (page) seen. If finishing the lesson is worth a point, the student cannot skip
-  // ahead of it.
+  // The index of the furthest step seen. If finishing the lesson is worth a point, the student cannot skip ahead of it.
   const [furthestIndex, setFurthestIndex] = useState(() => loadFurthestIndex(assignment, student, lesson.id))
   const onStepChange = useCallback(
     (newStepNumber: number) => {
@@ -86,7 +85,6 @@ export function AssignedPractice({
   onAnswer,
   kind,
 }: Props & { kind: PracticeKind }) {
-  // A slot is the ID and seed of one of this student's questions.
   const slots = getAssignmentVariant(assignment, submission.student).practice.filter(
     (slot) => slot.kind === kind,
   )

@@ -16,13 +16,13 @@ import type { SubmittedProgram } from '../data/program.ts'
 interface Props extends Omit<BuildRaftOptions, 'initialSource'> {
   /** The URL fragment of the assignment's overview, to which the Back button leads. */
   readonly overview: string
-  /** The student's best version, which has passed the most stages of tests, or `undefined` if there is no code yet. */
+  /** The student's best version, or `undefined` if there is no code yet. */
   readonly program: SubmittedProgram | undefined
 }
 
 /**
- * The programming exercise Build Raft as homework, without its examples and solution. Import this component lazily,
- * since it includes the code editor.
+ * Build Raft as homework, without its examples and solution. Import this component lazily, since it includes the code
+ * editor.
  */
 export function AssignedProgram({ overview, program, ...options }: Props) {
   const header = (

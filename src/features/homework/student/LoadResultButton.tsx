@@ -23,8 +23,8 @@ interface Props {
 }
 
 /**
- * Lets a student continue homework from *result files*, which hold the work that they saved elsewhere. The files can be
- * picked, or dropped anywhere on the page, and are merged with the work in this browser.
+ * Lets a student continue homework from result files that they saved elsewhere. The files can be picked, or dropped
+ * anywhere on the page, and are merged with the work in this browser.
  */
 export function LoadResultButton({ assignment, onLoad }: Props) {
   const { input, choose } = useFileInput((...files) => void load(files), {

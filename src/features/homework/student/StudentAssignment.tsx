@@ -1,7 +1,3 @@
-// What a student sees after opening a homework link. The assignment's *items* are lessons, generated practice
-// questions, *challenges* (steering a cluster to a goal) and the programming exercise Build Raft. The student's work so
-// far, the *submission*, is saved in the browser, and downloaded as a result file to hand in.
-
 import { Check } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -243,7 +239,7 @@ function describeProgress({ kind, id, marks, score, total }: ItemGrade): string 
   if (kind === 'challenge')
     return score === 1 ? t('Solved') : t('Not solved yet. You can try as often as you like.')
   if (total === 0) return t('Ungraded')
-  // Each mark is one possible point. The point for finishing a lesson is reported apart from its questions.
+  // The point for finishing a lesson is reported apart from its questions.
   const completion = marks.find((mark) => mark.id === getCompletionId(id))
   const questions = tallyMarks(marks.filter((mark) => mark !== completion))
   return [
