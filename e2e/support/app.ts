@@ -9,7 +9,7 @@ import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import { hasSettled } from './settled.ts'
 import { expect } from './test.ts'
 
-/** Locates the ring, which shows the servers and in-flight messages. */
+/** Locates the ring. */
 export const ringPane = (page: Page): Locator => page.getByRole('region', { name: 'Cluster' })
 /** Locates the bar with the play, step and speed controls. */
 export const playbackControls = (page: Page): Locator => page.getByRole('region', { name: 'Playback' })

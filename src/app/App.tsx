@@ -1,6 +1,3 @@
-// The root of the React tree, and the router that picks a page for the current URL. The simulator is the home page,
-// whose route has the kind `cluster`. `Run` is the handle on its simulation, which is kept while other pages are shown.
-
 import { type ReactElement, StrictMode, useLayoutEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -24,7 +21,10 @@ import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { useFullscreenWhilePresenting } from './fullscreen.ts'
 import { SimulatorPage } from './SimulatorPage.tsx'
 
-/** The root component: renders the current page inside the `Run` context and the top-level error boundary. */
+/**
+ * The root component: renders the current page inside the `Run` context and the top-level error boundary. The run is
+ * the simulator's, and is kept while other pages are shown.
+ */
 export const App = ({ run }: { readonly run: Run }) => (
   <StrictMode>
     <RunContext value={run}>
@@ -103,7 +103,7 @@ const FailedPage = ({ error }: { error: unknown }) => (
   </>
 )
 
-/** Renders the page of the current route. Every page but the simulator is loaded on demand. */
+/** Renders the page of the current route. Every page but the simulator (the `cluster` route) is loaded on demand. */
 function AppRouter() {
   const [{ route, navigationKey }, setPage] = useState(() => ({ route: currentRoute(), navigationKey: 0 }))
   useLayoutEffect(

@@ -1,6 +1,3 @@
-// A scenario that is open in the simulator can come with steps: pages of text that each explain one point in its run.
-// These components present the steps as a lesson, with the same layout and panel that the course uses.
-
 import { BookOpen, CornerUpLeft, X } from 'lucide-react'
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -21,8 +18,8 @@ import { useBackToPreviousPageAction, useLessonEndAction } from './caption-bar/e
 import { useLibraryPosition } from './caption-bar/use-library-position.ts'
 
 /**
- * Shows the open scenario's steps beside the cluster. The playback bar is below the picture, except while the user has
- * selected something or picked a tool. The bar of actions then replaces it.
+ * Shows the open scenario's steps beside the cluster, in the layout of a lesson. The playback bar is below the picture,
+ * except while the user has selected something or picked a tool. The bar of actions then replaces it.
  */
 export function ScenarioLesson({ parts, banner }: { parts: WorkbenchParts; banner: ReactNode }) {
   const isActing = useRunState(({ tool, selection, selectedLink, selectedSite, scenario }) => {

@@ -1,7 +1,6 @@
-// The home page: the simulator. It fills the slots of the `Workbench` layout with the header, the ring (the diagram of
-// servers and messages), the caption and the timeline. If the open scenario has steps, which are pages of text that
-// explain its run, the page is laid out as a lesson instead. Where the workbench cannot use that layout, such as while
-// the debugger is open, the steps take the caption's place.
+// The home page: the simulator. It fills the slots of the `Workbench` layout with the header, the ring, the caption and
+// the timeline. If the open scenario has steps, the page is laid out as a lesson instead. Where the workbench cannot
+// use that layout, such as while the debugger is open, the steps take the caption's place.
 
 import { Presentation } from 'lucide-react'
 import { useStore } from 'zustand'
@@ -45,7 +44,6 @@ const WalkthroughButtons = lazyComponent(() =>
 export function SimulatorPage() {
   const endAction = useLessonEndAction()
   const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
-  // A shared link can bring a note from its sender, and a walkthrough: playback from the start to the shared position.
   const link = useStore(getLinkIntroductionStore(useRun()))
   const walkthroughButtons = link.walkthroughEnd !== null && <WalkthroughButtons />
   useFocusRecovery()

@@ -1,5 +1,5 @@
-// Lists the features that plug into the app. Through its module, a feature adds things such as commands, dialogs and
-// components to the shared UI, which therefore never has to import a feature.
+// Through its module, a feature adds things such as commands, dialogs and components to the shared UI, which therefore
+// never has to import a feature.
 
 import { clusterQuestionsFeatureModule } from '#features/ask/feature.ts'
 import { counterexampleFeatureModule } from '#features/counterexample/feature.ts'

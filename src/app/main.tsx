@@ -1,5 +1,4 @@
 // Mounts the application, or the embeddable player, once boot/start.ts has loaded React and the user's language.
-// A `Run` is the page's handle on a simulation, which is computed in a Web Worker.
 
 import { StrictMode } from 'react'
 import type { Root } from 'react-dom/client'

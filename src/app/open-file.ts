@@ -103,7 +103,7 @@ async function openLessonFile(file: File): Promise<boolean> {
   return lessons.openLessonMarkdown(markdown)
 }
 
-/** Opens what a saved web page holds. Such a page is an HTML file with a copy of the app and a document. */
+/** Opens what a saved web page holds. */
 async function openWebPage(file: File): Promise<boolean> {
   const saved = await readWebPageFile(file)
   if (typeof saved === 'string') return rejectFile(saved)

@@ -1,4 +1,3 @@
-// Starts a saved web page: one HTML file that holds the app and a document, such as a lesson or a scenario.
 // Only the single-file build includes this module.
 
 import { takeImages } from '#services/lessons/images.ts'

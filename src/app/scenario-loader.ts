@@ -135,7 +135,6 @@ async function hasLibraryFileChanged({ edited, link, journal }: SessionStorageSc
   const source = getScenarioLink(parseRoute(link ?? ''))?.source
   if (edited || source?.kind !== 'library') return false
   const current = await loadLinkedScenario(source)
-  // A copy's `journal` is lines of JSON: the scenario as it was opened, and then one line for each edit, undo or redo.
   return !current.ok || !journal.startsWith(serializeScenarioCompact(current.scenario))
 }
 

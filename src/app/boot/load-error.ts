@@ -1,5 +1,4 @@
-// What the user sees if the app loads slowly or not at all. The placeholder is the loading screen that is part of the
-// HTML page, and stays until the app has rendered something.
+// What the user sees if the app loads slowly or not at all.
 
 import { msg } from '#core/i18n/translate.ts'
 import { removePlaceholder, setPlaceholderStatus } from '#services/ui-state/placeholder.ts'

@@ -1,5 +1,5 @@
 // The entry point of the app and of the embeddable player. It loads the user's language, React and then the main
-// script, while the HTML page's placeholder (its loading screen) stays visible.
+// script, while the HTML page's placeholder stays visible.
 
 import { loadLocaleData, t } from '#core/i18n/translate.ts'
 import { setSettledListener, trackWork } from '#engine/client/pending-work.ts'

@@ -4,8 +4,8 @@ import { Button } from '#ui/components/Button.tsx'
 import { useBackToPreviousPageAction } from './end-actions.ts'
 
 /**
- * The bar below the cluster diagram that describes the latest event. If another page, such as a lesson, opened the
- * scenario in the simulator, the bar also has a button that leads back there.
+ * The bar below the ring that describes the latest event. If another page, such as a lesson, opened the scenario in the
+ * simulator, the bar also has a button that leads back there.
  */
 export function CaptionBar() {
   const back = useBackToPreviousPageAction()

@@ -1,6 +1,3 @@
-// The buttons that lead on from a scenario in the simulator: to the next scenario of the built-in library, or back to
-// the page that opened this one.
-
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
@@ -12,8 +9,8 @@ import { simulatorBackLinkStore } from '#ui/lesson/use-open-in-simulator.ts'
 import { useLibraryPosition } from './use-library-position.ts'
 
 /**
- * Returns the action of the button on a scenario's last step (its last page of explanation): open the next library
- * scenario or, failing that, go back to the previous page. Returns `null` if neither applies.
+ * Returns the action of the button on a scenario's last step: open the next library scenario or, failing that, go back
+ * to the previous page. Returns `null` if neither applies.
  */
 export function useLessonEndAction(): LessonEndAction | null {
   const run = useRun()

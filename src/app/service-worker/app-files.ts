@@ -1,6 +1,6 @@
 // The service worker's list of the files in this version of the app, and the code that downloads them into its cache
-// for offline use. An asset is a file in assets/, whose name contains a hash of its content. Any other file, such as an
-// HTML page, keeps its name across versions, so Workbox adds a revision to its cache key.
+// for offline use. A file that is not an asset, such as an HTML page, keeps its name across versions, so Workbox adds a
+// revision to its cache key.
 
 import { PrecacheController, type PrecacheEntry } from 'workbox-precaching'
 import { getAppCacheName, type SaveReport } from '#services/offline/protocol.ts'
@@ -22,7 +22,10 @@ const HOME_PAGE_URL = `${scope}index.html`
 const PARALLEL_DOWNLOADS = 4
 const DOWNLOAD_TIMEOUT_MS = 60_000
 
-/** Whether a URL is that of an asset. Its content never changes, so any cached copy is up to date. */
+/**
+ * Whether a URL is that of an asset: a file in assets/, whose name has a hash of its content, so that any cached copy
+ * is up to date.
+ */
 export const isAsset = (url: string): boolean => url.startsWith(`${scope}assets/`)
 
 /** Whether a response really holds the requested file. Some hosts answer with their home page if a file is missing. */

@@ -3,9 +3,6 @@
 // version of a saved app installs only once all of its files are cached, and takes over when a tab asks it to or when
 // all tabs are closed.
 //
-// Files are of two kinds. An asset, such as a script, has a hash of its content in its name, so it never goes stale.
-// An HTML page or an icon keeps its name from one version to the next.
-//
 // Several deployments may share an origin, as in `/raft/` and `/raft/beta/`. So this worker does not answer unknown
 // URLs with its own index page, or call Workbox's `cleanupOutdatedCaches`. Either would break the nested deployment.
 
