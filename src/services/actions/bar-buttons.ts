@@ -1,5 +1,5 @@
-// The action bar offers one-click buttons such as Send, Crash the leader and Split. This file decides which
-// of them fit the cluster's current state (its `Frame`), and what each one does. The view adds their labels.
+// The action bar offers one-click buttons such as Send, Crash the leader and Split. This file decides which of them fit
+// the cluster's current state, and what each one does. The view adds their labels.
 
 import type { ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'

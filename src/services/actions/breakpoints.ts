@@ -1,5 +1,3 @@
-// The Algorithm panel lists Raft's rules, and the user can set a breakpoint on any of them, as in a debugger.
-
 import { getRuleSectionTitle } from '#content/algorithm/rule-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'

@@ -20,7 +20,6 @@ export interface OpenCauseList {
 export const getCauseListStore = memoizePerRun((run) => {
   const store = createStore<{ readonly list: OpenCauseList | null }>(() => ({ list: null }))
   run.state.subscribe(({ playing, frame }, before) => {
-    // A frame's epoch is the revision number of the scenario that it was simulated from.
     const wasEdited = frame?.epoch !== before.frame?.epoch
     if (store.getState().list !== null && (playing || wasEdited)) store.setState({ list: null })
   })

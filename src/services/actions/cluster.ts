@@ -1,9 +1,9 @@
-// What the user can do to the simulated cluster: crash and restart servers, force a timeout, cut links and
-// change the membership. Each action adds interventions (timed outside actions) to the scenario's script at
-// the displayed position. The `whyCannot…` functions explain to the user why an action is unavailable.
+// What the user can do to the simulated cluster: crash and restart servers, force a timeout, cut links and change the
+// membership. Each action adds interventions to the scenario's script at the displayed position. The `whyCannot…`
+// functions explain to the user why an action is unavailable.
 //
-// Actions read the cluster's state, its `Frame`, through `run.withSettledFrame`, which waits for any seek to
-// finish. Server IDs start at 1, so server `id` is `servers[id - 1]`.
+// Actions read the frame through `run.withSettledFrame`, which waits for any seek to finish. Server IDs start at 1, so
+// server `id` is `servers[id - 1]`.
 
 import { greatest } from 'd3-array'
 import { isWriteStranded } from '#analysis/queries/clients.ts'
@@ -59,7 +59,7 @@ export function crashServers(run: Run, ids: readonly ServerId[]): void {
 function listUnsentMessages(run: Run, { inFlightMessages, eventCount }: Frame): Frame['inFlightMessages'] {
   const isShowingAppend = run.player.getMoment()?.position.stage === 'append'
   if (!isShowingAppend) return []
-  // A goal is a task that a lesson sets the user. It may forbid dropping messages, so a crash must drop none.
+  // A goal may forbid dropping messages, so a crash must drop none.
   if (getPlaybackStatus(run) === 'pausedByGoal') return []
   const lastEvent = eventCount - 1
   return inFlightMessages.filter(({ cause: sendingEvent }) => sendingEvent === lastEvent)
@@ -305,8 +305,8 @@ function extendPartition(frame: Frame, added: readonly ServerId[]): Intervention
   const sides = getSides(frame)
   const largestSide = greatest(sides, (side) => side.filter((id) => servers[id - 1]?.state === 'up').length)
   if (created.length === 0 || largestSide === undefined) return []
-  // If a site (a data center) is disconnected, a new server's site already decides which side it is on. A
-  // `Partition` would also end that disconnection, because it sets every link again.
+  // If a site is disconnected, a new server's site already decides which side it is on. A `Partition` would also end
+  // that disconnection, because it sets every link again.
   if (topology.disconnected.length > 0) return []
   const groups = sides.map((side) => (side === largestSide ? [...side, ...created] : side))
   // A partition replaces all existing cuts, so the cuts between servers on the same side must be repeated.
@@ -342,7 +342,6 @@ function willReachLeader(write: ClientOperation, frame: Frame): boolean {
   if (isRetriedUntilAnswered) return true
   const isAddressedToLeader = write.server === currentLeader(frame.servers)?.id
   const isAppended = write.entry !== undefined
-  // A write is stranded if no reply is likely to come, for example because its request was lost.
   return isAddressedToLeader && !isAppended && !isWriteStranded(write, frame)
 }
 

@@ -1,9 +1,5 @@
-// Undoable edits of the scenario that a run simulates. The most common edit adds an intervention (an outside
-// action such as a crash) to the scenario's script at the displayed position, which replaces the run's
-// future.
-//
-// A position is a simulated time `at`, and the number of events at that time that have already run, `skip`. A
-// scenario can also have steps: pages of explanation that are each tied to a position.
+// Undoable edits of the scenario that a run simulates. The most common edit adds an intervention to the scenario's
+// script at the displayed position, which replaces the run's future.
 
 import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '#core/base/ids.ts'
@@ -45,7 +41,6 @@ export function addInterventions(run: Run, interventions: readonly Intervention[
 function insertInterventions(run: Run, frame: Frame, added: readonly Intervention[]): void {
   const { scenario } = run.state.getState()
   if (frame.end !== null) return
-  // `scriptDone` counts the items of the script that have already run.
   const pendingItems = scenario.script.slice(frame.scriptDone)
   // The edit may discard the pending items, except for settings changes at time 0. Those are already in effect
   // although they have not run, so they are inserted again, ahead of the added interventions.

@@ -1,8 +1,7 @@
 // The playback controls of a run: play, pause, speed, seeking, and jumping to the next event of some kind.
 //
-// *Stepping* is what the ‹ and › buttons do. It moves between *rests*, the positions at which a caption
-// explains what has just happened. Stepping and the other relative *moves* go through a queue, so that each
-// of several rapid key presses starts where the previous one ended.
+// Stepping and the other relative moves go through a queue, so that each of several rapid key presses starts where the
+// previous one ended.
 
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -23,8 +22,8 @@ import { showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 
 /**
- * Starts playback, unless the run has ended or its first frame (the simulated state) has not arrived. It also
- * starts in those cases if a second run, which plays beside this one, has not ended.
+ * Starts playback, unless the run has ended or its first frame has not arrived. It also starts in those cases if a
+ * second run, which plays beside this one, has not ended.
  */
 export function resumePlayback(run: Run): void {
   const { frame } = run.state.getState()
@@ -69,9 +68,8 @@ export function togglePlayback(run: Run): void {
 }
 
 /**
- * Whether a run is playing, and if not, who paused it: the user, a lesson's slide, or a lesson's goal (a task
- * that waits for the user to act). The user's own pause outlasts an edit, whereas the other two end with the
- * next edit.
+ * Whether a run is playing, and if not, who paused it: the user, a lesson's slide, or a lesson's goal. The user's own
+ * pause outlasts an edit, whereas the other two end with the next edit.
  */
 export type PlaybackStatus = 'playing' | 'pausedByUser' | 'pausedBySlide' | 'pausedByGoal'
 
@@ -201,7 +199,7 @@ export function stepPlaybackByTime(run: Run, by: number): void {
   })
 }
 
-/** A kind of event to which the user can jump: an election, a commit, or an intervention (`act`) such as a crash. */
+/** A kind of event to which the user can jump: an election, a commit, or an intervention (`act`). */
 export type JumpTarget = Exclude<Landmark, 'notable'>
 
 const NO_EARLIER_TARGET_TEXT: Readonly<Record<JumpTarget, string>> = {

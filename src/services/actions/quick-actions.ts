@@ -1,7 +1,6 @@
-// The one-click actions, such as Send a command and Crash the leader. A user can click faster than the
-// cluster elects a leader or commits a write. So an action that needs either one waits in a queue, which is
-// checked at each new `Frame` (the cluster's state as playback shows it). Only then is the action added to
-// the scenario's script.
+// The one-click actions, such as Send a command and Crash the leader. A user can click faster than the cluster elects a
+// leader or commits a write. So an action that needs either one waits in a queue, which is checked at each new frame.
+// Only then is the action added to the scenario's script.
 
 import { createStore } from 'zustand/vanilla'
 import { isWriteStranded } from '#analysis/queries/clients.ts'
@@ -35,8 +34,8 @@ interface QuickActionTraits {
 
 const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   send: { mustWait: mustCommandWait, perform: sendNewCommand },
-  // Like `send`, but waits for a *working* leader, which is one that can reach a quorum. Until the majority has
-  // one, a follower would redirect the client to the old leader on the other side of the partition.
+  // Like `send`, but waits for a working leader. Until the majority has one, a follower would redirect the client to
+  // the old leader on the other side of the partition.
   sendToMajority: {
     mustWait: (frame) => findWorkingLeader(frame) === null && canElectLeader(frame),
     perform: sendNewCommand,
@@ -175,8 +174,8 @@ function performNextWaitingAction(run: Run): void {
 }
 
 /**
- * Whether to delay the `next` action so that the user first sees the latest event, such as the election that
- * the action waited for. An event's `facts` are the records of what happened in it.
+ * Whether to delay the `next` action so that the user first sees the latest event, such as the election that the action
+ * waited for.
  */
 function mustShowLastEvent({ lastEvent }: Frame, next: QuickAction): boolean {
   const facts = lastEvent?.facts ?? []
@@ -220,7 +219,6 @@ function isWriteUnderWay(frame: Frame): boolean {
   const [client] = frame.clients
   if (client === undefined) return false
   const leader = findWorkingLeader(frame)
-  // `open` has the client's unfinished commands. A stranded write is one to which no reply is likely to come.
   const isWithLeader = client.open.some(
     (write) => write.server === leader && write.command.kind !== 'Get' && !isWriteStranded(write, frame),
   )

@@ -1,8 +1,5 @@
-// Lets the user watch an episode again. An episode is a stretch of a run with one theme, such as an election
-// or a log repair, and the seek bar marks each one.
-//
-// Durations here are in viewing time: the milliseconds that playback takes at its default speed. Positions
-// (`at`) are in simulated microseconds.
+// Lets the user watch an episode again. Durations here are in milliseconds of viewing time, and positions (`at`) are in
+// simulated microseconds.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
@@ -25,9 +22,8 @@ const getEpisodeCache = memoizePerRun(() => ({
 }))
 
 /**
- * Lists the episodes of a run as far as it has been simulated. Episodes are derived from facts, the
- * simulation's records of what happened. The same array is returned until facts are added or an edit rewrites
- * them.
+ * Lists the episodes of a run as far as it has been simulated. The same array is returned until facts are added or an
+ * edit rewrites them.
  */
 export function listEpisodes(run: Run): readonly Episode[] {
   const { records } = run

@@ -1,6 +1,3 @@
-// Makes the simulated client send a key-value command, by adding interventions (timed outside actions) to the
-// run's script at the displayed position.
-
 import { isRunningLeader } from '#analysis/queries/cluster.ts'
 import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
@@ -13,10 +10,10 @@ import { getPlaybackStatus } from './playback.ts'
 import { buildCommandIntervention, suggestCommand } from './suggestions.ts'
 
 /**
- * Sends a command, by default a new one, as one undoable edit. Without client sessions, a write is sent only
- * once, because a retry could apply it twice (§8). If the user or a slide has paused playback, a write to a
- * leader normally arrives without any network delay, so that the user can act after the leader has appended it
- * and before it is replicated.
+ * Makes the simulated client send a command, by default a new one, as one undoable edit. Without client sessions, a
+ * write is sent only once, because a retry could apply it twice (§8). If the user or a slide has paused playback, a
+ * write to a leader normally arrives without any network delay, so that the user can act after the leader has appended
+ * it and before it is replicated.
  * @param server The recipient, or `null` to leave the choice to the client.
  */
 export function sendCommand(run: Run, server: ServerId | null, command?: KeyValueCommand): void {
@@ -56,7 +53,6 @@ function listRequestsToDeliver(frame: Frame, server: ServerId): MessageId[] {
     .filter(({ name, lost }) => name.from === client.id && name.to === server && lost === null)
     .map(({ name }) => name)
     .sort((a, b) => a.n - b.n)
-  // A message's ID has its 1-based number on its link, `n`. `copy` is 0 unless the network has duplicated it.
   const sentCount = client.requestCounts[server - 1] ?? 0
   const nextRequest = { from: client.id, to: server, n: sentCount + 1, copy: 0 }
   return [...earlier, nextRequest]

@@ -1,6 +1,3 @@
-// The layout of the settings dialog, and the action that applies its changes to a run. A change is an
-// intervention: an item in the scenario's script that takes effect at the displayed position.
-
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -29,7 +26,7 @@ export interface SettingsPage {
   readonly sections: readonly SettingsSection[]
 }
 
-/** The tabs of the settings dialog. The deliberate bugs, which break Raft's rules, have their own dialog. */
+/** The tabs of the settings dialog. The deliberate bugs have their own dialog. */
 export const SETTINGS_PAGES: readonly [SettingsPage, ...SettingsPage[]] = [
   { title: t('Network and timing'), sections: buildSections('Timing', 'Network', 'Clients') },
   {

@@ -1,6 +1,4 @@
-// A site is a named group of servers, like a data center. A client's *place* is a site or a spot next to one
-// server, and decides its latency to each server. This file lists the interventions (outside actions on the
-// cluster) that menus and dialogs offer for sites and places.
+// The interventions that menus and dialogs offer for sites and for clients' places.
 
 import { describeClientPlace } from '#content/narration/sites.ts'
 import type { ClientId } from '#core/base/ids.ts'

@@ -1,10 +1,7 @@
-// What the one-click actions suggest in a given state of the cluster (a `Frame`): which command to send and
-// to whom, which servers to cut off, which server to restart, which command to retry, and which log repair to
-// replay.
+// What the one-click actions suggest in a given frame: which command to send and to whom, which servers to cut off,
+// which server to restart, which command to retry, and which log repair to replay.
 //
-// A scenario's `script` lists the user's interventions, such as crashes and commands. Its first
-// `frame.scriptDone` items have already happened. A command that is "sent once" is one that the client does
-// not resend by itself.
+// A command that is "sent once" is one that the client does not resend by itself.
 
 import { dequal } from 'dequal'
 import type { Episode } from '#analysis/episodes/episode.ts'
@@ -117,7 +114,6 @@ type Span = Pick<Episode, 'start' | 'end'>
 
 /**
  * After the network heals, the leader repairs the followers' logs, and the user can replay that.
- * @param episodes The run's episodes, such as elections and log repairs.
  * @returns The span to replay, or `'under way'` if playback has not shown the end of the repairs yet. `null` if
  * there is no such repair, or if the user has intervened again after it.
  */

@@ -1,7 +1,6 @@
-// A UI command is a user action, such as play or undo. It is defined once, and buttons, keyboard shortcuts,
-// the command palette and the help dialog all use that definition. A view, such as a lesson or the editor,
-// can override how commands behave while it is shown. Commands act on a `Run`, the page's handle on a
-// simulation.
+// A UI command is a user action, such as play or undo. It is defined once, and buttons, keyboard shortcuts, the command
+// palette and the help dialog all use that definition. A view, such as a lesson or the editor, can override how
+// commands behave while it is shown.
 
 import { t } from '#core/i18n/translate.ts'
 import type { SITE_PRESETS } from '#core/scenario/site-presets.ts'

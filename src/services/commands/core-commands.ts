@@ -1,8 +1,5 @@
 // The table of built-in UI commands, from which keyboard shortcuts, the command palette and the help dialog
 // are made. An entry without `run` only declares a label and keys, and a view supplies its handler.
-//
-// The *ring* is the diagram of the servers. A ring *tool* decides what a click on a server does, such as
-// crash it.
 
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { t } from '#core/i18n/translate.ts'

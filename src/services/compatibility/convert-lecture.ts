@@ -1,6 +1,6 @@
-// Earlier versions had two formats that lessons have replaced. A *lecture* was a list of parts, each a
-// lesson, scenario or experiment. A *tour* was a list of steps (pages) that a user wrote for one scenario.
-// This file converts both to a lesson's Markdown, so that old files, links and saved work still open.
+// Earlier versions had two formats that lessons have replaced. A *lecture* was a list of parts, each a lesson, scenario
+// or experiment. A *tour* was a list of steps that a user wrote for one scenario. This file converts both to a lesson's
+// Markdown, so that old files, links and saved work still open.
 
 import { findIncludable } from '#content/built-in/find-includable.ts'
 import { EXPERIMENT_SUMMARIES, isBuiltInExperimentId } from '#content/experiments/experiment-summaries.ts'

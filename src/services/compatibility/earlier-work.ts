@@ -1,6 +1,5 @@
-// Finds the work that earlier versions saved in this browser, and that is now kept as lessons: lectures
-// (lists of lessons and scenarios), tours (steps that a user wrote for a scenario), and lessons in
-// localStorage.
+// Finds the work that earlier versions saved in this browser, and that is now kept as lessons: lectures and tours (see
+// convert-lecture.ts), and lessons in localStorage.
 //
 // The converters are in other files, so that they are downloaded only if there is something to convert.
 

@@ -1,5 +1,4 @@
-// Other sites embed the simulator in an iframe, pass it options in the query string, and receive messages
-// from it. This file keeps those sites working with the option and message names of earlier versions.
+// Keeps the sites that embed the simulator working with the option and message names of earlier versions.
 
 /**
  * Parses the query string of an embed, and converts the options that no longer exist. The state machines used

@@ -1,4 +1,3 @@
-// A journal is the edit history of a saved scenario, as JSON text: the scenario and the patches made to it.
 // Earlier versions called a scenario's `steps` field `stops`.
 
 /**

@@ -1,5 +1,5 @@
-// A challenge is an exercise in which the user steers the cluster to a goal. Five challenges were removed
-// because a step of a lesson sets the same goal. Old links and homework assignments may still name them.
+// Five challenges were removed because a step of a lesson sets the same goal. Old links and homework assignments may
+// still name them.
 
 /** The lesson and step that replace each removed challenge, by the challenge's ID. */
 export const CHALLENGE_REPLACEMENTS: ReadonlyMap<string, { readonly id: string; readonly stepId: string }> =

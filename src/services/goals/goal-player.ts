@@ -1,10 +1,8 @@
-// Runs the steps of a lesson that set a *goal*, such as "get two leaders at once". The user acts on a copy of
-// the step's *scene* (its scenario). Each action, or *move*, is an ordinary edit of that copy, and the moves
-// so far are the user's *attempt*.
+// Runs the steps of a lesson that set a goal. The user acts on a copy of the step's scene, and each move is an ordinary
+// edit of that copy.
 //
-// The simulation is deterministic, so after each move `GoalPlayer` computes whether waiting would reach the
-// goal. If so, it plays straight to the goal. Otherwise it plays to the next point at which the user may want
-// to act. A step can also define a *dead end*: conditions after which the goal can no longer be reached.
+// The simulation is deterministic, so after each move `GoalPlayer` computes whether waiting would reach the goal. If
+// so, it plays straight to the goal. Otherwise it plays to the next point at which the user may want to act.
 
 import {
   findAttemptStart,
@@ -51,8 +49,8 @@ interface GoalStep {
 }
 
 /**
- * Watches the lesson and its run during a goal step, and updates the lesson's `attempt`. It tells `run.player`,
- * the run's playback clock, how far to play.
+ * Watches the lesson and its run during a goal step, and updates the lesson's `attempt`. It tells `run.player` how far
+ * to play.
  */
 class GoalPlayer {
   private readonly run: Run
@@ -213,8 +211,7 @@ class GoalPlayer {
     this.setAttempt({ phase: 'trying', isAtDeadEnd: false })
     const { scenario, positionAfterEdit } = run.state.getState()
     const now = cause === 'move' ? positionAfterEdit.at : micros(Math.floor(run.player.now))
-    // A goal's `time` says whether the cluster reacts after each move (`auto`) or waits for Play (`manual`).
-    // Once the user has pressed Pause, every goal waits.
+    // Once the user has pressed Pause, every goal waits for Play, as a `manual` one does.
     const pauseRules = this.isPausedByUser ? ({ ...question, time: 'manual' } as const) : question
     const playback = run.player.playTo(
       goalForecast.kind === 'reached'

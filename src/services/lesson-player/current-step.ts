@@ -1,6 +1,3 @@
-// Selectors that tell the views what to show for the current step (page) of a lesson. A step has a text and
-// usually a picture of its `scene`, which is the scenario that it shows.
-
 import {
   isTextStep,
   type LessonSource,
@@ -28,8 +25,7 @@ export const getStepSources = (state: LessonState): readonly LessonSource[] | un
  * is returned for as long as the step is the same.
  */
 export function getOmittedDetails(state: LessonState): readonly OmittableDetail[] {
-  // A *detour* leaves the lesson to show another scenario, and `detourFrom` is the step that it left. If the
-  // answer was revealed at that step, the detour leaves out the same details as the step.
+  // If the answer was revealed at the step that a detour left, the detour leaves out the same details as that step.
   const { detourFrom } = state
   const position = detourFrom?.answer?.isAnswerRevealed ? detourFrom : state
   return getCurrentStep(position)?.omits ?? NO_DETAILS
@@ -46,8 +42,7 @@ export function isScriptedTimeout(state: LessonState, { fact, at }: FactRecord):
   if (!isForcedTimeout(fact) || !step?.scene) return false
   // Some lessons only add text to the scenario that the user has open. Their author did not write its script.
   if (explainsScenario(state.lesson)) return false
-  // A step can set a goal that the user attempts to reach by acting on the cluster. From the step's time
-  // (`step.at`) on, a forced timeout is then the user's move, or one of the solution's.
+  // From a goal's time on, a forced timeout is the user's move, or one of the solution's.
   const isDuringGoalAttempt = state.attempt !== null && at >= step.at
   if (isDuringGoalAttempt) return false
   return step.scene.script.some(
@@ -64,7 +59,7 @@ export function getSlideHeading(state: LessonState): string {
   const step = getCurrentStep(state)
   // A step with a question gets no heading, because its title may give away the answer.
   if (!step?.scene || step.question) return ''
-  // A step may be included from another lesson, its `origin`. What counts is the lesson it was written for.
+  // For an included step, what counts is the lesson it was written for.
   const { isDeck: isWrittenAsSlides } = step.origin ?? state.lesson
   return isWrittenAsSlides ? step.title : ''
 }

@@ -1,9 +1,5 @@
-// Makes still pictures of a lesson's slides, for exporting them and for the speaker's preview of the next
-// one. Each is a *frozen run*: a `Run` that holds one state of the cluster and cannot play, which the usual
-// components draw.
-//
-// A slide shows a step (page) of the lesson. The step's `scene` is the scenario to simulate. The step also has
-// the fields of a position in that scenario, so it can be passed wherever a position is expected.
+// Makes frozen runs of a lesson's slides, for exporting them and for the speaker's preview of the next one. A step has
+// the fields of a position in its scene, so it can be passed wherever a position is expected.
 
 import { completePicks } from '#analysis/decisions/majority-picks.ts'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
@@ -45,12 +41,12 @@ export async function freezeSlide(simulator: Run, lesson: Lesson, slide: SlidePo
   store.setState({ isAnswerRevealed })
   // Some kinds of question need more state to show their answer.
   const answeredKind = isAnswerRevealed ? step.question?.kind : undefined
-  // The user picks two majorities of the servers. Start from no picks, and let `completePicks` make them all.
+  // Start from no picks, and let `completePicks` make them all.
   if (answeredKind === 'majorities') store.setState({ chosenAnswers: completePicks([], step.scene.servers) })
-  // The user acts on the cluster to reach a goal. Set the state in which the author's solution has been shown.
+  // Set the state in which the author's solution has been shown.
   if (answeredKind === 'goal')
     store.setState({ attempt: { phase: 'shown', hintCount: 0, isAtDeadEnd: false, resumeAt: null } })
-  // The user says which servers can win an election. The answer comes from simulating each election.
+  // The answer comes from simulating each server's election.
   if (answeredKind === 'winners') {
     const response = await simulator.request({ kind: 'winners', position: toRunPosition(step) })
     if (!response) throw new Error('the simulation has failed')

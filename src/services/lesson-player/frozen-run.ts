@@ -1,6 +1,5 @@
-// A *frozen run* is a `Run` that holds one frame (one state of the cluster) and has no simulation worker.
-// Thumbnails and exported slides draw many of them with the ordinary components. One live run simulates each
-// position in turn, and `freezeRun` copies what it shows.
+// A frozen run holds one frame and has no simulation worker. Thumbnails and exported slides draw many of them with the
+// ordinary components. One live run simulates each position in turn, and `freezeRun` copies what it shows.
 
 import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'

@@ -1,6 +1,5 @@
-// Some slides show a healthy cluster in which the leader just sends heartbeats. A paused picture would show
-// no heartbeats, so such a slide *idles* while it is presented: its simulation keeps playing, and its step
-// stays current.
+// Some slides show a healthy cluster in which the leader just sends heartbeats. A paused picture would show no
+// heartbeats, so such a slide idles while it is presented: its simulation keeps playing, and its step stays current.
 
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -15,9 +14,8 @@ export function canStartIdling(run: Run, state: LessonState): boolean {
 }
 
 /**
- * Whether a step stays true however long its cluster runs. It must show only the default diagram (`shows`),
- * highlight nothing (`targets`) and ask nothing, and only heartbeats may ever happen in its scenario
- * (`scene`).
+ * Whether a step stays true however long its cluster runs. It must show only the default diagram (`shows`), highlight
+ * nothing (`targets`) and ask nothing, and only heartbeats may ever happen in its scene.
  */
 function isIdleStep({ scene, shows, targets, question }: LessonStep): boolean {
   if (scene === null || question !== null || targets.length > 0 || shows.length > 0) return false

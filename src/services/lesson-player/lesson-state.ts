@@ -1,11 +1,9 @@
 // Plays a lesson in a run: keeps track of the current step, and moves between steps.
 //
-// A lesson is a list of *steps* (pages), which present mode shows as slides. Most show a position in a
-// *scene*, which is a scenario to simulate. Going forward plays the simulation up to the next step, and going
-// back jumps. Three things can interrupt that:
-// - At a step with a *goal*, the user edits a copy of the scene to reach the goal. That is an *attempt*.
-// - Any other edit by a presenter *suspends* the lesson. Returning to the step undoes the edit.
-// - A *detour* shows another scenario's steps, and then returns to the step that it left.
+// Going forward plays the simulation up to the next step, and going back jumps. Three things can interrupt that:
+// - At a step with a goal, the user makes an attempt, by editing a copy of the scene.
+// - Any other edit by a presenter suspends the lesson. Returning to the step undoes the edit.
+// - A detour shows another scenario's steps, and then returns to the step that it left.
 
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
@@ -52,7 +50,7 @@ export interface LessonState {
   readonly isAnimating: boolean
   /** Whether the lesson has jumped to a step whose frame is not displayed yet. */
   readonly isSeeking: boolean
-  /** Whether the step *idles*: its cluster keeps playing, with only heartbeats, while the step stays current. */
+  /** Whether the step idles: its cluster keeps playing, with only heartbeats, while the step stays current. */
   readonly isIdling: boolean
   /** The user's answer at this step: server ids, an option index or a number. */
   readonly chosenAnswers: readonly number[]
@@ -237,7 +235,7 @@ function createScenarioState(
 
 function findStepIndexAt(lesson: Lesson, position: StoredPosition, minIndex: number): number {
   const isAtPosition = ({ at, skip }: StoredPosition) => {
-    // `skip` counts the events at time `at` that have run. Without a count, the time alone decides.
+    // Without `skip`, the time alone decides.
     const isSameEvent = skip === null || position.skip === null || skip === position.skip
     return at === position.at && isSameEvent
   }
@@ -325,8 +323,8 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   if (frame === null || state.isAnimating || step === undefined) return false
 
   const { at, skip, question } = step
-  // A `decide` question asks what a server will do with a message. Revealing the answer plays the run from
-  // `at` to `until`, where the server has done it. Any time in between counts as being at the step.
+  // Revealing a `decide` question's answer plays the run from `at` to `until`, where the server has handled the
+  // message. Any time in between counts as being at the step.
   if (question?.kind === 'decide' && state.isAnswerRevealed) return now >= at && now <= question.until.at
 
   // Otherwise playback must be paused at the step's position, or at the end of a run that stops short of it.
@@ -334,7 +332,7 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   const hasRunEndedBeforeStep = frame.end !== null && at > frame.end.at
   if (hasRunEndedBeforeStep) return stepping === null
   if (now !== at) return false
-  // Several events can share the step's time. `skip`, if set, says how many of them must have run.
+  // Several events can share the step's time.
   const displayed = getWorldPosition({ now: frame.at, eventCountNow: frame.eventCountNow }, at)
   const eventCount = skip === null ? undefined : frame.eventCount - displayed.skip + skip
   const rest = step.stage && run.player.findStageRest({ at, eventCount }, step.stage)
@@ -411,7 +409,6 @@ function canPlayTo(run: Run, step: LessonStep): boolean {
   if (step.scene === null) return false
   // Within the open scene, playback can only go forward.
   if (isSceneOpen(run, step)) return step.at >= Math.floor(run.player.now)
-  // A lesson can include the steps of another lesson. `origin` then says where a step came from.
   const startsIncludedLesson = step.origin?.stepNumber === 1
   return !startsIncludedLesson
 }
@@ -465,7 +462,7 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? afterEventsAt(resumeAt) : step)
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
-  // Slides have tighter limits on playback. A *deck* is a lesson that is written as slides.
+  // Slides have tighter limits on playback.
   const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
   await run.player.playTo(toRunPosition(step), { ...getTransitionLimits(step, isSlide), stage: step.stage })
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isAnimating: false })

@@ -1,9 +1,10 @@
-// The outline of a lesson lists its steps (pages) by section, so that a presenter can jump to any of them.
-
 import { createStore } from 'zustand/vanilla'
 import type { BuiltInId, Lesson, LessonStep } from '#content/lessons/lesson.ts'
 
-/** One section in the outline of a lesson. Plain data, which can be sent to another window. */
+/**
+ * One section in the outline of a lesson, from which a presenter can jump to any step. Plain data, which can be sent to
+ * another window.
+ */
 export interface OutlineSection {
   readonly title: string
   /** The 1-based number of the section's first step. */

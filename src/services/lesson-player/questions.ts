@@ -1,11 +1,4 @@
-// Records the user's answer to the question at a lesson's current step, and reveals the solution. Besides
-// multiple choice and numbers, a question can be of these kinds:
-// - `servers`: pick the servers that fit a description.
-// - `winners`: pick the servers that could win an election now.
-// - `majorities`: pick two majorities, to see that they overlap.
-// - `decide`: handle a message in a server's place.
-// - `what if`: predict the effect of an action, and then watch the run with and without it.
-// - `goal`: act on the cluster until it reaches a given state.
+// Records the user's answer to the question at a lesson's current step, and reveals the solution.
 
 import { arePicksComplete, completePicks, togglePick } from '#analysis/decisions/majority-picks.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'

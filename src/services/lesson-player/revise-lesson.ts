@@ -15,8 +15,8 @@ import {
 } from './lesson-state.ts'
 
 /**
- * Replaces the lesson that a run plays with an edited version, and stays at the current step (page). The
- * displayed cluster and the user's answer are kept unless the step's scenario, position or question has changed.
+ * Replaces the lesson that a run plays with an edited version, and stays at the current step. The displayed cluster and
+ * the user's answer are kept unless the step's scenario, position or question has changed.
  *
  * If the replacement would interrupt something, such as playback or a presenter's changes to the cluster, it
  * waits until that is over. Returns a function that cancels the wait.
@@ -43,11 +43,9 @@ export function reviseLesson(run: Run, revision: Lesson): () => void {
 /** Whether the lesson is simply showing its current step, so that replacing it interrupts nothing. */
 function canReplaceLesson(run: Run, state: LessonState): boolean {
   if (!isAtStep(run, state) || state.isSeeking) return false
-  // An *idling* step keeps its cluster playing, with nothing but heartbeats. That never ends, so do not wait.
+  // Idling never ends, so do not wait for it.
   const isPlaying = run.state.getState().playing && !state.isIdling
-  // A step can set a goal, which the user tries to reach by acting on the cluster.
   const isTryingGoal = state.attempt?.phase === 'trying'
-  // A detour shows another scenario and then returns to the step. A comparison shows two runs side by side.
   const isShowingOtherRun = state.detourFrom !== null || activeComparison() !== null
   return !isPlaying && !isTryingGoal && !isShowingOtherRun
 }

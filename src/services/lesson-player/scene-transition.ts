@@ -1,6 +1,5 @@
-// When a lesson moves on to its next step (page), the simulation plays up to that step's position. This file
-// decides how long that may take and, if the step has a different *scene* (scenario), at which time playback
-// starts.
+// When a lesson moves on to its next step, the simulation plays up to that step's position. This file decides how long
+// that may take and, if the step has a different scene, at which time playback starts.
 
 import { findDivergenceTime } from '#analysis/compare/script-diff.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
@@ -33,8 +32,8 @@ const showsOnly = ({ shows }: LessonStep, picture: PictureId): boolean =>
   shows.length === 1 && shows[0] === picture
 
 /**
- * A *task* is a step that asks the user to reach a goal or to decide in a server's place. This much of a new
- * scene is played before a task, which is enough for an election or a commit.
+ * A task is a step that asks the user to reach a goal or to decide in a server's place. This much of a new scene is
+ * played before a task, which is enough for an election or a commit.
  */
 const TASK_LEAD_IN_MICROS = 100_000
 

@@ -1,6 +1,5 @@
-// Decides when the UI reports that a run has violated a safety property or has halted. A `Frame` is the state
-// of the cluster at one position in the run. A report stays visible when the user rewinds to look for the
-// cause.
+// Decides when the UI reports that a run has violated a safety property or has halted. A report stays visible when the
+// user rewinds to look for the cause.
 
 import {
   findViolationCause,
@@ -19,7 +18,6 @@ import { getLessonStore, type LessonState } from './lesson-state.ts'
 export function isHaltOrGuaranteeViolation({ end, safety, eventCount }: Frame): boolean {
   const hasHalted = end !== null
   const lastEventIndex = eventCount - 1
-  // `pauseEvents` lists the events that violated a guarantee or hit a breakpoint. Playback pauses after each.
   return hasHalted || safety.pauseEvents.includes(lastEventIndex)
 }
 
@@ -27,8 +25,8 @@ export function isHaltOrGuaranteeViolation({ end, safety, eventCount }: Frame): 
 export function shouldShowViolation(frame: Frame, { lesson }: Pick<LessonState, 'lesson'>): boolean {
   if (frame.violation === null && frame.end === null) return false
   if (isHaltOrGuaranteeViolation(frame)) return true
-  // What remains is a violation that the settings permit, such as a stale read. A lesson hides it until the
-  // time of its last step (page) that shows a simulation, which is called the step's `scene`.
+  // What remains is a violation that the settings permit, such as a stale read. A lesson hides it until the time of its
+  // last step with a scene.
   const lastStepWithScene = lesson.steps.findLast(({ scene }) => scene !== null)
   // Outside a lesson, `lesson` is a blank one without steps, so nothing is hidden.
   const visibleFromMicros = lastStepWithScene?.at ?? 0
@@ -46,7 +44,6 @@ export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCaus
     // The bugs and faults that are not to blame, because the violation also happens without them.
     harmlessFaults = NO_HARMLESS_FAULTS,
   } = frame
-  // A *fact* records something that happened. An `Impossible` one reports a state that correct Raft rules out.
   const hasFailedInvariant = end?.fact?.kind === 'Impossible'
   if (violation === null && !hasFailedInvariant) return null
   const factsSoFar = run.records.facts.slice(0, run.records.factsUpTo(eventCount))

@@ -83,7 +83,6 @@ async function convertLectureRecord(record: LectureRecord): Promise<void> {
 }
 
 async function convertScenarioRecord(record: SavedScenario): Promise<void> {
-  // The journal holds the scenario as it was opened, followed by each edit.
   const read = parseEditJournal(record.journal, record.view)
   if (!read.ok) throw new Error(read.sentence)
   const { scenario, undoable } = read.edits

@@ -1,5 +1,3 @@
-// Estimates how long it takes to present a lesson, so that a teacher can fit it into a class.
-
 import { sum } from 'd3-array'
 import { isSameScene, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { UNSPACED_CHARACTER } from '#content/narration/terms.ts'
@@ -50,7 +48,7 @@ function estimateStepSeconds(step: LessonStep, previous: LessonStep | undefined)
   return SECONDS_PER_STEP + playbackSeconds + speakingSeconds + thinkingSeconds
 }
 
-/** Estimates how long a step's scenario (its `scene`) plays before it reaches the step's simulated time, `at` (µs). */
+/** Estimates how long a step's scene plays before it reaches the step's simulated time, `at` (µs). */
 function estimatePlaybackSeconds({ scene, at }: LessonStep, previous: LessonStep | undefined): number {
   if (scene === null || previous === undefined) return 0
   // A scenario that the previous step did not show plays from its start.

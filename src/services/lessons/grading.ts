@@ -74,9 +74,8 @@ export const getCompletionId = (lessonId: string): string => `finish-${lessonId}
  * taught, is not graded. Neither is a task without a correct answer, such as "get two leaders at once".
  */
 export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
-  // A step's `scene` is the scenario that it shows. A step has an `origin` if it is included from another
-  // lesson. A new release of the app can add or remove such steps, so their scenes are not numbered.
-  // Otherwise the IDs of the lesson's own questions would change.
+  // A new release of the app can add or remove included steps, so their scenes are not numbered. Otherwise the IDs of
+  // the lesson's own questions would change.
   const ownScenes = listScenes({ steps: lesson.steps.filter(({ origin }) => origin === undefined) })
   const keys = new Set<string>()
   return lesson.steps.flatMap((step, stepIndex) => {
@@ -102,7 +101,6 @@ export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
  * @param winners The servers that can win an election at the question's step, if they are known.
  */
 export function findCorrectAnswer(question: Question, winners?: readonly number[]): readonly number[] | null {
-  // A question's `right` field holds its right answer.
   switch (question.kind) {
     case 'choice':
     case 'number':

@@ -1,6 +1,6 @@
-// Stores the images of the user's lessons. A lesson's *text* refers to an image by ID, while its *file* also
-// has the image's data. Images are kept in their own database and are never changed or deleted, so that an
-// undone edit, a restored lesson and a copy in another tab all still find their images.
+// Stores the images of the user's lessons. A lesson's text refers to an image by ID, while its file also has the
+// image's data. Images are kept in their own database and are never changed or deleted, so that an undone edit, a
+// restored lesson and a copy in another tab all still find their images.
 
 import { embedImages, extractImages, listImageIds } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'

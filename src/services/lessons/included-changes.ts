@@ -1,6 +1,6 @@
-// A user's lesson can include steps (pages) of built-in lessons by reference, so an update to Whitewater can
-// change it. A saved lesson therefore keeps checksums of the steps that it included when it was last edited.
-// Comparing them lets the author be told what has changed.
+// A user's lesson can include steps of built-in lessons by reference, so an update to Whitewater can change it. A saved
+// lesson therefore keeps checksums of the steps that it included when it was last edited. Comparing them lets the
+// author be told what has changed.
 
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import { Hasher } from '#core/base/hash.ts'

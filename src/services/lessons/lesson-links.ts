@@ -1,6 +1,6 @@
-// Encodes and loads *written lessons*: those that users write, as opposed to the built-in ones. Such a lesson
-// has two kinds of address: the ID under which this browser has saved it, and a link that holds its whole
-// Markdown, as in `#/learn/m1.…`. Only a link works in other browsers. A link leaves out the speaker notes.
+// Encodes and loads written lessons: those that users write, as opposed to the built-in ones. Such a lesson has two
+// kinds of address: the ID under which this browser has saved it, and a link that holds its whole Markdown, as in
+// `#/learn/m1.…`. Only a link works in other browsers. A link leaves out the speaker notes.
 
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
@@ -66,7 +66,6 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
   const payload = await decodeUrlFragment(LINK_PREFIX, idOrLink, WEB_PAGE_LIMITS)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
   if (typeof payload === 'string') return t('This link is damaged. Check that it was copied correctly.')
-  // `takeImages` moves the data of any images out of the text and into the page's image store.
   const linkText = takeImages(new TextDecoder().decode(payload))
   await loadSavedLessons()
   return restoreSpeakerNotes(linkText)

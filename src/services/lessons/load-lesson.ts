@@ -1,5 +1,5 @@
-// Finds the lesson, and the step (page) in it, that an address such as `#/learn/<lesson>/<step>` names. Old
-// links should keep working, even after an update has replaced the lesson or removed the step.
+// Finds the lesson, and the step in it, that an address such as `#/learn/<lesson>/<step>` names. Old links should keep
+// working, even after an update has replaced the lesson or removed the step.
 
 import { COURSE_INDEX, findLessonEntry, loadBuiltInLesson } from '#content/built-in/lesson-index.ts'
 import { FULL_LECTURE, getStepAddress, type Lesson, trimStepId } from '#content/lessons/lesson.ts'

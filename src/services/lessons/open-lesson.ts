@@ -1,5 +1,3 @@
-// Opens a lesson that the user supplies as Markdown, for example from a file.
-
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH } from '#core/scenario/file.ts'

@@ -17,7 +17,7 @@ export function getOptionOrder(
 ): readonly number[] {
   const indexes = question.options.map((_, i) => i)
   const stepIndex = lesson.steps.findIndex((step) => step.question === question)
-  // A step that is included from another lesson, its `origin`, is a slide if that lesson is a slide deck.
+  // An included step is a slide if the lesson that it comes from is a slide deck.
   const { isDeck } = lesson.steps[stepIndex]?.origin ?? lesson
   if (lesson.id === '' || (isDeck && seed === 0)) return indexes
   const sortKey = (option: number) =>

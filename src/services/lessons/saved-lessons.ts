@@ -137,7 +137,6 @@ export const addLesson = (file: string): string =>
   saveVersion({
     id: `my-${createRandomId()}`,
     savedAt: 0,
-    // `takeImages` moves the images' data into the page's image store, and returns the remaining text.
     text: takeImages(file),
     version: {},
     undo: [],

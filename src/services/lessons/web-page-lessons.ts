@@ -1,6 +1,5 @@
-// A lesson can be exported as a self-contained web page. When the app runs from such a page, it registers the
-// page's lessons here. A link to a lesson lacks the speaker notes, so opening one looks here for the full
-// text.
+// When the app runs from a saved web page, it registers the page's lessons here. A link to a lesson lacks the speaker
+// notes, so opening one looks here for the full text.
 
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 

@@ -56,10 +56,7 @@ export async function saveAppOffline(): Promise<void> {
 
 const setStatus = (status: OfflineStatus): void => offlineStatusStore.setState(status, true)
 
-/**
- * Whether this build has a service worker. The development server and the single-file build (the whole app in
- * one HTML file) do not.
- */
+/** Whether this build has a service worker. The development server and the single-file build do not. */
 const hasServiceWorkerScript = (): boolean =>
   import.meta.env.PROD && document.querySelector('link[rel=manifest]') !== null
 

@@ -1,5 +1,3 @@
-// Starts a fresh simulation with the number of servers that the user picks.
-
 import { MAX_SERVERS, micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
@@ -18,13 +16,13 @@ export const formatClusterSize = (servers: number): string =>
   t('{count, plural, one {# server} other {# servers}}', { count: servers })
 
 /**
- * Opens and plays a new cluster with the current seed, settings and sites (the locations that servers and
- * clients are placed in). If the user has edited the open scenario, it is saved first.
+ * Opens and plays a new cluster with the current seed, settings and sites. If the user has edited the open scenario, it
+ * is saved first.
  */
 export function startClusterOfSize(run: Run, servers: number): void {
   const { frame, scenario } = run.state.getState()
   const settings = frame?.settings ?? scenario.settings
-  // Sites are not a setting. They are set up by scripted actions (interventions) at time 0.
+  // Sites are not a setting. They are set up by interventions at time 0.
   const script = listInterventionsToCopySites(frame?.topology ?? FLAT_TOPOLOGY).map((act) => ({
     ...beforeEventsAt(micros(0)),
     act,

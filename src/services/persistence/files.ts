@@ -1,5 +1,5 @@
-// Moves files between the page and the user's computer: downloading a scenario (the document that defines a
-// simulation) or any other content, reading a file, and receiving files that are dropped on the window.
+// Moves files between the page and the user's computer: downloading a scenario or any other content, reading a file,
+// and receiving files that are dropped on the window.
 
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'

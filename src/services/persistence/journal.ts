@@ -1,6 +1,4 @@
-// Reads a journal, the form in which the browser stores an edited scenario together with its undo history. A
-// journal is lines of JSON: the scenario as it was opened, then one line for each edit, undo or redo.
-// Replaying those lines rebuilds the scenario and its history.
+// Reads a journal (see `serializeEditJournal`). Replaying its lines rebuilds the scenario and its undo history.
 
 import { t } from '#core/i18n/translate.ts'
 import { fillMissingSpeakerNotes, parseScenarioFile } from '#core/scenario/file.ts'
@@ -69,9 +67,8 @@ function upgradeEditedScenario(edits: EditHistory): EditHistory {
 }
 
 /**
- * Validates successive versions of a scenario and returns the first error, or `null`. To save time, it skips
- * a version if the next one only appends to its script (the list of crashes, commands and other
- * interventions), since validating the next one covers both.
+ * Validates successive versions of a scenario and returns the first error, or `null`. To save time, it skips a version
+ * if the next one only appends to its script, since validating the next one covers both.
  */
 function findFirstInvalid(
   scenarios: readonly Scenario[],
@@ -106,10 +103,7 @@ function isEditOperation(value: unknown): value is EditOperation {
   return Array.isArray(patches) && isStoredPosition(before) && isStoredPosition(after)
 }
 
-/**
- * A position is a time (`at`) and the number of events at that time that have run (`skip`), or `null` for all
- * of them. A codec's `validate` returns an error, so its `null` means that the value is valid.
- */
+/** A codec's `validate` returns an error, so its `null` means that the value is valid. */
 function isStoredPosition(value: unknown): value is StoredPosition {
   const { at, skip } = (value ?? {}) as Record<string, unknown>
   return (

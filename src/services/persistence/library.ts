@@ -1,6 +1,3 @@
-// Helpers for the dialog in which the user picks a scenario: looking up the library of built-in scenarios,
-// and parsing a random seed.
-
 import { SCENARIO_LIBRARY_CHAPTERS } from '#content/library/entry.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { t } from '#core/i18n/translate.ts'

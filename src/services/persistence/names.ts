@@ -1,5 +1,3 @@
-// Cleans the names and texts that a user types for a scenario, and turns a name into a title or a file name.
-
 import { revealInvisibleChars, sanitizeDisplayName } from '#core/base/visible.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'

@@ -1,9 +1,8 @@
-// Opens scenarios (the documents that define a simulation) in the simulator, and autosaves the open one, so
-// that switching to another never loses work. A scenario is saved in two places:
+// Opens scenarios in the simulator, and autosaves the open one, so that switching to another never loses work. A
+// scenario is saved in two places:
 // - In sessionStorage, so that Back and a reload restore it in this tab.
 // - Once it has been edited, also in `scenarioRepository`, which the Scenarios dialog lists.
-// Both hold its journal: the scenario as it was opened, followed by one line of JSON for each of the
-// run's `operations` (an edit, undo or redo). Parsing a journal gives `edits`, the undo history.
+// Both hold its journal (see `serializeEditJournal`).
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

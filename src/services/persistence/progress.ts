@@ -1,5 +1,3 @@
-// Remembers which parts of the course the user has completed, in localStorage, which all tabs share.
-
 import { createStore } from 'zustand/vanilla'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 

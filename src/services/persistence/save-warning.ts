@@ -1,5 +1,3 @@
-// Warns the user, with a toast, when the browser's storage fails to save or delete their work.
-
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'

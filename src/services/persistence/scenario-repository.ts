@@ -1,6 +1,5 @@
-// The format and the store of the scenarios that the user has edited in this browser. Each is saved as a
-// journal: the scenario as it was opened, followed by its edits. That preserves the undo history, and shows
-// whether the versions of two tabs conflict.
+// The format and the store of the scenarios that the user has edited in this browser. Each is saved as a journal, which
+// preserves the undo history, and shows whether the versions of two tabs conflict.
 
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
@@ -14,7 +13,7 @@ export interface SavedScenario {
   readonly id: string
   readonly name: string
   readonly servers: number
-  /** The number of interventions (crashes, client commands and so on) in the scenario's script. */
+  /** The number of interventions in the scenario's script. */
   readonly acts: number
   /** When the scenario was last saved, in ms since the Unix epoch. */
   readonly savedAt: number
@@ -34,8 +33,8 @@ export interface SavedScenario {
 }
 
 /**
- * Serializes an edit history as JSON lines: first the original scenario, then one line per edit. Lines are
- * only ever appended, so two journals conflict unless one starts with the other.
+ * Serializes an edit history as a journal, which is JSON lines: first the original scenario, then one line per edit,
+ * undo or redo. Lines are only ever appended, so two journals conflict unless one starts with the other.
  */
 export const serializeEditJournal = (originalJson: string, operations: readonly EditOperation[]): string =>
   [originalJson, ...operations.map((operation) => JSON.stringify(operation))].join('\n')

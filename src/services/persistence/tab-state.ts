@@ -19,10 +19,7 @@ import { isSavedScenario, type SavedScenario } from './scenario-repository.ts'
 export interface SessionStorageScenario extends SavedScenario {
   readonly edited: boolean
   readonly playing: boolean
-  /**
-   * The run's `replayMismatchWarning`, which says that the run may differ from what its author saw. The field's
-   * name is part of the stored format.
-   */
+  /** The run's `replayMismatchWarning`. The field's name is part of the stored format. */
   readonly strayed: string | null
 }
 
@@ -94,10 +91,7 @@ export function savePresentingFlag(presenting: boolean): void {
 export const wasPresentingBeforeReload = (): boolean =>
   getHistoryEntryScenarioId() !== null && safeSessionStorage.get(PRESENTING_KEY) !== null
 
-/**
- * The sessionStorage key of this tab's playback speed. That is a multiple of Auto speed, the pace that adapts
- * to what is happening in the run.
- */
+/** The sessionStorage key of this tab's playback speed, as a multiple of Auto speed. */
 const AUTO_RATE_KEY = `${KEY_PREFIX}autoRate`
 
 /** Restores the multiple of Auto speed that was last chosen in this tab, and remembers later choices. */

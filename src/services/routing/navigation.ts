@@ -2,8 +2,8 @@
 // entry's state can also hold the ID of the open scenario, under the key `whitewater`, so that Back can
 // return to a scenario that has no URL of its own.
 //
-// A document that was saved as a standalone web page shows the short fragment `#/page` in place of its own
-// long one. This module converts between the two, so the rest of the app sees only the long one.
+// A saved web page shows the short fragment `#/page` in place of its document's long one. This module converts between
+// the two, so the rest of the app sees only the long one.
 
 import { unwrapJoinLink } from '../compatibility/addresses.ts'
 import { expandPageFragment, shortenPageFragment } from './page-document.ts'

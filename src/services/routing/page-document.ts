@@ -1,7 +1,7 @@
-// A "saved web page" is one HTML file that contains the app and a document: a scenario, lesson or assignment.
-// The document is encoded as a URL fragment, which can have many thousands of characters, so the page
-// abbreviates it as `#/page`. For example, `#/page/3` stands for `#/learn/m1.…/3`. Only the address bar and
-// shared addresses have the short form. The rest of the app sees the long one.
+// A saved web page is one HTML file that contains the app and a document: a scenario, lesson or assignment. The
+// document is encoded as a URL fragment, which can have many thousands of characters, so the page abbreviates it as
+// `#/page`. For example, `#/page/3` stands for `#/learn/m1.…/3`. Only the address bar and shared addresses have the
+// short form. The rest of the app sees the long one.
 
 /** The short fragment that stands for a saved web page's document, as in `#/page/STEP`. */
 export const PAGE_URL_FRAGMENT = '#/page'

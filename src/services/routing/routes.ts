@@ -1,7 +1,6 @@
-// The app's addresses. The URL fragment selects the page: `parseRoute` turns a fragment into a `Route`, and
-// the functions named `…UrlFragment` build fragments. Nothing is stored on a server, so a link to a user's
-// own content contains that content, "encoded" behind a prefix such as `w1.` (a scenario) or `m1.` (a
-// lesson). A "step" is one page of a lesson or scenario.
+// The app's addresses. The URL fragment selects the page: `parseRoute` turns a fragment into a `Route`, and the
+// functions named `…UrlFragment` build fragments. Nothing is stored on a server, so a link to a user's own content
+// contains that content, "encoded" behind a prefix such as `w1.` (a scenario) or `m1.` (a lesson).
 
 import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
@@ -218,7 +217,7 @@ export const HOMEWORK_URL_FRAGMENT = '#/homework'
 export const GRADING_URL_FRAGMENT = '#/grade'
 /** The URL fragment of the Experiments page. */
 export const EXPERIMENTS_URL_FRAGMENT = '#/experiments'
-/** The URL fragment of the log board, the page for editing Raft logs by hand. */
+/** The URL fragment of the log board. */
 export const LOG_BOARD_URL_FRAGMENT = '#/board'
 /** The URL fragment of the trace checker. */
 export const TRACE_CHECKER_URL_FRAGMENT = '#/trace'

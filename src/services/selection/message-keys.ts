@@ -1,5 +1,5 @@
-// The keyboard commands that select and drop a message in flight. Messages move across the cluster diagram,
-// so they cannot be reached with the Tab key.
+// The keyboard commands that select and drop a message in flight. Messages move across the ring, so they cannot be
+// reached with the Tab key.
 
 import { t } from '#core/i18n/translate.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'

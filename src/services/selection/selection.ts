@@ -1,7 +1,6 @@
-// What a click does in the *ring*, the diagram of the cluster. By default it selects a server, a message, a
-// network link or a site (a location with several servers). With a tool active, a click on a server instead
-// crashes it, makes it time out, or moves it to another group of a partition. While an author edits a step (a
-// page of a lesson or scenario), clicks can also pick what that step highlights.
+// What a click does in the ring. By default it selects a server, a message, a network link or a site. With a tool
+// active, a click on a server instead crashes it, makes it time out, or moves it to another group of a partition. While
+// an author edits a step, clicks can also pick what that step highlights.
 //
 // There are four ways to select, from the fewest effects to the most:
 // - `selectServer` changes only the selected server.
@@ -128,7 +127,7 @@ export function applyRingToolToSite(run: Run, name: string): void {
   const { tool, frame, selection, selectedSite } = run.state.getState()
   const site = frame?.topology.sites.find((candidate) => candidate.name === name)
   if (frame === null || site === undefined) return
-  // Crashing edits the run. `withSettledFrame` waits until the displayed state reflects all earlier edits and seeks.
+  // Crashing edits the run, so it needs a settled frame.
   if (tool === 'crash')
     return run.withSettledFrame(({ servers }) => {
       const isAnyServerUp = site.servers.some((id) => servers[id - 1]?.state !== 'down')

@@ -7,8 +7,8 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { scenarioUrlFragment } from '../routing/routes.ts'
 
 /**
- * Resolves to a short link (`#/scenario/…`) to the current step (page) of a built-in scenario, or to `null`
- * if the scenario is edited, has no steps or is not built in.
+ * Resolves to a short link (`#/scenario/…`) to the current step of a built-in scenario, or to `null` if the scenario is
+ * edited, has no steps or is not built in.
  */
 export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promise<string | null> {
   const { name, steps, view } = scenario

@@ -1,6 +1,5 @@
-// Validates the web address that a teacher enters so that shared links work for students. It is the address
-// of a "hosted copy" (the app on a web server) or of a "saved web page" (one HTML file with the app and a
-// document, such as a lesson). Common mistakes are recognized, such as a link to Google Drive or to a GitHub
+// Validates the web address that a teacher enters so that shared links work for students. It is the address of a hosted
+// copy or of a saved web page. Common mistakes are recognized, such as a link to Google Drive or to a GitHub
 // repository, neither of which runs an HTML file.
 
 import { isLocalAddress } from './local-address.ts'

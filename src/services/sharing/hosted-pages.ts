@@ -1,11 +1,9 @@
-// Short links to the steps (slides) of a lesson that its author has put on the web. The author saves the
-// lesson as a web page, one HTML file with the app and the lesson, and uploads it. `ADDRESS#/page/STEP` then
-// opens a step, images included.
+// Short links to the steps of a lesson that its author has put on the web. The author saves the lesson as a web page
+// and uploads it. `ADDRESS#/page/STEP` then opens a step, images included.
 //
-// When the app runs from such a "hosted page", it takes the address from its own URL. When it runs elsewhere,
-// the author enters the address. The app cannot fetch the uploaded file, so it records what each saved page
-// contained, and warns if the lesson has changed since. Throughout, `savedId` is the ID of a lesson that is
-// saved in this browser.
+// When the app runs from such a hosted page, it takes the address from its own URL. When it runs elsewhere, the author
+// enters the address. The app cannot fetch the uploaded file, so it records what each saved page contained, and warns
+// if the lesson has changed since. Throughout, `savedId` is the ID of a lesson that is saved in this browser.
 
 import { createStore } from 'zustand/vanilla'
 import { getStepAddress, type Lesson } from '#content/lessons/lesson.ts'

@@ -1,9 +1,5 @@
-// Chooses a link's lead-in: the part of the run that plays for the recipient before it pauses at the shared
-// position. It covers the latest episode, which is a stretch with one theme, such as an election or a log
-// repair.
-//
-// Lengths are chosen in viewing time, the real milliseconds that playback takes. Playback changes speed and
-// pauses at important events, so viewing time is not proportional to simulated time.
+// Chooses a link's lead-in. Lengths are chosen in milliseconds of viewing time, which is not proportional to simulated
+// time.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Micros } from '#core/base/ids.ts'

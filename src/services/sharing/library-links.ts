@@ -25,8 +25,8 @@ const NOT_FOUND_MESSAGE = t(
 )
 
 /**
- * Returns the scenario, set to open at the position of one of its steps (pages). If the 1-based number is out
- * of range, the nearest step is used.
+ * Returns the scenario, set to open at the position of one of its steps. If the 1-based number is out of range, the
+ * nearest step is used.
  */
 function withViewAtStep(scenario: Scenario, stepNumber: number): Scenario {
   const { steps, view } = scenario

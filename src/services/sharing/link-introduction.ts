@@ -1,8 +1,8 @@
 // How a link to a position in a run introduces that position to its recipient. There are three ways:
 // - A title and a note from the sender.
 // - A lead-in, if the sender chose one: the link opens a little earlier and plays up to the shared position.
-// - A walkthrough: on request, the run plays from its start up to the shared position. It is offered only if
-//   a key event, one that is important enough to get a caption, comes before that position.
+// - A walkthrough: on request, the run plays from its start up to the shared position. It is offered only if a key
+//   event comes before that position.
 
 import { createStore } from 'zustand/vanilla'
 import { type Micros, millis } from '#core/base/ids.ts'
@@ -40,7 +40,7 @@ interface IntroductionState {
 export const getLinkIntroductionStore = memoizePerRun((run) => {
   const store = createStore<IntroductionState>(() => ({ introduction: null, walkthroughEnd: null }))
   run.state.subscribe(({ scenario }, before) => {
-    // A scenario's `view` is the position at which it opens. Opening another one replaces that object.
+    // Opening another scenario replaces the `view` object.
     const isAnotherScenario = scenario.view !== before.scenario.view
     if (isAnotherScenario) store.setState(store.getInitialState())
   })
@@ -66,13 +66,13 @@ export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState):
   const { view } = state.getState().scenario
   const isScenarioReplaced = () => state.getState().scenario.view !== view
   const hasEarlierKeyEvent = () => {
-    // A long run discards its oldest records of what happened ("facts"), so `keyEventGroups` may lack the
-    // earliest key events. In that case, assume that there was one.
+    // A long run discards its oldest facts, so `keyEventGroups` may lack the earliest key events. In that case, assume
+    // that there was one.
     if (records.evicted.facts > 0) return true
     const firstAt = player.schedule.keyEventGroups[0]?.at
     if (firstAt === undefined) return false
-    // A key event at exactly the shared time counts only if some of the events at that time have run by the
-    // shared position. `skip` is how many have, or `null` for all.
+    // A key event at exactly the shared time counts only if some of the events at that time have run by the shared
+    // position.
     const includesEventsAtSharedTime = sharedView.skip !== 0
     return includesEventsAtSharedTime ? firstAt <= sharedView.at : firstAt < sharedView.at
   }
@@ -98,7 +98,6 @@ export function findWalkthroughEnd(run: Run): ScenarioViewState | null {
 
 /** Switches to the sender's playback speed, if the link has one that the Speed menu offers. */
 export function adoptLinkSpeed(run: Run, link: LinkOptions): void {
-  // An `autoRate` is a multiple of the normal playback speed, such as 0.5.
   const autoRate = AUTO_RATES.find((rate) => rate === link.autoRate)
   if (autoRate !== undefined) run.state.setState({ autoRate })
 }
@@ -112,7 +111,6 @@ export function playUpToSharedMoment(
   sharedView: ScenarioViewState,
   { startsPaused = false } = {},
 ): void {
-  // `hurriesWhenQuiet` fast-forwards through long stretches in which nothing important happens.
   void run.player.playTo(toRunPosition(sharedView), { hurriesWhenQuiet: true })
   const shouldPlay = !startsPaused
   autoplay(run, shouldPlay)

@@ -1,6 +1,6 @@
-// The notices for a link that opens something other than what its author saw, for example because the step
-// (page) that it names no longer exists. A notice is an empty string if there is nothing to report, so that
-// the results can be passed to `joinSentences`.
+// The notices for a link that opens something other than what its author saw, for example because the step that it
+// names no longer exists. A notice is an empty string if there is nothing to report, so that the results can be passed
+// to `joinSentences`.
 
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'

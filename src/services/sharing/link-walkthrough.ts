@@ -1,5 +1,5 @@
-// Plays or steps through a link's walkthrough: the run from its start up to the position that the sender
-// shared. The recipient uses the ordinary playback controls, and this file makes them stop at that position.
+// Plays or steps through a link's walkthrough. The recipient uses the ordinary playback controls, and this file makes
+// them stop at the shared position.
 
 import { createStore } from 'zustand/vanilla'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
@@ -70,7 +70,6 @@ function steerToEnd(run: Run, sharedView: ScenarioViewState): 'underWay' | 'over
   if (player.isSeeking() || player.hasDestination()) return 'underWay'
   if (isBeforeEnd(run, sharedView)) {
     // Turn continuous playback, but not stepping, into playback that stops at the shared position.
-    // `hurriesWhenQuiet` fast-forwards through long stretches in which nothing important happens.
     if (isPlayingOn(run)) void player.playTo(toRunPosition(sharedView), { hurriesWhenQuiet: true })
     return 'underWay'
   }

@@ -1,9 +1,6 @@
 // Opens a link to a scenario in the simulator. A link either names a built-in scenario, or contains a
 // scenario and a position in its run. The recipient's browser simulates up to that position. If the link has a
 // hash of the sender's state, the result is checked against it.
-//
-// A link can have a lead-in: it then opens a little earlier, and plays up to the shared position. The
-// recipient is also offered a walkthrough, which plays the run from its start up to that position.
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -51,7 +48,7 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   const scenario = leadIn === null ? decoded.scenario : { ...decoded.scenario, view: leadIn.from }
   if (decoded.opensDebugger) setDebuggerOpen(run, true)
   adoptLinkSpeed(run, decoded)
-  // Pause, so that playback stays at the shared position or at a step (page) of the scenario.
+  // Pause, so that playback stays at the shared position or at a step of the scenario.
   if (sharedView.at > 0 || scenario.steps.length > 0) pausePlayback(run)
   const displayed = openScenario(run, scenario, link.fragment)
 

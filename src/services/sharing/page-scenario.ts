@@ -1,5 +1,5 @@
-// A scenario can be saved as a standalone web page and uploaded. While the app is running from such a page,
-// the page's own short address can replace a long link, as long as the scenario has not been edited.
+// While the app is running from a scenario's hosted page, the page's own short address can replace a long link, as long
+// as the scenario has not been edited.
 
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -33,8 +33,7 @@ export async function findPageScenario(scenario: Scenario): Promise<PageScenario
   )
   if (original !== current) return null
   const savedView = saved.scenario.view
-  // `skip` counts the events that have run at exactly that time. If the page gives no count, the time
-  // decides.
+  // If the page gives no `skip`, the time decides.
   const isSameEventCount = savedView.skip === null || savedView.skip === view.skip
   return { fragment: link.fragment, isSameMoment: savedView.at === view.at && isSameEventCount }
 }

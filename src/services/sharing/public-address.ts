@@ -1,6 +1,6 @@
-// Builds every address that leaves the app: links, QR codes, embeds, assignments and exports. They normally
-// lead to the running page. If that is on localhost or on disk, nobody else could open them, so they lead to
-// a "hosted copy" instead: the app at a public address that the user has entered or the build has set.
+// Builds every address that leaves the app: links, QR codes, embeds, assignments and exports. They normally lead to the
+// running page. If that is on localhost or on disk, nobody else could open them, so they lead to a hosted copy instead,
+// whose address the user has entered or the build has set.
 
 import { createStore } from 'zustand/vanilla'
 import { PAGE_URL_FRAGMENT, shortenPageFragment } from '../routing/page-document.ts'

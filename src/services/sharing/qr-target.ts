@@ -1,7 +1,6 @@
-// Decides where the QR code leads that an audience scans to follow a presentation. A link normally contains
-// the whole scenario or lesson, which can make the code too dense to scan, so shorter links are preferred:
-// the ID of built-in content, or the address of a "hosted page", a standalone web page with the content that
-// its author has uploaded. A "step" is one page of a lesson, shown as a slide.
+// Decides where the QR code leads that an audience scans to follow a presentation. A link normally contains the whole
+// scenario or lesson, which can make the code too dense to scan, so shorter links are preferred: the ID of built-in
+// content, or the address of a hosted page.
 
 import { getStepAddress, hasLink, type Lesson, type LessonStep, listImages } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -141,8 +140,8 @@ async function findStepFallback(step: LessonStep): Promise<QrCodeFallback | null
 }
 
 /**
- * A lesson can include steps of built-in lessons and scenarios. Returns the URL fragment of such a step in
- * its original place, or `null` if the step was written for this lesson.
+ * Returns the URL fragment of an included step in its original place, or `null` if the step was written for this
+ * lesson.
  */
 export function linkToOriginal({ origin }: LessonStep): string | null {
   if (origin === undefined) return null
@@ -151,8 +150,8 @@ export function linkToOriginal({ origin }: LessonStep): string | null {
 }
 
 /**
- * Resolves to the URL fragment of what a step shows beside its text: an experiment, or a scenario (`scene`)
- * at the step's position. Resolves to `null` for a step that has only text.
+ * Resolves to the URL fragment of what a step shows beside its text: an experiment, or its scene at the step's
+ * position. Resolves to `null` for a step that has only text.
  */
 export async function linkToPicture({ experiment, scene, at, skip }: LessonStep): Promise<string | null> {
   if (experiment !== undefined) return experimentUrlFragment(experiment)

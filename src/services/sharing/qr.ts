@@ -1,5 +1,3 @@
-// Draws text as a QR code, and rates whether an audience can scan that code from a projector.
-
 import { encode } from 'uqr'
 
 /** A QR code as SVG path data, in which each module (square) is one unit wide. */

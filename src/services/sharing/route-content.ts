@@ -1,5 +1,3 @@
-// Loads the lesson or scenario that a URL names, for a page that displays it outside the simulator.
-
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -21,7 +19,7 @@ export type RouteContent = (LinkedLesson | LinkedScenario) & {
 interface LinkedLesson {
   readonly kind: 'lesson'
   readonly lesson: Lesson
-  /** The 1-based step (page) that the URL names. The lesson may have no such step. */
+  /** The 1-based step that the URL names. The lesson may have no such step. */
   readonly stepNumber: number
 }
 

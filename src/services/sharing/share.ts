@@ -1,6 +1,3 @@
-// The sender's side of sharing: encodes what the simulator is showing as a link, and copies text to the
-// clipboard.
-
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -32,7 +29,7 @@ export async function encodeRunLink(run: Run, { title, note, hasLeadIn } = NO_IN
     opensDebugger: isDebuggerOpen(run),
     title: sanitizeDisplayName(title),
     note: sanitizeDisplayName(note),
-    // `autoRate` multiplies the playback speed. The default of 1 is left out of the link.
+    // The default speed is left out of the link.
     ...(autoRate !== 1 && { autoRate }),
     ...(hasLeadIn && { leadIn: chooseLeadIn(run) }),
   }

@@ -1,5 +1,5 @@
-// Obtains the HTML of the single-file build, which is the whole app in one file. Saving a lesson or scenario
-// as a web page adds that document to this HTML. See single-file.config.ts for how the build is made.
+// Obtains the HTML of the single-file build. Saving a lesson or scenario as a web page adds that document to this HTML.
+// See single-file.config.ts for how the build is made.
 
 import { PLACEHOLDER_HTML } from '../ui-state/placeholder.ts'
 

@@ -1,6 +1,6 @@
-// Writes and reads saved web pages. A saved web page is the single-file build (the whole app in one HTML
-// file) plus one document: a scenario, lesson or assignment. The document is a JSON data block, which a
-// browser never runs (HTML §4.12.1), so the build's Content Security Policy stays as it is.
+// Writes and reads saved web pages. A saved web page is the single-file build plus one document: a scenario, lesson or
+// assignment. The document is a JSON data block, which a browser never runs (HTML §4.12.1), so the build's Content
+// Security Policy stays as it is.
 
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'

@@ -1,5 +1,3 @@
-// Detects that another site shows the app in a frame, where storage and downloads may be blocked.
-
 import { t } from '#core/i18n/translate.ts'
 
 /**

@@ -1,6 +1,3 @@
-// Whether the debugger is open: the side panel and the servers' variables, shown beside the cluster diagram.
-// The simulator and the viewer for recorded traces each have their own setting.
-
 import { createStore } from 'zustand/vanilla'
 import type { Run } from '#engine/client/run/run.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'

@@ -1,5 +1,5 @@
-// Reports unexpected errors to the user in a toast. A "chunk" is a file of the app's code that is downloaded
-// on demand, which can fail when the user is offline or a new version has been deployed.
+// Reports unexpected errors to the user in a toast. A chunk can fail to download when the user is offline or a new
+// version has been deployed.
 
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'

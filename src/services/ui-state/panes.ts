@@ -1,9 +1,7 @@
-// Remembers how the user has resized or collapsed the panes around the simulator's cluster diagram.
-
 import { createStore } from 'zustand/vanilla'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
-/** The panes that can be resized and collapsed. The cluster diagram takes the remaining space. */
+/** The panes that can be resized and collapsed. The ring takes the remaining space. */
 const PANE_IDS = ['state', 'side', 'timeline'] as const
 /** Identifies a pane: the logs and variables (`state`), the tabbed side panel, or the timeline. */
 export type PaneId = (typeof PANE_IDS)[number]

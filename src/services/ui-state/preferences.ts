@@ -1,6 +1,3 @@
-// The user's color theme, and whether single-key shortcuts are on. Both are saved in localStorage and shared
-// by all tabs.
-
 import { createStore } from 'zustand/vanilla'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 
@@ -17,7 +14,10 @@ interface Preferences {
 const THEME_KEY = 'whitewater.theme'
 const SINGLE_KEYS_KEY = 'whitewater.single-keys'
 
-/** The user's theme and keyboard preferences. Holds defaults until `initPreferences` runs. */
+/**
+ * The user's theme and keyboard preferences, saved in localStorage and shared by all tabs. Holds defaults until
+ * `initPreferences` runs.
+ */
 export const preferencesStore = createStore<Preferences>()(() => ({
   theme: 'system',
   dark: false,

@@ -48,7 +48,7 @@ export type DialogId =
   | 'copiedLink'
   /** The list of a presentation's slides. */
   | 'outline'
-  /** Adding pages from the course to the user's own lesson. */
+  /** Adding steps from the course to the user's own lesson. */
   | 'includeSteps'
   /** Adding the current run to a lesson. */
   | 'addRun'
@@ -63,7 +63,7 @@ export type DialogId =
 
 /** The options for a comparison, in which a second simulation plays in sync beside the main one. */
 export interface ComparisonOptions {
-  /** An action, such as a crash, to apply only to the second run, at the current playback time. */
+  /** An intervention to apply only to the second run, at the current playback time. */
   readonly intervention?: Intervention
   /** The scenario of the comparison's second run. Defaults to the main run's scenario. */
   readonly scenario?: Scenario
