@@ -11,8 +11,8 @@ interface Props extends Omit<ButtonProps, 'onClick' | 'hotkey'> {
 }
 
 /**
- * A button that runs a UI command, which is a named user action such as "play" or "undo". It shows the command's
- * shortcut, and is disabled whenever the command is. Renders nothing for an unregistered command.
+ * A button that runs a UI command. It shows the command's shortcut, and is disabled whenever the command is. Renders
+ * nothing for an unregistered command.
  */
 export function CommandButton({ command: id, iconOnly, hideShortcut, ...props }: Props) {
   const run = useRun()

@@ -1,5 +1,3 @@
-// Turns the Raft terms in a text, such as "leader" or "log", into buttons that show a card with the term's definition.
-
 import { createContext, type ReactNode, use, useEffect, useId, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '#content/narration/glossary.ts'

@@ -1,5 +1,4 @@
-// Lets the user edit a displayed value in place, such as a server's term or the simulated time. The value is a button,
-// and a text field covers that button during the edit.
+// An `InlineEdit` shows its value as a button, and a text field covers that button during the edit.
 
 import {
   type CSSProperties,

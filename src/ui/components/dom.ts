@@ -1,5 +1,3 @@
-// Small helpers for code that works on the DOM directly, outside React.
-
 import { reducedMotionQuery } from '../hooks/browser.ts'
 
 /** Scrolls an element into view smoothly, or instantly if the user prefers reduced motion. Ignores `null`. */

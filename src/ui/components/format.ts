@@ -1,5 +1,3 @@
-// Formats times, numbers, server names and Raft terms for display.
-
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'

@@ -1,5 +1,3 @@
-// Inline pieces of the explanations that the app writes about a run: links to the Raft paper, and sentences with bold.
-
 import {
   formatCitation,
   formatPaperSectionTitle,

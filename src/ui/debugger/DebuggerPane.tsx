@@ -1,6 +1,5 @@
 // The debugger pane, and the controls that open it. Present mode, lessons and embedded players lack the simulator's
-// full debugger, and offer this one pane instead. Its three tabs show the rules of Figure 2, the servers' variables,
-// and the causes of the current event ("Why?").
+// full debugger, and offer this one pane instead.
 
 import { ListChecks } from 'lucide-react'
 import { useStore } from 'zustand'

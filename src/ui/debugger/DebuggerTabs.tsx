@@ -1,6 +1,3 @@
-// The lazily loaded content of the debugger pane, which explains the current event in present mode, lessons and
-// embedded players: three tabs, and buttons that move by one event or close the pane.
-
 import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import type { ComponentType } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -28,7 +25,10 @@ export interface DebuggerPaneProps {
   readonly hasControls?: boolean
 }
 
-/** Renders the pane's content. `open` is the ID of the tab to show. */
+/**
+ * Renders the debugger pane's content: three tabs, and buttons that move by one event or close the pane. `open` is the
+ * ID of the tab to show.
+ */
 export function DebuggerTabs({
   open,
   hasControls = true,

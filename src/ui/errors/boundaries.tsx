@@ -1,5 +1,5 @@
-// React error boundaries, which keep a crash in one part of the page from taking down the others. They all recover
-// when the user restarts the run (the simulation that the page shows).
+// React error boundaries, which keep a crash in one part of the page from taking down the others. They all recover when
+// the user restarts the run.
 
 import type { ReactNode } from 'react'
 import { ErrorBoundary } from 'react-error-boundary'

@@ -1,6 +1,3 @@
-// A challenge is an exercise in which the user acts on a cluster, for example by crashing servers, until it reaches
-// a goal. It is played as a lesson with one step (page).
-
 import { useMemo } from 'react'
 import type { CourseChallenge } from '#content/challenges/challenges.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
@@ -16,11 +13,14 @@ interface Props {
    * browser need names of their own.
    */
   readonly attemptName?: string
-  /** Receives the run's script (its timed list of actions) when the user reaches the goal, possibly more than once. */
+  /** Receives the run's script when the user reaches the goal, possibly more than once. */
   readonly onSolved: (script: readonly ScriptItem[]) => void
 }
 
-/** Plays a challenge. An unfinished attempt survives a reload. As homework, it cannot reveal its solution. */
+/**
+ * Plays a challenge, as a lesson whose one step is a goal. An unfinished attempt survives a reload. As homework, it
+ * cannot reveal its solution.
+ */
 export function ChallengePage({ series, challenge, attemptName = challenge.id, onSolved }: Props) {
   const { isAssigned } = series
   const lesson = useMemo(() => {

@@ -9,8 +9,8 @@ interface Props extends Pick<ComponentProps<typeof LessonPage>, 'lesson' | 'answ
 }
 
 /**
- * Plays an exercise on a simulated cluster, as a lesson with a single step (page). Buttons for the neighboring
- * exercises replace the navigation between steps. An exercise without a cluster uses `StaticExercisePage`.
+ * Plays an exercise on a simulated cluster, as a lesson with a single step. Buttons for the neighboring exercises
+ * replace the navigation between steps. An exercise without a cluster uses `StaticExercisePage`.
  */
 export function ExercisePage({ series, ...lessonProps }: Props) {
   const { home, status, isAssigned } = series

@@ -15,7 +15,7 @@ interface Props {
   readonly onAnswer: (answer: readonly number[]) => void
 }
 
-/** Asks a generated practice question, by turning it into a lesson with one step (page). */
+/** Asks a generated practice question, by turning it into a lesson with one step. */
 export function PracticeQuestionPage({ series, question, answer, onAnswer }: Props) {
   const lesson = useMemo(() => buildPracticeLesson(question), [question])
   // The page takes answers by question ID, and this lesson has only the one question.

@@ -1,6 +1,3 @@
-// Exercises come in series, such as the challenges under Learn or the items of an assignment. This file describes
-// the place of an exercise in its series, and has the buttons that lead to its neighbors.
-
 import { ChevronLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -11,7 +8,7 @@ import type { HomeLink } from '../lesson/layout/PlayerFrame.tsx'
 import type { LessonEndAction } from '../lesson/navigation/StepNavigation.tsx'
 import './exercise.css'
 
-/** The place of an exercise in its series. */
+/** The place of an exercise in its series, such as the challenges under Learn or the items of an assignment. */
 export interface ExerciseSeries {
   /** Leads to the page that lists the series. */
   readonly home: HomeLink

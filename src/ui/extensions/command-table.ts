@@ -1,6 +1,5 @@
-// Looks up and runs UI commands: the named user actions, such as "play" or "undo", behind buttons, menu items, keyboard
-// shortcuts and the command palette. The view that is on screen, such as a lesson, can override them: its `bindings`
-// are handlers that take precedence over the defaults, and its `only` lists the other commands that it keeps.
+// Looks up and runs UI commands. The view that is on screen, such as a lesson, can override them with its
+// `ViewCommandOverrides`.
 
 import { createStore, useStore } from 'zustand'
 import { LANGUAGES } from '#content/locales/languages.ts'
@@ -33,8 +32,8 @@ export function getShortcutHint(id: UiCommandId): string | undefined {
 }
 
 /**
- * The current view's overrides, and the run (simulation) that it controls. This is a store because a view sets them in
- * an effect, after its children have first rendered, and those children may then have to render again.
+ * The current view's overrides, and the run that it controls. This is a store because a view sets them in an effect,
+ * after its children have first rendered, and those children may then have to render again.
  */
 const activeViewStore = createStore<{ overrides: ViewCommandOverrides; run: Run | null }>(() => ({
   overrides: {},

@@ -74,7 +74,7 @@ export interface FeatureSlotProps {
   violationActions: { event: number }
 }
 
-/** An operation on one server, offered while that server is selected in the cluster diagram. */
+/** An operation on one server, offered while that server is selected in the ring. */
 export interface ServerAction {
   /** The action's identifier, unique among a server's actions. */
   readonly kind: string

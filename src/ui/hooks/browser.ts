@@ -1,5 +1,3 @@
-// What components need from the browser: element sizes, media queries, the platform and the document's title.
-
 import { useMediaQuery as useBaseMediaQuery } from '@base-ui/react/unstable-use-media-query'
 import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 

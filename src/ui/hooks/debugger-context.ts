@@ -1,6 +1,3 @@
-// Lets a component adapt to the page around it. The *workbench* is the layout of the simulator and the trace viewer,
-// and its *debugger* is the optional set of panels with the algorithm, the variables and the events.
-
 import { createContext, useContext } from 'react'
 
 /** Whether the debugger of the surrounding workbench is open, or `null` outside a workbench. */

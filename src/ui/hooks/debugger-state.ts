@@ -1,6 +1,5 @@
-// Which tab of the debugger pane is open. That pane explains the current event in present mode, lessons and embedded
-// players. Two stores decide: this file's holds the Algorithm or Variables tab, and the store of the cause list (the
-// answer to "Why?") takes precedence for as long as it holds a list.
+// Which tab of the debugger pane is open. Two stores decide: this file's holds the Algorithm or Variables tab, and the
+// store of the cause list (the answer to "Why?") takes precedence for as long as it holds a list.
 
 import { createStore } from 'zustand/vanilla'
 import { t } from '#core/i18n/translate.ts'
@@ -21,7 +20,7 @@ export type DebuggerTab = PersistentDebuggerTab | 'causes'
 
 /** Returns the store with the tab that a run's debugger pane shows while no list of causes is open. */
 export const getDebuggerStore = memoizePerRun((run) => {
-  // Close the list of causes when the lesson moves to another step (page), because it explains an event of the old one.
+  // Close the list of causes when the lesson moves to another step, because it explains an event of the old one.
   getLessonStore(run).subscribe(({ index }, before) => {
     if (index !== before.index) getCauseListStore(run).setState({ list: null })
   })

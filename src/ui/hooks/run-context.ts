@@ -1,6 +1,3 @@
-// How components reach the *run*: the simulation that they display, with its playback state and edit history. The
-// run's *frame* is the state of the cluster at the displayed position.
-
 import { createContext, useContext, useRef } from 'react'
 import { useStore } from 'zustand'
 import type { Run } from '#engine/client/run/run.ts'
@@ -34,13 +31,12 @@ export function useThrottledRunState<T>(selector: Select<T>): T {
 }
 
 /**
- * Returns the first frame that was shown after the latest edit or intervention (an outside action, such as a crash), or
- * `null` while the run loads. Controls that are laid out from this frame do not move under the pointer as time passes.
+ * Returns the first frame that was shown after the latest edit or intervention, or `null` while the run loads. Controls
+ * that are laid out from this frame do not move under the pointer as time passes.
  */
 export function useFrameAtLastIntervention(): Frame | null {
   const heldFrame = useRef<Frame | null>(null)
   return useRunState(({ frame }) => {
-    // `epoch` is the scenario's revision number, and `scriptDone` counts the interventions applied so far.
     const isOtherRevision = frame?.epoch !== heldFrame.current?.epoch
     const hasCrossedIntervention = frame?.scriptDone !== heldFrame.current?.scriptDone
     if (isOtherRevision || hasCrossedIntervention) heldFrame.current = frame

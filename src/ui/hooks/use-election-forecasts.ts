@@ -7,8 +7,7 @@ import { useRun, useRunState } from './run-context.ts'
 
 /**
  * Answers a lesson's "Who can win?" question. For each server, the worker simulates an election that starts at the
- * position of a step (a page of the lesson). Returns `null` until there is an answer for that position in the
- * current scenario.
+ * position of a step. Returns `null` until there is an answer for that position in the current scenario.
  */
 export function useElectionForecasts({ at, skip }: ScenarioStep): readonly ElectionForecast[] | null {
   const run = useRun()

@@ -1,6 +1,3 @@
-// Hooks that read the state of the lesson being played. A lesson is a list of *steps* (pages), most of which show a
-// position in a simulation. The *playhead* is the position on screen, which the user can move away from the step's.
-
 import { useStore } from 'zustand'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -24,7 +21,7 @@ export function useLessonState<T>(selector: (state: LessonState) => T): T {
 /** Returns the step that is shown or that playback is moving toward, if there is one. */
 export const useCurrentStep = (): LessonStep | undefined => useLessonState(getCurrentStep)
 
-/** Whether the lesson is on a detour: it shows another scenario's steps, and then returns to the step that it left. */
+/** Whether the lesson is on a detour. */
 export const useIsDetour = (): boolean => useLessonState((state) => state.detourFrom !== null)
 
 /** Like `useLessonState`, for a value that also depends on the run, such as on where its playhead is. */

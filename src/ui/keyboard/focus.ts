@@ -16,7 +16,7 @@ interface FocusRecord {
 /** The number of previously focused elements to remember. */
 const MAX_HISTORY_LENGTH = 50
 
-/** Selects the cluster diagram, which gets the focus if no previously focused element is available. */
+/** Selects the ring, which gets the focus if no previously focused element is available. */
 const FALLBACK_SELECTOR = '.ring-pane'
 
 /** Previously focused elements, most recent last. */
@@ -95,7 +95,7 @@ function recoverFocus(): void {
 
 /**
  * Returns the most recently focused element that is still available, else a remounted copy of such an element, else the
- * cluster diagram. Returns `null` if the page has none of these.
+ * ring. Returns `null` if the page has none of these.
  */
 function findFocusTarget(): HTMLElement | null {
   const newestFirst = focusHistory.toReversed()

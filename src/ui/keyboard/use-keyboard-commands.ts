@@ -1,5 +1,5 @@
 // Turns key presses into UI commands, such as Space into play or pause. A key is not a shortcut while a modal dialog is
-// open, or if the focused control needs it: a text field *owns* the letters, and a slider the arrow keys.
+// open, or if the focused control needs it: a text field owns the letters, and a slider the arrow keys.
 
 import { useLayoutEffect } from 'react'
 import type { Run } from '#engine/client/run/run.ts'
@@ -17,7 +17,7 @@ import { wasFocusedByPointer } from './focus.ts'
 
 /** Which shortcuts a page has, and what they act on. */
 export interface KeyboardOptions extends ViewCommandOverrides {
-  /** The run (simulation) that shortcuts act on. Defaults to the one in context. */
+  /** The run that shortcuts act on. Defaults to the one in context. */
   readonly target?: Run
   /**
    * Decides whether a key press is left to the focused element instead of running a shortcut. Must be memoized.

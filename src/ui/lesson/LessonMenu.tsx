@@ -1,5 +1,3 @@
-// The More menu and the Edit button in the header of a lesson's page.
-
 import { ChevronDown, Ellipsis } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
@@ -20,13 +18,12 @@ export interface OpenAction {
 
 interface Props {
   readonly permissions: LessonPermissions
-  /** `null` for a step (page) that has only text. On a large screen, this action is a button instead of a menu item. */
+  /** `null` for a step that has only text. On a large screen, this action is a button instead of a menu item. */
   readonly open: OpenAction | null
 }
 
 /** Lists the tools for the current step's cluster, and the ways to share and edit the lesson, as far as permitted. */
 export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props) {
-  // A step's scene is the scenario that it shows. A text step or an experiment has none.
   const hasCluster = useCurrentStep()?.scene !== null
   const isSmallScreen = useIsSmallScreen()
   const lessonId = useLessonState((state) => state.lesson.savedId ?? state.lesson.id)

@@ -1,9 +1,7 @@
-// The page that plays a lesson. A lesson is a list of *steps* (pages), each of which shows a simulated cluster, an
-// experiment or only text. A step's *scene* is the scenario that it simulates. A *detour* shows the steps of another
-// scenario, such as one run of an experiment, and then returns to the lesson.
+// The page that plays a lesson.
 //
-// `LessonPage` creates the lesson's simulation (its `Run`), `ActiveLesson` reports the user's progress and chooses
-// between present mode and the ordinary page, and `LessonView` draws the ordinary page.
+// `LessonPage` creates the lesson's run, `ActiveLesson` reports the user's progress and chooses between present mode
+// and the ordinary page, and `LessonView` draws the ordinary page.
 
 import { type ReactNode, useEffect, useState } from 'react'
 import { getStepAddress, hasCredits, type Lesson, listScenes } from '#content/lessons/lesson.ts'
@@ -156,8 +154,6 @@ function ActiveLesson(props: ActiveLessonProps) {
   }, [])
   const permissions = useEnforcedPermissions(props.mode, props.answers)
   const hasLessonStarted = index >= 0
-  // `lastOpenIndex` limits jumps. Next may lead one step further, to `lastAllowedIndex`. From any later step, the
-  // lesson is about to be sent back.
   const isStepAllowed = index <= permissions.lastAllowedIndex
   const shouldReportStep = hasLessonStarted && isStepAllowed && !isDetour
   // Only homework forbids present mode.

@@ -1,8 +1,7 @@
 // The Share dialog of a lesson. It offers one of two kinds of link:
-// - An *app link* opens the lesson in this app. It contains the lesson's ID, which for a user's lesson is the whole
-//   text in encoded form, so a long lesson or its images may not fit.
-// - A *page link* leads to a *hosted page*: the lesson, saved with the app as one HTML file, which its author has
-//   uploaded. If there is such a page, its link replaces the app link.
+// - An app link opens the lesson in this app. It contains the lesson's ID, which for a user's lesson is the whole text
+//   in encoded form, so a long lesson or its images may not fit.
+// - A page link leads to a hosted page. If there is such a page, its link replaces the app link.
 
 import { Download, ExternalLink, Link } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'

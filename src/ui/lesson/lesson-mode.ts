@@ -1,6 +1,5 @@
-// A lesson can be read, practiced or done as homework. This file defines those modes, and what the user may do in
-// each. Homework withholds whatever would give away an answer, and locks the steps (pages) after an unanswered
-// question.
+// A lesson can be read, practiced or done as homework. This file defines those modes, and what the user may do in each.
+// Homework withholds whatever would give away an answer, and locks the steps after an unanswered question.
 
 import type { ReactNode } from 'react'
 import { isSameScene, type Lesson } from '#content/lessons/lesson.ts'
@@ -77,10 +76,7 @@ const HOMEWORK: LessonPermissions = {
   canCopy: false,
 }
 
-/**
- * Returns what the user may do at a step. During a detour (a side trip through another scenario's steps), pass the
- * step from which the detour started.
- */
+/** Returns what the user may do at a step. During a detour, pass the step from which the detour started. */
 export function getPermissions(
   mode: LessonMode,
   position: LessonPosition,
@@ -122,14 +118,11 @@ function getAssignedLessonPermissions(
   }
 }
 
-/**
- * Whether inspecting the scenario that is shown may reveal the answer to a question. A scene is a step's scenario, or
- * `null` for a step without one.
- */
+/** Whether inspecting the scenario that is shown may reveal the answer to a question. */
 function mayRevealAnswer(shownScene: Scenario | null, questionScene: Scenario | null): boolean {
   // A question without a scenario of its own can refer to any.
   if (questionScene === null) return true
-  // Ignore the scripts of actions, because two scenarios that differ only in those can begin alike.
+  // Ignore the scripts, because two scenarios that differ only in those can begin alike.
   return shownScene !== null && isSameScene({ ...questionScene, script: shownScene.script }, shownScene)
 }
 

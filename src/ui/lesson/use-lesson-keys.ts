@@ -1,6 +1,3 @@
-// The keyboard shortcuts of a lesson's page: those that move between its steps (pages), and those that open its
-// tools.
-
 import type { Run } from '#engine/client/run/run.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
 import {

@@ -1,5 +1,3 @@
-// Opens a scenario in the main simulator from another page, such as a lesson, and remembers how to get back.
-
 import { createStore } from 'zustand/vanilla'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { autoplay } from '#services/actions/playback.ts'
@@ -32,7 +30,7 @@ export function useOpenInSimulator(): (scenario: Scenario) => void {
   }
 }
 
-/** Like `useOpenInSimulator`, but also starts playback, unless the scenario has steps (pages of text) to go through. */
+/** Like `useOpenInSimulator`, but also starts playback, unless the scenario has steps to go through. */
 export function useOpenScenarioWithAutoplay(): (scenario: Scenario) => void {
   const run = useRun()
   const openInSimulator = useOpenInSimulator()

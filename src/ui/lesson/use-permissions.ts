@@ -1,5 +1,5 @@
-// Homework restricts what a student may do in a lesson. Hiding buttons is not enough for that, so this file also
-// leaves present mode, closes dialogs and sends the student back from a step (page) that is still locked.
+// Homework restricts what a student may do in a lesson. Hiding buttons is not enough for that, so this file also leaves
+// present mode, closes dialogs and sends the student back from a step that is still locked.
 
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
@@ -10,11 +10,8 @@ import { useIsDetour, useLessonState } from '../hooks/use-lesson-state.ts'
 import { getPermissions, type LessonMode, type LessonPermissions } from './lesson-mode.ts'
 
 /**
- * Returns what the user may do at the current step, and enforces it. Two limits lock steps: the user can jump as far as
- * `lastOpenIndex`, and Next can lead to `lastAllowedIndex`, which may be one step further.
- *
- * A *detour* is a side trip through another scenario's steps. It has the permissions of the step where it began, but
- * none of its own steps is locked.
+ * Returns what the user may do at the current step, and enforces it. A detour has the permissions of the step where it
+ * began, but none of its own steps is locked.
  */
 export function useEnforcedPermissions(
   mode: LessonMode,

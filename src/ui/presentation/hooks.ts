@@ -1,6 +1,3 @@
-// Hooks for present mode, which shows a lesson or a scenario on a projector. One enlarges dialogs for the audience,
-// and the other hides the presenter's controls while they are not in use. A *clicker* is a presenter's remote.
-
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { presentationMinFontSize } from '../cluster/ring/layout/ring-layout.ts'
 

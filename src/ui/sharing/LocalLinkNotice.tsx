@@ -1,8 +1,5 @@
-// When the app runs on the user's own computer, the links that it creates do not work for anyone else. This notice
-// in the Share dialogs says so, and lets the user enter the address of a *hosted copy* of the app for links to use.
-//
-// A link's *reach* is `public` if others can open the running app, `hosted` if links lead to a hosted copy, and
-// otherwise `local`.
+// When the app runs on the user's own computer, the links that it creates do not work for anyone else. This notice in
+// the Share dialogs says so, and lets the user enter the address of a hosted copy of the app for links to use.
 
 import { useRef, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'

@@ -1,5 +1,5 @@
-// An author can save a lesson as a web page (one HTML file that includes the app) and upload it. Once they enter the
-// page's address here, the lesson's links and QR codes lead there.
+// An author can save a lesson as a web page and upload it. Once they enter the page's address here, the lesson's links
+// and QR codes lead there.
 
 import { useRef, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'

@@ -1,6 +1,5 @@
-// Shows a step (one page of a lesson) as a presentation slide: a title, a picture, a line of text, and the answer
-// buttons if the step asks a question. The picture is a view of the simulated cluster, an experiment's plot, or the
-// text and image of a step that has neither.
+// A slide has a title, a picture, a line of text, and the answer buttons if the step asks a question. The picture is a
+// view of the simulated cluster, an experiment's plot, or the text and image of a step that has neither.
 
 import { sum } from 'd3-array'
 import { Check, X } from 'lucide-react'
@@ -67,7 +66,6 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
     const isPlayingSolution = attempt?.phase === 'showing'
     return isPlayingToStep || isPlayingSolution
   })
-  // Which panes the picture has, such as `ring` for only the diagram of the cluster.
   const panes = usePictureSubject({ isSlide: true })
   const reportClick = ({ target }: PointerEvent) => {
     if (pictureBox.current?.contains(target as Node)) return
@@ -134,7 +132,6 @@ function useSlideText(): { words: SlideText; possibleWords: readonly SlideText[]
         lesson: state.lesson,
         index: state.index,
         chosenAnswers: state.chosenAnswers,
-        // The simulated results that answer a "Who can win?" question.
         electionForecasts: state.electionForecasts,
         isPlayingToStep: state.isAnimating,
         showsExplanation: shouldShowExplanation(state),
@@ -164,13 +161,12 @@ function shouldShowExplanation({ isAnswerRevealed, attempt }: LessonState): bool
 
 function Picture({ fontSize, onPartClick }: Pick<Props, 'onPartClick'> & { readonly fontSize: number }) {
   const step = useCurrentStep()
-  // A close-up, such as a figure of the paper, can replace the diagram of the cluster (the ring). It then also needs
-  // the space beside the diagram, where Raft's rules normally go.
+  // A close-up that replaces the ring also needs the space beside it, where Raft's rules normally go.
   const { ring: closeUpInPlaceOfRing } = useCloseUp()
   const hasRules = closeUpInPlaceOfRing === undefined
   if (step?.experiment !== undefined)
     return <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
-  // A step without a scene has no simulation. Its title is already in the slide's heading.
+  // The title of a step without a scene is already in the slide's heading.
   if (step?.scene === null)
     return <TextSlide key={step.id} step={{ ...step, title: '' }} onPartClick={onPartClick} />
   // `isLesson={false}` lets the presenter edit the cluster freely, not only as the step allows.
@@ -238,7 +234,7 @@ function Option({ text, isCorrect, answer }: SlideOption) {
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
   const canBeWrong = useLessonState((state) => {
     const question = getCurrentStep(state)?.question
-    // A prediction is an ungraded guess, so it is never marked as wrong.
+    // A prediction is never marked as wrong.
     const hasNoRightAnswer = question?.kind === 'choice' && question.right === null
     return !isPredictionStep(state) && !hasNoRightAnswer
   })

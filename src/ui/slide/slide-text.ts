@@ -1,9 +1,5 @@
-// Decides which words go where when a step (one page of a lesson) is shown as a slide. A step with a question goes
-// through three states, each with its own words: the simulation plays up to the question, the question is open, and the
-// answer is revealed.
-//
-// Besides multiple `choice`, a question can ask the user to pick `servers`, to say which servers can win an election
-// (`winners`), to `decide` in a server's place, or to steer the cluster to a `goal`.
+// Decides which words go where when a step is shown as a slide. A step with a question goes through three states, each
+// with its own words: the simulation plays up to the question, the question is open, and the answer is revealed.
 
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import { findNextDecision } from '#analysis/decisions/next-decision.ts'
@@ -112,7 +108,7 @@ function revealOptions(
 
 /**
  * Splits an explanation into the title of the answer's slide and the text below. The title is normally the first
- * sentence. But if the step is included from another lesson (its `origin`) under a new title, that title is used.
+ * sentence. But if the step is included from another lesson under a new title, that title is used.
  */
 function splitExplanation(
   explanation: string,

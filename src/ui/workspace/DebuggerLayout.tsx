@@ -1,7 +1,7 @@
 // The layouts of the simulator and the trace viewer while their debugger is open. This module is downloaded when the
 // debugger is first opened. On a large screen, the panes are resizable and arranged like this:
 //
-//   ring (cluster diagram) | logs, variables | side
+//   ring                   | logs, variables | side
 //   caption, playback bar                    | panel
 //   timeline                                 |
 

@@ -13,8 +13,7 @@ import './link-note.css'
 
 /**
  * A strip with the title and note that the sender of a shared link wrote, as plain text. Renders nothing if the link
- * has neither. A link may also have a *lead-in*, which plays the last moments before the shared position. The strip
- * then offers to replay it.
+ * has neither. If the link has a lead-in, the strip offers to replay it.
  */
 export function LinkNote({ hasButtons = true }: { readonly hasButtons?: boolean }) {
   const run = useRun()

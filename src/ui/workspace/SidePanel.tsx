@@ -1,4 +1,4 @@
-// The tabbed column at the side of the simulator's debugger. The UI store names the *panel* to show, which is either a
+// The tabbed column at the side of the simulator's debugger. The UI store names the panel to show, which is either a
 // whole tab or a section of one, such as the safety properties in the Inspect tab.
 
 import { type ComponentType, type ReactNode, useLayoutEffect, useRef } from 'react'
@@ -56,7 +56,6 @@ function SideTabs({ tabs }: { tabs: SidePanelTabs }) {
 function getSafetyWarning({ end, safety, eventCount }: Frame): string | null {
   if (end !== null) return t('The run ends here')
   const lastEventIndex = eventCount - 1
-  // `pauseEvents` has the indexes of the events after which playback pauses, such as those that violate a property.
   return safety.pauseEvents.includes(lastEventIndex) ? t('A safety property is violated here') : null
 }
 

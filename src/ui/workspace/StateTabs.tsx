@@ -16,8 +16,8 @@ const BODIES: Readonly<Record<StateTabId, ComponentType>> = {
 }
 
 /**
- * The debugger's tabs for the state of the cluster: every server's variables, the roles and the clients. A run that was
- * recorded elsewhere and imported as a trace has only the variables.
+ * The debugger's tabs for the state of the cluster: every server's variables, the roles and the clients. A trace has
+ * only the variables.
  */
 export function StateTabs() {
   const { isRecorded } = useRun()

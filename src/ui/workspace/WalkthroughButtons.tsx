@@ -12,8 +12,8 @@ import { useRun, useRunState } from '../hooks/run-context.ts'
 import './walkthrough-buttons.css'
 
 /**
- * The buttons for a shared link's *walkthrough*, which replays the run from its start to the position that was shared.
- * One button plays it, and the other advances it piece by piece. They disappear once the user edits the run.
+ * The buttons for a shared link's walkthrough. One button plays it, and the other advances it piece by piece. They
+ * disappear once the user edits the run.
  */
 export function WalkthroughButtons() {
   const run = useRun()

@@ -1,6 +1,5 @@
-// The page layout of the simulator and the trace viewer. It builds the views (the *parts*) once, and then chooses how
-// to arrange them: in panes or, on a small screen, in one column, and with or without the debugger. The *debugger* is
-// a lazily loaded set of extra panels, and the *ring* is the diagram of the servers and their messages.
+// The page layout of the simulator and the trace viewer. It builds the views (the parts) once, and then chooses how to
+// arrange them: in panes or, on a small screen, in one column, and with or without the debugger.
 
 import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useState } from 'react'
@@ -303,7 +302,6 @@ function usePanesAndShortcuts(
 /** Opens the debugger's Algorithm tab whenever playback stops at a breakpoint on one of Raft's rules. */
 function useOpenDebuggerAtBreakpoint(): void {
   const run = useRun()
-  // `ruleStop` is set while playback is stopped at a rule.
   const breakpointHit = useRunState(({ ruleStop }) => (ruleStop?.isBreakpoint ? ruleStop : null))
   useLayoutEffect(() => {
     if (breakpointHit === null) return

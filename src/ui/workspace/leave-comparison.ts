@@ -2,8 +2,8 @@ import { activeComparison, endComparison, notifyComparisonOpen } from '#services
 import { getActiveViewRun } from '../extensions/command-table.ts'
 
 /**
- * Ends the "What if" comparison of a run with a variant of it, if one is open, before the user goes elsewhere. If the
- * variant has edits, which would be lost, shows a toast instead. Returns whether the user may leave.
+ * Ends the "What if" comparison, if one is open, before the user goes elsewhere. If the variant has edits, which would
+ * be lost, shows a toast instead. Returns whether the user may leave.
  */
 export function tryLeaveComparison(): boolean {
   // During a comparison, the run that the view controls is the variant.

@@ -13,10 +13,7 @@ import { FeatureSlot } from '../extensions/registry.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { PageWithSafety, type SidePanelTabs } from './SidePanel.tsx'
 
-/**
- * The side panel's tabs in a simulation. The UI state's `panel` holds the ID of either a tab or one of its sections
- * (`parts`). Selecting a section opens its tab.
- */
+/** The side panel's tabs in a simulation. */
 export const SIMULATION_TABS: SidePanelTabs = [
   { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
   { id: 'events', label: t('Events'), Body: EventListPanel },

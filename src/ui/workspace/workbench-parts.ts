@@ -1,10 +1,7 @@
-// What the layouts of the workbench (the page of the simulator and the trace viewer) have in common.
-
 import type { ReactNode } from 'react'
 
 /** The views that every layout of the workbench arranges. A view that is closed or absent is falsy. */
 export interface WorkbenchParts {
-  /** The diagram of the servers and the messages in flight. */
   readonly ring: ReactNode
   readonly logs: ReactNode
   /** The bar of actions, such as crashing a server. */

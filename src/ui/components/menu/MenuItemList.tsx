@@ -1,5 +1,3 @@
-// Draws the items of a menu, which are described as data (see menu-item.ts), with one component for each kind of item.
-
 import { Menu } from '@base-ui/react/menu'
 import { ChevronRight } from 'lucide-react'
 import { useStore } from 'zustand'
@@ -56,7 +54,7 @@ function Action({ item }: { readonly item: ActionItem }) {
   )
 }
 
-/** An item that runs a UI command (a named user action, such as "undo"). It is disabled whenever the command is. */
+/** An item that runs a UI command. It is disabled whenever the command is. */
 function Command({ item }: { readonly item: CommandItem }) {
   const run = useRun()
   const command = findUiCommand(item.command)

@@ -37,8 +37,8 @@ export interface ActionItem extends ItemText {
 }
 
 /**
- * Runs a UI command (a named user action, such as "undo"), which supplies the default label and the disabled state.
- * The item is left out if the command is not registered.
+ * Runs a UI command, which supplies the default label and the disabled state. The item is left out if the command is
+ * not registered.
  */
 export interface CommandItem extends Partial<ItemText> {
   readonly kind: 'command'

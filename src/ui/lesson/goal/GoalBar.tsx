@@ -1,9 +1,3 @@
-// The controls of a *goal*: a task in a lesson in which the user acts on the simulated cluster until it reaches some
-// state, such as having a new leader. Each action, such as crashing a server, is a *move*.
-//
-// An attempt's `phase` is `ready` before the first move, then `trying`, and `reached` on success. If the user asks
-// for the solution instead, it is `showing` while the solution plays and `shown` afterward.
-
 import { Check, ChevronDown, Pause, Play, RotateCcw } from 'lucide-react'
 import { useEffect, useLayoutEffect } from 'react'
 import { allowsKind } from '#analysis/goals/controls.ts'

@@ -1,6 +1,3 @@
-// The text below a *goal*, which is a task in a lesson in which the user acts on the cluster until it reaches some
-// state. The user's actions are *moves*, and the goal's `reply` is the author's explanation of the outcome.
-
 import { dequal } from 'dequal'
 import { type ComponentType, use, useEffect, useEffectEvent } from 'react'
 import { isSameScene } from '#content/lessons/lesson.ts'
@@ -24,7 +21,7 @@ interface Props {
 }
 
 /**
- * Shows the hints while the user tries, and the reply afterward. A user who did not reach the goal also sees the
+ * Shows the hints while the user tries, and the goal's reply afterward. A user who did not reach the goal also sees the
  * solution's moves. Success is reported to `GoalReachedContext`. On a small screen, `GoalBar` has the Hint button.
  */
 export function GoalTask({ question, Reply: Paragraph }: Props) {

@@ -6,10 +6,7 @@ import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 
-/**
- * Reveals the next hint for a goal, which is a lesson's task of steering the cluster into some state. Renders
- * nothing if the goal has no hints.
- */
+/** Reveals the next hint for a goal. Renders nothing if the goal has no hints. */
 export function HintButton({ hints }: Pick<GoalQuestion, 'hints'>) {
   const run = useRun()
   const revealedCount = useLessonState(({ attempt }) => attempt?.hintCount ?? 0)

@@ -1,6 +1,3 @@
-// Examines the user's attempt at a *goal*, which is a lesson's task of steering the cluster into some state. A
-// *move* is one action on the cluster (an `Intervention`), such as a crash.
-
 import { groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'

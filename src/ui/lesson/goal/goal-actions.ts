@@ -1,8 +1,8 @@
-// Lists and labels what the user may do at a *goal*, which is a lesson's task of steering the cluster into some
-// state. A goal permits actions in two ways. Its `allow` lists *controls*, such as `crash`, which apply to any
-// server, link or message that the user selects. Its `buttons` are specific actions, such as "Crash S1".
+// Lists and labels what the user may do at a goal. A goal permits actions in two ways. Its `allow` lists controls, such
+// as `crash`, which apply to any server, link or message that the user selects. Its `buttons` are specific actions,
+// such as "Crash S1".
 //
-// A *move* (type `Intervention`) is a change to the cluster. An `Action` is the button or menu item that makes one.
+// An `Action` is the button or menu item that makes a move.
 
 import { allowsKind, MESSAGE_CONTROLS } from '#analysis/goals/controls.ts'
 import { describeIntervention } from '#content/narration/interventions.ts'
@@ -56,7 +56,7 @@ export const hasServerControls = (question: GoalQuestion): boolean => listServer
 export const hasMessageControls = ({ allow }: GoalQuestion): boolean =>
   allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
-/** Tells the user what to select in the diagram of the cluster. Returns no sentence if there are only buttons. */
+/** Tells the user what to select in the ring. Returns no sentence if there are only buttons. */
 export function listGoalInstructions(question: GoalQuestion): string[] {
   return [
     getServerInstruction(question),

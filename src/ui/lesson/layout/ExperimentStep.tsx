@@ -1,7 +1,3 @@
-// A step (page) of a lesson can show an experiment, which plots the results of many simulated runs. The user can
-// pick one of those runs to watch. That is a *detour*: the lesson shows the run, and then returns to the step. The
-// feedback on a question can start a detour too.
-
 import { Undo2 } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { endDetour, getCurrentStep, startDetour } from '#services/lesson-player/lesson-state.ts'
@@ -11,7 +7,10 @@ import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { isButtonActivationKey, isKeyEventInsideElement } from '../../keyboard/use-keyboard-commands.ts'
 
-/** Returns the label of the buttons that end a lesson's detour, or `null` if there is no detour. */
+/**
+ * Returns the label of the buttons that end a lesson's detour, or `null` if there is no detour. An experiment's run or
+ * the feedback on a question can start one.
+ */
 export const useDetourEndLabel = (): string | null =>
   useLessonState(({ detourFrom }) => {
     if (detourFrom === null) return null

@@ -1,5 +1,4 @@
-// Lays out one step (page) of a lesson. Its picture consists of the *ring*, which is the diagram of servers and
-// messages, and the servers' logs. The data attributes tell lesson-layout.css how to divide the space.
+// The data attributes of a step's layout tell lesson-layout.css how to divide the space.
 
 import type { CSSProperties, ReactNode } from 'react'
 import { isTextStep } from '#content/lessons/lesson.ts'

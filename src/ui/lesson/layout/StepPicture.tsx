@@ -1,6 +1,5 @@
-// The picture of a lesson's current step (page). It has up to two panes: the *ring*, which is the diagram of servers
-// and messages, and the servers' logs. A *close-up*, such as one message or a figure of the paper, can replace
-// either. When the user is asked to decide for a server, a *decision board* replaces the logs.
+// The picture of a lesson's step has up to two panes: the ring and the logs. A close-up can replace either. When the
+// user is asked to decide for a server, a decision board replaces the logs.
 
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -73,7 +72,7 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
   )
 
   function renderRingPane() {
-    // A step without a scene (a scenario to simulate) shows its text here.
+    // A step without a scene shows its text here.
     if (step?.scene === null) return <TextSlide key={step.id} step={step} />
     if (closeUp.ring) return <LazyCloseUp id={closeUp.ring} minFontSize={minFontSize} />
     return (

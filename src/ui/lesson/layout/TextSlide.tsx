@@ -18,8 +18,8 @@ interface Props {
 }
 
 /**
- * Shows a step (page) of a lesson that has no cluster: its title, its text and any image, as large as the space
- * allows. A title alone is centered. A short paragraph goes below the image, and any other text beside it.
+ * Shows a step of a lesson that has no cluster: its title, its text and any image, as large as the space allows. A
+ * title alone is centered. A short paragraph goes below the image, and any other text beside it.
  */
 export function TextSlide({ step, onPartClick }: Props) {
   const { title, text, image } = step

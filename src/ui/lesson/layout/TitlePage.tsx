@@ -8,7 +8,7 @@ import { lazyPane } from '../../lazy/lazy-component.tsx'
 /** Loaded on demand, because built-in lessons have a title slide only in present mode. */
 const TitleSlide = lazyPane(() => import('./TitleSlide.tsx').then((module) => module.TitleSlide))
 
-/** What a reader sees before a lesson's first page: the title slide, and a button that starts the lesson. */
+/** What a reader sees before a lesson's first step: the title slide, and a button that starts the lesson. */
 export function TitlePage({
   lesson,
   hotkey,

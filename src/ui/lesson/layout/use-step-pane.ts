@@ -4,14 +4,13 @@ import { useSubjectPane } from '../../cluster/scene/use-subject-pane.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '../../hooks/use-lesson-state.ts'
 
 /**
- * On a small screen, the ring (the diagram of the cluster) and the logs compete for height. Returns the one that gets
- * the spare space. The lesson's current step (page) decides if it favors one of them. Otherwise, the choice follows
- * what is happening in the simulation.
+ * On a small screen, the ring and the logs compete for height. Returns the one that gets the spare space. The lesson's
+ * current step decides if it favors one of them. Otherwise, the choice follows what is happening in the simulation.
  */
 export function useStepPane(): PicturePane {
   const step = useCurrentStep()
   const showsStep = useShowsStep() && step !== undefined
-  // A goal is a task in which the user acts on the cluster. There, ignore the events from before the step.
+  // At a goal, ignore the events from before the step.
   const isGoal = showsStep && step.question?.kind === 'goal'
   const paneForEvents = useSubjectPane(isGoal ? step.at : 0)
   const isSeeking = useLessonState((state) => state.isSeeking)
@@ -25,7 +24,6 @@ export function useStepPane(): PicturePane {
   // A question that asks the user to decide for a server is drawn in the pane of the logs.
   if (question?.kind === 'decide') return 'logs'
   if (isGoal && paneForEvents !== null) return paneForEvents
-  // `shows` lists the panes that the step's author asked for, and `targets` what the step highlights.
   if (!shows.includes('logs')) return 'ring'
   const highlightsEntry = targets.some(({ kind }) => kind === 'entry')
   if (!shows.includes('ring') || highlightsEntry) return 'logs'

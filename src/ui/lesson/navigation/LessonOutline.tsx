@@ -5,7 +5,7 @@ import type { PresentedLesson } from '#services/lesson-player/outline.ts'
 import { Button } from '../../components/Button.tsx'
 import './lesson-outline.css'
 
-/** Lists a lesson's sections and, for one section at a time, its steps (pages). Choosing any of them goes there. */
+/** Lists a lesson's sections and, for one section at a time, its steps. Choosing any of them goes there. */
 export function LessonOutline({ sections, stepNumber, goToStep }: Omit<PresentedLesson, 'showDetour'>) {
   // Step numbers start at 1. The title slide has the number 0, and so is in no section.
   const currentIndex = sections.findLastIndex(({ firstStep }) => firstStep <= stepNumber)

@@ -1,8 +1,5 @@
-// The Back button, the progress bar and the forward button below a step (page) of a lesson. The forward button also
-// checks or reveals the answer to the step's question.
-//
-// Going forward plays the simulation up to the next step, during which `isAnimating` is set. `isAtStep` says that
-// playback is at the current step, and not on its way there or somewhere else in the run.
+// The Back button, the progress bar and the forward button below a step of a lesson. The forward button also checks or
+// reveals the answer to the step's question.
 
 import { ChevronLeft } from 'lucide-react'
 import type { ReactNode } from 'react'

@@ -7,8 +7,8 @@ import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState, useStepIndex } from '../../hooks/use-lesson-state.ts'
 
 /**
- * A lesson's progress bar. It has a segment for each section of the lesson or, without sections, for each step
- * (page). A click on a segment jumps to its first step.
+ * A lesson's progress bar. It has a segment for each section of the lesson or, without sections, for each step. A click
+ * on a segment jumps to its first step.
  * @param props.lastOpenIndex The index of the last step that can be jumped to. Homework locks the later ones.
  */
 export function StepProgress({ lastOpenIndex }: { lastOpenIndex: number }) {

@@ -1,6 +1,5 @@
-// Feedback on a *decision* question, in which the user handles a message in a server's place, for example by
-// granting or refusing a vote. Many wrong answers match one of the simulator's deliberate bugs, so the user can
-// watch what the mistake would lead to. That run is a *detour*, after which the lesson returns to the question.
+// Many wrong answers to a `decide` question match one of the deliberate bugs, so the user can watch, on a detour, what
+// the mistake would lead to.
 
 import { Play, RotateCcw } from 'lucide-react'
 import { useMemo } from 'react'
@@ -61,7 +60,7 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
   const chosen = useLessonState((state) => (state.isAnswerRevealed ? state.chosenAnswers[0] : undefined))
   const scene = useCurrentStep()?.scene
   // A step that still hides the names of Figure 2's variables is for beginners. Show them the harm in the step's own
-  // scenario (its scene), instead of in the bug's standard demonstration.
+  // scene, instead of in the bug's standard demonstration.
   const hidesVariableNames = useLessonState(getOmittedDetails).includes('names')
   const harmScenario = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null

@@ -1,7 +1,3 @@
-// The feedback below a lesson's question, once its answer is revealed. A *reply* is the explanation that the author
-// wrote for the question or for one of its options. A *prediction* is a question that comes before its answer has
-// been taught, and is not graded. An answer is a list of numbers: server IDs, an option's index or a typed number.
-
 import { Check, X } from 'lucide-react'
 import { formatAnswer, getReply } from '#content/lessons/answer-text.ts'
 import { t } from '#core/i18n/translate.ts'

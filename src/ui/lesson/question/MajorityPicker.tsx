@@ -1,5 +1,5 @@
 // A question in which the user picks two majorities of the servers, one after the other, to see that they always
-// overlap. Servers are picked with the buttons here, or on the ring (the diagram of the cluster).
+// overlap. Servers are picked with the buttons here, or on the ring.
 
 import { Play } from 'lucide-react'
 import { splitPicks } from '#analysis/decisions/majority-picks.ts'

@@ -1,5 +1,5 @@
-// The lesson player forgets an answer when the user leaves the question's step (page). The page that hosts the
-// lesson keeps the answers, to score them. This file passes answers between the two.
+// The lesson player forgets an answer when the user leaves the question's step. The page that hosts the lesson keeps
+// the answers, to score them. This file passes answers between the two.
 
 import { createContext, useEffect, useLayoutEffect, useMemo } from 'react'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'

@@ -22,7 +22,7 @@ const KIND_LABELS: Readonly<Record<LessonSource['kind'], string>> = {
 export function LessonSources({ sources = [], isBrief = false }: Props) {
   if (sources.length === 0) return null
   return (
-    // Keep screen readers from announcing the list again on every page of the lesson.
+    // Keep screen readers from announcing the list again on every step of the lesson.
     <ul className="lesson-sources" aria-label={t('Sources')} aria-live="off">
       {sources.map(({ kind, title, publisher, date, url }) => {
         const link = (

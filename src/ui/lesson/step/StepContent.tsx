@@ -1,12 +1,3 @@
-// The text and question of a lesson's step (page). Each kind of question has its own inputs:
-// - `choice` and `number`: pick an option, or type a number.
-// - `servers`: pick the servers that fit a description. `winners`: pick those that could win an election now.
-// - `majorities`: pick two majorities, to see that they overlap.
-// - `goal`: act on the cluster until it reaches some state.
-// - `decide`: handle a message in a server's place. The inputs are in the picture.
-// - `what if`: guess the effect of an action. It has no inputs, and the forward button shows the outcome.
-// A *prediction* is a question that comes before its answer has been taught, and is not graded.
-
 import { ArrowRight, Check, X } from 'lucide-react'
 import { type ReactNode, use } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -72,7 +63,10 @@ export function StepContent({ controls }: { readonly controls?: ReactNode }) {
   )
 }
 
-/** Shows a step's question and inputs and, once it is answered, the solution and explanation. */
+/**
+ * Shows a step's question and inputs and, once it is answered, the solution and explanation. A `decide` question has
+ * its inputs in the picture. A `what if` question has none, and the forward button shows its outcome.
+ */
 function QuestionForm({ question, controls }: { question: Question; controls: ReactNode }) {
   const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
   const showsElectionResults = question.kind === 'winners' && isAnswerRevealed

@@ -1,6 +1,3 @@
-// The panel beside a lesson's picture. It shows the current step (page) of the lesson, which belongs to one position
-// in the simulation. The user is *away* from the step when playback is somewhere else.
-
 import { type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getSlideHeading, getStepSources } from '#services/lesson-player/current-step.ts'
@@ -15,10 +12,7 @@ import { LessonSources } from './LessonSources.tsx'
 import { StepContent } from './StepContent.tsx'
 import './step-panel.css'
 
-/**
- * The controls of a goal, which is a task of steering the cluster into some state. They are loaded on demand, because
- * they bring the simulation's code onto the main thread.
- */
+/** The controls of a goal. They are loaded on demand, because they bring the simulation's code onto the main thread. */
 const GoalBar = lazyComponent(() => import('../goal/GoalBar.tsx').then((module) => module.GoalBar))
 
 interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
@@ -28,7 +22,10 @@ interface Props extends Omit<StepNavigationProps, 'hasSummary'> {
   readonly afterStep?: ReactNode
   /** What to show after the last step, if anything. */
   readonly summary?: ReactNode
-  /** Replaces the step while the user is away. By default, the step stays, with a button that returns to it. */
+  /**
+   * Replaces the step while playback is elsewhere in the run. By default, the step stays, with a button that returns to
+   * it.
+   */
   readonly whileAway?: ReactNode
   /** A notice below the step, such as why the run has stopped. */
   readonly banner?: ReactNode

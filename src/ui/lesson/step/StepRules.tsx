@@ -9,9 +9,9 @@ import './step-rules.css'
 const NO_RESULTS = new Map()
 
 /**
- * Shows the part of the Algorithm panel (the rules of Figure 2) that the lesson's current step (page) teaches, with
- * the step's rules marked. Renders nothing if there are none, or while the debugger pane is open. The rules are
- * withheld until the step's question is answered, because they could give the answer away.
+ * Shows the part of the Algorithm panel that the lesson's current step teaches, with the step's rules marked. Renders
+ * nothing if there are none, or while the debugger pane is open. The rules are withheld until the step's question is
+ * answered, because they could give the answer away.
  * @param props.reservesRoom Whether withheld rules take up their space, so that nothing moves when they appear.
  */
 export function StepRules({ reservesRoom = false }) {

@@ -4,8 +4,8 @@ import { type GlossaryEntry, splitAtGlossaryTerms } from '#content/narration/glo
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 
 /**
- * Returns the glossary terms that the current lesson has used before `step`, one of its pages. The reader has met
- * those already, so they are not underlined again.
+ * Returns the glossary terms that the current lesson has used before `step`. The reader has met those already, so they
+ * are not underlined again.
  */
 export function useFamiliarTerms(step: LessonStep | undefined): ReadonlySet<GlossaryEntry> {
   const steps = useLessonState((state) => state.lesson.steps)
