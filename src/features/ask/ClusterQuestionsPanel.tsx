@@ -1,6 +1,5 @@
-// The "Ask about this moment" panel: questions about the cluster at the current playback position, such as "Who can
-// win an election now?". A question is answered by simulating possible futures from that position. The panel reads the
-// cluster's state from the `Frame`, the snapshot that is on screen.
+// The "Ask about this moment" panel: questions about the cluster at the current playback position, such as "Who can win
+// an election now?". A question is answered by simulating possible futures from that position.
 
 import { Check, ChevronRight, Play, X } from 'lucide-react'
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react'

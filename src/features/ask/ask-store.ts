@@ -132,8 +132,8 @@ const queryFutures = (run: Run, asked: ClusterQuestion): Promise<ClusterQuestion
   run.request({ kind: 'futures', position: toRunPosition(getViewStateToSave(run)), asked })
 
 /**
- * Shows the run side by side with an alternative future. The alternative keeps the interventions (crashes, partitions
- * and so on) that have already happened, and replaces the later ones with `script`.
+ * Shows the run side by side with an alternative future. The alternative keeps the interventions that have already
+ * happened, and replaces the later ones with `script`.
  */
 export function openWhatIfScriptComparison(
   run: Run,

@@ -1,7 +1,3 @@
-// The "Find a violation" dialog. The user picks what to look for, and workers simulate random scenarios until one
-// fails. That *counterexample* is then *shrunk*: the faults and commands that it does not need are removed. A *bug* is
-// a rule of Raft that the user has broken on purpose. The search itself is in violation-search.ts.
-
 import { Play, Radar, Square } from 'lucide-react'
 import { useEffect, useId, useState } from 'react'
 import { useStore } from 'zustand'
@@ -37,7 +33,10 @@ const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
 const FIGURE_3_PROPERTIES = ALL_PROPERTIES.filter((id) => SAFETY_PROPERTY_TEXT[id].section === 'Fig. 3')
 const OTHER_PROPERTIES = ALL_PROPERTIES.filter((id) => !FIGURE_3_PROPERTIES.includes(id))
 
-/** Dialog that searches for a safety violation or a failure to recover under the current settings, and opens it. */
+/**
+ * Dialog that searches for a safety violation or a failure to recover under the current settings, and opens it. The
+ * search itself is in violation-search.ts.
+ */
 export function FindViolationDialog() {
   const run = useRun()
   const [target, setTarget] = useState<ViolationSearchTarget>(() =>

@@ -12,7 +12,6 @@ export const counterexampleFeatureModule: FeatureModule = {
       import('./FindViolationDialog.tsx').then((module) => module.FindViolationDialog),
     ),
   },
-  // A slot is a named place in the shared UI where a feature can put a component.
   slots: {
     safetyActions: FindViolationButton,
     violationActions: ExplainViolationButton,

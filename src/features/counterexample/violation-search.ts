@@ -1,9 +1,9 @@
 // Runs the search behind the "Find a violation" dialog, and keeps the state that the dialog shows.
 //
 // 1. A pool of workers simulates a numbered sequence of random scenarios. Of n workers, each takes every nth scenario.
-// 2. When one finds a failing scenario (a *counterexample*), the others go on only with lower numbers.
-// 3. The worker with the lowest failing number *shrinks* its counterexample, by removing the *interventions* (scripted
-//    faults and client commands) that the failure does not need.
+// 2. When one finds a failing scenario (a counterexample), the others go on only with lower numbers.
+// 3. The worker with the lowest failing number shrinks its counterexample, by removing the interventions that the
+//    failure does not need.
 // 4. The result replaces the user's scenario, as a short lesson whose steps show how the failure happens.
 
 import { dequal } from 'dequal'

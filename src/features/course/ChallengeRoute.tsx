@@ -6,8 +6,8 @@ import { ChallengePage } from '#ui/exercise/ChallengePage.tsx'
 import { placeInSeries } from '#ui/exercise/series.tsx'
 
 /**
- * Plays one of the course's challenges, in which the user acts on a live cluster until it reaches a goal. The challenge
- * counts as done only if the user reaches the goal, and not if the "Show me" button plays the solution.
+ * Plays one of the course's challenges. The challenge counts as done only if the user reaches the goal, and not if the
+ * "Show me" button plays the solution.
  */
 export function ChallengeRoute({ id }: { id: string }) {
   const challenge = COURSE_CHALLENGES.find((challenge) => challenge.id === id)

@@ -1,6 +1,3 @@
-// The overview of the Learn section, with a card and the user's progress for everything that can be studied. An
-// *outage* is a lesson that reenacts a real incident.
-
 import { Check, Printer } from 'lucide-react'
 import { useStore } from 'zustand'
 import { findLesson } from '#content/built-in/find-lesson.ts'

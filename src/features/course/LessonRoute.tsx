@@ -1,6 +1,5 @@
 // The page at `#/learn/<lesson>/<step>`. It loads the lesson, plays it, and saves the reader's answers and progress.
-// The lesson may be built in, saved in this browser by its author, or encoded whole in the link. A *step* is one page
-// of a lesson.
+// The lesson may be built in, saved in this browser by its author, or encoded whole in the link.
 
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { COURSE_INDEX, findLessonEntry, getLoadedLesson } from '#content/built-in/lesson-index.ts'
@@ -139,7 +138,7 @@ function ScoredLesson({ opened, route }: { opened: Lesson; route: RouteOfKind<'l
 
 /**
  * Returns the button at the end of a lesson of the course. It leads to the next lesson, or after the last to the
- * exercises. The outages, which reenact real incidents, form a series of their own.
+ * exercises. The outages form a series of their own.
  */
 function getEndAction(lesson: Lesson) {
   const isOutage = lesson.chapter === 'Outages'

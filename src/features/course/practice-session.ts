@@ -1,6 +1,5 @@
-// The state of the practice page, kept in localStorage: the current question, the user's answer and a running score.
-// A question is generated from a topic and a seed, so those two identify it. An answer is a list of numbers, whose
-// meaning depends on the kind of question. Only the first answer to a question counts.
+// The state of the practice page, kept in localStorage: the current question, the user's answer and a running score. A
+// question is generated from a topic and a seed, so those two identify it. Only the first answer to a question counts.
 
 import {
   generatePracticeQuestion,

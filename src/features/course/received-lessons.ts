@@ -1,5 +1,5 @@
-// The "Shared with you" list on the Learn page. A lesson that someone sent as a link, or as a *saved web page* (an HTML
-// file that holds both the app and one document), is in no other list, so this one lets the user find it again.
+// The "Shared with you" list on the Learn page. A lesson that someone sent as a link, or as a saved web page, is in no
+// other list, so this one lets the user find it again.
 
 import { hasLink, type Lesson } from '#content/lessons/lesson.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'

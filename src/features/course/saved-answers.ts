@@ -1,5 +1,4 @@
-// Keeps a reader's answers to each lesson's questions in localStorage. An answer is a list of numbers, such as the
-// chosen option or servers.
+// Keeps a reader's answers to each lesson's questions in localStorage.
 
 import { Hasher } from '#core/base/hash.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'

@@ -1,6 +1,5 @@
 // What the commands "Edit a server's …" and "Edit a message in flight" do: pause, select a server or message, and open
-// one of its fields in the inspector. They read the *settled frame*, which is the cluster's state once any seek in
-// progress has finished.
+// one of its fields in the inspector.
 
 import { t } from '#core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'

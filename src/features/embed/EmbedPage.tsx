@@ -1,6 +1,5 @@
-// The page inside an embed: an iframe that shows a simulation or lesson on another site, the *host page*. The URL's
-// fragment says what to show, and its query string holds the options. A host page can have many embeds, so each one
-// starts only when it is first seen, and plays only while it is visible.
+// The page inside an embed. The URL's fragment says what to show, and its query string holds the options. A host page
+// can have many embeds, so each one starts only when it is first seen, and plays only while it is visible.
 
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'

@@ -1,8 +1,3 @@
-// What a visitor sees in an embed, the iframe that shows a simulation or lesson on another site. The *ring* is the
-// diagram of servers and messages. A *step* is one page of a lesson: its `scene` is the scenario that it shows, or
-// `null` if it has only text or an experiment. A step can put a *close-up*, such as a figure of the paper, in place of
-// the ring or the logs.
-
 import { ExternalLink, Pause, Play } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
@@ -48,7 +43,7 @@ interface Props {
   readonly fullAppUrl: string
 }
 
-/** The compact player: the ring and a caption, with optional logs, debugger pane and playback controls. */
+/** An embed's compact player: the ring and a caption, with optional logs, debugger pane and playback controls. */
 export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   const run = useRun()
   const step = useCurrentStep()

@@ -1,5 +1,3 @@
-// Works out what an embed (the iframe that shows Whitewater on another site) displays, from the fragment of its URL.
-
 import { listScenes } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -19,11 +17,11 @@ import type { EmbedOptions } from './options.ts'
 /** The scenario, lesson or comparison shown in an embed iframe. */
 export interface EmbedContent {
   readonly scenario: Scenario
-  /** The lesson and the page (step) at which it opens, or `null` for a plain scenario. */
+  /** The lesson and the step at which it opens, or `null` for a plain scenario. */
   readonly lesson: LessonPosition | null
   /** A second scenario to show side by side, if any. */
   readonly comparison: ComparisonOptions | null
-  /** The link's title, note, speed and lead-in, which is how long before the shared position playback starts. */
+  /** The link's title, note, speed and lead-in. */
   readonly linkOptions: LinkOptions
   /** How the content may differ from what the link's author saw, or an empty string. */
   readonly notice: string

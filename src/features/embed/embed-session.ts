@@ -1,6 +1,3 @@
-// The state of one embed, the iframe that shows a simulation or lesson on another site (the *host page*). The session
-// loads content, starts a `Run` to simulate it, and connects that run to the host page's commands and events.
-
 import { createStore } from 'zustand/vanilla'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -142,7 +139,7 @@ export class EmbedSession {
 }
 
 /**
- * Starts a paused run at the content's opening position. A link with a *lead-in* opens shortly before the position that
+ * Starts a paused run at the content's opening position. A link with a lead-in opens shortly before the position that
  * was shared, and pressing Play then plays up to that position.
  */
 function startPausedRun(

@@ -1,7 +1,6 @@
-// The embed's side of its `postMessage` API (docs/embed.md). An embed is an iframe, and the *host page* is the page of
-// another site that contains it. The host page sends commands such as `play`, and the embed reports events such as
-// `ready`. Every message has its type in the field `whitewater`. Messages give simulated time in milliseconds, while
-// the simulation counts microseconds.
+// The embed's side of its `postMessage` API (docs/embed.md). The host page sends commands such as `play`, and the embed
+// reports events such as `ready`. Every message has its type in the field `whitewater`. Messages give simulated time in
+// milliseconds, while the simulation counts microseconds.
 
 import { listViolations } from '#analysis/queries/safety.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
@@ -61,9 +60,8 @@ export type PostToHost = (type: string, payload?: Readonly<Record<string, unknow
 const MAX_POSTED_EVENTS = 200
 
 /**
- * Keeps the host page informed about a run. Posts `ready` with the first frame (a state of the cluster, as the worker
- * sends it), and after that the run's events, `playing` or `paused`, and `step` on arriving at a page of the lesson.
- * Returns an unsubscribe function.
+ * Keeps the host page informed about a run. Posts `ready` with the first frame, and after that the run's events,
+ * `playing` or `paused`, and `step` on arriving at a step of the lesson. Returns an unsubscribe function.
  */
 export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void {
   const store = getLessonStore(run)
@@ -101,9 +99,8 @@ export function forwardEventsToHostPage(run: Run, post: PostToHost): () => void 
 }
 
 /**
- * Posts what happened between the frames `before` and `frame`: an `event` for each fact that the simulation recorded,
- * each new safety violation, and the end of the run. Posts only if playback moved forward and the scenario was not
- * edited in between (an edit changes the frame's `epoch`).
+ * Posts what happened between the frames `before` and `frame`: an `event` for each fact, each new safety violation, and
+ * the end of the run. Posts only if playback moved forward and the scenario was not edited in between.
  */
 function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: PostToHost): void {
   if (before === null || before.epoch !== frame.epoch || frame.eventCount <= before.eventCount) return

@@ -1,12 +1,12 @@
-// The options of an embed, the iframe that shows a simulation on another site. They come from its query string, as in
-// `embed.html?theme=dark&logs=no&from=500`. docs/embed.md lists them.
-
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
 import { upgradeEmbedQuery } from '#services/compatibility/embeds.ts'
 import { PERSISTENT_DEBUGGER_TABS } from '#ui/hooks/debugger-state.ts'
 
-/** Appearance and behavior of an embedded player, set in the query string of its iframe. */
+/**
+ * Appearance and behavior of an embedded player, set in the query string of its iframe, as in
+ * `embed.html?theme=dark&logs=no&from=500`. docs/embed.md lists the options.
+ */
 export interface EmbedOptions {
   /**
    * The color theme, or `null` for the visitor's saved choice or else the system's. It is only validated here:

@@ -20,7 +20,7 @@ const SCALES = [1, 2, 4] as const
 
 /** What to export, and in which form. */
 export interface ExportOptions {
-  /** Which pictures to include: the ring of servers, their logs, or both. Never empty. */
+  /** Which pictures to include: the ring, the logs, or both. Never empty. */
   readonly sections: readonly ExportImageSection[]
   readonly theme: ExportImageTheme
   readonly format: (typeof FORMATS)[number]

@@ -1,6 +1,5 @@
-// The Share dialog's "Image or video" tab. Opening it pauses playback and captures the displayed *moment*: the
-// cluster's state (its `frame`) together with the progress of its animations. The preview and a still image show that
-// moment. A video shows a range of simulated time, which by default ends or starts there.
+// The Share dialog's "Image or video" tab. Opening it pauses playback and captures the displayed moment. The preview
+// and a still image show that moment. A video shows a range of simulated time, which by default ends or starts there.
 
 import { Copy, Download } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
@@ -197,7 +196,7 @@ function useRenderedImage(
 ): { image: SvgImage | null; isOutdated: boolean } {
   const [image, setImage] = useState<SvgImage | null>(null)
   const [isOutdated, setOutdated] = useState(true)
-  // The image emphasizes the same servers, entries and messages (the `subject`) as the page, and in the same way.
+  // The image emphasizes the same subject as the page, and in the same way.
   const subject = useSubject()
   const isAtRest = useIsAtRest()
   const showsCaption = hasCaptions && isVideoFormat(format)

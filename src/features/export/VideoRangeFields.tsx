@@ -1,6 +1,4 @@
-// The fields that choose which part of a run a video export shows. The user types two times or picks an *episode*,
-// which is a stretch of the run such as an election or a log repair. The fields show simulated milliseconds, while a
-// `VideoRange` holds microseconds.
+// The fields show simulated milliseconds, while a `VideoRange` holds microseconds.
 
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
@@ -130,9 +128,8 @@ function SpeedField({ range, onChange }: Props) {
 }
 
 /**
- * Simulates ahead to the end of a valid range, and then re-renders the calling component. Playback pauses briefly at
- * important events, and the schedule knows only the pauses of events that have been simulated. So until this is done,
- * the video's duration is an underestimate.
+ * Simulates ahead to the end of a valid range, and then re-renders the calling component. The schedule knows only the
+ * holds of events that have been simulated, so until this is done, the video's duration is an underestimate.
  */
 export function useSimulateRange(range: VideoRange | null): void {
   const run = useRun()

@@ -1,7 +1,3 @@
-// Draws the cluster as a standalone SVG image, for an image export or for each frame of a video. The image shows the
-// *ring* (the diagram of servers and messages), the logs, or both, using the page's own drawing components. What it
-// draws is a `PlaybackMoment`: the cluster's state (its `frame`) together with the progress of its animations.
-
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { t } from '#core/i18n/translate.ts'
@@ -64,7 +60,7 @@ interface ImageLayout {
 export interface ImageFocus {
   /** The servers, entries and messages to emphasize. */
   readonly subject: PictureSubject
-  /** Whether playback is paused at a page of a lesson, or after stepping with ‹ or ›. Nothing is then half faded. */
+  /** Whether playback is paused at a lesson's step or at a rest. Nothing is then half faded. */
   readonly isAtRest: boolean
 }
 
@@ -75,7 +71,10 @@ interface ImageExtras {
   readonly caption?: VideoCaption | null
 }
 
-/** Renders states of a run as standalone SVG images, using a hidden DOM container. Call `dispose` when done. */
+/**
+ * Renders moments as standalone SVG images, for an image export or a video. It uses the page's own drawing components
+ * in a hidden DOM container. Call `dispose` when done.
+ */
 export class ImageRenderer {
   private readonly run: Run
   private readonly container = document.createElement('div')

@@ -1,7 +1,5 @@
-// The part of a run that an exported video shows, and how long the video lasts. Three clocks are involved. *Simulated
-// time* (µs) is the cluster's own. *Viewing time* (ms) is how long playback takes to get somewhere at normal speed,
-// including its pauses at important events, and the `PlaybackSchedule` converts between those two. The video's own
-// clock is viewing time divided by the speed, `autoRate`.
+// The part of a run that an exported video shows, and how long the video lasts. The `PlaybackSchedule` converts between
+// simulated time (µs) and viewing time (ms). The video's own clock is viewing time divided by the speed, `autoRate`.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -77,8 +75,8 @@ export function validateVideoRange(range: VideoRange, schedule: PlaybackSchedule
 
 /**
  * Returns a short range at the page's speed that ends at the playhead, the simulated time `now` (µs). The range never
- * crosses one of the scenario's steps, which are the positions that it narrates. If the run's start or the previous
- * step is so recent that there is little to show, the range starts at `now` instead.
+ * crosses one of the scenario's steps. If the run's start or the previous step is so recent that there is little to
+ * show, the range starts at `now` instead.
  */
 export function getDefaultVideoRange(
   { scenario, autoRate }: RunState,

@@ -1,6 +1,6 @@
 // Exports part of a run as a video or GIF, entirely in the browser. For each frame of the video, it asks the run what
 // playback would show at that time, draws that as SVG onto a canvas, and hands the canvas to an encoder. The type
-// `Frame` is not a video frame: it is a state of the cluster, as the simulation's worker sends it.
+// `Frame` is not a video frame.
 
 import { GIFEncoder } from 'gifenc'
 import type { Micros } from '#core/base/ids.ts'

@@ -1,6 +1,6 @@
 // The dialog for an operator's last resort after a majority of the servers is permanently lost: declaring the survivors
 // to be the whole cluster, like etcd's `--force-new-cluster`. That bypasses Raft and can lose committed entries, so the
-// dialog previews the loss first. A `frame` is the cluster's state at the displayed position.
+// dialog previews the loss first.
 
 import { useEffect, useState } from 'react'
 import {
@@ -99,8 +99,7 @@ function describeServer({ state, lastIndex }: ServerViewModel): string {
 /** Asks the simulation's worker what the survivors would lose. Returns `null` until it has answered for them. */
 function usePreview(frame: Frame | null, survivors: readonly ServerId[]): ForcedConfigurationPreview | null {
   const run = useRun()
-  // This object keeps its identity while its contents are equal. `epoch` changes when the scenario is edited, and is
-  // included only so that an edit asks again.
+  // This object keeps its identity while its contents are equal. `epoch` is included only so that an edit asks again.
   const question = useDeepValue({
     epoch: frame?.epoch,
     eventCount: frame?.eventCount ?? 0,

@@ -16,9 +16,9 @@ const HELP_TABS = [
 ] as const
 
 /**
- * The Help dialog, with one tab for the legend of the cluster's diagram and one for the keyboard shortcuts. It opens
- * under two dialog IDs, `help` and `shortcuts`, and starts on the tab with that ID. A touch screen gets only the
- * legend, unless the user asked for the shortcuts.
+ * The Help dialog, with one tab for the ring's legend and one for the keyboard shortcuts. It opens under two dialog
+ * IDs, `help` and `shortcuts`, and starts on the tab with that ID. A touch screen gets only the legend, unless the user
+ * asked for the shortcuts.
  */
 export function HelpDialog() {
   const [firstTab] = useState<'help' | 'shortcuts'>(

@@ -4,8 +4,8 @@ import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { HelpOverlay } from './HelpOverlay.tsx'
 
 /**
- * Registers Help: the legend of the cluster's diagram, the keyboard shortcuts, the version and the licenses. By
- * default, a dialog's command is enabled only if the run can be edited, but these two are always enabled.
+ * Registers Help: the ring's legend, the keyboard shortcuts, the version and the licenses. By default, a dialog's
+ * command is enabled only if the run can be edited, but these two are always enabled.
  */
 export const helpFeatureModule: FeatureModule = {
   commands: [

@@ -110,7 +110,7 @@ export function listPaletteItems(simulation: Run, lessons: readonly Lesson[]): P
     ({ id, isEnabled }) => isEnabled && id !== 'dialog.palette',
   )
   const offers = (command: UiCommandId) => actions.some(({ id }) => id === command)
-  // The workbench is the simulator's layout of panels. Only it has the command "Reset the layout".
+  // Only the workbench has the command "Reset the layout".
   const hasWorkbench = offers('pane.reset')
   const canActOnServers = offers('tool.crash')
   // Servers that run a learner's own program (in Build Raft) get no items for settings, sites or clients.
@@ -199,8 +199,8 @@ function listServerItems(simulation: Run): PaletteItem[] {
 }
 
 /**
- * Lists the actions of every site (data center), such as "West: Crash", and those that move a client to another place
- * in the network, such as "in West" or "next to S4".
+ * Lists the actions of every site, such as "West: Crash", and those that move a client to another place in the network,
+ * such as "in West" or "next to S4".
  */
 function listPlaceItems(simulation: Run): PaletteItem[] {
   const { frame } = simulation.state.getState()
@@ -264,8 +264,8 @@ function goTo(fragment: string): void {
 }
 
 /**
- * Lists the settings, and the rules of Raft that the user can break on purpose. In a view that has no settings,
- * choosing one switches to the simulator first.
+ * Lists the settings, and the deliberate bugs. In a view that has no settings, choosing one switches to the simulator
+ * first.
  */
 function listSettingItems({ viewHasSettings }: { viewHasSettings: boolean }): PaletteItem[] {
   const open = (dialog: 'settings' | 'rules', key: SettingKey) => () => {
@@ -296,7 +296,7 @@ function listSettingItems({ viewHasSettings }: { viewHasSettings: boolean }): Pa
   return [...settings, ...rules]
 }
 
-/** Returns the fields that make an item open a lesson at its start, or at a step (a page, numbered from 1). */
+/** Returns the fields that make an item open a lesson at its start, or at a 1-based step. */
 export function linkToLesson(
   lesson: Lesson,
   stepNumber: number | null = null,

@@ -1,7 +1,7 @@
 // Ranks the command palette's results. It combines three sources: items that contain the typed words literally, lessons
-// that the course's full-text search finds, and *commands* (such as actions, settings and pages) that share *terms*
-// with the query. Terms are the normalized words that the course's search uses. This module is downloaded with the
-// course, after the palette has opened.
+// that the course's full-text search finds, and commands (such as actions, settings and pages) that share terms with
+// the query. Terms are the normalized words that the course's search uses. This module is downloaded with the course,
+// after the palette has opened.
 
 import { sort } from 'd3-array'
 import { dequal } from 'dequal'

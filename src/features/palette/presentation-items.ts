@@ -1,5 +1,5 @@
-// Adapts the command palette to a lesson that is being presented. The palette then also finds that lesson's steps
-// (slides), and avoids ending the presentation: another lesson opens as a *detour*, which returns to the current slide.
+// Adapts the command palette to a lesson that is being presented. The palette then also finds that lesson's steps, and
+// avoids ending the presentation: another lesson opens as a detour.
 
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'

@@ -7,8 +7,8 @@ import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { LessonOutline } from '#ui/lesson/navigation/LessonOutline.tsx'
 
 /**
- * Lists the steps (slides) of the lesson being presented, and closes once the presenter picks one to jump to. It opens
- * on the projector or in the speaker's notes window, with the focus on the current step.
+ * Lists the steps of the lesson being presented, and closes once the presenter picks one to jump to. It opens on the
+ * projector or in the speaker window, with the focus on the current step.
  */
 export function OutlineDialog() {
   const presented = useStore(presentedLessonStore)

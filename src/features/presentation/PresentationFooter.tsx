@@ -1,5 +1,5 @@
 // The row of controls at the foot of a slide in present mode: playback and actions for the slide's simulated cluster,
-// any buttons of the current slide, and navigation between slides, which the code calls *steps*.
+// any buttons of the current slide, and navigation between slides.
 
 import { ArrowLeft, ArrowRight, ChevronUp, X } from 'lucide-react'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -63,10 +63,7 @@ export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) 
   )
 }
 
-/**
- * The buttons that belong to the current slide, if any. A *detour* shows another scenario, such as the consequence of a
- * wrong answer, and then returns to the slide.
- */
+/** The buttons that belong to the current slide, if any. */
 function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
   const run = useRun()
   const isAtTitle = useLessonState((state) => state.isAtTitle)

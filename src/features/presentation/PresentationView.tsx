@@ -1,7 +1,3 @@
-// Present mode, as the audience sees it on the projector. Each *step* (page) of a lesson is a slide, usually with a
-// live simulation, the *run*. The presenter uses a clicker (a presentation remote), the keyboard, or a second window
-// with notes, the *speaker window*.
-
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
@@ -34,13 +30,16 @@ import '#ui/presentation/presentation-ring.css'
 import '#ui/presentation/presentation-dialogs.css'
 import './presentation.css'
 
-/** Shows the run as slides for a projector, above controls that fade while the presenter uses only a clicker. */
+/**
+ * Present mode, as the audience sees it. Shows the run as slides for a projector, above controls that fade while the
+ * presenter uses only a clicker.
+ */
 export function PresentationView({ endAction }: { endAction: LessonEndAction | null }) {
   usePresentationZoom()
   const run = useRun()
   // Each getter creates its object on first use, and that object then watches the lesson.
   useEffect(() => {
-    // Controls playback on slides that set a goal, such as "Get another server elected".
+    // Controls playback on slides that set a goal.
     getGoalPlayer(run)
     // Records the revealed answers, so that Back can show them again.
     getShownAnswers(run)
@@ -76,7 +75,6 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
 /** Loads what later steps need, so that the lecture can finish without a connection or a service worker. */
 function LessonPreloader() {
   useEffect(() => void preloadSlideParts(), [])
-  // The main lesson is the one being presented, even during a detour to another scenario.
   const hasExperiment = useLessonState((state) =>
     getMainLesson(state).lesson.steps.some(({ experiment }) => experiment !== undefined),
   )
@@ -86,7 +84,7 @@ function LessonPreloader() {
 /** The slide, with the parts that the speaker window lacks: live experiments, the debugger and the timeline. */
 function LiveSlide() {
   const step = useCurrentStep()
-  // A step's `scene` is the scenario that it shows. A run without any steps still has a simulation.
+  // A run without any steps still has a simulation.
   const hasSimulation = step === undefined || step.scene !== null
   return (
     <PresentedSlide

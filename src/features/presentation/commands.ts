@@ -5,8 +5,8 @@ import { togglePresenting } from '#services/ui-state/ui-store.ts'
 const group = 'presentation'
 
 /**
- * The commands of present mode, with their keys and their labels in the shortcut help. A *step* is a slide. A command
- * without `run` gets its handler from the view that is being presented.
+ * The commands of present mode, with their keys and their labels in the shortcut help. A command without `run` gets its
+ * handler from the view that is being presented.
  */
 export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   {

@@ -3,7 +3,7 @@ import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyComponent, lazyDialog } from '#ui/lazy/lazy-component.tsx'
 import { PRESENTATION_COMMANDS } from './commands.ts'
 
-/** Registers present mode, which shows a lesson as slides on a projector. Its views are downloaded on first use. */
+/** Registers present mode. Its views are downloaded on first use. */
 export const presentationFeatureModule: FeatureModule = {
   commands: PRESENTATION_COMMANDS,
   dialogs: {
@@ -14,7 +14,7 @@ export const presentationFeatureModule: FeatureModule = {
       () => import('./PresentationView.tsx').then((module) => module.PresentationView),
       { onCancel: stopPresenting },
     ),
-    // The What if comparison replaces the slides. It mounts this, so that the presenter's remote and notes window still
+    // The What if comparison replaces the slides. It mounts this, so that the clicker and the speaker window still
     // control it.
     remoteControl: lazyComponent(() =>
       import('./speaker/connection.ts').then((module) => module.SpeakerWindowConnection),

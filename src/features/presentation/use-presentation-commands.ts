@@ -1,6 +1,3 @@
-// The keyboard of present mode in the projector's window. A *step* is a slide of the lesson, and the *run* is the
-// simulation that the slide shows. In a key binding, however, the field `run` is the function that the key calls.
-
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
@@ -48,8 +45,8 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       { id: 'presentation.speakerWindow', run: openSpeakerWindow },
       ...(hasCluster && stepsBySingleEvents ? SINGLE_EVENT_BINDINGS : []),
       ...typedStepBindings,
-      // Escape first clears any selection or tool in the ring (the diagram of the servers). With none, it undoes
-      // the presenter's changes to the slide.
+      // Escape first clears any selection or tool in the ring. With none, it undoes the presenter's changes to the
+      // slide.
       {
         id: 'page.cancel',
         enabled: () => hasLeftLesson() && !hasActiveRingToolOrSelection(run),

@@ -1,8 +1,8 @@
 // The full-screen QR code with which an audience opens what the presenter is showing.
 //
 // A link can contain a whole scenario or lesson, so its code may be too dense to scan from across a room. The dialog
-// then offers a *fallback*, which is a shorter link to something similar. If the lesson is published as a web page, the
-// code leads to that page instead.
+// then offers a fallback: a shorter link to something similar. If the lesson is published as a web page, the code leads
+// to that page instead.
 
 import { Dialog } from '@base-ui/react/dialog'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
@@ -178,7 +178,7 @@ function useQrCodeTarget(): QrCodeTarget | null {
   return target
 }
 
-/** Shows the title of what a URL fragment opens and, if that has steps (slides), which one. */
+/** Shows the title of what a URL fragment opens and, if that has steps, which one. */
 function Heading({ fragment }: { fragment: string | null }) {
   const [heading, setHeading] = useState<LinkHeading | null>(null)
   useEffect(() => {

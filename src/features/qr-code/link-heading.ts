@@ -7,7 +7,7 @@ import { loadRouteContent } from '#services/sharing/route-content.ts'
 /** The heading beside a QR code, which says what the code opens. */
 export interface LinkHeading {
   readonly title: string
-  /** The linked step (a page of a lesson or scenario, 1-based) and the step count, or `null` if there are no steps. */
+  /** The linked step (1-based) and the step count, or `null` if there are no steps. */
   readonly step: { readonly number: number; readonly total: number } | null
 }
 

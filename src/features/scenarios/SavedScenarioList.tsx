@@ -1,6 +1,3 @@
-// The Scenarios dialog's two lists of the user's own work: scenarios saved in this browser, and undone versions of the
-// open scenario. Both count a scenario's *interventions*, the actions in its script, such as crashes and commands.
-
 import { Trash2 } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'

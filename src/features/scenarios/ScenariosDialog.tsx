@@ -1,5 +1,3 @@
-// The Scenarios dialog. One column has the library of built-in examples, and the other has the user's own scenarios.
-
 import { Download, FolderOpen } from 'lucide-react'
 import { useId, useState } from 'react'
 import type { LibraryEntry } from '#content/library/library.ts'
@@ -24,7 +22,7 @@ import { OpenLinkForm } from './OpenLinkForm.tsx'
 import { SavedScenarioList, UndoneScenarioVersionList } from './SavedScenarioList.tsx'
 import './scenarios-dialog.css'
 
-/** Closes the dialog and opens `scenario`. It plays at once, unless it has narrated steps to page through. */
+/** Closes the dialog and opens `scenario`. It plays at once, unless it has steps. */
 function openAndClose(run: Run, scenario: Scenario): void {
   closeDialog()
   void openScenario(run, scenario)

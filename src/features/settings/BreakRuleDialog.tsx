@@ -16,8 +16,8 @@ import './settings-dialog.css'
 import './bugs.css'
 
 /**
- * Side dialog in which the user breaks rules of Raft on purpose, to see what goes wrong. Each way to break a rule is
- * called a bug. The bugs are grouped like the rules in the Algorithm panel, which shows Figure 2 and its extensions.
+ * Side dialog in which the user breaks rules of Raft on purpose, to see what goes wrong. The bugs are grouped like the
+ * rules in the Algorithm panel.
  */
 export function BreakRuleDialog() {
   const editor = useDraftSettings()

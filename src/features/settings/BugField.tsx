@@ -26,8 +26,8 @@ interface BugFieldProps {
 }
 
 /**
- * The controls for one bug, a deliberate way to break a rule of Raft: a switch that enforces or breaks the rule, the
- * harm that breaking it does, and a button that plays a demonstration.
+ * The controls for one bug: a switch that enforces or breaks the rule, the harm that breaking it does, and a button
+ * that plays a demonstration.
  */
 export function BugField({ bug, editor }: BugFieldProps) {
   const run = useRun()

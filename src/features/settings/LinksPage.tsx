@@ -1,6 +1,5 @@
-// The Links page of the settings dialog, where the user gives a pair of servers a latency of their own. The table shows
-// the links as they are in the `Frame`, the state of the cluster on screen. An edit is added to the run's script as an
-// intervention, so it takes effect at the current time and can be undone.
+// The Links page of the settings dialog, where the user gives a pair of servers a latency of their own. An edit is
+// added to the run's script as an intervention, so it takes effect at the current time and can be undone.
 
 import { type KeyboardEvent, useId, useState } from 'react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
@@ -36,7 +35,7 @@ export function useLinksPage(): DialogPage {
   }
 }
 
-/** Removes the settings of every link that has its own. `withSettledFrame` waits for any pending seek first. */
+/** Removes the settings of every link that has its own. */
 function resetLinks(run: Run): void {
   run.withSettledFrame(({ links }) => {
     const resets = links.map(({ from, to }) => ({ kind: 'SetLink', from, to, settings: null }) as const)

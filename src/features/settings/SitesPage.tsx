@@ -1,6 +1,5 @@
-// The Sites page of the settings dialog. A site is a group of servers that are close together, such as a data center.
-// The page shows the sites as they are in the `Frame`, the state of the cluster on screen. An edit is added to the
-// run's script as an intervention, so it takes effect at the current time and can be undone.
+// An edit on the Sites page is added to the run's script as an intervention, so it takes effect at the current time and
+// can be undone.
 
 import { dequal } from 'dequal'
 import { type KeyboardEvent, useState } from 'react'

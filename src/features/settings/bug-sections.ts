@@ -1,6 +1,3 @@
-// Groups and searches the list in the "Break a rule" dialog. A bug is a deliberate way to break a rule of Raft. The
-// groups are the sections of the Algorithm panel, which shows the rules of Figure 2 and of Raft's extensions.
-
 import { groupRulesIntoSections, RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'

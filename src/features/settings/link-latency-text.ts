@@ -1,6 +1,6 @@
 // Formats and parses the text of a cell in the settings dialog's table of link latencies, and turns a new text into
-// interventions, the script items that change the simulation. Each direction of a link either has settings of its own
-// (an override), or inherits them from the network settings and the servers' sites.
+// interventions. Each direction of a link either has settings of its own (an override), or inherits them from the
+// network settings and the servers' sites.
 
 import { dequal } from 'dequal'
 import { micros, type ServerId } from '#core/base/ids.ts'

@@ -1,6 +1,3 @@
-// A demonstration is a short scripted scenario that shows what happens when one rule of Raft is broken on purpose (a
-// bug). The button "Show the harm" beside the bug's switch plays it.
-
 import { t } from '#core/i18n/translate.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -17,7 +14,10 @@ import {
 } from '#services/ui-state/ui-store.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 
-/** Saves the open scenario, opens the demonstration of a bug in its place, and plays it to its outcome. */
+/**
+ * Handles "Show the harm": saves the open scenario, opens the demonstration of a bug in its place, and plays it to its
+ * outcome.
+ */
 export async function playDemonstration(run: Run, bug: Bug): Promise<void> {
   const module = await import('#content/algorithm/demonstrations/explain-demonstration.ts').catch(
     notifyChunkLoadError,
@@ -35,7 +35,7 @@ export async function playDemonstration(run: Run, bug: Bug): Promise<void> {
       run: () => history.back(),
     })
   await opened
-  // Play on to the demonstration's next page of explanation, unless the user has opened something else meanwhile.
+  // Play on to the demonstration's next step, unless the user has opened something else meanwhile.
   if (getOpenScenarioId(run) === demonstrationId) goToAdjacentStep(run, 1)
 }
 

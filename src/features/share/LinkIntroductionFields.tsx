@@ -6,7 +6,7 @@ import { findLeadInEpisode } from '#services/sharing/lead-in.ts'
 import type { LinkIntroductionDraft } from '#services/sharing/share.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 
-/** The lead-in checkbox's label, by the kind of the latest episode (a stretch of the run with one theme). */
+/** The lead-in checkbox's label, by the kind of the latest episode. */
 const LEAD_IN_LABELS: Readonly<Record<Episode['kind'], string>> = {
   election: t('Start before the election and play up to now'),
   command: t('Start before the command and play up to now'),
@@ -21,10 +21,7 @@ interface Props {
   readonly onChange: (draft: LinkIntroductionDraft) => void
 }
 
-/**
- * The Share dialog's fields for what a link's recipient sees first: an optional title and note, and a *lead-in*. With a
- * lead-in, the link opens a little earlier in the run and plays up to the position that was shared.
- */
+/** The Share dialog's fields for what a link's recipient sees first: an optional title and note, and a lead-in. */
 export function LinkIntroductionFields({ draft, onChange }: Props) {
   const id = useId()
   const run = useRun()

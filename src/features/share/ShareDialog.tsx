@@ -1,6 +1,5 @@
 // The Share dialog. A link carries the whole scenario and the playback position in its URL fragment, so it can get too
-// long to send. The dialog therefore also offers a file and a standalone web page, as well as slides and embed code. A
-// link's *introduction* is its optional title, note and lead-in (starting early and playing up to the position).
+// long to send. The dialog therefore also offers a file and a standalone web page, as well as slides and embed code.
 
 import { dequal } from 'dequal'
 import { Check, Copy, Download, GalleryVerticalEnd, ListPlus, QrCode } from 'lucide-react'

@@ -13,8 +13,7 @@ const SHARING_KEYWORDS = [t('send to a friend, give to students, copy the URL')]
 
 /**
  * Registers the dialog that shares the scenario as a link, a file, embed code or an image. Also registers the command
- * that shares a lesson, and the one for a link's *walkthrough*, which plays its run from the start to the position
- * that was shared.
+ * that shares a lesson, and the one for a link's walkthrough.
  */
 export const shareFeatureModule: FeatureModule = {
   commands: [

@@ -1,6 +1,5 @@
 // The Print / PDF page. It draws each slide of a lesson off screen, shows copies of them on sheets of paper, and leaves
-// the rest to the browser's print dialog. The *deck* is the lesson together with the addresses that its slides link to.
-// `deck.page` is set if the lesson has been published as a web page, which the slides then link to.
+// the rest to the browser's print dialog.
 
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'

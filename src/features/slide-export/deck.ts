@@ -1,6 +1,3 @@
-// Loads a *deck*: a lesson that is about to be printed or saved as PowerPoint. Each step (page) of the lesson becomes
-// one slide, or two if it asks a question. A scenario that has steps is first converted to a lesson.
-
 import { BLANK_STEP, hasLink, type Lesson } from '#content/lessons/lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -13,7 +10,10 @@ import { getQrCodeTargetForRun } from '#services/sharing/qr-target.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 import { getRecapText } from '#ui/slide/slide-text.ts'
 
-/** A lesson to be turned into still slides. */
+/**
+ * A lesson to be printed or saved as PowerPoint. Each step becomes one slide, or two if it asks a question. A scenario
+ * that has steps is first converted to a lesson.
+ */
 export interface Deck {
   readonly lesson: Lesson
   /** The URL fragment that opens the lesson in any browser, or `null` if it has none. */

@@ -24,7 +24,6 @@ export async function exportPowerPoint(deck: Deck, progress: ExportProgress): Pr
     </>
   )
   const convertSlide = async (element: HTMLElement, slide: DeckSlide | null): Promise<PowerPointSlide> => {
-    // `slide` is `null` for the title slide, which shows no step of the lesson.
     const step = slide === null ? undefined : withRecapStep(lesson).steps[slide.index]
     return {
       shapes: await readSlide(element, rasterizer),

@@ -1,6 +1,6 @@
 // The links that lead from printed or exported slides back to the live lesson. They are opened from a file on someone
-// else's computer, so they need a public address, and must be short enough for PowerPoint. A `Deck` is the lesson being
-// exported. If it has been published as a web page (`deck.page`), links lead there instead of to the app.
+// else's computer, so they need a public address, and must be short enough for PowerPoint. If the lesson has been
+// published as a web page, links lead there instead of to the app.
 
 import { getStepAddress, listImages } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'

@@ -1,6 +1,5 @@
-// One half of the *What if* view, in which the user's original simulation (a *run*) plays beside a changed copy, the
-// *variant*. From top to bottom, a pane has a header, the *ring* (the diagram of servers and messages), the logs or the
-// timeline, and a caption.
+// One half of the *What if* view. From top to bottom, a pane has a header, the ring, the logs or the timeline, and a
+// caption.
 
 import { Settings, Undo2, Unlink } from 'lucide-react'
 import { useCallback, useMemo, useRef } from 'react'

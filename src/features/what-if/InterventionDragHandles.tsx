@@ -1,6 +1,3 @@
-// In the *What if* view, the user changes a copy of the simulation by adding *interventions*, such as a crash. Each one
-// gets a handle on that copy's timeline, which moves it to another time with the pointer or the arrow keys.
-
 import { type KeyboardEvent, type RefObject, useEffect, useRef } from 'react'
 import { describeIntervention } from '#content/narration/interventions.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -18,7 +15,10 @@ const KEY_OFFSET_MICROS: Readonly<Record<string, number>> = { ArrowLeft: -1000, 
 const SHIFT_KEY_FACTOR = 10
 const MICROS_PER_MS = 1000
 
-/** Timeline handles for dragging the what-if interventions to other times. The run updates during the drag. */
+/**
+ * Timeline handles that move the what-if interventions to other times, with the pointer or the arrow keys. The run
+ * updates during the drag.
+ */
 export function InterventionDragHandles() {
   const { interventions } = useWhatIfChangeSummary()
   const box = useRef<HTMLDivElement>(null)

@@ -1,6 +1,3 @@
-// In the *What if* view, two simulations (*runs*) play side by side, each on its own *ring*: the diagram of servers and
-// messages. This file draws ≠ signs and outlines on a ring wherever the two runs differ.
-
 import type { ServerDiffField } from '#analysis/compare/state-diff.ts'
 import { describeServerDifferences } from '#content/narration/what-if.ts'
 import { t } from '#core/i18n/translate.ts'

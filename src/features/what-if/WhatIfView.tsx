@@ -1,9 +1,7 @@
-// The *What if* page. Two simulations (*runs*) play side by side on one clock: the user's `original`, and a `variant`
-// with a change such as a crash. Playback controls act on the original, which the variant follows. Edits go to the
-// variant.
+// The *What if* page. Playback controls act on the original run, which the variant follows. Edits go to the variant.
 //
-// A comparison starts in one of two ways. The user picks "What if…" from a menu, or a *step* (one page) of a lesson
-// asks a what-if question. When such a step is presented, the comparison looks like one of the lesson's slides.
+// A comparison starts in one of two ways. The user picks "What if…" from a menu, or a step of a lesson asks a what-if
+// question. When such a step is presented, the comparison looks like one of the lesson's slides.
 
 import { ChartGantt, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { type PropsWithChildren, useState } from 'react'
@@ -99,7 +97,7 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
   const fitsLogsAndTimeline = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
   const [prefersTimeline, setPrefersTimeline] = useState(false)
   const stepShowsLogs = useCurrentStep()?.shows.includes('logs') ?? false
-  // A presented question shows the logs only if its slide does, which leaves more space for the cluster diagrams.
+  // A presented question shows the logs only if its slide does, which leaves more space for the rings.
   const wantsLogs = question === null || stepShowsLogs
   const shows = chooseHistoryViews({ fitsLogsAndTimeline, prefersTimeline, wantsLogs })
   return (
@@ -155,7 +153,7 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
   )
 }
 
-/** Decides what each pane shows below its cluster diagram. */
+/** Decides what each pane shows below its ring. */
 function chooseHistoryViews(options: {
   fitsLogsAndTimeline: boolean
   prefersTimeline: boolean

@@ -1,6 +1,3 @@
-// The menu items that start a *What if* comparison, in which a changed copy of the user's simulation (a *run*) plays
-// beside the original. The change is an *intervention*, such as a crash or a lost message.
-
 import { Split } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'

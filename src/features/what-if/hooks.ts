@@ -1,6 +1,3 @@
-// React hooks for the *What if* view, in which two simulations (*runs*) play side by side: the user's `original`, and a
-// `variant` with changed settings or *interventions* (scripted actions, such as a crash).
-
 import { dequal } from 'dequal'
 import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
@@ -74,7 +71,6 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
  */
 export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
-  // A lag is an interval in which one run is merely a little behind the other.
   const lags = useRunDifferences((differences) => differences.lags)
   const divergedAt = useRunDifferences(({ times: differenceTimes }) => differenceTimes[0])
   const minorDifference = useRunDifferences(({ stateDiff }) => describeMinorRunDifference(stateDiff))

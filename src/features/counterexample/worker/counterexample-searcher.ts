@@ -1,7 +1,3 @@
-// The worker's side of "Find a violation". The workers share one numbered sequence of random scenarios, and each tries
-// those with index `first`, `first + stride`, and so on, until one fails. If the page picks this worker's failing
-// scenario (its *counterexample*), the worker *shrinks* it, by removing the faults and commands that it does not need.
-
 import { createSearchJob, type SearchJob, type ShrinkAttempts } from './search-job.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './search-messages.ts'
 

@@ -1,6 +1,5 @@
 // "Find a violation" has two searches through random scenarios: one for a safety violation, and one for a cluster that
 // does not recover after its faults stop. This file wraps both in one interface, so that the worker treats them alike.
-// Either finds a *counterexample*, which is then *shrunk* by removing the faults and commands that it does not need.
 
 import { getSearchHints, listViolationKindsExpectedFromBugs } from '#analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
@@ -29,7 +28,7 @@ export interface SearchJob {
 export type ShrinkAttempts = Generator<SmallestCounterexample, SmallestCounterexample>
 
 interface SmallestCounterexample {
-  /** The number of interventions, which are the faults and commands in its script. */
+  /** The number of interventions. */
   readonly size: number
   /** Builds the scenario and its link, which is `null` if the scenario cannot be encoded. */
   publish(): Promise<{ readonly found: CounterexampleScenario; readonly link: string | null }>

@@ -1,7 +1,3 @@
-// The messages between the "Find a violation" dialog and its workers, which share one numbered sequence of random
-// scenarios. A scenario that fails is a *counterexample*. *Shrinking* it removes the *interventions* (scripted faults
-// and client commands) that the failure does not need.
-
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
 import type { OptionalFaultGroup } from '#analysis/search/optional-faults.ts'
 import type { CounterexampleScenario } from '#content/counterexample/counterexample-scenario.ts'

@@ -1,6 +1,6 @@
-// The clipboard format for steps (slides) that are copied in the lesson editor. They are written as a Markdown lesson
-// file of their own, with their simulated runs, notes and images. A comment in its front matter holds a checksum,
-// because Markdown that has lost its end is often still valid:
+// The clipboard format for steps that are copied in the lesson editor. They are written as a Markdown lesson file of
+// their own, with their simulated runs, notes and images. A comment in its front matter holds a checksum, because
+// Markdown that has lost its end is often still valid:
 //
 //   ---
 //   # Steps copied from Whitewater, checksum 1x9k2f

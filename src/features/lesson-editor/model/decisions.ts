@@ -1,5 +1,5 @@
 // Finds the "Be the server" questions that an author can ask at a step of a lesson. In such a question, a message is
-// about to arrive and the learner makes the recipient's *decision*: whether to vote, to accept entries or to commit.
+// about to arrive and the learner makes the recipient's decision: whether to vote, to accept entries or to commit.
 
 import { findNextDecision } from '#analysis/decisions/next-decision.ts'
 import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/decision-step.ts'

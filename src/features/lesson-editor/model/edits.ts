@@ -1,9 +1,5 @@
 // The changes that the lesson editor can make, as pure functions from one `Draft` to the next.
 //
-// A lesson is a list of *steps*, or slides. Most steps show one moment of a simulated run, whose scenario is the step's
-// `scene`. A step is either the lesson's *own*, or *included*: a reference to a step of a built-in lesson (its
-// `origin`), with some fields overridden. Several steps can be *selected*, but the editor *shows* only one of them.
-//
 // A lesson is saved as Markdown, in which `#` headings divide the steps into sections. `getWrittenSection` returns a
 // step's heading, or '' if it has none. `step.section` is the same, except that an included step without a heading has
 // its origin's title there.
@@ -266,8 +262,8 @@ function covers(existing: HighlightTarget, target: HighlightTarget): boolean {
 
 /**
  * Applies an edit of the shown step's run, such as a crash that the author has added, to that step and to the lesson's
- * own steps of the same run. Steps after the edit are marked for review. If such a step asks about a server's
- * *decision* (a vote, an append or a commit) that no longer happens, it keeps the former run instead.
+ * own steps of the same run. Steps after the edit are marked for review. If such a step asks about a server's decision
+ * that no longer happens, it keeps the former run instead.
  * @param scene The edited scenario.
  * @param edit The position in the run at which it was changed.
  */
@@ -293,7 +289,7 @@ export function changeRun(draft: Draft, scene: Scenario, edit: StoredPosition): 
 const getLastNeededPosition = (step: LessonStep): StoredPosition =>
   step.question?.kind === 'decide' ? step.question.until : step
 
-/** Compares positions by their time `at`, and then by `skip`, the number of events at that time that have run. */
+/** Whether a position comes after an edit. */
 function isAfterEdit({ at, skip }: StoredPosition, edit: StoredPosition): boolean {
   if (at !== edit.at) return at > edit.at
   // `null` means all the events at that time. `changeRun` moves such a step to just before the edit.

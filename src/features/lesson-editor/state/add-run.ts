@@ -9,9 +9,9 @@ import { insertSteps } from '../model/edits.ts'
 import { EditorSession } from './editor-session.ts'
 
 /**
- * Inserts the steps (slides) that were made from a simulator run into a lesson, as one undoable edit, and opens the
- * editor at the first of them. A lesson that is not saved yet is saved. If the lesson would get too long or unreadable,
- * a toast says so and nothing changes.
+ * Inserts the steps that were made from a simulator run into a lesson, as one undoable edit, and opens the editor at
+ * the first of them. A lesson that is not saved yet is saved. If the lesson would get too long or unreadable, a toast
+ * says so and nothing changes.
  * @param index The number of the lesson's steps that come before the run.
  */
 export function addRunToLesson(steps: readonly LessonStep[], lesson: LessonText, index: number): void {

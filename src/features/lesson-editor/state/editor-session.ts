@@ -1,9 +1,9 @@
 // The state of the lesson editor. The document is the lesson's Markdown, and there are two views of it. The Markdown
-// view edits the text directly. The slides view edits a *draft*, which is the parsed lesson with a selection, and each
-// change is written back to the text. Saving, undo and synchronization with other tabs work on the text alone.
+// view edits the text directly. The slides view edits a `Draft`, and each change is written back to the text. Saving,
+// undo and synchronization with other tabs work on the text alone.
 //
-// A *step* is one slide. A lesson can *include* steps of built-in lessons by reference. Checksums of those steps are
-// saved with it, so that the editor can show a notice when an update of the app has changed them.
+// Checksums of the included steps are saved with the lesson, so that the editor can show a notice when an update of the
+// app has changed them.
 
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'

@@ -57,8 +57,8 @@ function findExcerptStart({ player }: Run): PlaybackPosition | undefined {
 }
 
 /**
- * Whether the user has added an intervention, such as a crash or a command, at or after a position. Those that the
- * scenario was opened with do not count, even if no step explains them.
+ * Whether the user has added an intervention at or after a position. Those that the scenario was opened with do not
+ * count, even if no step explains them.
  */
 function hasUserIntervenedSince(run: Run, { at }: StoredPosition): boolean {
   const { scenario, undoable } = run.state.getState()

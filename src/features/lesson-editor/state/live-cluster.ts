@@ -1,6 +1,5 @@
-// Keeps the editor's interactive cluster and the lesson in sync, in both directions. Selecting a step (a slide) opens
-// its *scene*, the scenario that it shows, and seeks to the step's moment. Acting on the cluster, as by crashing a
-// server, changes that scene in the lesson.
+// Keeps the editor's interactive cluster and the lesson in sync, in both directions. Selecting a step opens its scene
+// and seeks to the step's moment. Acting on the cluster, as by crashing a server, changes that scene in the lesson.
 
 import { dequal } from 'dequal'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
@@ -29,9 +28,8 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
   /** Set while the user's action is being written to the lesson. That change must not move the playhead. */
   let isRecordingAction = false
   /**
-   * What was shown last. The run seeks to the step again whenever any part of this changes. The step's position is the
-   * time `at`, after `skip` of the events at that time. `selectCallCount` rises each time that a step is selected, so
-   * selecting the shown step again rewinds the run to it.
+   * What was shown last. The run seeks to the step again whenever any part of this changes. Because of
+   * `selectCallCount`, selecting the shown step again rewinds the run to it.
    */
   let lastShown:
     | (Pick<LessonStep, 'id' | 'at' | 'skip' | 'stage'> & Pick<EditorState, 'selectCallCount'>)

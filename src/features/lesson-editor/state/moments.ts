@@ -1,6 +1,3 @@
-// Creates the lesson steps (slides) that show a cluster. Such a step has a *scene*, which is the scenario to simulate,
-// and a *moment*, which is the position in that simulation at which the picture is taken.
-
 import type { StepPosition, StepStage } from '#analysis/episodes/step-stages.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
@@ -77,7 +74,7 @@ export function captureMoment(run: Run, scene: Scenario): LessonStep {
 
 /**
  * Chooses a step's pictures for a state of the cluster. While every log is empty, the list is empty, which shows only
- * the ring of servers. Otherwise, the logs are shown too.
+ * the ring. Otherwise, the logs are shown too.
  */
 export const choosePanes = (frame: Frame | null): LessonStep['shows'] =>
   frame?.servers.every(({ lastIndex }) => lastIndex === 0) ? [] : ['ring', 'logs']

@@ -1,6 +1,3 @@
-// Cuts, copies and pastes a lesson's steps (slides) through the system clipboard. The last copy is also kept in
-// localStorage, so that the menu's Paste works across tabs even if the browser does not let a page read the clipboard.
-
 import { listImageIds } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
@@ -48,7 +45,10 @@ export function copySelectedSteps(
   })
 }
 
-/** Keeps copied steps in localStorage, without the data of their images. */
+/**
+ * Keeps copied steps in localStorage, without the data of their images. The menu's Paste then works across tabs even if
+ * the browser does not let a page read the clipboard.
+ */
 function storeLastCopy(text: string): void {
   const textWithoutImageData = toClipboardText(text, () => null)
   safeLocalStorage.set(LAST_COPY_KEY, JSON.stringify({ text: textWithoutImageData, copiedAt: Date.now() }))

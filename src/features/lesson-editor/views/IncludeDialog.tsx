@@ -1,6 +1,6 @@
 // The lesson editor's dialog "Add steps from the course". The user picks a source on the left, and checks which of its
-// steps (slides) to add on the right. Steps of the user's own lessons are copied. For a built-in step, the lesson
-// stores a reference to the original, so that the step stays up to date and translated.
+// steps to add on the right. Steps of the user's own lessons are copied. For a built-in step, the lesson stores a
+// reference to the original, so that the step stays up to date and translated.
 
 import { difference } from 'd3-array'
 import { matchSorter } from 'match-sorter'

@@ -1,5 +1,5 @@
 // The page on which a teacher writes a lesson. It has two views of one document. The slides view has thumbnails of the
-// steps (slides), the selected slide with a live cluster, and a form. The Markdown view has the text.
+// steps, the selected slide with a live cluster, and a form. The Markdown view has the text.
 
 import { ChevronLeft, Redo2, Undo2, X } from 'lucide-react'
 import { use, useEffect, useLayoutEffect, useRef, useState } from 'react'

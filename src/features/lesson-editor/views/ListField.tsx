@@ -1,5 +1,5 @@
 // The lesson editor's field for the text of a slide that has no cluster. As in other slide editors, the text starts as
-// a bulleted list, and Enter adds the next item. The list is plain Markdown, whose *markers* are `-`, `*` or `1.`.
+// a bulleted list, and Enter adds the next item. The list is plain Markdown, whose markers are `-`, `*` or `1.`.
 
 import { type KeyboardEvent, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'

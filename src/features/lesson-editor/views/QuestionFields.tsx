@@ -1,6 +1,6 @@
-// The part of the lesson editor's form in which an author gives a step (a slide) a question. Three kinds can be set up
-// here: multiple choice; "Who can win?", which asks which servers could win an election; and "Be the server", which
-// asks for a server's *decision* on an arriving message. The simulation supplies the answers to the last two.
+// The part of the lesson editor's form in which an author gives a step a question. Three kinds can be set up here:
+// multiple choice; "Who can win?", which asks which servers could win an election; and "Be the server", which asks for
+// a server's decision on an arriving message. The simulation supplies the answers to the last two.
 
 import { Plus, X } from 'lucide-react'
 import { useId, useRef, useState } from 'react'
@@ -104,8 +104,8 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
 /** Returns the decisions that follow the step. `choices` is empty until `findChoices` has simulated them. */
 function useDecisionChoices(step: LessonStep) {
   const { scene } = step
-  // Keep the first list for as long as the step's scenario (its scene) is the same. Choosing a decision moves the step
-  // forward to it, so a new search from there would miss the earlier decisions.
+  // Keep the first list for as long as the step's scene is the same. Choosing a decision moves the step forward to it,
+  // so a new search from there would miss the earlier decisions.
   const [cached, setCached] = useState<{ scene: unknown; choices: readonly DecisionChoice[] }>()
   const findChoices = () => {
     if (cached?.scene === scene) return cached.choices

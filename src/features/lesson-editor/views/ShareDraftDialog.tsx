@@ -13,8 +13,6 @@ import { useEditor, useEditorState } from './editor-context.ts'
 /** The lesson editor's Share dialog. It offers the lesson as it is now, as a link that encodes the whole text. */
 export function ShareDraftDialog() {
   const session = useEditor()
-  // `text` is the lesson's Markdown. `draft` is the parsed lesson and the index of the selected slide, and `mistake` is
-  // the parse error, if any.
   const text = useEditorState((state) => state.text)
   const savedId = useEditorState((state) => state.id) ?? undefined
   const mistake = useEditorState((state) => state.mistake)

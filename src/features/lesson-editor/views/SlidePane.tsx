@@ -1,5 +1,5 @@
-// The middle of the lesson editor, which shows the selected step as a slide. A step with a cluster shows one *moment*
-// of a simulated run. The author can play that run away from the moment, act on it, and add steps for other moments.
+// The middle of the lesson editor. The author can play the selected step's run away from the step's moment, act on it,
+// and add steps for other moments.
 
 import { Plus } from 'lucide-react'
 import { useEffect } from 'react'

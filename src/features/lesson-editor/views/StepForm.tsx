@@ -1,6 +1,4 @@
-// The form on the right of the lesson editor, with the fields of the selected step (a slide). A step shows a simulated
-// cluster, an experiment, or only text and perhaps an image. A step with an `origin` is included from a built-in
-// lesson. The lesson is stored as Markdown, which can express more than this form offers.
+// The form on the right of the lesson editor. The Markdown can express more than this form offers.
 
 import { dequal } from 'dequal'
 import { X } from 'lucide-react'
@@ -173,9 +171,9 @@ function Warnings({ step }: { readonly step: LessonStep }) {
 /** An entry in the list of pictures that a step can show. */
 interface PictureOption {
   readonly label: string
-  /** The diagrams to show. An empty list shows the default, which is the ring of servers. */
+  /** The diagrams to show. An empty list shows the default, which is the ring. */
   readonly shows: readonly PictureId[]
-  /** Set if the ring of servers is hidden, so that the logs fill the picture. */
+  /** Set if the ring is hidden, so that the logs fill the picture. */
   readonly omitsRing?: true
 }
 
@@ -247,13 +245,12 @@ function PictureField({ step: { shows, omits = [], question } }: { readonly step
   )
 }
 
-/** Lists the step's subject: the servers, entries, links and messages that it highlights. A click removes one. */
+/** Lists what the step highlights. A click removes one. */
 function SubjectField({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
   // Leave out the targets that have a name, such as a server's variable. They can only be edited in the Markdown.
   const targets = step.targets.filter((target) => !('name' in target))
-  // A close-up is a picture that replaces the ring of servers. The ring and the paper's figures respond to clicks, but
-  // other close-ups do not.
+  // The ring and the paper's figures respond to clicks, but other close-ups do not.
   const isClickable = findCloseUp(step) === undefined || step.shows.some(isFigureId)
   return (
     <fieldset className="editor-field">

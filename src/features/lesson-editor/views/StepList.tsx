@@ -1,7 +1,3 @@
-// The column of thumbnails on the left of the lesson editor: the title slide, and then one for each step (slide).
-// Several steps can be *selected*, and one of them is *shown* in the rest of the editor. A step's index starts at 0,
-// and the title slide has the index `TITLE_INDEX`, which is −1.
-
 import { range } from 'd3-array'
 import { ChevronDown, Ellipsis, Link2, Plus, TriangleAlert } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
@@ -40,7 +36,6 @@ export function StepList() {
   const session = useEditor()
   const draft = useEditorState((state) => state.draft as Draft)
   const { lesson, index: shownIndex } = draft
-  // A draft has a `selection` only while more than one step is selected.
   const hasSeveralSelected = draft.selection !== undefined
   const selected = listSelectedIndexes(draft)
   const list = useRef<HTMLOListElement>(null)

@@ -1,6 +1,5 @@
-// Thumbnails of a lesson's steps (slides). A step shows one moment of a simulated scenario, its *scene*. To draw it, a
-// web worker simulates the scene up to that moment, and the result is copied into a *frozen run*: a still snapshot
-// that the ordinary slide components can render. Only the thumbnails that are in view are drawn.
+// Thumbnails of a lesson's steps. A worker simulates a step's scene up to its moment, and the result is copied into a
+// frozen run, which the ordinary slide components render. Only the thumbnails that are in view are drawn.
 
 import { ChartScatter } from 'lucide-react'
 import { createContext, memo, type ReactNode, use, useEffect, useLayoutEffect, useRef, useState } from 'react'

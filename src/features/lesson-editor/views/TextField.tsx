@@ -1,5 +1,3 @@
-// The text field of the lesson editor's forms, which enforces a length limit and warns about unsupported markup.
-
 import { type ComponentProps, type CSSProperties, useId, useState } from 'react'
 import { formatTextBlock, parseTextBlocks } from '#content/narration/text-blocks.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -27,7 +25,10 @@ export const describeExcessLength = (length: number, limit: number): string =>
     { length, limit },
   )
 
-/** A labeled text area. If an input would make the text too long, it is refused with a message instead of cut off. */
+/**
+ * A labeled text area. If an input would make the text too long, it is refused with a message instead of cut off.
+ * Unsupported markup gets a warning.
+ */
 export function TextField({
   label,
   hidesLabel = false,

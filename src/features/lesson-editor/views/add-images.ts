@@ -1,6 +1,3 @@
-// Adds images to the lesson in the editor. A lesson's slides are its title slide and its *steps*. Pasting and choosing
-// a file are handled here, and `LessonEditor` passes dropped files to `addImageFiles`.
-
 import { useEffect } from 'react'
 import { createImageId } from '#content/lessons/image-text.ts'
 import type { LessonImage } from '#content/lessons/lesson.ts'

@@ -1,6 +1,3 @@
-// What can be done with the steps (slides) that are selected in the lesson editor. The thumbnails' keyboard handling,
-// their menu and the form for several steps all use these definitions.
-
 import type { KeyboardEvent } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatShortcut } from '#services/commands/keys.ts'

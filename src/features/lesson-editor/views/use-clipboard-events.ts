@@ -5,8 +5,8 @@ import type { EditorSession } from '../state/editor-session.ts'
 import { copySelectedSteps, pasteText } from '../state/step-clipboard.ts'
 
 /**
- * While mounted, makes the browser's Cut, Copy and Paste act on the steps (slides) that are selected in the lesson
- * editor, unless they are meant for text or an image.
+ * While mounted, makes the browser's Cut, Copy and Paste act on the steps that are selected in the lesson editor,
+ * unless they are meant for text or an image.
  */
 export function useClipboardEvents(session: EditorSession): void {
   useEffect(() => {

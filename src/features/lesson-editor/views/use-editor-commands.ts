@@ -49,7 +49,6 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
   const hasCluster =
     useEditorState(({ draft }) => draft !== null && getShownStep(draft)?.scene != null) && isEditable
   const ifValid = (action: () => void) => () => {
-    // `read` parses the lesson's Markdown, and returns the error if there is one.
     const mistake = session.read()
     if (mistake === null) action()
     else showToast(joinSentences(t('Correct the mistake first.'), describeLessonMistake(mistake)), 'bad')
@@ -80,7 +79,7 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
   })
 }
 
-/** Pauses, and adds a step (a slide) that shows the cluster as it is at the playhead. */
+/** Pauses, and adds a step that shows the cluster as it is at the playhead. */
 function addMoment(session: EditorSession, run: Run): void {
   pausePlayback(run)
   run.withSettledFrame(() =>

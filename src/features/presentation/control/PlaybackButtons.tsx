@@ -4,8 +4,8 @@ import { StepButton } from '#ui/cluster/playback/StepButton.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 
 /**
- * The ‹, Play and › buttons for a slide's simulation, on the projector and in the speaker's notes window. Their usual
- * shortcuts are not shown, because the arrow keys and Space change slides in present mode.
+ * The ‹, Play and › buttons for a slide's simulation, on the projector and in the speaker window. Their usual shortcuts
+ * are not shown, because the arrow keys and Space change slides in present mode.
  */
 export function PlaybackButtons({ isPlaying }: { readonly isPlaying: boolean }) {
   return (

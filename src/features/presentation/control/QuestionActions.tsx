@@ -16,7 +16,7 @@ import { MajorityFollowUps } from '#ui/lesson/question/MajorityPicker.tsx'
  * The presenter's buttons for the question on the current slide. Most kinds of question have none, except:
  * - `decide` (act in a server's place) offers a run in which the wrong decision does harm.
  * - `majorities` (pick two majorities) offers runs that follow up on the picks.
- * - A *goal* (steer the cluster to some state) offers its moves.
+ * - A goal offers its moves.
  * @param props.onDetour Plays such a run, after which the presentation returns to this slide.
  */
 export function QuestionActions({ onDetour }: { readonly onDetour: (scenario: Scenario) => void }) {

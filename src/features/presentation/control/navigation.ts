@@ -1,9 +1,8 @@
-// How Next, Back and jumps move through a lesson in present mode. They come from a clicker (a presentation remote), the
-// keyboard, the outline or the speaker's notes window.
+// How Next, Back and jumps move through a lesson in present mode. They come from a clicker, the keyboard, the outline
+// or the speaker window.
 //
-// Each *step* of the lesson is a slide, and most show a position in a simulation, the *run*. Two things can temporarily
-// take a slide's place: a *detour*, which shows other steps and then returns, and a *comparison* of two runs side by
-// side. A scenario from the simulator can be presented too. Its steps then form a lesson that *explains a scenario*.
+// Two things can temporarily take a slide's place: a detour, and a comparison of two runs. A scenario from the
+// simulator can be presented too. Its steps then form a lesson that explains the scenario.
 
 import { useEffect, useEffectEvent, useMemo } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -124,7 +123,7 @@ function nextShowsCurrentStep(run: Run, state: LessonState): boolean {
     return !isAnswerToQuestion
   }
   const { isAtTitle, isAnimating: isPlayingToStep, attempt } = state
-  // Some slides set a *goal*, a state to steer the cluster to. The presenter can try it, or play its solution.
+  // The presenter can try a goal, or play its solution.
   const isPlayingGoalSolution = attempt?.phase === 'showing'
   return isAtTitle || isPlayingToStep || isPlayingGoalSolution || hasDepartedFromSlide(run)
 }

@@ -5,9 +5,9 @@ import { getCurrentStep, getLessonStore, type LessonState } from '#services/less
 type ShownAnswer = Pick<LessonState, 'isAnswerRevealed' | 'chosenAnswers' | 'electionForecasts'>
 
 /**
- * Returns a map from each step (slide) with a question to the state of its answer when the presenter last saw it.
- * Recording starts at the first call for a run. The Back command uses the map to show a revealed answer again, without
- * giving away the answer to a question that was skipped.
+ * Returns a map from each step with a question to the state of its answer when the presenter last saw it. Recording
+ * starts at the first call for a run. The Back command uses the map to show a revealed answer again, without giving
+ * away the answer to a question that was skipped.
  */
 export const getShownAnswers = memoizePerRun((run): Pick<WeakMap<LessonStep, ShownAnswer>, 'get'> => {
   const answers = new WeakMap<LessonStep, ShownAnswer>()

@@ -3,7 +3,7 @@ import type { ViewCommandHandler } from '#services/commands/command.ts'
 interface SlideNavigation {
   readonly next: () => void
   readonly back: () => void
-  /** Whether there are any steps (slides). A plain simulation can be presented without them. */
+  /** Whether there are any steps. A plain simulation can be presented without them. */
   readonly hasSteps: () => boolean
   /** Whether the presenter has changed the slide's simulation, such as by crashing a server. */
   readonly hasLeftLesson: () => boolean

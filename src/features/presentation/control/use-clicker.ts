@@ -1,4 +1,4 @@
-// Handles a *clicker*, the handheld presentation remote that sends Page Down and Page Up. A presenter who holds one
+// Handles a clicker, the handheld presentation remote that sends Page Down and Page Up. A presenter who holds one
 // cannot easily move the focus or press Escape, so these keys must work wherever the focus is.
 
 import { useEffect } from 'react'

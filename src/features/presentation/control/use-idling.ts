@@ -4,8 +4,8 @@ import { useRun } from '#ui/hooks/run-context.ts'
 import { useLessonPlayback } from '#ui/hooks/use-lesson-state.ts'
 
 /**
- * Keeps playback running on a slide whose cluster only exchanges heartbeats, so that it does not look frozen. This is
- * called *idling*. It stops when the cluster is hidden or the component unmounts.
+ * Keeps playback running on a slide whose cluster only exchanges heartbeats, so that it does not look frozen. This
+ * idling stops when the cluster is hidden or the component unmounts.
  */
 export function useIdling(isClusterVisible: boolean): void {
   const run = useRun()

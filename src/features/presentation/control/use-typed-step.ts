@@ -11,15 +11,15 @@ const STEP_NUMBER_TIMEOUT_MS = 4000
 const MAX_DIGITS = 3
 
 /**
- * Lets the presenter jump to a step (slide) by typing its 1-based number and then Enter, which calls `onJump` if the
- * step exists. Returns the digits typed so far, and the bindings to pass to `useKeyboardCommands`.
+ * Lets the presenter jump to a step by typing its 1-based number and then Enter, which calls `onJump` if the step
+ * exists. Returns the digits typed so far, and the bindings to pass to `useKeyboardCommands`.
  */
 export function useTypedStep(onJump: (stepNumber: number) => void): {
   readonly typed: string
   readonly bindings: readonly ViewCommandHandler[]
 } {
   const [typed, setTyped] = useState('')
-  // Numbers refer to the lesson that is being presented, even during a detour to another lesson's steps.
+  // Numbers refer to the lesson that is being presented, even during a detour.
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
   const jump = () => {
     if (Number(typed) <= stepCount) return onJump(Number(typed))

@@ -1,5 +1,5 @@
-// Chooses what present mode shows: the title slide, the lesson's current *step* (page) or the closing slide. The
-// projector and the speaker's notes window both use it.
+// Chooses what present mode shows: the title slide, the lesson's current step or the closing slide. The projector and
+// the speaker window both use it.
 
 import type { ReactNode } from 'react'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
@@ -23,7 +23,7 @@ const isAtEnd = ({ isFinished, lesson }: LessonState): boolean => isFinished && 
 /** Whether the title slide or the closing slide takes the place of the current step. */
 export const isOutsideSteps = (state: LessonState): boolean => state.isAtTitle || isAtEnd(state)
 
-/** Whether the presented slide has a cluster to act on. A step without a `scene` (a scenario to simulate) has none. */
+/** Whether the presented slide has a cluster to act on. */
 export const showsCluster = (state: LessonState): boolean =>
   getCurrentStep(state)?.scene !== null && !isOutsideSteps(state)
 

@@ -1,5 +1,5 @@
-// The preview of the next slide in the speaker's notes window. Most slides show a simulation, so the preview is
-// simulated in a worker of its own and then *frozen*: turned into a `Run` that holds one state and does not play.
+// Most slides show a simulation, so the speaker window's preview of the next one is simulated in a worker of its own,
+// and drawn from a frozen run.
 
 import { useEffect, useRef, useState } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -23,7 +23,7 @@ const SLIDE_SIZE = { width: 1280, height: 720 }
 
 /** A still picture of what the next press will show. A screen reader gets its title. */
 export function NextSlide({ upcoming }: { readonly upcoming: UpcomingSlide }) {
-  // If Next ends a detour to another scenario, the slide belongs to the lesson that the detour interrupted.
+  // If Next ends a detour, the slide belongs to the lesson that the detour interrupted.
   const { endsDetour } = upcoming
   const lesson = useLessonState((state) => (endsDetour ? getMainLesson(state) : state).lesson)
   const frozen = useFrozenSlide(lesson, upcoming)

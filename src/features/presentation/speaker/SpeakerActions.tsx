@@ -16,8 +16,8 @@ interface Props {
 }
 
 /**
- * The bars below the slide in the speaker's notes window, with the same controls for the slide's cluster as the
- * projector's footer. Renders nothing if the slide has no cluster.
+ * The bars below the slide in the speaker window, with the same controls for the slide's cluster as the projector's
+ * footer. Renders nothing if the slide has no cluster.
  */
 export function SpeakerActions({ isPlaying, send }: Props) {
   if (!useLessonState(showsCluster)) return null

@@ -1,6 +1,3 @@
-// The part of the speaker's window that the audience must not see: the notes for the current *step* (slide), and the
-// answer to its question.
-
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { formatAnswer } from '#content/lessons/answer-text.ts'

@@ -1,6 +1,5 @@
-// The *speaker window*, which a presenter keeps on their own screen while the *audience window* is on the projector.
-// The audience window is in charge. It sends its status over a channel, and this window reproduces the slide in a
-// simulation (`Run`) of its own and sends commands back. A *step* is a slide of the lesson.
+// The audience window is in charge of a presentation. It sends its status over a channel, and the speaker window
+// reproduces the slide in a `Run` of its own and sends commands back.
 
 import { ChevronLeft, ChevronRight, ListTree, MonitorOff, Search } from 'lucide-react'
 import { useEffect, useState } from 'react'
@@ -136,7 +135,6 @@ function SpeakerControls({
   // The presenter has left the lesson after editing its scenario or opening a comparison of two runs.
   const { isBlank, isSuspended: hasLeftLesson, nextLabel, hasDialog } = status
   const stepNumber = useLessonState(getPresentedStepNumber)
-  // The main lesson is the one being presented, even during a detour to another lesson's steps.
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
   const goToStep = (newStepNumber: number) => send({ kind: 'goToStep', stepNumber: newStepNumber })
   // List the lesson's steps in this window's outline and command palette.

@@ -1,5 +1,5 @@
-// The messages between the two browser windows of a presentation: the *audience window* on the projector, and the
-// *speaker window* with the presenter's notes.
+// The messages between the two browser windows of a presentation: the audience window on the projector, and the speaker
+// window with the presenter's notes.
 //
 // The speaker window connects by sending `hello`. From then on, the audience window sends its status, from which the
 // speaker window reproduces the slide, and the speaker window sends the presenter's commands back. The audience window
@@ -58,7 +58,7 @@ export type PresenterCommand =
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
   /** A seek to a time on the seek bar, in ms of playback. Both windows compute the same times for a run. */
   | { readonly kind: 'seek'; readonly viewingMs: number }
-  /** Replays a stretch of the run that the seek bar marks, such as an election. */
+  /** Replays an episode. */
   | ({ readonly kind: 'replay' } & Pick<Episode, 'start' | 'end'>)
   /** An answer that was entered on the speaker window's picture. */
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)

@@ -1,6 +1,5 @@
-// The projector's end of the connection to the *speaker window*, a pop-up with the presenter's notes. The projector's
-// window (the *audience window*) owns the simulation, or *run*. It publishes its status for the speaker window to
-// mirror, and executes the commands that come back.
+// The audience window's end of the connection to the speaker window. The audience window owns the run. It publishes its
+// status for the speaker window to mirror, and executes the commands that come back.
 
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
@@ -43,8 +42,8 @@ import { useClicker } from '../control/use-clicker.ts'
 import { openSpeakerWindowChannel, type PresentationStatus, type PresenterCommand } from './channel.ts'
 
 /**
- * Lets the speaker window, the outline and a clicker (a presentation remote) control the current run. Returns whether
- * the speaker window has connected.
+ * Lets the speaker window, the outline and a clicker control the current run. Returns whether the speaker window has
+ * connected.
  */
 export function useSpeakerWindowConnection(): boolean {
   const run = useRun()
@@ -140,7 +139,6 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
     case 'seek':
       return void seekToViewingTime(run, command.viewingMs)
     case 'replay':
-      // Play a stretch of the run again, such as an election.
       return void replayEpisode(run, command)
     case 'answer': {
       const { chosenAnswers, isAnswerRevealed } = command
@@ -151,7 +149,6 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       return
     }
     case 'detour':
-      // Show another scenario's slides, and then return to the current one.
       return startDetour(run, command.scenario)
     case 'edit': {
       const { step: edit } = command
@@ -180,18 +177,15 @@ function getStatus(run: Run, position: Status['position']): Status {
 }
 
 /**
- * Returns exactly where playback has stopped, which `position` cannot do inside an event. For example, a log repair
- * is one event, but playback shows its deletion as a separate *stage*.
- * Returns `null` unless playback is at a stage, or the presenter is using Step forward or Step back.
+ * Returns exactly where playback has stopped, which `position` cannot do inside an event. Returns `null` unless
+ * playback is at a stage, or the presenter is using Step forward or Step back.
  */
 function getExactStop(run: Run, position: Status['position']): Rest | null {
   const { stepping: steppingKind, stage, frame } = run.state.getState()
   // Ordinary playback also pauses at stages. Those are reported too, so that an action in the speaker window, such as
   // a crash, applies to exactly what the audience sees.
   if (steppingKind === null && stage === undefined) return null
-  // The kind says what is shown at the stop, such as a round of heartbeats. `keyEvents` are events with a caption.
   const kind = steppingKind ?? 'keyEvents'
-  // `skip` counts the events at the position's time that have run, and is `null` if all have.
   const isAfterAllEventsAtTime = position.skip === null
   const eventCount = isAfterAllEventsAtTime ? undefined : frame?.eventCount
   return { kind, at: position.at, eventCount, stage }

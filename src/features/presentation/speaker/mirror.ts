@@ -1,6 +1,6 @@
-// The speaker's end of the connection between a presentation's two windows. The *audience window* on the projector owns
-// the simulation. The *speaker window* has a copy (`run`), which follows each status message. What the presenter does
-// to that copy is forwarded, and the audience window then repeats it.
+// The speaker's end of the connection between a presentation's two windows. The audience window owns the simulation.
+// The speaker window has a copy (`run`), which follows each status message. What the presenter does to that copy is
+// forwarded, and the audience window then repeats it.
 
 import { dequal } from 'dequal'
 import type { LessonStep } from '#content/lessons/lesson.ts'
@@ -64,8 +64,8 @@ export function mirrorPresentation(
     const hasNewEdit = edit !== undefined && operations.length > before.operations.length
     if (!hasNewEdit) return
     channel.send({ kind: 'edit', step: edit })
-    // Some slides set a goal, such as getting another server elected. While the presenter attempts it, each edit clears
-    // the selection and the tool, as it does in the audience window.
+    // While the presenter attempts a goal, each edit clears the selection and the tool, as it does in the audience
+    // window.
     const isAttemptingGoal = !isSuspended && audienceState.attempt !== null
     if (!isAttemptingGoal) return
     setSelection(run, null)
@@ -99,9 +99,9 @@ export function mirrorPresentation(
 /**
  * Adapts the audience window's lesson state for use in this window.
  *
- * `opened` holds the scenario as the lesson opened it. A lesson counts as *suspended*, meaning that the presenter has
- * edited it, when the run's scenario is a different object. Messages are cloned, so here that would always be true.
- * Without `opened`, a lesson never counts as suspended, so drop it unless the audience window is suspended.
+ * A lesson counts as suspended when the run's scenario is not the object in `opened`. Messages are cloned, so here that
+ * would always be true. Without `opened`, a lesson never counts as suspended, so drop it unless the audience window is
+ * suspended.
  */
 const toLocalLessonState = (state: LessonState, { isSuspended }: { isSuspended: boolean }): LessonState => ({
   ...state,
@@ -110,8 +110,6 @@ const toLocalLessonState = (state: LessonState, { isSuspended }: { isSuspended: 
 
 /** Brings `run` to the audience window's scenario and position. */
 function showPosition(run: Run, status: PresentationStatus, step: LessonStep | undefined): void {
-  // `newScenario` is `null` if it has not changed since the last message. `exactStop`, if not `null`, says more exactly
-  // than `position` where playback has stopped, which may be partway through an event.
   const { scenario: newScenario, position, step: exactStop } = status
   const hasSameHistory =
     newScenario === null ||

@@ -1,6 +1,5 @@
 // Reads a slide that has been drawn as HTML, and describes it as PowerPoint shapes. Text and tables stay editable, with
-// the positions and styles that the browser computed for them, and diagrams become pictures. As in PowerPoint, a *run*
-// here is a piece of text in one style.
+// the positions and styles that the browser computed for them, and diagrams become pictures. A run here is a `TextRun`.
 
 import { normalizeColor } from '#ui/images/svg-attributes.ts'
 import { describePicture } from './alt-text.ts'

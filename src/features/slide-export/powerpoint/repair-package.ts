@@ -1,7 +1,7 @@
 // Patches the `.pptx` file that the PptxGenJS library writes. Such a file is a ZIP package of XML files, called parts.
 // PptxGenJS 4.0 writes some XML that breaks the standard, and has no options for a few things, such as moving a
-// placeholder or setting the language of notes. In the XML, `a:p` is a paragraph, `a:r` is a run (a piece of text in
-// one style), and `a:t` is a run's text.
+// placeholder or setting the language of notes. In the XML, `a:p` is a paragraph, `a:r` is a text run, and `a:t` is a
+// run's text.
 
 import { strFromU8, strToU8, unzipSync, type Zippable, zipSync } from 'fflate'
 import { removeInvalidXmlCharacters } from '#ui/images/svg-attributes.ts'

@@ -31,7 +31,10 @@ export interface Paragraph {
   readonly isCentered?: boolean
 }
 
-/** Editable text. `title` and `body` are placeholders, which PowerPoint's outline view and screen readers rely on. */
+/**
+ * Editable text. `title` and `body` are placeholders: boxes that a slide inherits from its layout. PowerPoint's outline
+ * view and screen readers rely on them.
+ */
 export interface TextShape {
   /** An `option` is one of a question's possible answers, and `position` says where the slide is in the lesson. */
   readonly kind: 'title' | 'body' | 'text' | 'code' | 'option' | 'correct option' | 'position'

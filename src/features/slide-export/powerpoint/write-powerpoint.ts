@@ -1,6 +1,5 @@
 // Writes slides, given as lists of shapes, to a PowerPoint file with the PptxGenJS library. Shapes are measured in CSS
-// pixels, while the library takes positions in inches and text sizes in points. As in PowerPoint, a *run* is a piece of
-// text in one style, and a *placeholder* is the title or body box that a slide inherits from its layout.
+// pixels, while the library takes positions in inches and text sizes in points. A run here is a `TextRun`.
 
 import PptxGenJS from 'pptxgenjs'
 import { repairPackage } from './repair-package.ts'

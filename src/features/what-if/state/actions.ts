@@ -1,6 +1,3 @@
-// What the user can do in the *What if* view, in which two simulations (*runs*) play side by side on one clock: the
-// `original`, and a `variant` with the user's changes.
-
 import type { Draft } from 'immer'
 import { findDivergenceTime, rescheduleScriptItem } from '#analysis/compare/script-diff.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -48,8 +45,6 @@ export function keepWhatIfScenario({ original, variant }: RunComparison): void {
 /**
  * Pauses and seeks to the next (1) or previous (-1) event in either run. The variant only follows the original's clock,
  * so an event of the variant is reached by seeking the original to that event's time.
- *
- * A frame is a run's displayed state. `at` is the time (µs) of its latest event, and `until` that of its next one.
  */
 export function stepComparedRunsByEvent({ original, variant }: RunComparison, by: 1 | -1): void {
   const originalFrame = original.state.getState().frame

@@ -1,5 +1,5 @@
-// Builds the link that shares a *What if* comparison. Its URL fragment holds two encoded scenarios with a separator
-// between them: the user's original, and the variant with the what-if changes.
+// The URL fragment that shares a *What if* comparison holds two encoded scenarios with a separator between them: the
+// original and the variant.
 
 import { encodeScenarioLink, fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
@@ -24,7 +24,7 @@ async function createComparisonLink({ original, variant }: RunComparison): Promi
   const suffix = COMPARISON_LINK_SEPARATOR + variantLink.slice(1)
   const url = buildPublicUrl(originalLink + suffix)
   if (fitsShareUrlLimit(url)) return url
-  // The URL is too long. Drop the original's steps (its pages of explanation), which can be larger than its script.
+  // The URL is too long. Drop the original's steps, which can be larger than its script.
   const linkWithoutSteps = await encodeScenarioLink({ ...getScenarioForExport(original), steps: [] }, null)
   return buildPublicUrl(linkWithoutSteps + suffix)
 }

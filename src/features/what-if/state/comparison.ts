@@ -1,8 +1,5 @@
-// Sets up a *What if* comparison: two simulations (*runs*) that play side by side, the user's `original` and a
-// `variant` with changed settings or *interventions* (scripted actions, such as a crash).
-//
-// The variant has no clock of its own. It follows the original's, and forwards its seeks there. Each run has its own
-// worker, which sends it *frames*: the state of the cluster between two events.
+// Sets up a *What if* comparison. Each run has its own worker, but the variant has no clock of its own. It follows the
+// original's, and forwards its seeks there.
 
 import { dequal } from 'dequal'
 import { createStore, type StoreApi } from 'zustand/vanilla'
@@ -36,7 +33,7 @@ export interface RunComparison {
   close(): void
 }
 
-/** A frame's `epoch` is the revision number of its scenario. A new run starts with this one. */
+/** The `Frame.epoch` with which a new run starts. */
 const INITIAL_EPOCH = 0
 
 /**
@@ -173,8 +170,8 @@ const countInterventionsAt = ({ state }: Run, at: number): number =>
   state.getState().scenario.script.filter((item) => item.at === at).length
 
 /**
- * Estimates the simulated time at which a run has processed the given number of events, using its recorded
- * messages and facts (notes of what happened in an event). The latest record gives the time, or else it is 0.
+ * Estimates the simulated time at which a run has processed the given number of events, using its recorded messages and
+ * facts. The latest record gives the time, or else it is 0.
  */
 function estimateTimeAfterEvents({ records }: Run, eventCount: number): Micros {
   const message = records.messages.findLast(({ event }) => event < eventCount)
@@ -206,7 +203,6 @@ const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
     if (!playing || frame === null) return
     // Frames from before and after an edit belong to different histories, so their counts cannot be compared.
     if (before.frame === null || frame.epoch !== before.frame.epoch) return
-    // `pauseEvents` has one item for each event so far that should pause playback, such as a violation.
     const hasNewViolation = frame.safety.pauseEvents.length > before.frame.safety.pauseEvents.length
     if (!hasNewViolation) return
     pausePlayback(original)
@@ -216,14 +212,10 @@ const pauseOnViolation = (original: Run, variant: Run): (() => void) =>
 /** Ends the comparison when the original scenario is edited or replaced. */
 const endOnEdit = (original: Run): (() => void) =>
   original.state.subscribe(({ operations }, before) => {
-    // `operations` lists the edits, undos and redos since the scenario was opened.
     if (operations !== before.operations) endComparison()
   })
 
-/**
- * The differences found so far between two runs. It inherits `times`, the times at which they differ, and `lags`, the
- * intervals in which one run is merely a little behind the other.
- */
+/** The differences found so far between two runs. */
 export interface RunDifferencesSoFar extends RunDifferences {
   /** How the two runs' cluster states differ at the current playback position. */
   readonly stateDiff: ClusterStateDiff
@@ -317,7 +309,7 @@ function createDifferenceSearch(
   }
 }
 
-/** Whether a frame shows the run's current time. It lasts from its last event (`at`) to the next one (`until`). */
+/** Whether a frame shows the run's current time. */
 function isAtPlayhead({ player, state }: Run, { at, until }: Frame): boolean {
   if (player.seekTarget !== null) return false
   // A run can fall behind the shared clock while it animates an event. If playback is paused then, no later frame will

@@ -1,9 +1,5 @@
-// Works out the captions under the two simulations (*runs*) of the *What if* view: who leads in each, and how it
-// differs from the other. It compares the runs' displayed *frames*, each of which is the state of a cluster between two
-// events.
-//
-// A *lag* is an interval in which one run has made a change, such as a commit, that the other makes soon after. A
-// difference that a lag explains is reported as a delay, not as a different outcome.
+// Works out the captions under the two runs of the *What if* view from their displayed frames: who leads in each, and
+// how it differs from the other. A difference that a lag explains is reported as a delay, not as a different outcome.
 
 import type { LagBetweenRuns, RunComparisonMetric } from '#analysis/compare/run-diff.ts'
 import { findLastLeaderAgreementTime, summarizeLeadership } from '#analysis/compare/status-diff.ts'

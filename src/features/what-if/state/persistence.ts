@@ -1,5 +1,5 @@
-// Lets a *What if* comparison survive a reload. The changed copy of the user's simulation, the `variant`, is saved in
-// the tab's session storage with its undo history. This file does not save the original.
+// Lets a *What if* comparison survive a reload. The variant is saved in the tab's session storage with its undo
+// history. This file does not save the original.
 
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
