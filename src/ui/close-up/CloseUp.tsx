@@ -1,6 +1,3 @@
-// A close-up is a picture that a step (one page of a lesson) shows in place of the ring of servers: one message field
-// by field, the servers' variables, or a figure of the Raft paper.
-
 import { useEffect, useMemo, useRef } from 'react'
 import { type CloseUpId, isFigureId } from '#core/scenario/step.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'

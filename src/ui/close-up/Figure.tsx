@@ -1,6 +1,3 @@
-// Shows Figure 1, 4, 5 or 11 of the Raft paper, drawn from the running simulation. A step (one page of a lesson) can
-// show one in place of the ring of servers, and the debugger has Figure 4 as a panel.
-
 import { useMemo, useRef } from 'react'
 import type { FigureId } from '#core/scenario/step.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
@@ -30,15 +27,14 @@ interface Props {
 }
 
 /**
- * Draws a figure, following playback. It emphasizes the selected server, or else the servers that the current step
- * highlights. It fills its container, which must give it a size.
+ * Draws a figure of the Raft paper, following playback. It emphasizes the selected server, or else the servers that the
+ * current step highlights. It fills its container, which must give it a size.
  */
 export function Figure({ ids, minFontSize = MIN_FONT_SIZE_PX }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const size = useElementSize(box, { width: 640, height: 360 })
   const step = useCurrentStep()
   const targets = useShowsStep() ? step?.targets : undefined
-  // A picture's *subject* is the servers and log entries that it emphasizes.
   const highlighted = useMemo(() => (targets === undefined ? NO_SUBJECT : toSubject(targets)), [targets])
   const selected = useRunState(findSelectedServer)
   const isPaused = useRunState(({ playing }) => !playing)
@@ -50,7 +46,6 @@ export function Figure({ ids, minFontSize = MIN_FONT_SIZE_PX }: Props) {
     ...size,
     minFontSize: Math.max(MIN_FONT_SIZE_PX, minFontSize),
     subject: selected === null ? highlighted : { ...highlighted, servers: [selected] },
-    // The details, such as terms or timers, that the lesson leaves out.
     omitted: useLessonState(getOmittedDetails),
     // Saying which side of a partition has the majority could give away the answer to the lesson's question.
     hidesMajority: useLessonState(isAnswerWithheld),
@@ -73,7 +68,7 @@ function AnimatedFigure({ ids, options, isPaused, interaction }: AnimatedFigureP
   const moment = usePlaybackMoment()
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
   if (moment === null) return null
-  // `transition` goes from 0 to 1 while the latest event is animated. In a still figure, animations skip to their end.
+  // In a still figure, animations skip to their end.
   const isLastEventFullyShown = moment.transition === 1
   const isStill = reducedMotion || (isPaused && isLastEventFullyShown)
   const scene = buildFigure(ids, { ...options, moment, isStill })

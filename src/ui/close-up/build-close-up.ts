@@ -1,9 +1,3 @@
-// Chooses and builds the shapes of a close-up: a picture, such as one message field by field, that a step (one page of
-// a lesson) shows in place of the ring of servers. The paper's figures are built by `buildFigure` instead.
-//
-// The `stages` close-up sets the logs of several steps side by side, like Figure 8. Each of those *stages* is named by
-// a letter: (a), (b), and so on.
-
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
@@ -23,7 +17,7 @@ export type StepCloseUpId = Exclude<CloseUpId, FigureId>
 
 /**
  * Builds a step's close-up at a moment of playback. If the step highlights no message between two servers, `message`
- * falls back to `variables`.
+ * falls back to `variables`. The paper's figures are built by `buildFigure` instead.
  */
 export function buildCloseUp(
   id: StepCloseUpId,

@@ -1,6 +1,6 @@
-// A close-up (a lesson's picture of one message, snapshot or the like) may need more than the cluster's current state:
-// a message that has already arrived, or the logs at an earlier step (page) of the lesson. A lesson's scenarios are
-// short, so this file gets that state by simulating the scenario again, on the main thread.
+// A close-up may need more than the cluster's current state: a message that has already arrived, or the logs at an
+// earlier step of the lesson. A lesson's scenarios are short, so this file gets that state by simulating the scenario
+// again, on the main thread.
 
 import { logIndex } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'

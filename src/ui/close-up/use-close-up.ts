@@ -1,7 +1,3 @@
-// Decides whether a close-up is on screen, and in which pane. A close-up is a picture, such as one message or a figure
-// of the paper, that a step (one page of a lesson) shows instead of the ring of servers or the logs. The ring comes
-// back when the presenter does something that only the ring can show, such as cutting a link.
-
 import { dequal } from 'dequal'
 import { useMemo } from 'react'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'

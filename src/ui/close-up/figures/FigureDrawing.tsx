@@ -1,5 +1,3 @@
-// Renders the shapes of one of the Raft paper's figures as SVG. The layout is already done, by `buildFigure`.
-
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { opacityAttribute, ShapeList } from '../../cluster/logs/ShapeDrawing.tsx'
@@ -24,8 +22,8 @@ interface Props {
 }
 
 /**
- * Draws a figure. Screen readers treat it as one image, except for the servers. Those are buttons, so they are drawn
- * outside the image's group, on top of it.
+ * Draws a figure that `buildFigure` has laid out. Screen readers treat it as one image, except for the servers. Those
+ * are buttons, so they are drawn outside the image's group, on top of it.
  */
 export function FigureDrawing({ scene, minFontSize, interaction }: Props) {
   const { shapes, description, width, height } = scene

@@ -1,6 +1,6 @@
 // Builds the clients in Figure 1 of the Raft paper. Each is a box with the status of its latest command, an arrow to
 // the server that it sent the command to, and the requests and replies in flight. Sizes are in pixels unless their name
-// says ems. `progressOf` goes from 0 to 1 while a recorded change is being animated.
+// says ems.
 
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -198,7 +198,7 @@ function buildMessages(
     const { message } = flight
     const progress = messageProgressFraction(flight, now)
     if (message.from !== client.id && message.to !== client.id) return []
-    // `isStill` means that animations are off. A message is then hidden while it would be fading in.
+    // With animations off, a message is hidden while it would be fading in.
     if (options.isStill && progress < FADE_FRACTION) return []
     // A message fades in over the first `FADE_FRACTION` of its path. A reply also fades out over the last.
     const remaining = message.kind === 'ClientReply' ? 1 - progress : 1

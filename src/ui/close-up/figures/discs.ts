@@ -1,8 +1,4 @@
-// The servers in the paper's figures. Each is a disc, as in the main ring diagram, and a leader wears a crown. This
-// file builds one disc, and arranges several of them in a box.
-//
-// `progressOf` goes from 0 to 1 while a change is being animated. `colorTermOf` returns the term whose color to use,
-// which is the same for all terms if the lesson omits them.
+// The servers in the paper's figures. Each is a disc, as on the ring, and a leader wears a crown.
 
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'

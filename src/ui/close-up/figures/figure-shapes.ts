@@ -16,7 +16,7 @@ interface Painted {
   readonly term?: number | undefined
 }
 
-/** A server, as the main ring diagram draws it. `box` is the square around its disc. */
+/** A server, as the ring draws it. `box` is the square around its disc. */
 export interface ServerShape extends Painted {
   readonly kind: 'server'
   readonly box: Box
@@ -121,7 +121,7 @@ export const lineShape = (
   ...look,
 })
 
-/** Multiplies the opacity of shapes, and leaves out those that cannot be seen. */
+/** Multiplies the opacity of shapes by `opacity`, limited to 1. Returns none if that is 0 or less. */
 export const fade = (shapes: readonly FigureShape[], opacity: number): FigureShape[] =>
   opacity <= 0 ? [] : shapes.map((shape) => ({ ...shape, opacity: shape.opacity * Math.min(1, opacity) }))
 

@@ -1,8 +1,7 @@
 // What the Raft paper's figures share: their options, and helpers that read a run's history for animations.
 //
-// A figure is a pure function of a *moment*: the cluster's state at one point of playback, with the run's records. A
-// *fact* is one such record, of something that happened during an event. The records can reach beyond the moment, so
-// the helpers here leave out the future. Sizes are in CSS pixels unless their name says that they are in ems.
+// A figure is a pure function of a moment. The run's records can reach beyond the moment, so the helpers here leave out
+// the future. Sizes are in CSS pixels unless their name says that they are in ems.
 
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'

@@ -2,7 +2,7 @@
 // - A chart with one line each for C_old, C_old,new and C_new, which grows as the change proceeds.
 // - Below the chart, the old and the new set of servers, and the majority that a decision needs from each.
 //
-// Sizes are in pixels unless their name says ems. `progressOf` goes from 0 to 1 while a change is being animated.
+// Sizes are in pixels unless their name says ems.
 
 import { sum } from 'd3-array'
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'

@@ -3,7 +3,7 @@
 // *tray* above the followers. Below the boxes, a line of text lists the *resets*: what the latest transition did to its
 // server's variables and timer.
 //
-// Sizes are in pixels unless their name says ems. `progressOf` goes from 0 to 1 while a change is being animated.
+// Sizes are in pixels unless their name says ems.
 
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -26,7 +26,7 @@ import { type FigureShape, fadeOutThenIn, lineShape, panelShape } from './figure
 export const ROW_EM = { min: 1.8, preferred: 2.6, max: 4.6 } as const
 /** The height of a side's label, the gap that holds a wall, and how far a card reaches beyond its rows. */
 const SIDE_EM = { label: 1.8, gap: 0.9, padding: 0.3 } as const
-/** The wall is as thick as the one in the main ring diagram. */
+/** The wall is as thick as the one on the ring. */
 const WALL_WIDTH_PX = 4.5
 
 /** The rows, with the cards, labels and walls of any partition. */

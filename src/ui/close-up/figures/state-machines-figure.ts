@@ -2,8 +2,7 @@
 // left, and each server has a row with its disc, its log and its state machine. Entries are animated as they travel
 // from a client into the leader's log, to the other logs, and into each state machine.
 //
-// The animations follow *facts*, the simulator's records of what happened, and `progressOf` gives their progress from 0
-// to 1. `fade` limits an opacity to that range. Sizes are in pixels unless their name says ems.
+// Sizes are in pixels unless their name says ems.
 
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

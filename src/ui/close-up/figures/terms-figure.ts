@@ -2,8 +2,7 @@
 // phases, usually an election and then a leader. Below the bar, a *lane* for each server shows its own term and role
 // over the same time. The bar can also go under another figure, without lanes.
 //
-// `options.moment` is the cluster's state and history at the current point of playback.
-// Sizes are in pixels unless their name says ems. `progressOf` goes from 0 to 1 while a change is being animated.
+// Sizes are in pixels unless their name says ems.
 
 import { sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'

@@ -145,7 +145,7 @@ export function buildCard(
   { box, fields, fontSize }: CardLayout,
   { term, findReferents }: { term: number; findReferents: (name: CloseUpField) => readonly Box[] },
 ): CloseUpScene {
-  // A blank is a field that the learner is asked for. It gets no tie, which would give away the answer.
+  // A blank gets no tie, which would give away the answer.
   const ties = fields
     .filter(({ name }) => isHighlighted(options, name) && !isBlank(options, name))
     .flatMap((field) => findReferents(field.name).flatMap((referent) => buildTie(field.box, referent)))

@@ -1,6 +1,6 @@
-// Builds one server's row in a lesson's close-up picture: a disc with its name, and its log as a line of cells. All
-// rows share a `LogGrid`, which gives each log index its x coordinates, and each has a `Band`, its y and height. Sizes
-// are in pixels unless their name says ems.
+// Builds one server's row in a close-up: a disc with its name, and its log as a line of cells. All rows share a
+// `LogGrid`, which gives each log index its x coordinates, and each has a `Band`, its y and height. Sizes are in pixels
+// unless their name says ems.
 
 import { range } from 'd3-array'
 import { logIndex } from '#core/base/ids.ts'

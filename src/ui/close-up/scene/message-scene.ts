@@ -1,8 +1,7 @@
 // A lesson's close-up of one Raft message (Figures 2 and 13). From top to bottom, it has a title, the row (variables
-// and log) of the server that makes the request, a *card* with the message's fields, and the other server's row. A
-// field that the lesson highlights is *tied*, by a curve, to the entries or variables that it refers to.
+// and log) of the server that makes the request, a card with the message's fields, and the other server's row. A field
+// that the lesson highlights is tied to the entries or variables that it refers to.
 //
-// A row draws a variable as a box, or, if it is a log index such as commitIndex, as a *pointer* to that entry.
 // Sizes are in pixels unless their name says ems.
 
 import { formatMessageTitle } from '#content/narration/messages.ts'
@@ -198,8 +197,8 @@ function logRangeBox({ grid }: RowColumns, { server, band }: Row, [from, to]: Lo
 }
 
 /**
- * Lists the log indexes whose numbers stand out: those that a highlighted field, such as prevLogIndex, refers to.
- * This leaves out `entries`, and any *blank*: a field whose value the learner is asked for.
+ * Lists the log indexes whose numbers stand out: those that a highlighted field, such as prevLogIndex, refers to. This
+ * leaves out `entries`, and any blank.
  */
 function listTiedIndexes(
   options: CloseUpOptions,
@@ -243,7 +242,6 @@ function listRowContents(
   message: PeerMessage,
   fields: readonly CardField[],
 ): RowContents {
-  // `before` lists the boxes left of the log, and `after` those right of it.
   const { before, after, pointerLines, indexes } = listHighlightedVariables(options)
   const isNotOnCard = ({ name }: { name: CloseUpField }) => !fields.some((field) => field.name === name)
   // The field `term` is tied to a box for currentTerm. Add that box, unless it is among the highlighted ones already.

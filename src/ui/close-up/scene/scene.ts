@@ -1,8 +1,4 @@
-// What all close-ups share. A close-up is a picture, such as one message field by field, that a step (one page of a
-// lesson) shows in place of the ring of servers. It is built as a *scene*: plain shapes, which are then drawn as SVG. A
-// step can *highlight* a field, or make it a *blank*, whose value is hidden until the step's question is answered.
-//
-// All sizes are in CSS pixels unless their name says that they are in ems.
+// What all close-ups share. All sizes are in CSS pixels unless their name says that they are in ems.
 
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
@@ -23,7 +19,7 @@ export interface CloseUpScene<S = Shape> {
 /** What every close-up depends on. */
 export interface CloseUpOptions extends Size {
   readonly minFontSize: number
-  /** What the step highlights, and its blanks. */
+  /** What the step highlights, and its blanks: the fields or variables that its question asks for. */
   readonly targets: readonly HighlightTarget[]
   /** Whether the step's question is still unanswered, so that the values of its blanks are hidden. */
   readonly hasOpenQuestion: boolean

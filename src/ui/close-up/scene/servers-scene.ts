@@ -1,6 +1,5 @@
 // Two pictures for lessons, each with one row per server:
-// - `variables` shows the logs, with the variables that the lesson highlights. A log index, such as commitIndex, is
-//   drawn as a *pointer* under its entry, and any other variable as a box.
+// - `variables` shows the logs, with the variables that the lesson highlights.
 // - `storage` divides each row into what is on disk and what is in memory.
 //
 // Sizes are in pixels unless their name says ems.
@@ -58,7 +57,6 @@ export function buildStorageScene(options: CloseUpOptions, settings: Settings): 
   // A value that is still being written appears on both sides.
   const isBeingWritten = (name: BoxedVariable) =>
     options.serversAtStep.some((server) => hasUnwrittenValue(server, name))
-  // `before` lists the boxes left of the log, and `after` those right of it.
   const contents: RowContents = {
     ...listHighlightedVariables(options),
     before: variables.filter((name) => persistent.includes(name)).map((name) => ({ name, source: 'disk' })),

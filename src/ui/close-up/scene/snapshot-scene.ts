@@ -1,5 +1,5 @@
-// A lesson's close-up of a snapshot (§7, Figure 12): a server's log, and below it a *card*, with one box for each field
-// of the snapshot. Sizes are in pixels unless their name says ems.
+// A lesson's close-up of a snapshot (§7, Figure 12): a server's log, and below it a card with one box for each field of
+// the snapshot. Sizes are in pixels unless their name says ems.
 
 import { t } from '#core/i18n/translate.ts'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'

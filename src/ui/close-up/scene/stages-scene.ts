@@ -1,4 +1,4 @@
-// A lesson's picture in the style of Figure 8 of the Raft paper: the servers' logs at several *stages* (a), (b), … of a
+// A lesson's picture in the style of Figure 8 of the Raft paper: the servers' logs at several stages (a), (b), … of a
 // story, side by side. Each stage is a panel. The last one is the current stage, and follows playback. Sizes are in
 // pixels unless their name says ems.
 

@@ -1,6 +1,6 @@
 // Lays out and draws a server's Raft variables around its log, for a lesson's close-up pictures. Usually, only those
 // that the lesson highlights appear. A value goes in a *box* before or after the log, and a log index is a *pointer*, a
-// labeled triangle next to its entry. A *blank* is a variable that the learner is asked for, which is drawn as “?”.
+// labeled triangle next to its entry.
 //
 //         currentTerm   1   2   3   state machine
 //   (S1)     [ 2 ]     [ ] [ ] [ ]    [ x=1 ]
