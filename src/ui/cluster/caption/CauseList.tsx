@@ -150,7 +150,7 @@ function Causes({ event, topic }: { event: number; topic: CauseTopic }) {
   const items = chain.map((link, i) => (
     <CausalChainItem key={i} link={link} isAtPlayhead={link.event === latestReachedEvent} />
   ))
-  // A complete chain ends at an origin: an outside action, a setting or the initial state.
+  // A complete chain ends at an origin: an intervention, a setting or the initial state.
   const isCutShort = chain.at(-1)?.origin === undefined
   // A single cause is not folded, since the button would take its row anyway.
   if (hiddenCount > 1)

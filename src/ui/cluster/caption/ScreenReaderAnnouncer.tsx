@@ -1,6 +1,6 @@
-// Reads the caption below the cluster diagram to users of screen readers. Four subscriptions choose what is
-// announced: one each for playback, the cluster's status, seeking, and stepping with the ‹ and › buttons. Each
-// `announce…` function starts one of them, and returns a function that ends it.
+// Reads the caption below the cluster diagram to users of screen readers. Four subscriptions choose what is announced:
+// one each for playback, the cluster's status, seeking, and stepping. Each `announce…` function starts one of them, and
+// returns a function that ends it.
 
 import { useEffect, useState } from 'react'
 import type { Stage } from '#analysis/episodes/stages.ts'
@@ -43,11 +43,11 @@ export function ScreenReaderAnnouncer() {
 interface CaptionIdentity {
   /** The index of the first of the events that share the caption. */
   readonly firstEvent: number | null
-  /** An event can be shown in stages, such as "delete" and then "copy". Each stage has its own caption. */
+  /** Each stage of an event has its own caption. */
   readonly stage?: Stage | undefined
   /** The index of the event in the headline. */
   readonly event?: number | undefined
-  /** The revision of the scenario, which every edit increases. */
+  /** The revision of the scenario. */
   readonly epoch?: number | undefined
 }
 
@@ -61,7 +61,7 @@ function announceDuringPlayback(run: Run, announce: (text: string) => void): () 
   let spokenAt = -Infinity
   const update = () => {
     const { firstEvent, stage, record, text } = captions.getState()
-    // `record` is what the headline is about. It has no text until the code that writes captions is downloaded.
+    // A caption has no text until the code that writes captions is downloaded.
     const isTextLoading = record !== null && text === null
     if (isTextLoading) return
     const { playing, stepping, frame } = run.state.getState()
@@ -101,7 +101,6 @@ function announceClusterStatus(run: Run, announce: (text: string) => void): () =
 /** Announces the caption at which playback stops after the user presses ‹ or ›. */
 function announceAfterStepping(run: Run, announce: (text: string) => void): () => void {
   const captions = getCaptionStore(run)
-  // `live` is a copy of the run's state that gets every frame, except under heavy load or in a long seek.
   return getThrottledRunStores(run).live.subscribe(({ playing, stepping }) => {
     const { text } = captions.getState()
     if (!playing && stepping !== null && text !== null) announce(formatCaption(text))
@@ -113,7 +112,6 @@ const formatCaption = ({ headline, detail }: CaptionText): string =>
 
 /** Announces the single event that a seek arrives at while paused. */
 function announceAfterSeeking(run: Run, announce: (text: string) => void): () => void {
-  // `throttled` is the copy of the run's state that is meant for text. It gets about ten frames per second.
   const { throttled } = getThrottledRunStores(run)
   let seenEventCount: number | null = null
   const update = () => {

@@ -1,8 +1,3 @@
-// Chooses the *subject* of the caption below the cluster diagram: the events that it describes.
-//
-// Playback gathers similar important events into *groups*, such as one round of votes, and the subject is
-// normally the latest group. An event is described by its *facts*, records such as "S2 voted for S1".
-
 import type { Stage } from '#analysis/episodes/stages.ts'
 import { listServersWithQuorum } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
@@ -23,7 +18,7 @@ import { canShareSentence } from './similar-facts.ts'
 /** The event that has just run. */
 export type DisplayedEvent = NonNullable<Frame['lastEvent']>
 
-/** What a caption is about. */
+/** The events that a caption is about: normally the latest group. */
 export interface CaptionSubject {
   /** The index of the first of the events that share the caption. It stays the same as more of them happen. */
   readonly firstEvent: number
@@ -34,15 +29,15 @@ export interface CaptionSubject {
   /** Set if events like `record` have repeated so often that they are routine: how long ago that began. */
   readonly routineMs?: number
   /**
-   * Set if the user paused at these events or stepped to them with ‹ or ›. The caption must then describe the
-   * events, and not replace them with the state of the cluster.
+   * Set if the user paused at these events or stepped to them. The caption must then describe the events, and not
+   * replace them with the state of the cluster.
    */
   readonly isPausedHere?: true
   /** Set if the user is stepping and only heartbeats lie ahead, so that there is only the cluster's state to report. */
   readonly hasNothingAhead?: true
   /** Set if stepping has stopped after these events at a problem that will not go away by itself. */
   readonly isStuck?: true
-  /** Set if the caption covers one stage of a command or a log repair, such as the deletion of entries. */
+  /** Set if the caption covers one stage of a command or a log repair. */
   readonly stage?: Stage
 }
 
@@ -80,7 +75,7 @@ interface SubjectOptions {
   /** Whether playback is paused. If so, even a minor event such as a heartbeat can be the subject. */
   readonly isPaused: boolean
   /**
-   * While the user steps with ‹ or ›, the kind of stop that playback is at or is moving to. Otherwise `null`.
+   * While the user is stepping, the kind of rest that playback is at or is moving to. Otherwise `null`.
    * - `keyEvents`: a group of important events.
    * - `stuck`: a problem that will not go away by itself, such as the lack of a majority.
    * - `heartbeats`: a round of heartbeats, when nothing else will happen.
@@ -89,8 +84,8 @@ interface SubjectOptions {
 }
 
 /**
- * Returns the subject at one instant of playback (`moment`): the single event at which playback is paused, or
- * else the latest group. Returns `null` if nothing worth a caption has happened yet.
+ * Returns the subject at a moment: the single event at which playback is paused, or else the latest group. Returns
+ * `null` if nothing worth a caption has happened yet.
  */
 export function findCaptionSubject(
   moment: PlaybackMoment,
@@ -133,9 +128,8 @@ function findSubjectChosenByUser(
 }
 
 /**
- * Whether a group keeps the caption although playback is paused at an event other than the headline's. That
- * happens only if the user is stepping or the group is a stage, and only up to `group.rest`, the position at
- * which stepping stops to show the group.
+ * Whether a group keeps the caption although playback is paused at an event other than the headline's. That happens
+ * only if the user is stepping or the group is a stage, and only up to `group.rest`.
  */
 function keepsCaptionWhilePaused(
   group: KeyEventGroup | null,

@@ -1,6 +1,5 @@
-// Puts the caption below the cluster diagram into words. While the latest events (the caption's *subject*) are
-// new, it describes them: "S1 becomes the leader." Later, it switches to the cluster's *status*: who leads, or
-// what is wrong. `chooseCaption` picks the sentences as data (`Claim`), and `buildCaptionText` translates them.
+// Puts the caption below the cluster diagram into words. While its subject is new, the caption describes those events.
+// Later, it switches to the cluster's status.
 
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {
@@ -68,8 +67,8 @@ export interface RunSource {
   /** Whether the servers run the user's own program. As for a trace, Raft's guarantees are then not promised. */
   readonly hasProgram?: boolean
   /**
-   * Whether a lesson made a server's timer run out early in these events. That stands for a natural timeout, so
-   * the caption leaves out "It was forced to time out."
+   * Whether a lesson made a server's timer run out early in these events. That stands for a natural timeout, so the
+   * caption does not say that it was forced.
    */
   readonly isScripted?: boolean
   /** Whether the viewer cannot act on the cluster, or would discard the rest of the script by doing so. */
@@ -137,8 +136,6 @@ export function chooseCaption(
   moment: PlaybackMoment,
   source: RunSource = {},
 ): ChosenCaption {
-  // `record` is what the headline is about: a *fact*, which is one thing that happened in an event, or else an
-  // event without recorded facts. `neighbors` are the facts of all the events that share the caption.
   const { record, neighbors } = subject
   if (!('fact' in record)) {
     const claims = [describeRoutineEvent(record).statement, findNoQuorumWarning(moment.frame)]
@@ -154,15 +151,14 @@ export function chooseCaption(
       isStatus: true,
     }
   const caption = describeEvents(record, neighbors, moment, source)
-  // A command or a log repair is shown in *stages*, one Raft rule at a time, and each has its own wording.
   const { stage } = subject
   return stage ? { ...caption, claims: describeStage(stage, neighbors, moment, caption.claims) } : caption
 }
 
 /**
- * Describes a lasting problem, such as the lack of a majority, at which the ‹ or › button has stopped playback.
- * If a command is being shown in stages and cannot be committed, says why. Otherwise, returns the first status
- * caption other than "S1 leads, and C1 keeps sending commands" (`workload`).
+ * Describes a lasting problem, such as the lack of a majority, at which the ‹ or › button has stopped playback. If a
+ * command is being shown in stages and cannot be committed, says why. Otherwise, returns the first status caption other
+ * than `workload`.
  */
 function describeStuckState(
   { fact }: FactRecord,
@@ -170,10 +166,8 @@ function describeStuckState(
   { frame }: PlaybackMoment,
 ): Caption | undefined {
   const possibleLeader = findPossibleLeader(fact)
-  // `describeStuckWrite` returns `null` unless the server is a leader that cannot commit its last entry.
   const claims =
     stage !== undefined && possibleLeader !== null ? describeStuckWrite(possibleLeader, frame) : null
-  // With `isCutOff`, the "Why?" button explains the missing quorum instead of an event.
   if (claims !== null) return { claims, isCutOff: true }
   return describeClusterStatus(frame).find((status) => status.claims[0]?.id !== 'workload')
 }
@@ -300,7 +294,6 @@ function findElectionCause(
 function appliesToSource(claim: Claim, { isTrace, hasProgram, isScripted, omitsAdvice }: RunSource): boolean {
   if (isAdvice(claim)) return !omitsAdvice
   const { id } = claim
-  // "Raft guarantees it will never be lost."
   if (id === 'neverLost') return !isTrace && !hasProgram
   return !(id === 'wasForcedToTimeOut' && isScripted)
 }

@@ -1,6 +1,6 @@
-// Merges simultaneous changes into one caption. A single action of the user, such as cutting a link in both
-// directions, can cause several events, each with its own *fact*, the record of what happened. The event list
-// shows them one by one, but a caption's headline needs a single fact that sums them up.
+// Merges simultaneous changes into one caption. A single action of the user, such as cutting a link in both directions,
+// can cause several events, each with its own fact. The event list shows them one by one, but a caption's headline
+// needs a single fact that sums them up.
 
 import { dequal } from 'dequal'
 import type { FactRecord } from '#core/simulation/history/records.ts'

@@ -1,7 +1,6 @@
-// Keeps a caption accurate while it stays on screen. A *fact*, the record of something that happened, is summed
-// up by a headline and perhaps a *detail* sentence. This file rewrites them to fit `frame`, the cluster's current
-// state. After a commit, for example, the detail says whether Raft's guarantee applies to this run. Usually
-// only the detail changes. A `Claim` is one sentence, not yet translated.
+// Keeps a caption accurate while it stays on screen. A fact is summed up by a headline and perhaps a detail sentence.
+// This file rewrites them to fit the current frame. After a commit, for example, the detail says whether Raft's
+// guarantee applies to this run. Usually only the detail changes.
 
 import {
   canServerReachQuorum,
@@ -37,8 +36,8 @@ export function listCurrentClaims(record: FactRecord, frame: Frame): readonly Cl
   if (headline === undefined || !isSummaryStillTrue(record, frame)) return []
   const detail = findUpdatedDetail(fact, frame)
   if (detail === null) return summary
-  // While a command is replicated in the ordinary way, the caption stays the same however far along it is: the
-  // headline says that the leader is copying it, and the detail is "Committing it takes a majority."
+  // While a command is replicated in the ordinary way, the caption stays the same however far along it is: the headline
+  // says that the leader is copying it, and the detail that committing it takes a majority.
   if (fact.kind === 'CommandAppended' && isBeingCopied(fact.server, detail, frame))
     return [describeCopying(fact.server, fact.command), CAPTION_UPDATES.entryNeedsMajority]
   return [headline, detail]
@@ -107,12 +106,10 @@ function describeGuarantee(
 ): Claim {
   if (safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
   if (safety.brokenAssumption === 'ForcedConfiguration') return CAPTION_UPDATES.guaranteeExcludesForcing
-  // A server has a `cache` while some of its writes are only in the page cache, and not yet on disk.
   const hasUnsyncedWrites = servers.some(({ cache }) => cache !== null)
   if (settings.replyBeforeFsync || hasUnsyncedWrites) return CAPTION_UPDATES.guaranteeAssumesFsync
   if (safety.hasHadUnsafeSetting) return CAPTION_UPDATES.guaranteeExcludesUnsafeSettings
   if (safety.serversWithDataLoss.length > 0) return CAPTION_UPDATES.guaranteeAssumesDisks
-  // `committedBefore` is set if the entries up to it were committed already, without this leader knowing.
   const newlyCommittedCount = last - (committedBefore ?? first - 1)
   return newlyCommittedCount === 1 ? CAPTION_UPDATES.entryIsNeverLost : CAPTION_UPDATES.entriesAreNeverLost
 }

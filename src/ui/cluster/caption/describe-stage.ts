@@ -1,9 +1,7 @@
-// Playback shows a client's command and a log repair (§5.3) in *stages*, one Raft rule at a time. This file
-// words the caption of each stage, as a list of *claims*: sentences that are kept as an ID and values.
+// Words the caption of each stage of a command or a log repair (§5.3).
 //
-// A caption is built from the stage's *facts*, the records of what happened in it, and from the *frame*, the
-// cluster's current state. Among a sentence's values, `count` is a number of servers and `length` a number of
-// entries. They select the singular or the plural.
+// Among a sentence's values, `count` is a number of servers and `length` a number of entries. They select the singular
+// or the plural.
 
 import { greatest, groups } from 'd3-array'
 import { dequal } from 'dequal'

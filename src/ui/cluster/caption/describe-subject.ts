@@ -1,8 +1,8 @@
-// Chooses the sentences for a caption's *subject*, the related events that it describes. A single message can
-// depose a leader, erase its entry and lose a command, and the caption reports all of that in causal order.
+// Chooses the sentences for a caption's subject. A single message can depose a leader, erase its entry and lose a
+// command, and the caption reports all of that in causal order.
 //
-// 1. Choose the *facts* that must be described. A fact is one thing that happened, such as a vote.
-// 2. Group similar facts, such as votes for one candidate, so that each group gets one sentence (a `Claim`).
+// 1. Choose the facts that must be described.
+// 2. Group similar facts, such as votes for one candidate, so that each group gets one sentence.
 // 3. Drop the sentences that others already imply.
 
 import { dequal } from 'dequal'
@@ -131,7 +131,7 @@ const describeInPastTense = (fact: Fact): Claim => listFactClaims(fact).statemen
  * is dropped.
  */
 function adaptDetail(detail: Claim, { fact, commands }: Group): Claim | undefined {
-  // "Raft guarantees it will never be lost", and the same with "they". The two share an ID.
+  // The singular and the plural wording share an ID.
   const { entryIsNeverLost, entriesAreNeverLost } = CAPTION_UPDATES
   if (commands.length > 0 && detail.id === entryIsNeverLost.id)
     return commands.length === 1 ? entryIsNeverLost : entriesAreNeverLost

@@ -1,6 +1,6 @@
-// Collects what one sentence of a caption needs in order to cover several similar *facts*, the records of
-// what happened: the servers that did the same thing, and the commands involved. A fact often identifies a
-// log entry only by its index, so the command is looked up in the leader's earlier append.
+// Collects what one sentence of a caption needs in order to cover several similar facts: the servers that did the same
+// thing, and the commands involved. A fact often identifies a log entry only by its index, so the command is looked up
+// in the leader's earlier append.
 
 import { dequal } from 'dequal'
 import type { FactGroup } from '#content/narration/facts/groups.ts'
@@ -92,9 +92,7 @@ interface EntryQuery {
 function identifyOnlyEntry(fact: Fact): EntryQuery | null {
   if (!('first' in fact && 'last' in fact) || fact.first !== fact.last) return null
   const index = fact.last
-  // `mine` is the term of the erased entry.
   if (fact.kind === 'EntriesErased') return { index, term: fact.mine }
-  // `committedBefore` is set if the entry was committed already, without this leader knowing.
   const isFirstCommit = fact.kind === 'Committed' && isPlainCommit(fact) && fact.committedBefore === undefined
   return isFirstCommit ? { index, leader: fact.server } : null
 }

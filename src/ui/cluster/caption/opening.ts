@@ -1,7 +1,3 @@
-// The *opening* is the caption before anything has happened in a run: one sentence that introduces the
-// cluster. Like other captions, it is chosen as a `Claim`, an ID with values that tests can check, and
-// translated later.
-
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { OPENING_MESSAGES, type OpeningClaimId } from '#content/narration/opening.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
@@ -13,8 +9,8 @@ interface OpeningClaim extends Claim {
 }
 
 /**
- * Chooses the opening. It must be short, because the first event replaces it after little more than two
- * seconds.
+ * Chooses the opening: the sentence that introduces the cluster before anything has happened. It must be short, because
+ * the first event replaces it after little more than two seconds.
  * @param leader The leader, if the scenario starts with one.
  */
 export function chooseOpening(serverCount: number, leader?: ServerId): OpeningClaim {

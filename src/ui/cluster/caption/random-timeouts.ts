@@ -1,6 +1,5 @@
-// Election timeouts are random (§5.2). The captions say so at most twice in a run: when chance first decides
-// who starts an election, and when it first ends a split vote. This file finds those two places among the
-// run's *facts*, the records of what happened.
+// Election timeouts are random (§5.2). The captions say so at most twice in a run: when chance first decides who starts
+// an election, and when it first ends a split vote. This file finds those two places among the run's facts.
 
 import { CAPTION_UPDATES, describeFirstTimeouts } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
@@ -58,8 +57,8 @@ function isNaturalTimeoutWithoutRetry(fact: FactOfKind<'BecameCandidate' | 'PreV
 }
 
 /**
- * Whether an outside action, such as a fault or a forced timeout, may have decided an election in place of
- * chance. Faults at time 0 only set the scenario up, and do not count.
+ * Whether an intervention, such as a fault or a forced timeout, may have decided an election in place of chance. Faults
+ * at time 0 only set the scenario up, and do not count.
  */
 function isInterference(record: FactRecord): boolean {
   if (isForcedTimeout(record.fact) || record.fact.kind === 'TimerEdited') return true

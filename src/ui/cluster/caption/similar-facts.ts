@@ -1,5 +1,5 @@
-// Decides which *facts*, the records of what happened in a run, are alike enough to share one sentence of a
-// caption, as in "S2 and S3 vote for S1". They must have the same kind and equal grouping keys.
+// Decides which facts are alike enough to share one sentence of a caption, as in "S2 and S3 vote for S1". They must
+// have the same kind and equal grouping keys.
 
 import { dequal } from 'dequal'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
@@ -22,8 +22,8 @@ export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
  * fact needs its own sentence, usually because it is a special case.
  */
 function getGroupingKey(fact: Fact): readonly unknown[] | null {
-  // `afterDrop` marks a retry or a repeated vote that makes up for a dropped message. Such votes are grouped by
-  // their candidate, and such retries by the server that retries.
+  // A retry or a repeated vote can make up for a dropped message. Such votes are grouped by their candidate, and such
+  // retries by the server that retries.
   if ('afterDrop' in fact) return ['afterDrop', fact.kind === 'VoteGranted' ? fact.candidate : fact.server]
   switch (fact.kind) {
     case 'BecameCandidate':
@@ -36,10 +36,8 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
     case 'VoteRefused':
       return [fact.candidate, fact.term, fact.why.kind]
     case 'AppendRefused':
-      // `staleMatchIndex` is set if the follower has lost entries that the leader still counts.
       return fact.why.kind === 'StaleTerm' || fact.staleMatchIndex !== undefined ? null : [fact.leader]
     case 'EntriesErased':
-      // `theirs` is the term of the leader's conflicting entry, or `null` if the leader sent none.
       return fact.theirs === null ? null : [fact.leader]
     case 'EntriesAppended':
       return isCatchUp(fact) ? [fact.leader] : null
@@ -61,7 +59,6 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
  * changing the sentence.
  */
 function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
-  // A commit has `commands` only if it includes commands that the user sent.
   if (fact.kind === 'Committed') return fact.commands && isPlainCommit(fact) ? [fact.server] : null
   const isUserCommand =
     'command' in fact && fact.client === MANUAL_CLIENT_ID && isKeyValueCommand(fact.command)

@@ -1,8 +1,5 @@
 // A caption stays on screen while the run goes on. This file decides whether it may keep the present tense:
 // "S1 is a candidate" must change to the past tense once S1 has won or lost.
-//
-// A caption summarizes a *fact*, the record of something that happened. Each case below checks one kind of
-// summary against the *frame*, the cluster's current state.
 
 import { dequal } from 'dequal'
 import {
@@ -160,10 +157,10 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
     case 'ServerResumed':
       return true
     case 'ServerRestarted':
-      // "S1 has restarted as a follower", and then either "Its log is empty" or "It still has its log".
+      // The summary calls the server a follower, and says whether its log is empty.
       return role === 'follower' && (lastIndex === 0) === (fact.lastIndex === 0)
     case 'ServerAdded':
-      // "Its log is empty, and it is not a member yet."
+      // The summary says that the server's log is empty, and that it is not a member yet.
       return lastIndex === 0 && frame.servers.every((other) => !listMembers(other.members).includes(id))
 
     // Elections
@@ -246,10 +243,7 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
   }
 }
 
-/**
- * Whether the voter's reason for refusing still applies. In a reason, `mine` is the voter's value and
- * `theirs` is the candidate's.
- */
+/** Whether the voter's reason for refusing still applies. */
 function voteRefusalHolds(
   fact: FactOfKind<'VoteRefused' | 'PreVoteRefused'>,
   voter: ServerViewModel,
@@ -265,11 +259,12 @@ function voteRefusalHolds(
     case 'HearsLeader':
       return reason.leader === voter.id ? isCurrentLeader(frame, voter.id) : voter.leaderId === reason.leader
     case 'LogBehind':
-      // "It has entries that S2 lacks." That follows from a more up-to-date log, unless a log has been edited by hand.
+      // That the voter has entries that the candidate lacks follows from a more up-to-date log, unless a log has been
+      // edited by hand.
       if (frame.safety.hasUnsafeEdit) return false
       return candidate !== undefined && compareLogRecency(voter, candidate) > 0
     case 'LogShorter':
-      // "Its log is longer." Only the deliberate bug that compares logs by length alone gives this reason.
+      // Only the deliberate bug that compares logs by length alone gives this reason.
       return voter.lastIndex > reason.theirs.index && candidate?.lastIndex === reason.theirs.index
   }
 }
@@ -293,10 +288,7 @@ function isCommitStillHeld(
   )
 }
 
-/**
- * Whether the follower's reason for rejecting an AppendEntries still applies. In a reason, `mine` is the
- * follower's value and `theirs` is the leader's.
- */
+/** Whether the follower's reason for rejecting an AppendEntries still applies. */
 function appendRefusalHolds(
   fact: FactOfKind<'AppendRefused'>,
   follower: ServerViewModel,

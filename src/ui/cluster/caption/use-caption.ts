@@ -1,5 +1,4 @@
-// Keeps the caption below the cluster diagram up to date with playback, in one store per run. An update picks
-// the *subject*, the events that the caption is about, and then puts it into words. The code for the wording
+// Keeps the caption below the cluster diagram up to date with playback, in one store per run. The code for the wording
 // is downloaded separately.
 
 import { useStore } from 'zustand'
@@ -19,11 +18,11 @@ import type { CaptionText, RunSource } from './caption-text.ts'
 
 /** What the caption describes, and its text. The fields are `null` until something worth a caption happens. */
 interface Caption {
-  /** The simulator's record of what the caption's headline describes, such as a vote being granted. */
+  /** What the caption's headline describes. */
   readonly record: CaptionSubject['record'] | null
   /** The index of the first of the events that share the caption. It stays the same as more of them happen. */
   readonly firstEvent: number | null
-  /** If playback shows an event one Raft rule at a time, the part that is being shown, such as a deletion. */
+  /** The stage that is being shown, if the event has stages. */
   readonly stage?: Stage | undefined
   /** Also `null` until `loadCaptionSentences` has finished. */
   readonly text: CaptionText | null

@@ -1,9 +1,6 @@
-// When nothing new happens in a run, the caption below the cluster diagram shows the cluster's status: each
-// *problem* that is still open, such as a missing majority or a log that differs, and what would fix it. If
-// there is none, it says who leads.
-//
-// A *frame* is the cluster's state at one instant. A *claim* is a sentence, kept as an ID and values.
-// `stateClaim` makes one about this cluster's state, and `remark` one that asserts nothing, such as an invitation.
+// When nothing new happens in a run, the caption below the cluster diagram shows the cluster's status: each problem
+// that is still open, such as a missing majority or a log that differs, and what would fix it. If there is none, it
+// says who leads.
 
 import { greatest, range } from 'd3-array'
 import {
@@ -27,10 +24,7 @@ import { completeRemedy } from './remedies.ts'
 import { listProblemsUnderLeader } from './replication.ts'
 import { listToleratedFaults } from './tolerated-faults.ts'
 
-/**
- * The sentences of one caption. With `isCutOff`, its "Why?" button explains a missing quorum. With `lesson`, it
- * links to that lesson.
- */
+/** The sentences of one caption. */
 export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
   /** The first is the headline. */
   readonly claims: readonly Claim[]
@@ -65,9 +59,7 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
   const cluster: Cluster = {
     frame,
     members: servers.filter(({ id }) => memberIds.includes(id)),
-    // The server against whose log the others are compared.
     reference: leader ?? (greatest(servers, compareLogRecency) as ServerViewModel),
-    // Whether the sentences may rely on Raft's invariants.
     isSound: !hasProgram && doGuaranteesHold(frame),
   }
   const problems = addMissingReplies(
@@ -81,7 +73,6 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
 
 /** Returns the one caption that stays for as long as elections keep repeating, or `null` if they do not. */
 export function describeRepeatedElections(frame: Frame): Caption | null {
-  // The standing cause is what makes elections repeat, such as a cut link.
   const cause = frame.diagnosis?.standingCause
   if (!cause || frame.safety.hasHadUnsafeSetting || frame.safety.hasUnsafeEdit) return null
   const problem = describeStandingCause(cause, frame)

@@ -1,6 +1,4 @@
-// Words the captions that say why elections happen. The simulation has already diagnosed them: an *obstacle*
-// is what kept heartbeats or votes from arriving before a timer ran out, such as a cut link, and a *standing
-// cause* is an obstacle that makes elections repeat. A *claim* is one sentence, kept as an ID and values.
+// Words the captions that say why elections happen. The simulation has already diagnosed them.
 
 import { greatest } from 'd3-array'
 import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-obstacles.ts'
@@ -57,8 +55,8 @@ export function describeObstacle({ kind, missed, server, to }: ElectionObstacle)
 }
 
 /**
- * Says that elections keep repeating, why, and what would end them. Returns `null` if the cause has passed or
- * is temporary. The sentences whose IDs end in `ToSettle` are remedies, such as "Turn on PreVote to end this."
+ * Says that elections keep repeating, why, and what would end them. Returns `null` if the cause has passed or is
+ * temporary. The sentences whose IDs end in `ToSettle` are remedies.
  */
 export function describeStandingCause(cause: StandingCause, frame: Frame): Problem | null {
   // Messages from `from` to `to` were missed. `server` is the leader or the candidate, or else the server that was

@@ -1,8 +1,5 @@
-// Chooses the caption's sentences that say who leads or, if no leader can commit, why not and what would restore
-// a majority. They describe `frame`, the cluster's state at one instant.
-//
-// A `Claim` is a sentence that has not been translated yet. `stateClaim` looks up a sentence about the cluster's
-// state by its ID: `stateClaim('noLeader')` is "There is no leader."
+// Chooses the caption's sentences that say who leads or, if no leader can commit, why not and what would restore a
+// majority.
 
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
@@ -33,7 +30,6 @@ export function describeLeadership(frame: Frame): Claim {
     return stateClaim(isPartitioned ? 'noLeaderAndNoMajority' : 'noLeader')
   }
   const hasMajority = leaders.some((server) => canServerReachQuorum(frame, server))
-  // For example, "S1 and S3 each think they are the leader."
   if (leaders.length > 1)
     return stateClaim(hasMajority ? 'rivals' : 'rivalsWithoutMajority', nameServers(leaders))
   const values = { server: leader.id }
@@ -52,7 +48,6 @@ export function describeLackOfLeader(cluster: Cluster): Problem {
     findings: [...explainLackOfMajority(frame), ...describeFutileElections(cluster), ...logs.findings],
     commands: listCommands(listUnansweredCommands(frame.clients)),
     remedy: suggestRestoringMajority(frame),
-    // If set, the "Why?" button explains the missing quorum instead of an event.
     isCutOff: listOneWayLinks(frame).length > 0 || listLeadersWithoutQuorum(frame).length > 0,
   }
 }
@@ -83,15 +78,14 @@ export const describeOneWayLinks = ({ server, ...peers }: OneWayLinks): Claim[] 
 function suggestRestoringMajority(frame: Frame): Claim | null {
   const shortage = findRunningVoterShortage(frame)
   if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
-  // If healing every cut link would not give anyone a quorum, message loss must be the cause:
-  // "Set the loss to 0% to end this."
+  // If healing every cut link would not give anyone a quorum, message loss must be the cause.
   if (listServersWithQuorum({ ...frame, cuts: [] }).length === 0) return stateClaim('stopLossToSettle')
   if (frame.cuts.length > 0 && listServersWithQuorum(frame).length === 0) return suggestHealing(frame)
   const cutOffLeaders = listLeadersWithoutQuorum(frame)
   if (frame.cuts.length > 0 && cutOffLeaders.length > 0)
     return stateClaim('healToRejoin', nameServers(cutOffLeaders))
-  // A `remark` is a general statement about Raft. These may be false after a deliberate bug, which can let a
-  // leader do without a majority.
+  // These general statements about Raft may be false after a deliberate bug, which can let a leader do without a
+  // majority.
   if (frame.safety.hasHadUnsafeSetting) return null
   return runningLeaders(frame.servers).length > 0
     ? remark('A leader needs a majority to commit a command.')
@@ -99,7 +93,6 @@ function suggestRestoringMajority(frame: Frame): Claim | null {
 }
 
 function suggestRestarting(count: number, { servers, cuts }: Frame): Claim {
-  // "Resume or restart servers to restore the majority."
   if (servers.some(({ state }) => state === 'paused')) return stateClaim('bringBackForMajority')
   return stateClaim(cuts.length === 0 ? 'restartForMajority' : 'restartAndHeal', { count })
 }

@@ -1,6 +1,4 @@
-// The sentences of the status caption that say how logs differ, such as "S3 lacks x←1", where x←1 is the
-// command that sets x to 1. Logs are compared with that of the *reference* server: the leader, or else the server
-// with the most up-to-date log. Each sentence is a *claim*, kept as an ID and values until it is shown.
+// The sentences of the status caption that say how logs differ. Logs are compared with that of `Cluster.reference`.
 
 import { compareLogRecency } from '#analysis/queries/cluster.ts'
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'

@@ -1,7 +1,3 @@
-// Adds the user's unanswered commands to the status caption, which lists the cluster's open *problems*, such
-// as a missing majority, each with sentences of detail (*findings*) and a remedy. `stateClaim(id, values)`
-// builds one such sentence. An *operation* is a client's attempt to get one command carried out.
-
 import { groups, least } from 'd3-array'
 import { dequal } from 'dequal'
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
@@ -14,9 +10,9 @@ import { type Cluster, listCommands, nameCommands, type Problem } from './proble
 import { type CommandOutcome, getCommandOutcome } from './unsettled.ts'
 
 /**
- * Returns `problems` with the missing replies added. If a problem blocks a command, the command is mentioned there.
- * If several do, the problem with the fewest findings gets it. The other commands become new problems, one for each
- * outcome, such as "lost". Outcomes are read from the log of `reference`, a server that has all committed entries.
+ * Returns `problems` with the user's unanswered commands added. If a problem blocks a command, the command is mentioned
+ * there. If several do, the problem with the fewest findings gets it. The other commands become new problems, one for
+ * each outcome, such as "lost". Outcomes are read from the log of `reference`, a server that has all committed entries.
  */
 export function addMissingReplies(
   problems: readonly Problem[],

@@ -1,6 +1,4 @@
-// The types and helpers that the parts of the status caption share. That caption appears when nothing new
-// happens in a run, and explains the cluster's open problems. Its sentences are *claims*: an ID, and the
-// values for placeholders such as `{servers}`.
+// The types and helpers that the parts of the status caption share.
 
 import { dequal } from 'dequal'
 import type { LoggedCommand } from '#content/narration/command-list.ts'

@@ -1,6 +1,5 @@
-// Makes sure that the *remedy* in a status caption works. A remedy is a sentence such as "Heal the network to end
-// this", held as a `Claim`: an ID and values. It asks for one or two *repairs*, such as `heal`. If the cluster needs
-// other repairs too, the remedy is replaced by a sentence that lists them all.
+// Makes sure that the remedy in a status caption works. A remedy asks for one or two *repairs*, such as `heal`. If the
+// cluster needs other repairs too, the remedy is replaced by a sentence that lists them all.
 
 import { clusterConfiguration, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { type Claim, type ClaimId, stateClaim } from '#content/narration/facts/claim.ts'
@@ -28,10 +27,7 @@ const REPAIRS_BY_REMEDY: Partial<Record<ClaimId, readonly RepairKind[]>> = {
   raiseTimeoutsToSettle: ['raiseTimeouts'],
 }
 
-/**
- * These remedies make predictions that come true only if a leader stays in office. Examples are "The next command
- * will replace x←1", "Restart S3 to let it catch up" and "Random timeouts will break the tie".
- */
+/** These remedies make predictions that come true only if a leader stays in office. */
 const NEED_LASTING_LEADER: readonly ClaimId[] = [
   'nextCommandReplaces',
   'nextCommandCommits',
@@ -76,7 +72,6 @@ function completePrediction(remedy: Claim, frame: Frame): Claim | null {
  */
 function isLeaderAtRisk(frame: Frame): boolean {
   const repairs = listRepairsForLeader(frame)
-  // `diagnosis` explains the latest election. Its `obstacle` is the fault that led to it, such as a slow disk.
   const hasFaultCausedElection = Boolean(frame.diagnosis?.obstacle)
   return hasFaultCausedElection ? repairs.length > 0 : repairs.includes('stopLoss')
 }

@@ -1,9 +1,7 @@
 // Finds the problems that remain although a leader has a quorum, for the caption that shows the cluster's
 // status: entries that are not yet copied or committed, and servers that are cut off, down or paused.
 //
-// Each problem has a headline, details (*findings*) and a remedy. `stateClaim(id, values)` looks up a sentence about
-// the cluster's state by its ID and fills in the values. `remark(text)` is a sentence that is true of Raft in general.
-// If `isSound` is false, Raft's invariants may be broken, so nothing is predicted about the logs.
+// Unless the cluster `isSound`, nothing is predicted about the logs.
 
 import {
   areConnected,
@@ -28,10 +26,7 @@ import { type Cluster, listCommands, nameEntrySet, nameServers, type Problem } f
 import { describeStalledDisks } from './tolerated-faults.ts'
 import { type EntrySet, listEntriesToName, listExtraEntries, listMissingEntries } from './unsettled.ts'
 
-/**
- * Lists a cluster's problems, most important first. `cluster.reference`, the server whose log the others are
- * compared with, must be the leader.
- */
+/** Lists a cluster's problems, most important first. `cluster.reference` must be the leader. */
 export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
   const { frame, members, reference: leader } = cluster
   const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))
@@ -89,7 +84,6 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
  */
 function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cluster): Problem {
   const values = { ...nameEntrySet(strays, frame), leader: id }
-  // The headline is "S1 leads, but x←1 is still on S3". If the commands cannot be listed, it says "old entries".
   const canListCommands = strays.entries.length > 0
   return {
     headline: stateClaim(canListCommands ? 'strayCommands' : 'strayEntries', values),
@@ -104,8 +98,7 @@ function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cl
  * an entry of its own (§5.4.2). Empty if the leader knows its whole log to be committed.
  */
 function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Problem[] {
-  // `frame.committed` is the highest commitIndex that any server has had. Entries up to there are committed,
-  // even if this leader does not know it.
+  // Entries up to `frame.committed` are committed, even if this leader does not know it.
   const isWholeLogCommitted = leader.lastIndex <= frame.committed
   const afterIndex = isWholeLogCommitted ? leader.commitIndex : frame.committed
   const entries = listEntriesToName(leader, afterIndex, leader.lastIndex)
@@ -190,7 +183,6 @@ function suggestBringingBack(
   )
   // The sentence of `suggestHealing` also asks to restart servers that are down, but not to resume paused ones.
   if (isLinkToLeaderCut) return state === 'down' ? suggestHealing(frame) : null
-  // "Restart S3 to let it catch up", or else "Send a command and restart S3 to make the logs match".
   const isBehind = listMissingEntries(servers, leader).length > 0
   return stateClaim(isBehind ? 'bringBackToCatchUp' : 'bringBackAndSend', { ...nameServers(servers), state })
 }

@@ -1,7 +1,6 @@
-// Describes the faults that a working cluster copes with, such as message loss or a slow disk, for the
-// caption that is shown when nothing new happens. They are worth a sentence because coping with them is what
-// Raft is for. Each function returns its sentences as *claims*, an ID with values, or none if the fault is
-// absent.
+// Describes the faults that a working cluster copes with, such as message loss or a slow disk, for the caption that is
+// shown when nothing new happens. They are worth a sentence because coping with them is what Raft is for. Each function
+// returns no claims if its fault is absent.
 
 import { greatest, sort } from 'd3-array'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'

@@ -1,6 +1,6 @@
-// Queries for the caption that explains a cluster's open problems: where the logs differ, who is about to
-// time out, and what became of commands without a reply. They read a *frame*, the cluster's state at one
-// instant, which has only part of each log: a window of entries, and the terms of the last few (`tail`).
+// Queries for the caption that explains a cluster's open problems: where the logs differ, who is about to time out, and
+// what became of commands without a reply. They read a frame, which has only part of each log: a window of entries, and
+// the terms of the last few (`tail`).
 
 import { dequal } from 'dequal'
 import { listUserOperations } from '#analysis/queries/clients.ts'
