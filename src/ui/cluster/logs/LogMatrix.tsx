@@ -1,6 +1,6 @@
 // The Logs pane, which has a row for each server and a column for each log index. In every animation frame, it turns
-// the state of playback into a scene (the shapes to draw) for `LogsDrawing`. This file gathers the options for that
-// scene, and adds scrolling, clicks and keyboard input.
+// the state of playback into a scene for `LogsDrawing`. This file gathers the options for that scene, and adds
+// scrolling, clicks and keyboard input.
 
 import { type CSSProperties, memo, type PointerEvent, useEffect, useId, useRef, useState } from 'react'
 import { logIndex } from '#core/base/ids.ts'
@@ -55,7 +55,6 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   const scenario = useRunState((state) => state.scenario)
   const rowCount = useRunState(({ frame }) => frame?.servers.length ?? scenario.servers)
   const hasEnded = useRunState(({ frame }) => frame?.end != null)
-  // The offset is the number of columns that the user has scrolled past, or `null` while the logs follow new entries.
   const ownScrollState = useState<number | null>(null)
   const scrollState = comparison?.position ?? ownScrollState
   const [scrollOffset] = scrollState
@@ -68,12 +67,9 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     minFontSize,
     comparison,
     selected: useRunState(findSelectedServer),
-    // The servers and entries to emphasize.
     subject: useSubject(),
-    // Whether stepping with ‹ or › has stopped, so that no fade may be left halfway.
     isAtRest: useIsAtRest(),
     hasOpenQuestion: useLessonState(hasUnrevealedAnswer),
-    // The details that a lesson has not explained yet.
     omitted: useLessonState(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),

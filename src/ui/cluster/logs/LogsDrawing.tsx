@@ -1,5 +1,5 @@
-// Draws the servers' logs from a scene, which lists the shapes to draw and their positions. The rows of entries lie
-// between two layers of decoration: shading and guide lines behind them, and labels and other marks in front.
+// The rows of entries lie between two layers of decoration: shading and guide lines behind them, and labels and other
+// marks in front.
 
 import { dequal } from 'dequal'
 import { memo, type SVGProps } from 'react'

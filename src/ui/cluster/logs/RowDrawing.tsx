@@ -1,6 +1,3 @@
-// Draws one server's row in the picture of the logs. From left to right, a row has the server's name, its snapshot if
-// it has one, a cell for each log entry, and its state machine. The positions are already laid out in `LogRow`.
-
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { displayTerm } from '#core/base/numbering.ts'
@@ -38,7 +35,7 @@ interface Props {
 /** A dashed rectangle marks the place of an entry that the log lacks. It is this far inside the cell's edge. */
 const MISSING_ENTRY_INSET_PX = 1
 
-/** Draws a server's name, log and state machine as a row of an ARIA grid. */
+/** Draws a server's name, snapshot, log and state machine as a row of an ARIA grid. */
 export const RowDrawing = memo(function RowDrawing(props: Props) {
   const { row, minFontSize, scrollShift, idPrefix, activeIndex } = props
   const { server, snapshot, cells, machine, opacity } = row
@@ -141,16 +138,16 @@ function fitPlainName({ row, fontSize, minFontSize, nameWidth }: Props) {
   }
 }
 
-/** The diameter of the circle (*disc*) around a name, as a fraction of the row's height. */
+/** The diameter of the disc around a name, as a fraction of the row's height. */
 const DISC_HEIGHT_RATIO = 0.86
 /** The least diameter that a short row gives its disc, in ems of `minFontSize`. */
 const MIN_DISC_DIAMETER_EM = 1.6
-/** The row height that fits two lines of text (*notes*) beside a disc, in ems of `minFontSize`. */
+/** The row height that fits two notes beside a disc, in ems of `minFontSize`. */
 const MIN_HEIGHT_FOR_TWO_NOTES_EM = 1.8
 
 /**
- * Lays out a name inside a disc, for a lesson that shows the logs without the diagram of the servers. Beside the disc
- * are up to two notes: the server's status word or role, and its term. A row that is too short keeps only the first.
+ * Lays out a name inside a disc, for a lesson that shows the logs without the ring. Beside the disc are up to two
+ * notes: the server's status word or role, and its term. A row that is too short keeps only the first.
  */
 function fitDiscName({ row, minFontSize, nameWidth }: Props) {
   const { server, nameBox, disc } = row

@@ -1,5 +1,5 @@
-// Turns shapes into SVG elements. A shape is plain data that the layout of the logs produces: a rectangle, a path, a
-// line of text, a log entry and so on, with its position in CSS pixels. Its `style` names a class in logs-drawing.css.
+// Turns shapes into SVG elements. A shape's position is in CSS pixels, and its `style` names a class in
+// logs-drawing.css.
 
 import { dequal } from 'dequal'
 import { memo } from 'react'

@@ -1,5 +1,5 @@
 // Shows logs that are given as plain data instead of coming from a simulation, as in an exercise. They look like the
-// simulator's logs. `buildStaticLogsScene` computes the scene (the position of every name and entry) that is drawn.
+// simulator's logs.
 
 import { type ComponentProps, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { joinPhrases } from '#core/i18n/join.ts'

@@ -1,5 +1,4 @@
 // The accessible names of the rows and cells of the logs. They double as tooltips.
-// `joinPhrases` skips arguments that are `false`, so `condition && phrase` is an optional part of a description.
 
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -14,19 +13,16 @@ type DescribedRow = Pick<LogRow, 'server'> & Partial<LogRow>
 /** Summarizes a server's log, such as "S2, leader: entries 1 to 5, known to be committed up to 3". */
 export function describeLog(row: DescribedRow): string {
   const { server, peer } = row
-  // `peer` is what the leader tracks about this server. It is set only while the picture marks those indexes.
   const peerIndexes =
     peer == null
       ? []
       : [`nextIndex ${displayIndex(peer.nextIndex)}`, `matchIndex ${displayIndex(peer.matchIndex)}`]
-  // `unknown` lists the state that an imported trace does not record.
   const log = server.unknown?.includes('log')
     ? t('log unknown')
     : joinPhrases(describeEntries(server), ...peerIndexes)
   return t('{server}: {log}', { server: describeServer(row), log })
 }
 
-/** `disc` is set if the name is drawn in a disc, and says whether the role and the term are shown with it. */
 function describeServer({ server, isLeader, disc }: DescribedRow): string {
   const { id, state, role, currentTerm } = server
   return joinPhrases(

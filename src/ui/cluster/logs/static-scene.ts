@@ -1,7 +1,6 @@
-// Lays out logs that are given as plain data instead of coming from a simulation, as in an exercise. The result is a
-// scene: the position of every name, entry and column heading. The names are sized first, the columns share the width
-// that is left, and then the rows are stacked. Sizes are in CSS pixels, or in ems: multiples of a font size, which is
-// the one from `chooseSizes` unless another is named.
+// Lays out logs that are given as plain data instead of coming from a simulation, as in an exercise. The names are
+// sized first, the columns share the width that is left, and then the rows are stacked. Sizes are in CSS pixels, or in
+// ems: multiples of a font size, which is the one from `chooseSizes` unless another is named.
 
 import { range } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
@@ -39,7 +38,7 @@ export interface StaticLog {
   readonly isInViolation?: boolean
   /** Short lines below the name, such as `term 3`. */
   readonly notes?: readonly string[]
-  /** Draws the name as a disc like those in the diagram of the servers. The notes are then beside it. */
+  /** Draws the name as a disc like those on the ring. The notes are then beside it. */
   readonly disc?: NameDisc
 }
 
@@ -199,8 +198,8 @@ function layOutColumns(logs: readonly StaticLog[], left: number, sizes: Sizes): 
   const hasLabels = entries.some((entry) => getEntryLabel(entry) !== '' && entry.look !== 'expected')
   const gap = CELL_GAP_EM * fontSize
   const longestHeading = `${indexes.at(-1) ?? ''}`
-  // A probe is the entry that an AppendEntries asks about. Its label can shorten to its term and a question mark, as in
-  // "3?". So every cell is wide enough for that form, but a probe's full label does not widen the columns.
+  // A probe's label can shorten to its term and a question mark, as in "3?". So every cell is wide enough for that
+  // form, but a probe's full label does not widen the columns.
   const textsToFit = [
     longestHeading,
     ...entries.flatMap((entry) => [`${entry.term}?`, entry.look === 'probe' ? '' : getEntryLabel(entry)]),

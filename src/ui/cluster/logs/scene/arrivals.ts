@@ -1,6 +1,5 @@
-// Reconstructs the consistency check (§5.3) that a follower made when a request arrived during the repair of
-// its log, so that the logs picture can show the two terms that were compared. The inputs are facts, which
-// are the simulator's records of what happened in an event, and a frame, which is the state of the cluster.
+// Reconstructs the consistency check (§5.3) that a follower made when a request arrived during the repair of its log,
+// so that the logs picture can show the two terms that were compared.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'

@@ -5,10 +5,9 @@
 //            start  left                 right     machines
 //
 // As the logs grow, the columns narrow, and then they scroll. A cell shows its entry's term, and its command
-// (the *label*) if it is wide enough. *Pitch* is the distance from one column to the next.
+// (the *label*) if it is wide enough.
 //
-// A lesson knows how long its logs will get, so the columns are sized for that *planned* length from the
-// start. A *slide* is a layout in which the logs are as large as the space allows.
+// A lesson knows how long its logs will get, so the columns are sized for that *planned* length from the start.
 
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isLeaderAppend } from '#core/simulation/model/facts.ts'
@@ -83,6 +82,7 @@ export interface LogColumns {
   /** The edges of the area that holds the entries. */
   readonly left: number
   readonly right: number
+  /** The distance from one column to the next. */
   readonly pitch: number
   readonly cellWidth: number
   /** Whether the cells are wide enough for commands. */
@@ -341,7 +341,7 @@ function chooseOffset(
   const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const repairColumn = visible >= MANY_COLUMNS ? REPAIR_COLUMN.wide : REPAIR_COLUMN.narrow
-  // A repair may also be shown in stages, one Raft rule at a time. A visible stage is treated like a repair.
+  // A visible stage is treated like a repair.
   const stages = timing.repairStages.map(({ opacity, index }) => ({ focus: opacity, index }))
   let offset = maxOffset
   // Each repair pulls the view from the end of the logs toward its index, by its share of the focus (0 to 1).
@@ -351,8 +351,8 @@ function chooseOffset(
   }
   const highlighted = timing.subject.entries.map(({ index }) => index)
   if (highlighted.length === 0) return offset
-  // Pausing highlights the entries of the last event, which should not scroll the logs if some are in view.
-  // Entries that the author of a lesson chose (an exclusive subject) are always scrolled into view.
+  // Pausing highlights the entries of the last event, which should not scroll the logs if some are in view. Entries
+  // that the author of a lesson chose are always scrolled into view.
   const isPartlyShown = highlighted.some((index) => index > offset && index <= offset + visible)
   if (isPartlyShown && !timing.subject.isExclusive) return offset
   const leastOffsetForLast = Math.max(...highlighted) - Math.ceil(visible)

@@ -1,7 +1,6 @@
-// Draws the consistency check (§5.3) that a follower makes when a request arrives during the repair of its
-// log. The request waits in a *lane*, a strip beside the follower's row. Its *probe* is a dashed cell in
-// column prevLogIndex that shows prevLogTerm. If the check passes, the matching prefixes of both logs are
-// outlined. If it fails, the probe and the follower's cell are. A *verdict* says the result in words.
+// Draws the consistency check (§5.3) that a follower makes when a request arrives during the repair of its log. If the
+// check passes, the matching prefixes of both logs are outlined. If it fails, the probe and the follower's cell are. A
+// *verdict* says the result in words.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -63,7 +62,6 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
     ? 1 - timing.transitionOf(arrival, PHASES.hideProbe)
     : 1
   const opacityByAge = measureProgressOpacity(timing, repair, REPAIR_LIFETIME_MS)
-  // `focus` is how far the picture has turned to this repair, from 0 to 1.
   const opacity = opacityDuringErasure * repair.focus * (1 - nextRequestProgress) * opacityByAge
   if (opacity === 0 || !isInView(layout.columns, check.index)) return null
   const shapes = [

@@ -2,12 +2,8 @@
 // that a majority needs (§5.3, §5.4.2). This file chooses that entry. In order of preference, it is:
 //
 // 1. the entry that a lesson step is about (`countSubjectCopies`);
-// 2. while the user is stepping with ‹ and ›, the entry that the caption describes (`followCaption`);
+// 2. while the user is stepping, the entry that the caption describes (`followCaption`);
 // 3. the entry that the leader has just committed, or else the one that it waits for (`chooseCopyCount`).
-//
-// Besides animating fades, `layout.timing` supplies what the choice depends on. Its `facts` are the simulator's
-// records of what has just happened. Its `subject` is the entries and servers that the picture emphasizes, and
-// `subject.isExclusive` means that a lesson step chose them.
 
 import { sum } from 'd3-array'
 import { dequal } from 'dequal'
@@ -115,8 +111,8 @@ function countSubjectCopies(layout: LogsLayout, leader: ServerViewModel): CopyCo
   // The step's question may be asking what the entry still needs.
   if (options.hasOpenQuestion) return undefined
   if (entry.term === leader.currentTerm) return count
-  // The entry is from an earlier term. An earlier leader may have committed it without this one knowing, and
-  // `held` would then be wrong. `frame.committed` is the highest commitIndex that any server has had.
+  // The entry is from an earlier term. An earlier leader may have committed it without this one knowing, and `held`
+  // would then be wrong.
   return hasMajority(count) && entry.index > frame.committed ? { ...count, status: 'held' } : undefined
 }
 
@@ -286,7 +282,6 @@ function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
   const peer = frame.servers[count.leader - 1]?.peers.find(({ id }) => id === mainRepair?.server)
   const isCounted = matchAdvance !== undefined && peer !== undefined && peer.matchIndex >= count.index
   const returnProgress = isCounted ? timing.easeAfter(matchAdvance) : 0
-  // The repairs' focus goes from 0 to 1 as the picture turns to them.
   const hiddenFraction = sumFocus(repairs) * (1 - returnProgress)
   return { ...count, opacity: count.opacity * (1 - hiddenFraction) }
 }

@@ -62,8 +62,7 @@ export function describeErasure(id: number, { fact }: FactRecord): string[] {
   if (fact.kind === 'SnapshotInstalled') return plain
   // No leader erased these entries. For example, the disk lost them.
   if (fact.kind !== 'EntriesErased') return [t('lost by {server}', { server }), t('lost')]
-  // `theirs` and `mine` are the terms of the leader's and the follower's entries at the first erased index.
-  // The note cites a conflict only if the leader sent an entry for that index, and its term differs.
+  // The note cites a conflict only if the leader sent an entry for the first erased index, and its term differs.
   if (fact.theirs === null || fact.theirs === fact.mine) return plain
   const values = {
     server,

@@ -1,9 +1,9 @@
-// Decides which erased entries the logs picture still shows. Entries that leave the end of a log, through a
-// conflict (§5.3), a snapshot or a crash, stay beside their row for a while, so that the user can see what
-// was lost. They are read from the recent facts, which are the simulator's records of what happened.
+// Decides which erased entries the logs picture still shows. Entries that leave the end of a log, through a conflict
+// (§5.3), a snapshot or a crash, stay beside their row for a while, so that the user can see what was lost. They are
+// read from the recent facts.
 //
-// A *repair* is a leader's work to make a follower's log match its own. Its failed consistency checks and
-// deletions also need space beside a row. Durations are in milliseconds of playback.
+// A repair's failed consistency checks and deletions also need space beside a row. Durations are in milliseconds of
+// playback.
 
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -83,8 +83,8 @@ function listLatestErasures(timing: SceneTiming): Erasure[] {
 }
 
 /**
- * Whether playback shows a repair one rule at a time, with this deletion as a stage of its own. The entries
- * are then struck through in their row, by `stage-marks.ts`, instead of moving beside it.
+ * Whether playback shows this deletion as a stage of its own. The entries are then struck through in their row, by
+ * `stage-marks.ts`, instead of moving beside it.
  */
 const isShownAsStage = (timing: SceneTiming, record: FactRecord): boolean =>
   record.fact.kind === 'EntriesErased' &&

@@ -33,12 +33,12 @@ export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null
   if (options.hasOpenQuestion || omits(options, 'commitment')) return null
   const hasViolatedSafety = violation !== null
   if (hasViolatedSafety || !isInView(columns, index)) return null
-  // A lesson step can name the servers and entries that it is about. Notes on any others are left out.
+  // Notes on servers and entries that a lesson step is not about are left out.
   const isLessonAboutSomethingElse = servers.every(({ id }) => timing.isLeftOut({ server: id, index }))
   if (isLessonAboutSomethingElse || !isForgotten(frame, index)) return null
 
   const entry = findUndisputedEntry(frame, index)
-  // Rises from 0 to 1 as the picture turns to the repair of a follower's log. The note fades out meanwhile.
+  // The note fades out as the picture turns to the repair of a follower's log.
   const repairVisibility = sumFocus(layout.repairs)
   const opacity = 1 - repairVisibility
   const anchor = { x: columnX(columns, index), y: bottomLineY, align: 'left' } as const

@@ -1,6 +1,4 @@
-// Decides which gutters are open in the logs picture, and how far. A gutter is a space that opens above or
-// below a server's row. It contains the entries that were erased from the log, a nextIndex marker, or the
-// request with which a leader is repairing the log (§5.3). `row-heights.ts` turns the result into pixels.
+// Decides which gutters are open in the logs picture, and how far. `row-heights.ts` turns the result into pixels.
 
 import { sum } from 'd3-array'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -22,7 +20,10 @@ export interface Gutters {
   readonly involvement: number
 }
 
-/** One gutter of a server's row. */
+/**
+ * A space that opens above or below a server's row. It contains the entries that were erased from the log, a nextIndex
+ * marker, or the request with which a leader is repairing the log (§5.3).
+ */
 export interface Gutter extends Pick<Erasure, 'server' | 'leader'> {
   readonly isAbove: boolean
   readonly content: 'request' | 'erased' | 'marker'
@@ -39,7 +40,7 @@ export function measureGutters(
 ): Gutters[] {
   const gutters: Gutter[] = []
   const hasLessonSubject = timing.subject.isExclusive
-  // `focus` says how far a repair's gutter may open, from 0 to 1. An empty gutter closes regardless.
+  // An empty gutter closes, whatever the repair's focus.
   const ongoingRepairs = repairs.map((repair) => ({
     ...repair,
     focus: Math.min(repair.focus, measureGutterUse(frame, timing, repair)),

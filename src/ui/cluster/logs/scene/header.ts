@@ -7,8 +7,7 @@
 //   ^         ^              ^
 //   start     left           right
 //
-// Those three x coordinates are in `layout.columns`. The server names begin at `start`, and the entries lie
-// between `left` and `right`. `first` and `last` are the log indexes in view, and `pitch` is a column's width.
+// Those three x coordinates are in `layout.columns`.
 
 import { range } from 'd3-array'
 import { displayIndex } from '#core/base/numbering.ts'
@@ -124,9 +123,9 @@ function measureIndexInset({ columns, fontSize }: LogsLayout): number {
 }
 
 /**
- * Returns the place for the text before the indexes, which is normally above the server names. A lesson can
- * hide the ring, the diagram of the servers. Each row then starts with a disc for its server, and a leader's
- * disc wears a crown. The text goes next to the first column instead, clear of that crown.
+ * Returns the place for the text before the indexes, which is normally above the server names. A lesson can hide the
+ * ring. Each row then starts with a disc for its server, and a leader's disc wears a crown. The text goes next to the
+ * first column instead, clear of that crown.
  */
 const anchorBeforeIndexes = ({ columns, options, fontSize, headingY: y }: LogsLayout): Anchor =>
   omits(options, 'ring')

@@ -1,5 +1,5 @@
-// The vertical layout of the logs picture. It sizes the text and divides the height among the header, the
-// rows and the tallies, which count an entry's copies. All sizes are in CSS pixels.
+// The vertical layout of the logs picture. It sizes the text and divides the height among the header, the rows and the
+// tallies. All sizes are in CSS pixels.
 //
 //   Logs  ▢ stored  ■ known committed      the title line
 //   index   1    2    3                    the heading line
@@ -7,8 +7,6 @@
 //                    [ ]                   a gutter: space that opens for a leader's request or erased entries
 //   S2     [ ]  [ ]
 //          ● ● | ○                         the tally line
-//
-// A *slide* is a layout without the title line, in which the logs are as large as the space allows.
 
 import { sum } from 'd3-array'
 import { listLeaders } from '#analysis/queries/cluster.ts'
@@ -206,7 +204,7 @@ export function prefixBox({ columns }: LogsLayout, { y, height }: Band, last: nu
   return right - x < MIN_PREFIX_WIDTH_PX ? null : { x, y, width: right - x, height }
 }
 
-/** Returns the *lane*, where requests are drawn: the middle of the follower's gutter that faces the leader. */
+/** Returns the lane, where requests are drawn: the middle of the follower's gutter that faces the leader. */
 export function laneOf(layout: LogsLayout, { server, leader }: Pick<RepairLane, 'server' | 'leader'>): Band {
   const row = rowOf(layout, server)
   const space = leader < server ? row.above : row.below

@@ -1,7 +1,3 @@
-// The entry point of the logs picture. It turns one moment of playback (the cluster's state, its recent
-// history and the progress of animations) into a *scene*: plain data that says what `LogsDrawing` draws, and
-// where.
-
 import { dequal } from 'dequal'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -50,7 +46,7 @@ export interface LogsScene extends Size {
   readonly check: ConsistencyCheck | null
   /** The entries that were recently erased from each log. */
   readonly erasures: readonly { readonly server: number; readonly shapes: readonly Shape[] }[]
-  /** The outlines and notes of a repair that playback shows in stages, one rule at a time. */
+  /** The outlines and notes of a repair that playback shows in stages. */
   readonly stageMarks: readonly Shape[]
   /** The title, the legend and the headings other than the indexes. */
   readonly titles: readonly Shape[]
@@ -61,9 +57,9 @@ export interface LogsScene extends Size {
 }
 
 /**
- * Builds the picture of all logs, with a row per server and a column per index as in Figure 7 of the Raft
- * paper. It is a pure function. A frame includes only a window of each log, and entries outside it are not
- * drawn. The result's `columns.first` and `columns.last` tell the caller which window to request.
+ * Builds the picture of all logs, with a row per server and a column per index as in Figure 7 of the Raft paper. It is
+ * a pure function. Entries outside the frame's window of each log are not drawn. The result's `columns.first` and
+ * `columns.last` tell the caller which window to request.
  */
 export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions): LogsScene {
   const { frame } = moment
@@ -102,7 +98,6 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
         ...buildLogTray(layout, server.id),
         ...buildExpectedEntries(layout, server),
         ...buildRowNote(layout, server, check),
-        // “Still on disk”, beside a crashed server's log.
         ...buildSurvivalNote(layout, server),
         ...buildApplyArrow(layout, server),
         ...buildCompaction(layout, server),
@@ -111,8 +106,7 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
       ...buildIndexMarkers(layout),
     ],
   }
-  // `timing` notes how soon each opacity or position that it hands out will change, and keeps the minimum in
-  // `steadyMs`. That value is only complete once everything above has been built.
+  // `timing.steadyMs` is only complete once everything above has been built.
   return { ...scene, steadyMs: timing.steadyMs }
 }
 
@@ -151,7 +145,6 @@ function canReuse(
     dequal(cached.options, options)
   if (!hasSameInputs) return false
   if (moment === cached.moment) return true
-  // `transition` is the progress of the last event's animation.
   const isLater = ageMs >= cached.ageMs && moment.transition >= cached.moment.transition
   return isLater && ageMs - cached.ageMs < cached.scene.steadyMs
 }

@@ -1,5 +1,5 @@
-// The options of the picture that shows all servers' logs, and functions that derive them from a run or a
-// scenario. Many serve lessons, whose steps (pages) can hide details and direct attention to a few entries.
+// The options of the picture that shows all servers' logs, and functions that derive them from a run or a scenario.
+// Many serve lessons, whose steps can hide details and direct attention to a few entries.
 
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -26,7 +26,7 @@ export interface LogsSceneOptions {
    * why an entry was erased, then stay instead of timing out.
    */
   readonly subject?: PictureSubject
-  /** True if the user pressed ‹ or › and playback has stopped at the new position. Fades then skip to their end. */
+  /** True if stepping has stopped at a rest. Fades then skip to their end. */
   readonly isAtRest?: boolean
   /** Whether to mark the leader's nextIndex and matchIndex in every row, even if it is not selected. */
   readonly hasIndexMarkers?: boolean

@@ -1,6 +1,5 @@
-// Draws the leader's request during the log repair that the logs picture is following (§5.3). The request
-// waits in a *lane*, a strip beside the follower's row, with each entry in the column of its index. It begins
-// with a *probe*: a dashed cell in column prevLogIndex that shows prevLogTerm.
+// Draws the leader's request during the log repair that the logs picture is following (§5.3). The request waits in the
+// lane, with each entry in the column of its index. It begins with a probe.
 
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -179,7 +178,7 @@ export function outlineOf({ columns }: LogsLayout, ...cells: readonly Box[]): Bo
   return inflate(enclose(cells), clamp(ratio * columns.pitch, minPx, maxPx))
 }
 
-/** Builds the probe, which shows the term that a request expects the follower to have at `index`. */
+/** Builds the probe: a dashed cell that shows the term that a request expects the follower to have at `index`. */
 export const buildProbe = (
   layout: LogsLayout,
   band: Band,

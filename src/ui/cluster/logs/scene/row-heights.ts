@@ -1,6 +1,5 @@
-// Divides the height of the logs picture among the servers' rows and their gutters. A gutter is a space that
-// opens above or below a row during a log repair, for the leader's request or for erased entries. The total
-// height is fixed, so the rows shrink as gutters open. All sizes are in CSS pixels.
+// Divides the height of the logs picture among the servers' rows and their gutters. The total height is fixed, so the
+// rows shrink as gutters open. All sizes are in CSS pixels.
 
 import { sum } from 'd3-array'
 import { type Band, clamp, lerp } from '../../scene/geometry.ts'

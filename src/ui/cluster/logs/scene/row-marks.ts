@@ -2,8 +2,8 @@
 // entries in flight, the leader's nextIndex and matchIndex markers, and short notes. A note or outline is
 // left out (`timing.isLeftOut`) if a lesson step is about something else.
 //
-// Playback shows the repair of a log (§5.3) in one of two ways. Either a *gutter*, a space beside the row,
-// opens for the leader's request, or the repair is shown within the rows in *stages*, one rule at a time.
+// Playback shows the repair of a log (§5.3) in one of two ways. Either a gutter opens for the leader's request, or the
+// repair is shown within the rows in stages.
 
 import { sum } from 'd3-array'
 import { dequal } from 'dequal'

@@ -1,6 +1,6 @@
-// Builds the rows of the logs picture, which `RowDrawing` renders. A row has a server's name, its snapshot, a
-// cell for each entry in view, and its state machine. While the latest event is being animated (its
-// *transition*), the facts that it recorded decide which cells fade in, slide in or change their look.
+// Builds the rows of the logs picture, which `RowDrawing` renders. A row has a server's name, its snapshot, a cell for
+// each entry in view, and its state machine. While the latest event is being animated, the facts that it recorded
+// decide which cells fade in, slide in or change their look.
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -23,7 +23,7 @@ import { buildStateMachine, type StateMachineBox } from './state-machines.ts'
 import type { Phase } from './timing.ts'
 
 /**
- * The parts of a transition in which an entry appears, and in which it turns solid to show that it is
+ * The parts of an event's animation in which an entry appears, and in which it turns solid to show that it is
  * committed. If the same event appends entries, `lateCommit` lets them reach their place first.
  */
 const PHASES = { appear: [0, 0.5], commit: [0, 0.5], lateCommit: [0.7, 1] } as const satisfies Record<
@@ -173,9 +173,9 @@ function buildCell(
       (isLeaderAppend(fact) && fact.index === index),
   )
   const { band, opacity } = placeArrival(layout, server.id, addition)
-  // When playback shows a command or a repair in stages, one rule at a time, the entries that the current
-  // stage adds are outlined. They are not if two runs are compared, because an outline then means that the
-  // other run lacks the entry. While stages cross-fade, the current one is the one that is over half opaque.
+  // When playback shows a command or a repair in stages, the entries that the current stage adds are outlined. They are
+  // not if two runs are compared, because an outline then means that the other run lacks the entry. While stages
+  // cross-fade, the current one is the one that is over half opaque.
   const isNewInStage =
     layout.options.comparison === undefined &&
     layout.timing.stages.some((stage) => stage.opacity > 1 / 2 && addsEntry(stage, server.id, index))
@@ -208,9 +208,9 @@ function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewM
 }
 
 /**
- * Returns the strip in which to draw the entries or snapshot that `record` adds to a log, and their opacity.
- * If the picture is showing this log's repair, they slide into the row from the *lane*, the strip beside it
- * in which the request was drawn. Otherwise, they fade in. Without a `record`, they are simply in the row.
+ * Returns the strip in which to draw the entries or snapshot that `record` adds to a log, and their opacity. If the
+ * picture is showing this log's repair, they slide into the row from the lane. Otherwise, they fade in. Without a
+ * `record`, they are simply in the row.
  */
 function placeArrival(
   layout: LogsLayout,

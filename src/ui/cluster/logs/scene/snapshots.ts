@@ -1,11 +1,7 @@
-// Animates snapshots (§7) in the logs picture. A server folds the start of its log into one block, which
-// shows the state that those entries produced. A follower that needs entries which the leader has discarded
-// receives a copy of that block instead. The copy moves into the *lane*, a strip beside the follower's row.
-// `layout.repairs` ranks the followers whose logs a leader is bringing up to date. The first is *in focus*,
-// and only its transfer is drawn in a lane.
-//
-// A *transition* is the short animation of an event. `timing.transitionOf` gives its progress from 0 to 1, and
-// `timing.flightOf` that of a message. `prefixBox` is the box around a log's entries up to some index.
+// Animates snapshots (§7) in the logs picture. A server folds the start of its log into one block, which shows the
+// state that those entries produced. A follower that needs entries which the leader has discarded receives a copy of
+// that block instead. The copy moves into the lane. Only the transfer of the first of `layout.repairs`, the follower in
+// focus, is drawn there.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -40,9 +36,9 @@ import { layOutSnapshotFace } from './snapshot-face.ts'
 import { CHANGE_LIFETIME_MS, machineBox } from './state-machines.ts'
 import type { Phase } from './timing.ts'
 
-/** The part of a transition in which a new snapshot grows over the entries that it replaces. */
+/** The part of an event's animation in which a new snapshot grows over the entries that it replaces. */
 export const FOLD_PHASE: Phase = [0, 0.7]
-/** The part of that transition in which the copy of the state appears. */
+/** The part of that animation in which the copy of the state appears. */
 const STATE_APPEAR_PHASE: Phase = [0, 0.2]
 /** The parts of its flight in which a snapshot's copy appears over the leader's row, and moves to the lane. */
 const COPY_PHASES = { appear: [0, 0.1], move: [0, 0.85] } as const satisfies Record<string, Phase>
@@ -85,7 +81,6 @@ export function buildCompaction(layout: LogsLayout, { id, snapshot }: ServerView
   const removedEntries = 'removed' in record.fact ? (record.fact.removed ?? []) : []
   const replaced = removedEntries.filter(({ index }) => index <= snapshot.lastIncludedIndex)
   const isTaken = record.fact.kind === 'SnapshotTaken'
-  // `PUSH_PHASE` is the part of the transition in which an installed snapshot slides from the lane into the row.
   const progress = timing.transitionOf(record, isTaken ? FOLD_PHASE : PUSH_PHASE)
   const entries = replaced.map((entry, i) => {
     // A new snapshot grows from the left, and each entry folds up as the block reaches it. Under an installed

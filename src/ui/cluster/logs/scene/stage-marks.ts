@@ -1,8 +1,7 @@
-// Draws a log repair (§5.3) that playback shows in *stages*, one rule at a time. For example: S2 rejects a
-// request, the leader backs up nextIndex, the logs match, and S2 deletes, copies and applies entries.
+// Draws a log repair (§5.3) that playback shows in stages. For example: S2 rejects a request, the leader backs up
+// nextIndex, the logs match, and S2 deletes, copies and applies entries.
 //
-// Each stage gets a short note, and most get some shapes. These are drawn on and between the rows, which do
-// not move. A stage's `index` is the log index that it concerns.
+// Each stage gets a short note, and most get some shapes. These are drawn on and between the rows, which do not move.
 
 import { displayIndex } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'

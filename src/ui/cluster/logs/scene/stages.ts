@@ -1,8 +1,3 @@
-// Playback can show a command or a log repair (§5.3) one stage at a time. A stage is one rule's share of the
-// work, such as the rejection, the deletion or the copying, and has its own caption. This file works out
-// which servers and entries the logs picture should mark for a stage. `analysis/episodes/stages.ts`
-// lists the stages.
-
 import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment, ShownStage } from '#engine/client/run/moment.ts'
@@ -12,7 +7,7 @@ export interface StageInView extends Pick<ShownStage, 'kind' | 'facts'> {
   readonly opacity: number
 }
 
-/** A stage of a repair whose marks are visible. */
+/** A stage of a repair (§5.3) whose marks are visible. */
 export interface RepairStageInView extends StageInView {
   /** The stage's main fact, such as `EntriesErased` for the deletion. */
   readonly record: FactRecord

@@ -91,7 +91,7 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const arrow: Shape = pathShape('arrow', shaft + arrowhead, { opacity })
 
   const isSnapshotLoad = record.fact.kind === 'SnapshotInstalled'
-  // Unlike `repairStages`, `stages` also covers a client's command that is shown one rule at a time.
+  // Unlike `repairStages`, `stages` also covers a client's command.
   const isShowingOneRule = timing.stages.length > 0
   const hasLabel = isSnapshotLoad || server.role === 'leader' || isShowingOneRule
   if (!hasLabel) return [arrow]
@@ -108,8 +108,7 @@ const HIDING_REPAIR_OPACITY = 0.5
 function getArrowOpacity(layout: LogsLayout, server: ServerViewModel, change: StateChange): number {
   const { timing } = layout
   const fadeIn = timing.transitionOf(change.record, PHASES.appear)
-  // Playback can show a log repair in stages, one rule at a time: rejecting, deleting, copying and so on.
-  // What the stages before `apply` draw, such as crossed-out entries, may lie in the arrow's path.
+  // What a repair's stages before `apply` draw, such as crossed-out entries, may lie in the arrow's path.
   const repairOpacity = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
   const clearOfRepair = Math.max(0, 1 - repairOpacity / HIDING_REPAIR_OPACITY)
   return change.opacity * fadeIn * clearOfRepair * fadeForLaterEntries(layout, server, change)
@@ -124,12 +123,12 @@ interface StateChange {
   readonly opacity: number
 }
 
-/** Finds the latest change to a server's state machine among the recent facts (records of what happened). */
+/** Finds the latest change to a server's state machine among the recent facts. */
 function findLastChange({ timing }: LogsLayout, server: ServerViewModel): StateChange | undefined {
   for (const record of timing.facts.toReversed()) {
     const index = findAppliedIndex(record, server, timing)
     if (index === undefined) continue
-    // A page of a lesson can emphasize some servers. Changes on the other servers are then not pointed out.
+    // A lesson step can emphasize some servers. Changes on the other servers are then not pointed out.
     const isUnemphasized = timing.isLeftOut({ server: server.id })
     // The arrow and the highlight fade when their lifetime ends, or when the user steps to the next caption.
     const opacity = isUnemphasized

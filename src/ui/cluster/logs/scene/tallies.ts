@@ -121,7 +121,6 @@ function listLabels(
   if (status === 'committed' && layout.frame.program !== undefined)
     return [t('{server} treats {entry} as committed', { server, entry }), shortName]
   if (status === 'committed') {
-    // `commitsEarlier` is set if committing this entry also committed the entries before it (§5.3).
     const committedLabel = t('{entry} is committed', { entry })
     return commitsEarlier
       ? [t('{entry} and all before it are committed', { entry }), committedLabel, shortName]
@@ -281,7 +280,6 @@ export function buildColumnBand(
   const cell = cellBox(layout, { y, height: bottom - y }, index)
   const margin = (columns.pitch - columns.cellWidth) / 2
   const box = { ...cell, x: cell.x - margin, width: columns.pitch }
-  // A repair's `focus`, from 0 to 1, is how far the picture has turned to showing that repair.
   const fadeForRepairs = 1 - sumFocus(repairs)
   return rectShape('column', box, {
     opacity: baseOpacity * fadeForRepairs * columnOpacity(columns, index),

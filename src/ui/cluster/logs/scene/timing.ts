@@ -1,7 +1,6 @@
 // The clock of the logs picture: every fade and movement in it takes its progress from `SceneTiming`.
 //
-// Durations are in *viewing time*: milliseconds as the viewer experiences them, not simulated time. A *mark*
-// is anything drawn to point out an event, such as an arrow or a note.
+// Durations are in milliseconds of viewing time.
 
 import { sum } from 'd3-array'
 import { isRepairStage } from '#analysis/episodes/stages.ts'
@@ -19,7 +18,7 @@ import { type RepairStageInView, type StageInView, toRepairStage } from './stage
 
 /** How long rows and columns take to move, and marks to fade, in milliseconds of viewing time. */
 export const EASE_MS = 450
-/** How many of the latest facts (records of what happened) are read. It bounds the work under heavy load. */
+/** How many of the latest facts are read. It bounds the work under heavy load. */
 const MAX_RECENT_FACTS = 300
 
 /** A message that has traveled less than this fraction of its path has only just left. */
@@ -31,15 +30,15 @@ export type EventTime = Pick<FactRecord, 'event' | 'at'>
 /** A part of an animation, given by the fractions of the whole at which it starts and ends. */
 export type Phase = readonly [from: number, to: number]
 
-/** What a mark is about: a server, and perhaps its entry at one index. */
+/** What a mark, such as an arrow or a note, is about: a server, and perhaps its entry at one index. */
 export interface Topic {
   readonly server: number
   readonly index?: number
 }
 
 /**
- * Turns one moment of playback into opacities and progress fractions, each from 0 to 1. With reduced motion,
- * or once stepping with ‹ or › has stopped (`isAtRest`), animations skip to their end, so each is 0 or 1.
+ * Turns one moment of playback into opacities and progress fractions, each from 0 to 1. With reduced motion, or at a
+ * rest, animations skip to their end, so each is 0 or 1.
  */
 export class SceneTiming {
   /** The latest facts, oldest first. */
@@ -47,10 +46,7 @@ export class SceneTiming {
   readonly isSkipped: SkipTest
   /** The servers, entries and messages that the picture emphasizes. */
   readonly subject: PictureSubject
-  /**
-   * The stage that the caption describes, followed by the previous stage while that fades out. A stage is one
-   * rule's share of a command or a log repair, such as the deletion of conflicting entries.
-   */
+  /** The stage that the caption describes, followed by the previous stage while that fades out. */
   readonly stages: readonly StageInView[]
   /** The `stages` that belong to a log repair. */
   readonly repairStages: readonly RepairStageInView[]
@@ -161,8 +157,8 @@ export class SceneTiming {
   }
 
   /**
-   * Like `opacityOf`, but a mark does not time out while a page of a lesson emphasizes its server or entry,
-   * since the page's text relies on the mark. The election of another leader ends this exception.
+   * Like `opacityOf`, but a mark does not time out while a lesson step emphasizes its server or entry, since the step's
+   * text relies on the mark. The election of another leader ends this exception.
    */
   evidenceOpacityOf(record: EventTime, lifetimeMs: number, topic: Topic): number {
     const isOutdated = () =>
@@ -179,7 +175,7 @@ export class SceneTiming {
     const { caption } = this.subject
     const isStepping = caption !== null
     if (!isStepping || event >= caption.start.event) return 1
-    // `before` lists the facts of the previous caption. If there is none, all events from the first one count.
+    // If there is no previous caption, all events from the first one count.
     const previousCaptionStart = caption.before[0]?.event ?? 0
     const isOfPreviousCaption = event >= previousCaptionStart
     return isOfPreviousCaption ? 1 - this.easeAfter(caption.start) : 0
@@ -210,7 +206,6 @@ export class SceneTiming {
   findReplyTime({ event, at }: EventTime, server: number): EventTime {
     const reply = findFirstMessageSince(this.moment, event)
     const isReply = reply?.event === event && reply.from === server
-    // `unseen` is set if an imported trace did not record the message's sending or its arrival.
     const arrives = isReply && !reply.lost && reply.unseen === undefined
     return { event, at: arrives ? reply.endsAt : at }
   }
