@@ -10,8 +10,8 @@ interface ChipProps {
 }
 
 /**
- * A chip: a small status badge. In a workbench (the simulator or the trace viewer), it is a button that opens its
- * details. Other views have no place for the details, so there it is plain text.
+ * A status chip. In a workbench (the simulator or the trace viewer), it is a button that opens its details. Other views
+ * have no place for the details, so there it is plain text.
  */
 export function ChipWithDetails({ label, onClick, ...props }: ChipProps) {
   return useIsInWorkbench() ? (

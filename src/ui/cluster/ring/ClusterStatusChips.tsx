@@ -1,6 +1,3 @@
-// The *chips*: small badges in the top right corner of the cluster diagram, which report what the picture does not
-// show. A *frame* is the state of the cluster at the playhead, and is `null` while the run loads.
-
 import { Check, Pencil, X } from 'lucide-react'
 import type { ReactNode, Ref } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -40,8 +37,9 @@ interface Props {
 }
 
 /**
- * Shows a chip for each of these: a safety violation, deliberate bugs, unsafe edits, stalled disks and, outside
- * lessons, an unreliable network and the required majority. "Safe" appears only in the debugger and in comparisons.
+ * The chips in the ring's top right corner report what the picture does not show. There is one for each of these: a
+ * safety violation, deliberate bugs, unsafe edits, stalled disks and, outside lessons, an unreliable network and the
+ * required majority. "Safe" appears only in the debugger and in comparisons.
  */
 export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: Props) {
   const run = useRun()
@@ -68,7 +66,7 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   // Such an edit is what suspends a lesson.
   const isLessonEdited = useIsLessonSuspended()
   const reportsNetwork = isLessonEdited || !isLesson
-  // The servers may run a learner's own program, or the run may be a trace from another Raft implementation.
+  // The servers may run a learner's own program, or the run may be a trace.
   const { hasProgram: runsLearnersCode, isRecorded: isImportedTrace } = run
   const hasSafetyChip = !hidesWarnings && !runsLearnersCode && (showsSafe || isFailure)
   return (
@@ -181,7 +179,6 @@ export function describeLeadership(servers: Frame['servers']): { term: string; l
   // If no leader is known, a voter whose role the trace omits might be one.
   const isLeaderUnknown = hasVoterWithUnknownRole && listLeaders(servers).length === 0
   return {
-    // `displayTerm` converts to the numbering on display, which need not start at 1.
     term: isTermUnknown ? '?' : `${displayTerm(term)}`,
     leaders: isLeaderUnknown ? '?' : formatLeaders(servers, term),
   }

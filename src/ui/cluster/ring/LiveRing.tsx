@@ -1,6 +1,5 @@
-// Connects the *ring*, which is the diagram of servers and messages, to the current run. In each animation frame, it
-// builds a *scene* (the shapes to draw) from the state of playback, and adds the user's selection and the highlights.
-// The *subject* is the servers, links and messages to emphasize, such as those that the caption describes.
+// Connects the ring to the current run. In each animation frame, it builds a scene from the state of playback, and adds
+// the user's selection and the highlights.
 
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
@@ -65,13 +64,11 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
   const pointedSubject = usePointedSubject()
   // Side-by-side rings have no caption, so nothing is highlighted.
   const subject = sideBySide === null ? (pointedSubject ?? playbackSubject) : NO_SUBJECT
-  // A site is a data center.
   const canPickSites = !isLesson && sideBySide?.isEditable !== false
   const interaction = useRingInteraction(subject, isLesson, canPickSites)
   const question = useCurrentStep()?.question
   const isAtLessonStep = useIsAtStep()
   const hasUserEdits = useRunState(({ undoable }) => undoable.length > 0)
-  // Whether playback has stopped at a lesson's page, or after ‹ or ›. Nothing is then drawn half faded.
   const isAtRest = useIsAtRest()
   const lessonState = useLessonState((state) => state)
   const selectedServers = selection?.kind === 'server' ? [selection.server] : []
@@ -106,7 +103,6 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
         {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
       </>
     )
-    // A message's `name` is its ID.
     return (
       <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
         <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
@@ -116,7 +112,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
       </RingDrawing>
     )
   }
-  // Exporting a page of a lesson copies the picture at once, so the servers must already be in their places there.
+  // Exporting a step of a lesson copies the picture at once, so the servers must already be in their places there.
   const glides = hasUserEdits && !isAtLessonStep && !reducedMotion
   return <AnimatedRing glides={glides} options={sceneOptions} sceneRef={sceneRef} draw={draw} />
 }
@@ -179,7 +175,6 @@ export function useRingInteraction(
       onPickServer: (id) => {
         // In a lesson, the user can act on a server only while working toward a goal.
         const isReadOnlyLesson = isLesson && getOpenGoal(getLessonStore(run).getState()) === null
-        // `isPickingHighlights` means that an author is clicking on what a page of a lesson should highlight.
         const isForQuiz = isReadOnlyLesson || (isClickAnAnswer(run) && !isPickingHighlights(run))
         // `pickServerAsAnswer` ignores the click if no question asks for a server.
         return isForQuiz ? pickServerAsAnswer(run, id) : applyRingToolToServer(run, id)
@@ -190,7 +185,7 @@ export function useRingInteraction(
   }, [run, subject, isLesson, canPickSites, serverCount, selection, selectedSite, draftGroups, answerServers])
 }
 
-/** Whether a question asks for a server, playback is at that question's page, and no tool would take the click. */
+/** Whether a question asks for a server, playback is at that question's step, and no tool would take the click. */
 function isClickAnAnswer(run: Run): boolean {
   const state = getLessonStore(run).getState()
   return isAwaitingServerClick(state) && isAtStep(run, state) && run.state.getState().tool === 'select'

@@ -46,7 +46,7 @@ const listItems = (): readonly LegendItem[] => [
   },
 ]
 
-/** Explains the few symbols on the ring (the diagram of servers and messages) that have no words of their own. */
+/** Explains the few symbols on the ring that have no words of their own. */
 export function RingLegend() {
   return (
     <ul className="legend">

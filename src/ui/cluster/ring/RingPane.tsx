@@ -1,5 +1,5 @@
-// The pane that holds the *ring*, which is the diagram of servers and in-flight messages. It measures itself, handles
-// the pointer and the context menu, and lays two things over the ring: status badges (*chips*) and a seek's progress.
+// The pane that holds the ring. It measures itself, handles the pointer and the context menu, and lays two things over
+// the ring: the status chips and a seek's progress.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -79,7 +79,6 @@ function RingPaneContent(props: Props) {
   const hasSites = useRunState(({ frame }) => frame !== null && frame.topology.sites.length > 0)
   const presenting = useUiState(isPresenting)
   const minFontSize = props.minFontSize ?? (presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX)
-  // The shapes now on screen, in which the input handlers look up what is under the pointer.
   const scene = useRef<RingScene | null>(null)
   // A lesson's run is read-only, but a goal that the learner works toward may allow cutting links.
   const goalAllowsCuts = useLessonState(

@@ -1,5 +1,3 @@
-// The marks that emphasize a link or a message on the ring, which is the diagram of servers and messages.
-
 import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import type { ServerPair } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
@@ -17,7 +15,7 @@ const MAX_CORNER_RADIUS_PX = 14
 interface Props {
   readonly layout: RingLayout
   readonly link: ServerPair
-  /** Why the link is emphasized. `step` means that a step (a page of a lesson) or the current event points it out. */
+  /** Why the link is emphasized. `step` means that a step or the current event points it out. */
   readonly kind: 'step' | 'selected' | 'hovered'
 }
 

@@ -1,5 +1,4 @@
-// Draws the network in the cluster diagram: the links between servers, the marks on cut links, and partitions. In a
-// partition, each side is a shaded region, and a line called a *wall* runs between the sides.
+// Draws the network in the cluster diagram: the links between servers, the marks on cut links, and partitions.
 
 import { dequal } from 'dequal'
 import { memo } from 'react'

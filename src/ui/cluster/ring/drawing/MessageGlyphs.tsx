@@ -1,5 +1,5 @@
-// Draws the messages in the cluster diagram: each one in flight as a label or a dot, the trail that shows its path,
-// and a cross where one was lost. A *routine* message is a heartbeat or a reply that changes nothing.
+// Draws the messages in the cluster diagram: each one in flight as a label or a dot, the trail that shows its path, and
+// a cross where one was lost.
 
 import {
   centerOf,
@@ -17,7 +17,7 @@ import type { SceneMessage } from '../scene/messages.ts'
 import { DECORATIVE } from './button-props.ts'
 import { getLabelColor, RingLabelGlyph } from './RingLabelGlyph.tsx'
 
-// Sizes in ems, which are multiples of the diagram's font size.
+// Sizes in ems of the ring's font.
 const DOT_DIAMETER_EM = 0.6
 const ARROWHEAD_LENGTH_EM = { onArrow: 0.7, onDots: 0.45 } as const
 const CROSS_ARM_EM = { routine: 0.25, significant: 0.42 } as const

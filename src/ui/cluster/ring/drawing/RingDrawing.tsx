@@ -1,5 +1,4 @@
-// Draws the *ring*, which is the diagram of servers and in-flight messages, as SVG. Its input is a *scene*: the shapes
-// and labels of one instant, already positioned. The order of the elements is their stacking order, bottom first.
+// The order of the SVG elements is their stacking order, bottom first.
 
 import { memo, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -26,7 +25,7 @@ export interface RingInteraction {
   readonly selectedSite: string | null
   readonly onPickServer: (id: number) => void
   readonly onPickClient: () => void
-  /** Without this handler, the names of the sites (data centers) are not buttons. */
+  /** Without this handler, the names of the sites are not buttons. */
   readonly onPickSite: ((site: string) => void) | undefined
 }
 
@@ -42,7 +41,7 @@ interface Props {
 
 /** Draws a ring scene. It depends only on its props, so both the page and exports use it. */
 export function RingDrawing({ scene, interaction, underlay, children }: Props) {
-  // The regions are the sides of a partition, the walls between them, and the sites (data centers). They fade as one.
+  // The regions are the sides of a partition, the walls between them, and the sites. They fade as one.
   const { layout, servers, request, messages, regionOpacity } = scene
   const selectedSite = interaction?.selectedSite ?? null
   // A message that is reduced to a dot or a bare symbol passes under the labels. Votes and refusals pass over them.

@@ -1,5 +1,4 @@
-// Draws a label of the ring (the cluster diagram) as SVG. A label is rows of *parts*, such as words, a log entry, a
-// count of votes or an icon, with an optional frame. Statuses, decisions and messages are all drawn as labels.
+// Draws a label of the ring as SVG. Statuses, decisions and messages are all drawn as labels.
 
 import { dequal } from 'dequal'
 import { memo } from 'react'

@@ -94,7 +94,7 @@ function GroupBadge(props: { letter: string; radius: number; minFontSize: number
 
 /** The circles around a disc: the area that takes clicks, and the halo for a selection or a safety violation. */
 const AROUND_DISC = { hitAreaRadii: 1.15, haloRadii: 1.1, extraPx: 3 } as const
-/** A learner (a non-voting server) is a rounded square. Its sizes are in radii of the usual disc. */
+/** A learner is a rounded square. Its sizes are in radii of the usual disc. */
 const LEARNER_RADII = { halfSide: 0.9, corner: 0.38 } as const
 
 const Disc = memo(function Disc(props: { disc: ServerDisc; radius: number; isSelected: boolean }) {

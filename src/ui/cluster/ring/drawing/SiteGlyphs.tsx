@@ -1,5 +1,3 @@
-// Draws the *sites* in the cluster diagram: groups of servers that are close together, such as a data center.
-
 import { memo } from 'react'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { joinPhrases } from '#core/i18n/join.ts'

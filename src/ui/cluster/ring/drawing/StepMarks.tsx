@@ -1,4 +1,4 @@
-// What two kinds of lesson question add to the ring, which is the diagram of the cluster:
+// What two kinds of lesson question add to the ring:
 // - In a `decide` question, the learner plays one server, which is tagged "You".
 // - In a `majorities` question, the learner picks two majorities. Each is outlined, and the servers that they share are
 //   tagged "In both". If the question is about a log entry, the first majority is shown storing it.
@@ -27,7 +27,7 @@ import './step-marks.css'
 /** How far each majority's outline is from its servers' centers, in radii. They differ so that both stay visible. */
 const OUTLINE_RADII = { first: 1.24, second: 1.46 } as const
 
-/** Draws the marks for the question of the lesson's current step (its page). */
+/** Draws the marks for the question of the lesson's current step. */
 export function StepMarks({ layout }: { readonly layout: RingLayout }) {
   const question = useCurrentStep()?.question
   const picks = useLessonState((state) => state.chosenAnswers)

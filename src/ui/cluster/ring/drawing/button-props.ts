@@ -1,5 +1,3 @@
-// Accessibility props for the SVG groups of the cluster diagram, which cannot be HTML buttons.
-
 import type { KeyboardEvent, SVGProps } from 'react'
 
 /**

@@ -1,6 +1,3 @@
-// Decides which server, link or message of the ring (the cluster diagram) gets a context menu when the user presses
-// the keyboard's menu key or Shift+F10.
-
 import { dequal } from 'dequal'
 import { type RefObject, useEffect, useRef } from 'react'
 import { serverId } from '#core/base/ids.ts'
@@ -11,8 +8,9 @@ import { useRun } from '../../../hooks/run-context.ts'
 const WITHOUT_OWN_MENU = 'body, .logs *, :is(.action-bar, .transport) button'
 
 /**
- * A keyboard shortcut can select something without moving the focus, so the menu key can mean either the selection or
- * the focused server. Returns a function that finds whichever the user chose last, or `null` if there is neither.
+ * A keyboard shortcut can select something without moving the focus, so the menu key (or Shift+F10) can mean either the
+ * selection or the focused server. Returns a function that finds whichever the user chose last, or `null` if there is
+ * neither.
  * @param onKeyFromOutside Called when the key was pressed outside the ring, after the ring has taken the focus.
  */
 export function useMenuKeyTarget(

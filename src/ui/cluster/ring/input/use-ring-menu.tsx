@@ -1,6 +1,3 @@
-// The context menu of the ring, which is the diagram of servers and messages. A *target* is the server, message or link
-// that the menu acts on, and the *scene* is the shapes now on screen.
-
 import { dequal } from 'dequal'
 import { type RefObject, useId, useState } from 'react'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
@@ -55,7 +52,7 @@ export function useRingMenu(
       press === null
         ? placeMenuOnTarget(findKeyboardTarget(), pane.current, scene.current)
         : placeMenuAtPress(press)
-    // There is no menu while an author is clicking on what a page of a lesson should highlight.
+    // There is no menu while an author is clicking on what a step of a lesson should highlight.
     if (menu === null || frame === null || isPickingHighlights(run)) return false
     if (listItems(run, frame, menu.target).length === 0) return false
     selectTarget(run, menu.target)

@@ -1,10 +1,9 @@
-// Pointing and clicking on the ring, which is the diagram of servers and messages. Servers and clients are buttons with
-// their own handlers. Messages, links and sites (data centers) are found here, by hit testing the *scene*: the shapes
-// now on screen. Two things make a moving message easier to hit: playback slows down while one is under the pointer,
-// and a press also catches one that was there a moment ago.
+// Pointing and clicking on the ring. Servers and clients are buttons with their own handlers. Messages, links and sites
+// are found here, by hit testing the scene. Two things make a moving message easier to hit: playback slows down while
+// one is under the pointer, and a press also catches one that was there a moment ago.
 //
-// A click normally *selects* its target. While an author is *picking highlights*, a click instead chooses what a page
-// of a lesson highlights.
+// A click normally selects its target. While an author is picking highlights, a click instead chooses what a step of a
+// lesson highlights.
 
 import { dequal } from 'dequal'
 import {

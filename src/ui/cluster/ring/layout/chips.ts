@@ -1,5 +1,4 @@
-// Keeps the ring of servers out from under the status chips: the small badges, such as "Safe" or "1 bug added", that
-// lie over the top right corner of the ring's pane.
+// Keeps the ring of servers out from under the status chips, which lie over the top right corner of the ring's pane.
 
 import { range, sort } from 'd3-array'
 import { type Box, boxesOverlap, distanceToBox, lerp, type Point, type Size } from '../../scene/geometry.ts'

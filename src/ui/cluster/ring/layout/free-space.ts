@@ -1,6 +1,5 @@
-// Places boxes in the diagram of a cluster that has sites (data centers): the sites' names, the latencies between them
-// and the clients. The search is greedy. Each box takes the candidate position with the lowest cost, and the boxes
-// that come later avoid it.
+// Places boxes on a ring that has sites: the sites' names, the latencies between them and the clients. The search is
+// greedy. Each box takes the candidate position with the lowest cost, and the boxes that come later avoid it.
 
 import type { Point, Size } from '../../scene/geometry.ts'
 import type { CenteredBox } from './glyph-metrics.ts'

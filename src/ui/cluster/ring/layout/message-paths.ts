@@ -1,8 +1,6 @@
-// Where a message travels in the diagram of the cluster. Its *path* is a curve from the center of the sender to the
-// center of the recipient, and its *track* is the part of that path on which its label covers neither of them. A place
-// on a path is a *fraction*, from 0 at the sender to 1 at the recipient.
+// Where a message travels on the ring. A place on its path is a *fraction*, from 0 at the sender to 1 at the recipient.
 //
-// A node is a server or a client, given by its address. A *wall* is the line drawn between two sides of a partition.
+// A node is a server or a client, given by its address.
 
 import { least, sum } from 'd3-array'
 import type { Point, Size } from '../../scene/geometry.ts'

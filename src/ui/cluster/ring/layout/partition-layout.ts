@@ -7,8 +7,7 @@
 //   │  S2  │   ┃   │ S5  S4 │
 //   └──────┘   ┃   └────────┘
 //
-// The *whole* ring is the layout without the partition. The *chips* are the status badges in the pane's top right
-// corner.
+// The *whole* ring is the layout without the partition.
 
 import { cumsum, greatest, least, mean, pairs, range, sort, sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
@@ -40,8 +39,8 @@ import {
 export interface SideContents {
   readonly servers: readonly ServerId[]
   /**
-   * The IDs of its servers in clockwise order. A data center without servers still takes a place, listed as 0,
-   * an ID that no server has. So `[1, 2, 0, 3]` has a gap after S2.
+   * The IDs of its servers in clockwise order. A site without servers still takes a place, listed as 0, an ID that no
+   * server has. So `[1, 2, 0, 3]` has a gap after S2.
    */
   readonly ring: readonly number[]
 }
@@ -241,7 +240,7 @@ const hasArea = ({ width, height }: Size): boolean => width >= 0 && height >= 0
 
 /**
  * The space between the servers and the edge of their side. `edge` and `aboveLabel` (at the bottom) always apply. The
- * other three are the most that is added for statuses, which are labels such as "Follower".
+ * other three are the most that is added for statuses.
  */
 const PADDING_EM = {
   edge: 0.3,

@@ -1,5 +1,5 @@
-// Polygon geometry, mainly for the outline around a site (a data center) in the diagram of the cluster. A polygon
-// lists its corners clockwise, as seen on the screen, where y grows downward.
+// Polygon geometry, mainly for the outline around a site. A polygon lists its corners clockwise, as seen on the screen,
+// where y grows downward.
 
 import type { Point } from '../../scene/geometry.ts'
 import { directionTo, distanceBetween, formatPoint, moveBy } from '../../scene/geometry.ts'

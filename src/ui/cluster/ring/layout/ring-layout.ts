@@ -1,6 +1,6 @@
-// The layout of the ring, which is the diagram of the cluster: where its servers and clients go in a pane, and how
-// large they are. The servers lie on an ellipse, clockwise from S1 at the top, and shrink until a message fits on the
-// link between two neighbors. Partitions and sites (data centers) start from this layout, in `topology-layout.ts`.
+// The layout of the ring: where its servers and clients go in a pane, and how large they are. The servers lie on an
+// ellipse, clockwise from S1 at the top, and shrink until a message fits on the link between two neighbors. Partitions
+// and sites start from this layout, in `topology-layout.ts`.
 //
 // Lengths are in CSS pixels, unless their name says ems (font sizes) or radii (of a server's disc).
 
@@ -33,7 +33,7 @@ import { measureSpacing, pointOnCircle } from './polygon.ts'
 export interface PaneSize extends Size {
   /** No text is smaller than this. */
   readonly minFontSize: number
-  /** The size of the status chips (badges such as "Safe") in the top right corner, if there are any. */
+  /** The size of the status chips in the top right corner, if there are any. */
   readonly chips?: Size | null
 }
 
@@ -50,8 +50,8 @@ export interface RingLayout extends Omit<PaneSize, 'chips'> {
   /** The font size of labels. */
   readonly fontSize: number
   /**
-   * The server IDs in clockwise order, one side of a partition after another. A site (data center) without servers
-   * still takes a place, which is listed as 0, an ID that no server has. So `[1, 2, 0, 3]` has a gap after S2.
+   * The server IDs in clockwise order, one side of a partition after another. A site without servers still takes a
+   * place, which is listed as 0, an ID that no server has. So `[1, 2, 0, 3]` has a gap after S2.
    */
   readonly ring: readonly number[]
   /** The sides of a partition and the walls between them. Both are empty while the network is in one piece. */

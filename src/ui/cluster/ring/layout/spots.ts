@@ -1,8 +1,8 @@
-// Finds the *spots* beside a node (a server or a client) where a label can go in the diagram of the cluster. It tries
-// boxes all around the node, drops those that cover a server, and ranks the others by a cost. The ranking depends only
-// on the layout, so a label stays put during playback.
+// Finds the *spots* beside a node (a server or a client) where a label can go on the ring. It tries boxes all around
+// the node, drops those that cover a server, and ranks the others by a cost. The ranking depends only on the layout, so
+// a label stays put during playback.
 //
-// Each server has a *home*: the box reserved for its status, which is the label that shows its role or its vote.
+// Each server has a *home*: the box reserved for its status.
 
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
@@ -132,7 +132,7 @@ export const getStatusHomes = memoizeByObject((layout: RingLayout): readonly Box
 /** The space that is reserved for the status chips, in ems. */
 const CHIP_CORNER_EM = { width: 11, height: 3 } as const
 
-/** Returns the top right corner of the pane, which is reserved for the status chips (badges such as "Safe"). */
+/** Returns the top right corner of the pane, which is reserved for the status chips. */
 export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
   x: width - CHIP_CORNER_EM.width * fontSize,
   y: 0,
@@ -140,7 +140,7 @@ export const getChipCorner = ({ width, fontSize }: RingLayout): Box => ({
   height: CHIP_CORNER_EM.height * fontSize,
 })
 
-/** A network partition divides the servers into *sides*, each with a label. This is the size of its short form. */
+/** The size of the short form of the label on a partition's side. */
 const SIDE_LABEL_EM = { width: 7, height: 1.9 } as const
 
 /** The label of a partition's side is centered on the side's lower edge. */
@@ -251,7 +251,7 @@ export function distanceToNode(layout: RingLayout, node: number, box: Box): numb
   return distanceToBox(client, boxAround(centerOf(box), grown))
 }
 
-/** Whether a box is inside the pane, and covers no server and no name or latency of a site (a data center). */
+/** Whether a box is inside the pane, and covers no server and no name or latency of a site. */
 export function isClearOfLayout(layout: RingLayout, box: Box): boolean {
   const { servers, sites, latencyLabels, width, height } = layout
   const radius = getOuterRadius(layout.radius)

@@ -1,12 +1,10 @@
-// Lays out the diagram of a cluster, with its partition, its sites (data centers) and its clients:
+// Lays out a cluster, with its partition, its sites and its clients:
 //
 // 1. The servers go on a ring, so that no two links overlap, in the order of their sites. Each position on the ring is
 //    a *slot*. In a partition, each side is a ring of its own.
 // 2. Each site takes one arc of its ring. Its outline is the sector of the pane around that arc, like a slice of a pie.
 // 3. The names of the sites, the latencies between them and the clients go in the space that is left. Each goes to the
 //    point with the lowest *cost*, a penalty in pixels. `FreeSpace.take` finds that point and reserves a box there.
-//
-// A client may have a *place*: a site that it is at, or a server that it is next to.
 
 import { greatest, range, sum } from 'd3-array'
 import { formatSiteLatency } from '#content/narration/sites.ts'
@@ -149,7 +147,6 @@ function splitRing(whole: RingLayout, { topology, sides = [] }: RingContents, pa
     servers,
     ring: topology.sites.length > 0 ? listSlotIds(listSitesOn(servers)) : servers,
   }))
-  // The badges in the pane's top right corner, such as "Safe".
   const badgesSize = pane.chips ?? null
   const { layout, slots } = layOutPartition(whole, contents, badgesSize)
   const rings = layout.sides.map(({ servers, box }, i) => ({

@@ -1,6 +1,5 @@
-// The clients on the ring (the diagram of the cluster). Each is a box with its name and the status of its
-// latest command, such as "waits for x←1" or "x←1: done". The status is worded in several forms, and the
-// longest one that fits in the box is used.
+// The clients on the ring. Each is a box with its name and the status of its latest command, such as "waits for x←1" or
+// "x←1: done". The status is worded in several forms, and the longest one that fits in the box is used.
 
 import { greatest } from 'd3-array'
 import { isWriteStranded } from '#analysis/queries/clients.ts'
@@ -21,7 +20,7 @@ import type { RingLayout } from '../layout/ring-layout.ts'
 import { type Label, type LabelPart, layOutLabel, pill, words } from './label.ts'
 import { formatCommand, formatResult, isSuccess, shorten } from './message-labels.ts'
 
-/** A client on the ring. It is drawn if it has sent a command or has a *place*, a set location in the network. */
+/** A client on the ring. It is drawn if it has sent a command or has a place. */
 export interface SceneClient {
   readonly id: ClientId
   readonly box: Box
@@ -332,8 +331,8 @@ function placeTether(client: ClientId, server: number | null, layout: RingLayout
 const FADE_IN_SPEED = 1.5
 
 /**
- * Fades a client in during the event that gives it its first command, as that event's animation
- * (`transition`) goes from 0 to 1. A client with a place in the network is always opaque.
+ * Fades a client in during the event that gives it its first command. A client with a place in the network is always
+ * opaque.
  */
 export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMoment): number {
   if (transition === 1 || frame.topology.clients[id] !== undefined) return 1

@@ -1,6 +1,6 @@
-// Counts the answers that a server has collected toward a majority: votes in an election (§5.2), or replies
-// that confirm its leadership before a read (§8). Each count is drawn as a tally, a row of dots beside the
-// server. `shown-count.ts` decides which count is on screen, and fades it in and out.
+// Counts the answers that a server has collected toward a majority: votes in an election (§5.2), or replies that
+// confirm its leadership before a read (§8). Each count is drawn as a tally beside the server. `shown-count.ts` decides
+// which count is on screen, and fades it in and out.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { quorumSize } from '#core/bugs/bugs.ts'
@@ -64,13 +64,13 @@ interface LatestMajority {
 /**
  * Finds a leader's latest won election or confirmed read. An election includes the votes that arrived after
  * the victory. Returns `null` if there is none, or if a later fact has hidden it (see `hidesLatestMajority`).
- * @param facts The records of what has recently happened at the leader, and of any partitions, newest first.
+ * @param facts The recent facts of the leader, and of any partitions, newest first.
  */
 export function findLatestMajority(facts: readonly RecentFact[]): LatestMajority | null {
   const lateVoters: ServerId[] = []
   for (const { fact, ageMs } of facts) {
     if (hidesLatestMajority(fact)) return null
-    // A run recorded from another Raft implementation may not show who voted.
+    // A trace may not show who voted.
     if (fact.kind === 'BecameLeader' && fact.voters.length === 0) return null
     if (fact.kind === 'VoteReplyIgnored' && fact.isSurplus) lateVoters.push(fact.voter)
     const answers = getWinningAnswers(fact, lateVoters)

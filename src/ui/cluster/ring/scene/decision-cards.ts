@@ -1,6 +1,5 @@
-// Writes the cards that appear beside a server to explain a decision, such as granting a vote or stepping
-// down. A card shows what the server compared and the outcome, for example "last term 2 < 3" above "S1’s log
-// is behind". Its source is a *fact*, the simulator's record of what happened and why.
+// Writes the cards that appear beside a server to explain a decision, such as granting a vote or stepping down. A card
+// shows what the server compared and the outcome, for example "last term 2 < 3" above "S1’s log is behind".
 
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
@@ -110,7 +109,6 @@ function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGran
   const areEmpty = logs.theirs.index === 0 && logs.mine.index === 0
   const compared = areEmpty ? describeFreeVote(grant.term, candidate) : compareLogs(logs, candidate)
   const isHypothetical = grant.kind === 'PreVoteGranted'
-  // `broke` lists the deliberate bugs that the vote depended on.
   const dependsOnNoBug = grant.broke === undefined
   if (dependsOnNoBug) return { ...compared, tone: 'granted', isHypothetical }
   // A deliberate bug granted the vote, either to a log that is behind or in breach of another rule.

@@ -1,7 +1,4 @@
-// A *card* is a small box beside a server that explains what it has just decided, such as "S1’s log is behind"
-// for a refused vote. This file chooses which decisions get a card, and places those cards.
-//
-// Only a few cards fit, so the *subject* comes first: whatever a lesson or the caption wants the user to look at.
+// Chooses which decisions get a card, and places those cards. Only a few cards fit, so the subject comes first.
 
 import { dequal } from 'dequal'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
@@ -36,7 +33,7 @@ const MAX_CARDS = { roomy: 3, cramped: 2 } as const
 
 interface CardOptions {
   readonly subject: PictureSubject
-  /** Whether playback has stopped at a lesson's step, or after the user pressed ‹ or ›. */
+  /** Whether playback has stopped at a lesson's step, or at a rest. */
   readonly isAtRest: boolean
   /**
    * The space that would be free without the servers' status labels. If the subject's first card fits nowhere
@@ -47,7 +44,6 @@ interface CardOptions {
 
 /** A decision that deserves a card. */
 interface ShownDecision {
-  /** The simulator's record of the decision. */
   readonly fact: ServerFact
   readonly opacity: number
 }
@@ -57,7 +53,7 @@ interface ShownDecision {
  *
  * A card comes in several lengths, and each length gets its best spot as if there were no other cards. If an
  * earlier card is in that spot, another length is tried, or the card is left out. So no card moves aside for another.
- * @param recent The simulator's records of what has just happened, newest first.
+ * @param recent The recent facts, newest first.
  */
 export function placeDecisions(
   moment: PlaybackMoment,
@@ -79,7 +75,6 @@ export function placeDecisions(
     const longestFirst =
       fact.kind === 'TermAdopted' && fact.role !== 'leader' ? listFollowingCards(fact) : listCards(fact)
     const searchSpace = keepReplyClear(spaceWithoutCards, fact)
-    // `LabelSpace.find` proposes a box beside the server for each length that fits, the best spot first.
     const placements = searchSpace.find([server], longestFirst, 'note')
     // A subject that a lesson's author chose (`isExclusive`) gets the longest card, even in a worse spot.
     if (subject.isExclusive)
@@ -97,7 +92,7 @@ export function placeDecisions(
   return placed
 }
 
-/** A subject has a caption only while the user steps through the run with ‹ and ›. */
+/** A subject has a caption only while the user steps through the run. */
 const isUserStepping = ({ caption }: PictureSubject): boolean => caption !== null
 
 /** Lists the decisions to draw, the most important first. A decision may be listed more than once. */
@@ -139,7 +134,7 @@ function chooseDecisions(
     return [...evidence, ...ofSameKinds]
   }
 
-  // The user is stepping with ‹ and ›. Show only the decisions of the subject's servers and of the caption.
+  // The user is stepping. Show only the decisions of the subject's servers and of the caption.
   const bySubjectServers = latest.filter(({ fact }) => servers.includes(fact.server))
   if (steppingCaption !== null) return [...bySubjectServers, ...listCaptionDecisions(recent, steppingCaption)]
 
@@ -172,7 +167,7 @@ function listCaptionDecisions(recent: readonly RecentFact[], caption: RestCaptio
     .sort((a, b) => Number(isWrongGrant(b.fact)) - Number(isWrongGrant(a.fact)))
 }
 
-/** Returns a new card's opacity. `transition` goes from 0 to 1 while playback animates the decision. */
+/** Returns a new card's opacity. */
 const fadeIn = (transition: number): number => Math.min(1, MIN_OPACITY + FADE_IN_SPEED * transition)
 
 /** For each kind of decision that a lesson says has happened (its `evidence`), finds the latest one so far. */
@@ -277,10 +272,7 @@ function isNotWorthCard(
   )
 }
 
-/**
- * Whether a granted vote broke a rule. In a run recorded from another Raft implementation, only the compared
- * logs can show that.
- */
+/** Whether a granted vote broke a rule. In a trace, only the compared logs can show that. */
 const isWrongGrant = (fact: Fact): boolean =>
   fact.kind === 'VoteGranted' &&
   (fact.broke !== undefined || (fact.logs !== undefined && isBehind(fact.logs)))

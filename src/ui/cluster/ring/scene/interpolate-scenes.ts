@@ -1,6 +1,6 @@
-// When the network splits or heals, the servers glide to new places. Placing the labels again in every
-// animation frame of that move would make them flicker. Instead, the scene (all the shapes to draw) is built
-// for the start and for the end, and this file blends the two.
+// When the network splits or heals, the servers glide to new places. Placing the labels again in every animation frame
+// of that move would make them flicker. Instead, the scene is built for the start and for the end, and this file blends
+// the two.
 
 import { type Box, boxAround, centerOf, lerpPoint } from '../../scene/geometry.ts'
 import type { MessagePath } from '../layout/message-paths.ts'

@@ -1,6 +1,5 @@
-// Keeps the labels on the ring (the diagram of the cluster) from overlapping. A label is offered in several
-// *variants*, from the longest to the shortest. Each spot beside a server or client has a cost, shortening
-// the label adds to that cost, and the cheapest free placement wins.
+// Keeps the labels on the ring from overlapping. Each spot beside a server or client has a cost, shortening the label
+// adds to that cost, and the cheapest free placement wins.
 
 import { type Box, boxesOverlap, inflate } from '../../scene/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'

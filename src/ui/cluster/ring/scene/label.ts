@@ -1,5 +1,5 @@
-// The contents of a label on the ring (the diagram of the cluster), and how it is measured and laid out. A
-// label is rows of words and small pictures, with an optional frame around them.
+// The contents of a label on the ring, and how it is measured and laid out. A label is rows of words and small
+// pictures, with an optional frame around them.
 
 import { displayTerm } from '#core/base/numbering.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'

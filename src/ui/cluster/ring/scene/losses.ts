@@ -1,5 +1,5 @@
-// Marks where a message was lost on the ring (the diagram of the cluster): a cross at that point, and a trail
-// from the sender. A mark fades after a few seconds of playback.
+// Marks where a message was lost on the ring: a cross at that point, and a trail from the sender. A mark fades after a
+// few seconds of playback.
 
 import { listResends } from '#analysis/episodes/resends.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -72,7 +72,6 @@ function isUnsent(
   { position, statusChanges }: PlaybackMoment,
 ): boolean {
   if (endsAt > sentAt) return false
-  // Some events are shown in stages, such as "delete, then append". `stage` is set inside such an event.
   const isInsideEvent = position.stage !== undefined
   const isInsideSendingEvent = isInsideEvent && event + 1 === position.eventCount
   if (isInsideSendingEvent) return true
@@ -122,9 +121,8 @@ const isSameLink = (a: MessageRecord, b: MessageRecord): boolean => a.from === b
 /**
  * Returns how long ago playback reached a loss, in milliseconds on screen.
  *
- * Playback pauses at some events while simulated time stands still, so `ageOf` needs an event as well as a time.
- * The record does not say in which event the message was lost. That event is estimated from the *facts*, the
- * simulator's timed records of what happened in each event.
+ * Playback pauses at some events while simulated time stands still, so `ageOf` needs an event as well as a time. The
+ * record does not say in which event the message was lost. That event is estimated from the times of the facts.
  */
 function getLossAgeMs(
   { event: sendingEvent, endsAt: lostAt }: MessageRecord,
@@ -144,8 +142,7 @@ function getLossAgeMs(
 /** Positions a cross and its trail. Points on a path are given as fractions, from 0 at the sender to 1. */
 function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout): SceneLoss {
   const em = layout.fontSize
-  // A *track* is the part of a path on which a box of this size covers neither end. The crowns that are drawn
-  // above leaders are ignored here, so none are listed in `crowned`.
+  // The crowns that are drawn above leaders are ignored here, so none are listed in `crowned`.
   const track = getTrack(layout, { from: record.from, to: record.to, crowned: [] }, { width: em, height: em })
   const { path, first: trailStart } = track
   const distanceTraveled = record.place

@@ -1,6 +1,5 @@
-// What each message says as it crosses the ring (the diagram of the cluster), such as "Vote for S1?" or "has
-// #4". A message gets several labels, from the longest to the shortest, and the caller draws the longest one
-// that fits. A *routine* message, a heartbeat or reply that changes nothing, gets none.
+// What each message says as it crosses the ring, such as "Vote for S1?" or "has #4". A message gets several labels,
+// from the longest to the shortest, and the caller draws the longest one that fits. A routine message gets none.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -30,7 +29,7 @@ import { formatRefusalReason, formatStaleTerm } from './decision-cards.ts'
 import { type Label, type LabelPart, pill, strong, termChip, words } from './label.ts'
 import { findVoteRefusal, type VoteRefusal } from './recent-facts.ts'
 
-/** The state of the cluster and the records of what has happened, which decide what a message means now. */
+/** The frame and the run's records, which decide what a message means now. */
 export interface MessageContext {
   readonly servers: Frame['servers']
   readonly facts: readonly FactRecord[]
@@ -43,9 +42,9 @@ const NO_TERM = 0
 
 const DOT: LabelPart = { kind: 'dot' }
 const row = (...parts: LabelPart[]): Label => ({ rows: [parts] })
-/** Two labels: words in a pill (a rounded outline) with a check mark or a cross, and the mark alone. */
+/** Two labels: words in a pill with a check mark or a cross, and the mark alone. */
 const outcomeLabels = (tone: Outcome, text: string): Label[] => [row(pill(text, tone)), row(pill('', tone))]
-/** A dot in a term's color. Each term has a color of its own, so a label's `color` can be a term number. */
+/** A dot in a term's color. */
 const dot = (term: number): Label => ({ ...row(DOT), color: term })
 /** Rows on a card in a term's color. */
 const card = (term: number, ...rows: LabelPart[][]): Label => ({ rows, isFramed: true, color: term })
@@ -218,8 +217,7 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
   const { term, prevLogIndex, leaderCommit } = message
   const receiver = servers[message.to - 1]
   if (receiver === undefined || receiver.state === 'down') return []
-  // In a run recorded from another Raft implementation, `unknown` lists the receiver's variables that are missing.
-  // Without them, the heartbeat's effect cannot be predicted.
+  // A trace may lack some of the receiver's variables. Without them, the heartbeat's effect cannot be predicted.
   if (receiver.unknown !== undefined && receiver.unknown.length > 0) return []
   if (isConfirmingRead(servers[message.from - 1], message.to, message.rpcId))
     return noticeLabels(t('Still leader?'), term)

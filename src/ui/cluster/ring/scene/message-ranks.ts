@@ -1,8 +1,5 @@
-// Chooses which messages on the ring (the diagram of the cluster) may have a label, and which of them get
-// space first. Two things matter besides a message's kind:
-// - the *subject*, which is what a lesson or the current caption wants the user to look at
-// - the *stage*, which is the part of a command or log repair that the caption is describing, such as the
-//   commit
+// Chooses which messages on the ring may have a label, and which of them get space first. That depends on a message's
+// kind, the subject, and the stage that the caption describes.
 
 import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -40,9 +37,9 @@ export interface RankedMessage {
 const HEAVY_LOAD_MESSAGES = 32
 
 /**
- * Lists the messages in flight and those queued at paused servers, by rank and then in sending order. While
- * the user steps through the run with ‹ and ›, the messages sent by the events that the caption describes
- * come right after the subject's, unless they are routine or undeliverable.
+ * Lists the messages in flight and those queued at paused servers, by rank and then in sending order. While the user
+ * steps through the run, the messages sent by the events that the caption describes come right after the subject's,
+ * unless they are routine or undeliverable.
  */
 export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): RankedMessage[] {
   const { frame } = moment
@@ -58,7 +55,6 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
   )
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
   const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event))
-  // A message's `cause` is the event that sent it.
   const comesFirst = ({ flight, rank }: RankedMessage) =>
     rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.cause))
   return flights
@@ -140,8 +136,8 @@ const isReplyToFormerLeader = ({ message }: InFlightMessage, { servers }: Frame)
 
 /** Whether a message should be drawn as routine, so that it does not compete with a lesson's subject. */
 function distractsFromSubject(subject: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
-  // A lesson can set the user a goal, such as getting S3 elected, and then show the result (`isOutcome`). That
-  // picture plays down the messages that have only just been sent, and the replies to a former leader.
+  // The picture of a goal's outcome plays down the messages that have only just been sent, and the replies to a former
+  // leader.
   if (subject.isOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame))) return true
   // A subject that a lesson's author chose is exclusive: unrelated messages get no labels.
   return subject.isExclusive && !isPartOf(subject, flight)

@@ -1,5 +1,5 @@
-// Places the messages in flight on the ring (the diagram of the cluster). A message has several labels, from the
-// longest down to its *plain shape*, which has no words: "Vote for S1?", "Vote?", and a colored circle.
+// Places the messages in flight on the ring. A message has several labels, from the longest down to its *plain shape*,
+// which has no words: "Vote for S1?", "Vote?", and a colored circle.
 //
 // The most important message goes first, and each gets the longest label that covers nothing placed before it.
 // If no words fit, it gets its plain shape, which may pass under other things and fades there. A message without
@@ -72,9 +72,8 @@ interface Options {
   readonly space: LabelSpace
   /** The servers that wear a crown, which a message must not cover. */
   readonly crowned: readonly number[]
-  /** What a lesson or the current caption wants the user to look at. */
   readonly subject: PictureSubject
-  /** Whether playback has stopped at a lesson's step, or after ‹ or ›. */
+  /** Whether playback has stopped at a lesson's step, or at a rest. */
   readonly isAtRest: boolean
   /** The selected server. */
   readonly selected: number | null
@@ -93,10 +92,7 @@ const STILL_PROGRESS = 0.35
 const HEAD_START = 0.22
 const BROADCAST_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVote', 'PreVote', 'AppendEntries'])
 const VOTE_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVoteReply', 'PreVoteReply'])
-/**
- * A cut is drawn as a *wall* between the sides of a partition, or as a short bar across a single link. The trail
- * ahead of a message ends this fraction of the link before it.
- */
+/** The trail ahead of a message ends this fraction of the link before the wall or bar of a cut. */
 const CUT_SETBACK = 0.02
 /**
  * A flight is divided into this many stretches. A label must fit along its whole current stretch, so that it
@@ -209,7 +205,6 @@ function placeInOrder(
   options: Options,
 ): SceneMessage[] {
   const placer = new MessagePlacer(moment, options)
-  // `transition` goes from 0 to 1 while the latest event is animated.
   const newOpacity = Math.min(1, FADE_IN.from + FADE_IN.speed * moment.transition)
   return messages.map(({ flight, rank, labels, isRoutine }) => {
     const { box, label, mayBeCovered, trail } =
@@ -373,7 +368,6 @@ class MessagePlacer {
       label === null
         ? { width: DOT_SIZE_EM * fontSize, height: DOT_SIZE_EM * fontSize }
         : layOutLabel(label, fontSize)
-    // `name` is the message's ID, which includes its sender and recipient.
     const { from, to } = flight.name
     const size = { width, height }
     return { flight, label, size, shift: 0, track: getTrack(space.layout, { from, to, crowned }, size) }

@@ -1,7 +1,6 @@
-// Some events leave a *mark* on the ring (the diagram of the cluster) for a few seconds: a card that explains
-// a decision, a tally of votes, a fallen crown. The marks are drawn from *facts*, the simulator's records of
-// what happened. This file lists the recent facts with their ages. Ages are in *viewing time*, the time that
-// playback takes at Auto speed, so the same position always gives the same picture.
+// Some events leave a *mark* on the ring for a few seconds: a card that explains a decision, a tally of votes, a fallen
+// crown. This file lists the recent facts with their ages. Ages are in viewing time, so the same position always gives
+// the same picture.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -86,8 +85,8 @@ export type VoteRefusal = Extract<Fact, { kind: 'VoteRefused' | 'PreVoteRefused'
 const MAX_FACTS_BEFORE_REPLY = 200
 
 /**
- * Finds the fact that says why a vote reply is a refusal. Returns `null` for any other message, and if there
- * is no such fact, as can happen in a run recorded from another Raft implementation.
+ * Finds the fact that says why a vote reply is a refusal. Returns `null` for any other message, and if there is no such
+ * fact, as can happen in a trace.
  */
 export function findVoteRefusal(
   facts: readonly FactRecord[],

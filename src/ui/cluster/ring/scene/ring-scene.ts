@@ -1,6 +1,3 @@
-// Builds the *scene* of the ring: all the shapes and labels of the diagram of the cluster, as plain data that
-// `RingDrawing` draws. The scene is a pure function of a *moment*, which is one instant of playback.
-
 import { dequal } from 'dequal'
 import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -45,7 +42,7 @@ export interface RingOptions extends Size {
   readonly showsLogs?: boolean
   /** The servers, entries and messages to emphasize, as chosen by a lesson or the current caption. */
   readonly subject?: PictureSubject
-  /** Whether playback has stopped at a lesson's step, or after ‹ or ›. Nothing is then drawn half faded. */
+  /** Whether playback has stopped at a lesson's step, or at a rest. Nothing is then drawn half faded. */
   readonly isAtRest?: boolean
   /** Picks the forced timeouts to draw as ordinary ones, because a lesson has scripted them. */
   readonly isScriptedTimeout?: (record: FactRecord) => boolean
@@ -55,14 +52,11 @@ export interface RingOptions extends Size {
   readonly hidesMajority?: boolean
   /** The selected server. If its log is being repaired, that repair's messages keep their labels. */
   readonly selected?: number | null
-  /** The size of the badges in the top right corner, such as "Safe". Servers and labels keep out from under them. */
+  /** The size of the status chips. Servers and labels keep out from under them. */
   readonly chips?: Size | null
 }
 
-/**
- * Builds the ring for a moment. The moment's `frame` is the cluster's state, and its `transition` goes from 0 to 1
- * while the latest event is animated.
- */
+/** Builds the ring's scene for a moment. It is a pure function. */
 export function buildRingScene(actualMoment: PlaybackMoment, options: RingOptions): RingScene {
   const { width, height, minFontSize = MIN_FONT_SIZE_PX, chips = null } = options
   const pane = { width, height, minFontSize, chips }
@@ -97,7 +91,7 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
 /**
  * Builds the scene in a given layout. Labels must not overlap, so they get space in this order:
  * 1. the labels of a partition's sides, such as "Majority: 3 of 5"
- * 2. the *status* beside each server or client, such as "Leader"
+ * 2. the status beside each server or client, such as "Leader"
  * 3. the request of a repair, at its recipient
  * 4. the explanations of servers' decisions, such as "S1’s log is behind"
  * 5. the messages
@@ -112,12 +106,10 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
 
   // Work out what each server shows. The arrays are indexed by server ID − 1.
   const { frame, now } = moment
-  // The simulator's records of recent happenings that still show on the ring, such as a vote or a crash.
   const recent = listMarkedFacts(moment, options.isScriptedTimeout, subject.caption?.start)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
   const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
-  // A *count* is a row of dots in a server's status, for the votes or read confirmations that it has collected.
   const countedFacts = listFactsToCount(recent, subject, frame)
   const counts = frame.servers.map((server) => getShownCount(server, frame.settings, countedFacts))
 
@@ -298,9 +290,9 @@ const getContents = memoizeByObject(
 )
 
 /**
- * Returns the contents before the latest event, which differ if that event added a server or changed a
- * partition. In a cluster with sites (data centers), the servers do not move apart gradually for a new one,
- * so the current contents are returned for that event.
+ * Returns the contents before the latest event, which differ if that event added a server or changed a partition. In a
+ * cluster with sites, the servers do not move apart gradually for a new one, so the current contents are returned for
+ * that event.
  */
 function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Required<RingContents> {
   const contents = getContents(frame)

@@ -1,8 +1,4 @@
-// Puts a server's state into words, for the label beside it on the ring (the diagram of the cluster) and for
-// screen readers.
-//
-// A run may have been recorded from another Raft implementation. Parts of a server's state, such as its term, can
-// then be missing. The server's `unknown` field lists those parts.
+// Puts a server's state into words, for the label beside it on the ring and for screen readers.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'

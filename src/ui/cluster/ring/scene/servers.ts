@@ -1,5 +1,5 @@
-// What is drawn for each server on the ring (the diagram of the cluster): a disc with its name and term, its
-// running timers, and a crown if it leads, has just stopped leading or is about to take over.
+// What is drawn for each server on the ring: a disc with its name and term, its running timers, and a crown if it
+// leads, has just stopped leading or is about to take over.
 
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
 import type { ServerId, Term } from '#core/base/ids.ts'
@@ -51,8 +51,8 @@ function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['ser
   const candidate = servers[votedFor - 1]
   const isCampaigning =
     candidate?.role === 'candidate' && candidate.state !== 'down' && candidate.currentTerm === currentTerm
-  // `unknown` is set only in a run recorded from another Raft implementation. Such a run does not show who knows
-  // of a leader, so a term whose leader is gone would wrongly seem undecided.
+  // A trace, which `unknown` indicates, does not show who knows of a leader, so a term whose leader is gone would
+  // wrongly seem undecided.
   const isSimulated = voter.unknown === undefined
   const isUndecided = isSimulated && !servers.some((server) => knowsOfLeader(server, currentTerm))
   return isCampaigning || isUndecided ? votedFor : null
@@ -169,7 +169,7 @@ const CROWN_FADE_IN = { from: 0.2, speed: 2 } as const
 function findWornCrown(server: ServerViewModel, recent: readonly RecentFact[]): SceneCrown | null {
   if (server.role !== 'leader' || server.state === 'down') return null
   const victory = recent.find(({ fact }) => fact.kind === 'BecameLeader' && fact.server === server.id)
-  // `transition` goes from 0 to 1 while playback animates the victory. After an old one, the crown is in place.
+  // After an old victory, the crown is in place.
   const progress = smoothstep(victory?.transition ?? 1)
   const opacity = Math.min(1, CROWN_FADE_IN.from + CROWN_FADE_IN.speed * progress)
   return { kind: 'worn', term: server.currentTerm, progress, opacity }
@@ -197,7 +197,6 @@ function findFallenCrown({ id }: ServerViewModel, recent: readonly RecentFact[])
 function getFallenCrownTerm(fact: Fact): number | null {
   switch (fact.kind) {
     case 'TermAdopted':
-      // `was` is the term that the server has just left.
       return fact.role === 'leader' ? fact.was : null
     case 'SteppedDown':
       return fact.term

@@ -1,6 +1,3 @@
-// The *scene* of the ring: all the shapes and labels of the diagram of the cluster at one instant of
-// playback. `buildRingScene` builds it, and `RingDrawing` draws it.
-
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import type { SceneClient } from './clients.ts'
@@ -36,8 +33,8 @@ export interface RingScene {
   /** The labels of the sides of a partition. Empty without one. */
   readonly sides: readonly SceneSide[]
   /**
-   * The opacity of the shaded sides of a partition, the walls between them, and the sites (data centers).
-   * They fade out and in while a partition moves the servers.
+   * The opacity of the shaded sides of a partition, the walls between them, and the sites. They fade out and in while a
+   * partition moves the servers.
    */
   readonly regionOpacity: number
   readonly servers: readonly SceneServer[]

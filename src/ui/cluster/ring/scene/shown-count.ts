@@ -1,5 +1,5 @@
-// A candidate counts its votes, and a leader counts the confirmations of a read. The *count* is drawn as a row
-// of dots in the label beside the server. A count that has reached a majority stays for a few seconds.
+// A candidate counts its votes, and a leader counts the confirmations of a read. A count that has reached a majority
+// stays for a few seconds.
 //
 // This file chooses which count a server shows, and fades it in and out. One count fades out before the next
 // fades in, so that two are never seen at once. `counts.ts` does the counting.
@@ -19,7 +19,7 @@ import { MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
 
 /** The count in the label beside a server. */
 interface ShownCount {
-  /** `null` if there is nothing to count, or if a run recorded elsewhere does not show the answers. */
+  /** `null` if there is nothing to count, or if a trace does not show the answers. */
   readonly count: ServerCount | null
   /** The opacity of the whole label. It is below 1 while a count appears or disappears. */
   readonly opacity: number
@@ -43,8 +43,7 @@ const FULLY_ANIMATED = 1
 
 /**
  * Returns the count to draw beside a server, and the opacity of the label that contains it.
- * @param recent The simulator's records (*facts*) of what has just happened in the cluster, newest first. Each has
- *   a `transition`, which goes from 0 to 1 while playback animates it.
+ * @param recent The cluster's recent facts, newest first.
  */
 export function getShownCount(
   server: ServerViewModel,
@@ -64,7 +63,7 @@ export function getShownCount(
 }
 
 function showCandidateCount(candidate: ServerViewModel, facts: readonly RecentFact[]): ShownAnswers {
-  // `unknown` is set only in a run recorded from another Raft implementation, which does not show the votes.
+  // A trace, which `unknown` indicates, does not show the votes.
   const isRecordedElsewhere = candidate.unknown !== undefined
   if (isRecordedElsewhere) return NO_ANSWERS
   const start = facts.find(({ fact }) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')

@@ -1,6 +1,6 @@
-// A server's *status* is the label beside it on the ring (the diagram of the cluster): its role, what it is
-// waiting for, and any *count* of votes or read confirmations that it is collecting. A count is drawn as one *tally*
-// (a row of dots) for each set of voters that must reach a majority.
+// A server's *status* is the label beside it on the ring: its role, what it is waiting for, and any count of votes or
+// read confirmations that it is collecting. A count is drawn as one tally for each set of voters that must reach a
+// majority.
 
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
@@ -38,10 +38,7 @@ export function findOpenVote(source: ServerLabelSource, { servers }: Frame): Ser
   return hasCandidateWon ? votedFor : undecidedVote
 }
 
-/**
- * Whether a server is from a *trace*, a run recorded from another Raft implementation. Only such a server has
- * `unknown`, which lists the parts of its state that were not recorded, such as `'log'`.
- */
+/** Whether a server is from a trace. Only such a server has `unknown`. */
 const isFromTrace = (server: ServerViewModel): boolean => server.unknown !== undefined
 
 /** One line of a label. */
@@ -56,7 +53,6 @@ const MAX_NOTES = 2
 /** Returns a server's status from its longest form to its shortest. */
 export function listStatusLabels(source: StatusSource): Label[] {
   const { server } = source
-  // A number as a label's color stands for the color of that term.
   const style = { color: server.currentTerm, isHypothetical: server.role === 'pre-candidate' }
   return listForms(source)
     .filter((rows) => rows.length > 0)
