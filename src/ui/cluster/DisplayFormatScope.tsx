@@ -1,5 +1,5 @@
-// Lets a view choose how servers are named and how indexes and terms are numbered. For example, a trace recorded by
-// another Raft implementation may call its servers "a", "b" and "c", and count log entries from 0.
+// Lets a view choose how servers are named and how indexes and terms are numbered. For example, a trace may call its
+// servers "a", "b" and "c", and count log entries from 0.
 
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import { activateDisplayFormat, type DisplayFormat } from '#core/base/display-format.ts'

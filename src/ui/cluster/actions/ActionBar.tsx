@@ -1,5 +1,5 @@
 // The bar of buttons with which the user acts on the simulated cluster. It shows one of three things:
-// - the controls of the active *tool*, a mode such as "click servers to crash them";
+// - the controls of the active tool;
 // - otherwise, the actions for the selected server, message, link or site;
 // - otherwise, one-click actions such as "Crash the leader".
 
@@ -84,7 +84,6 @@ function SelectionOrQuickActions({ hasDetails }: Required<Props>) {
 function useSelectedMessage(): InFlightMessage | undefined {
   const lastResult = useRef<InFlightMessage>(undefined)
   return useThrottledRunState(({ frame, selection, scenario }) => {
-    // The script lists the outside actions on the cluster. `scriptDone` counts those that have been applied.
     const lastAction = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
     const wasDroppedOrDelivered =
       (lastAction?.kind === 'Drop' || lastAction?.kind === 'Deliver') &&

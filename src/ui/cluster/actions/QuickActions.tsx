@@ -2,8 +2,8 @@
 //
 //   [Send a command] [Crash the leader] [Split the network] [More]
 //
-// After an *intervention* (an outside action on the cluster, such as a crash), the bar offers the natural next action.
-// Retry, Restart and "Replay the repair" appear beside Send. Split turns into Heal, and back.
+// After an intervention, the bar offers the natural next action. Retry, Restart and "Replay the repair" appear beside
+// Send. Split turns into Heal, and back.
 //
 // An action that needs a leader waits until there is one, and its button says so meanwhile. Heal waits for the user's
 // writes to finish, so that the logs on the two sides can diverge first.
@@ -128,7 +128,7 @@ function SendButton({ button, isNarrow }: Pick<Required<ActionButtonProps>, 'but
   const majorityLeader = useThrottledRunState(({ frame }) =>
     frame !== null && button.kind === 'sendToMajority' ? findWorkingLeader(frame) : null,
   )
-  // In present mode (a slide show), labels cannot wrap, so a narrow "Send a command" is shortened to "Send".
+  // In present mode, labels cannot wrap, so a narrow "Send a command" is shortened to "Send".
   const isShort = useUiState(isPresenting) && isNarrow && button.kind === 'send'
   const labeledAs: BarButton = majorityLeader === null ? button : { kind: 'sendTo', server: majorityLeader }
   return (

@@ -1,6 +1,3 @@
-// What the action bar shows while a *tool* is active. A tool is a mode that the user enters for one kind of action:
-// crashing servers, timing one out, choosing a partition, typing a client command or changing the membership.
-
 import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { currentLeader } from '#analysis/queries/cluster.ts'

@@ -1,6 +1,5 @@
-// Everything that the user can do to one server, as data for its toolbar and its context menu. Most actions add an
-// *intervention*, an outside action such as a crash, to the simulation. A `Frame` is the cluster's displayed state.
-// An action's `onSelect` is either its handler or the list of choices in its submenu.
+// Everything that the user can do to one server, as data for its toolbar and its context menu. An action's `onSelect`
+// is either its handler or the list of choices in its submenu.
 
 import { clusterLearners } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type Micros, millis, type ServerId } from '#core/base/ids.ts'
@@ -170,7 +169,7 @@ function listFollowerReadActions(
   ]
 }
 
-/** Lists the ways to change whether a server is a voter, a learner (a non-voting member) or outside the cluster. */
+/** Lists the ways to change whether a server is a voter, a learner or outside the cluster. */
 function listMembershipActions(run: Run, frame: Frame, id: ServerId): ServerAction[] {
   const requestAction = (kind: string, label: string, change: MembershipRequest): ServerAction => ({
     kind,

@@ -1,6 +1,5 @@
-// The debugger's Algorithm panel: the rules of Figure 2 and of Raft's extensions, as one event ran them.
-// In an event, servers handle *inputs*, such as a message or a timeout, and evaluate rules for each. The
-// panel shows one input at a time. The *deciding* rule is the one that best explains what the server did.
+// The debugger's Algorithm panel: the rules of Figure 2 and of Raft's extensions, as one event ran them. The panel
+// shows one of the event's inputs at a time.
 
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useMemo, useState } from 'react'

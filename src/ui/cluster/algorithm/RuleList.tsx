@@ -1,6 +1,3 @@
-// The list of Raft's rules in the Algorithm panel. The *deciding* rule is the one that best explains what a
-// server did in the current event. A rule is *broken* if the user has turned on a deliberate bug in it.
-
 import { ChevronRight } from 'lucide-react'
 import { useLayoutEffect, useRef, useState } from 'react'
 import { useShallow } from 'zustand/shallow'
@@ -17,6 +14,7 @@ interface RuleListProps {
   readonly rules: readonly RuleId[]
   /** The results of each rule that was evaluated, in order. A new map scrolls the deciding rule into view. */
   readonly results: ReadonlyMap<RuleId, readonly RuleResult[]>
+  /** The rule that best explains what the server did in the current event, if any. */
   readonly deciding: RuleId | null
   /** The rules that the current lesson step asks to highlight. */
   readonly marked?: readonly RuleId[]

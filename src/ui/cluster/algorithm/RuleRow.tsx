@@ -1,5 +1,5 @@
-// One rule of Raft in the debugger's Algorithm panel. From its row, the user can set a breakpoint on the
-// rule, jump to the other times that it took effect, or *break* it by turning on a deliberate bug.
+// One rule of Raft in the debugger's Algorithm panel. From its row, the user can set a breakpoint on the rule, jump to
+// the other times that it took effect, or break it by turning on a deliberate bug.
 
 import { Check, ChevronDown, ChevronLeft, ChevronRight, Play, TriangleAlert } from 'lucide-react'
 import { memo, useState } from 'react'
@@ -28,7 +28,7 @@ interface RuleRowProps {
   readonly brokenBy: string
   /** Whether the current lesson step highlights this rule. */
   readonly isMarked: boolean
-  /** Whether this is the *deciding* rule: the one that best explains what the server did in the current event. */
+  /** Whether this is the deciding rule. */
   readonly isDeciding: boolean
   readonly isAtBreakpoint: boolean
   /** Whether the user has expanded the row, to see its links and more results. The deciding rule always has links. */

@@ -1,6 +1,3 @@
-// Chooses the event whose rules the Algorithm panel shows. During playback, the panel changes only as often
-// as the caption, and not at all while the user is reaching for one of its controls.
-
 import { type PointerEvent, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import type { Frame } from '#engine/protocol/protocol.ts'

@@ -1,6 +1,3 @@
-// Shows a *causal chain*: the events that led to a safety violation, each of which is a *link* that the user
-// can jump to. The "Why?" list, which explains any event, reuses the hook and the list item.
-
 import { useEffect, useRef, useState } from 'react'
 import type { CaptionedEvent } from '#content/counterexample/captions.ts'
 import { emphasizeLeadingName } from '#content/narration/sentence.ts'
@@ -24,8 +21,9 @@ interface Props {
 }
 
 /**
- * Lists the events that led to a violation, oldest first. It starts with only the *milestones*, the outside
- * actions and turning points, and has a button that shows the rest. Renders nothing while loading.
+ * Lists the events that led to a violation, oldest first, each as a *link* of the chain that the user can jump to. The
+ * list starts with only the *milestones*, the interventions and turning points, and has a button that shows the rest.
+ * Renders nothing while loading.
  */
 export function CausalChainList({ event, eventCount }: Props) {
   const allLinks = useCausalChain(event, 'violation') ?? []
@@ -100,7 +98,7 @@ function ChainNavigation({ links, eventCount }: { links: CausalChain; eventCount
   )
 }
 
-/** The badges for a root cause: an outside action such as a crash, a setting, or the state at the start. */
+/** The badges for a root cause: an intervention, a setting, or the state at the start. */
 const ORIGIN_LABELS = { intervention: t('Intervention'), setting: t('Setting'), start: t('Initial state') }
 
 /** One event in a chain of causes. Clicking it seeks to just after that event. */

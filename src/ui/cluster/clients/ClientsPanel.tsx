@@ -1,5 +1,5 @@
 // The debugger's Clients panel. The simulation has two clients (Raft §8): C1 sends the commands that the user enters,
-// and C2 generates commands at a steady rate. An *operation* is one command, from its first attempt to its result.
+// and C2 generates commands at a steady rate.
 
 import { dequal } from 'dequal'
 import { memo, type ReactNode } from 'react'

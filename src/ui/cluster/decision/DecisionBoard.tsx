@@ -1,7 +1,3 @@
-// In some lesson steps, the user plays a server and decides what to do with one message, such as whether to
-// grant a vote. The *board* shows that message, the relevant logs and the possible answers. Once the answer
-// is revealed, it shows the *verdict*: the comparison by which Raft decides.
-
 import { Mail } from 'lucide-react'
 import { type CSSProperties, useRef } from 'react'
 import type { DecisionAnswer } from '#analysis/decisions/answers.ts'
@@ -38,7 +34,10 @@ const MIN_WIDE_ASPECT = 2
 /** Logs with more entries than this need the full width, whatever the board's shape. */
 const MAX_COLUMNS_BESIDE_ANSWER = 6
 
-/** Shows the current step's decision, in a font size and layout that suit the available space. */
+/**
+ * Shows the board of the current step's decision with its possible answers, in a font size and layout that suit the
+ * available space.
+ */
 export function DecisionBoard(props: Props) {
   const decision = useDecision()
   const box = useRef<HTMLElement>(null)

@@ -9,10 +9,7 @@ interface Props {
   readonly hasAudience?: boolean
 }
 
-/**
- * Shows the servers' logs. In a lesson step where the user plays a server and decides what to do with a
- * message, it shows that message and the possible answers instead.
- */
+/** Shows the servers' logs. In a lesson step that asks for a decision, it shows the decision's board instead. */
 export function LogsOrDecision({ minFontSize, hasAudience = false }: Props) {
   return useShowsDecisionBoard() ? (
     <DecisionBoard minFontSize={minFontSize} hasAudience={hasAudience} />

@@ -1,6 +1,5 @@
-// In a *decision*, a lesson has the user play a server and handle one message. This file says how the user
-// answers each kind: how the buttons are labeled, and whether selecting a log entry is also an answer. An
-// answer is a number. For a commit decision, it is the new commitIndex.
+// How the user answers each kind of decision: how the buttons are labeled, and whether selecting a log entry is also an
+// answer. An answer is a number. For a commit decision, it is the new commitIndex.
 
 import { APPEND_ANSWERS, acceptAndErase, type DecisionAnswer } from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'

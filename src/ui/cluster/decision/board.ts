@@ -1,13 +1,11 @@
-// In a *decision*, a lesson has the user play a server and handle one message. This file builds the data for
-// its picture, the *board*. From top to bottom, the board's rows of log entries are:
+// From top to bottom, a board's rows of log entries are:
 //
 // 1. The request's entries, or the candidate's log. A reply has no row.
 // 2. The user's own log, with a preview of the selected answer.
 // 3. If the user is a leader deciding what to commit, what each follower has confirmed.
 // 4. Once the answer is revealed, the user's log afterward, if it has changed.
 //
-// In a `Decision`, `server` is the receiver before it handles the message, and `after` is the receiver
-// afterward. `kind` is the question, and the answer is always a number:
+// A decision's `kind` is the question, and the answer is always a number:
 //
 //   kind      question                                       answer
 //   vote      Grant this RequestVote?                        a code for grant or refuse
@@ -36,7 +34,7 @@ import type { StaticEntry, StaticLog } from '../logs/static-scene.ts'
 import { ROLE_NAMES } from '../selectors/roles.ts'
 import { findVerdict, type Verdict } from './verdict.ts'
 
-/** The picture of a decision: the message, and the logs that bear on it. */
+/** The picture of a decision, in which the user plays a server: the message, and the logs that bear on it. */
 export interface Board {
   readonly title: string
   /** The message's arguments, under their names in Figure 2. */
@@ -115,7 +113,7 @@ function annotateLog(log: StaticLog, decisiveIndex: number | null | undefined, i
   return { ...log, entries: entries.map(mark), notes: isPlain ? notes.slice(0, 1) : notes }
 }
 
-/** Builds the row for the user's log afterward. `disc` draws the name in a circle, as in the diagram of the servers. */
+/** Builds the row for the user's log afterward. */
 const buildResultingLog = ({ server, after }: Decision): StaticLog => ({
   name: formatNodeName(server.id),
   disc: { role: after.role, term: after.currentTerm },

@@ -3,9 +3,8 @@ import { type DecisionInRun, findNextDecision } from '#analysis/decisions/next-d
 import { useCurrentStep } from '../../hooks/use-lesson-state.ts'
 
 /**
- * Returns the decision that the current lesson step asks for: the message that the user must handle in a
- * server's place, and the right answer. Returns `null` if the step asks for none, or if an edit to its
- * scenario (`step.scene`) has removed the message.
+ * Returns the decision that the current lesson step asks for. Returns `null` if the step asks for none, or if an edit
+ * to its scenario (`step.scene`) has removed the message.
  */
 export function useDecision(): DecisionInRun | null {
   const step = useCurrentStep()

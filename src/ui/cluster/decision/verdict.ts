@@ -1,6 +1,4 @@
-// In a *decision*, a lesson has the user play a server and handle one message. Once the answer is revealed, a
-// card shows the *verdict*: the comparisons by which Raft decides, and their result. The Raft core has
-// already handled the message, and `getRuleValues` returns the values that it reported for one rule.
+// A verdict comes from the values that the Raft core reported for its rules when it handled the message.
 
 import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'

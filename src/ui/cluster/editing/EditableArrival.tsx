@@ -1,6 +1,3 @@
-// Lets the user type a new arrival time for an in-flight message. The change is recorded as an *intervention*, an
-// outside action on the simulation, that delays the message, speeds it up or delivers it at once.
-
 import type { PropsWithChildren } from 'react'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -16,7 +13,10 @@ import { parseDuration } from './edit-text.ts'
 
 const MICROS_PER_MS = 1000
 
-/** Shows `children`, the formatted arrival time, and makes it editable while the simulation is paused. */
+/**
+ * Shows `children`, the formatted arrival time, and makes it editable while the simulation is paused. A new time is
+ * recorded as an intervention that delays the message, speeds it up or delivers it at once.
+ */
 export function EditableArrival({ flight, children }: PropsWithChildren<{ flight: InFlightMessage }>) {
   const run = useRun()
   if (!useCanEditState()) return children

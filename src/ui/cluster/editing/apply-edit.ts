@@ -1,6 +1,3 @@
-// Helpers for the fields in which the user edits a paused simulation by hand. An `Edit` is one change, for example
-// to a server's currentTerm. A `frame` is the displayed state of the cluster.
-
 import type { Edit } from '#core/simulation/model/script.ts'
 import { findEditError } from '#engine/client/edit-error.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -14,7 +11,10 @@ export function useCanEditState(): boolean {
   return useRunState(({ playing, frame }) => !playing && frame?.end === null && canEditRun(run))
 }
 
-/** Applies an edit at the displayed point in the run. Returns `null` on success, or an error message for the user. */
+/**
+ * Applies an edit that the user has made by hand, at the displayed point in the run. Returns `null` on success, or an
+ * error message for the user.
+ */
 export function applyEdit(run: Run, edit: Edit): string | null {
   const { frame } = run.state.getState()
   const error = frame === null ? null : findEditError(frame, edit)

@@ -1,8 +1,7 @@
-// The debugger's event list. An *event* is one unit of simulation, such as a message arriving. Each row describes one
-// *fact*, a record of something that happened during an event, and clicking the row seeks to that event.
+// The debugger's event list. Each row describes one fact, and clicking the row seeks to that event.
 //
 // Only a slice of the rows is rendered. The slice follows the current event until the user scrolls away. Then it is
-// *pinned*: its first row stays fixed, so that playback does not move the text that the user is reading.
+// pinned, so that playback does not move the text that the user is reading.
 
 import {
   type Dispatch,
@@ -105,7 +104,7 @@ interface ScrollingRowsProps {
 function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps) {
   const run = useRun()
   const { evicted } = run.records
-  // `isTruncated` means that the rows end before the current event, so that none of them is the latest.
+  // If the slice is truncated, none of its rows is the latest.
   const { rows, first: firstFactIndex, hasEarlier, hasGap: isPastLoading, isTruncated } = list
   const scroller = useRef<HTMLDivElement>(null)
   const { isScrolledAway, setScrolledAway, onScroll, rowsInView } = useAutoScroll(scroller, {
@@ -220,7 +219,6 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
   const run = useRun()
   const { event, at, cause, sentence, color, tense, isLatest, showCauseLink } = props
   const { name: actorName, rest: sentenceAfterName } = splitLeadingName(sentence)
-  // `cause` is the index of the event that caused this one, or −1 if the start of the run did.
   const hasCause = cause >= 0
   // `event` is a zero-based index, and `seekToEvent` takes the number of events that have happened.
   const seekToJustAfterEvent = () => seekToEvent(run, event + 1)

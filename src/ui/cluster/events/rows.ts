@@ -1,5 +1,4 @@
-// Chooses the rows of the debugger's event list. An *event* is one unit of simulation, such as a message arriving. A
-// *fact* records one thing that happened during an event, such as a vote being granted, and becomes one row.
+// Chooses the rows of the debugger's event list. Each fact becomes one row.
 //
 // A run can have far too many facts to render, so the list is a slice around the current event. Normally the slice
 // moves with playback. When the user scrolls away, the slice is *pinned*: its first fact stays fixed.
@@ -175,7 +174,7 @@ function rowOf(
  */
 function currentEventRows({ lastEvent }: Pick<Frame, 'lastEvent'>): EventListRow[] {
   if (lastEvent === null) return []
-  // The trigger is what set the event off, such as a timer. A trace from another Raft implementation has none.
+  // A trace's events have no trigger.
   const { event, at, cause, facts, what: trigger } = lastEvent
   if (facts.length === 0 && trigger !== undefined) {
     const sentence = describeEventWithoutFacts(trigger)

@@ -1,8 +1,7 @@
 // The debugger's panel for the selected message. The selection outlives the delivery, and the user can rewind to before
 // the message was sent, so the panel covers both a message that is in flight and one that is not.
 //
-// A `flight` is a message with its schedule, and its `name` is its `MessageId`. A `frame` is the displayed state of
-// the cluster. Times are in simulated µs.
+// Times are in simulated µs.
 
 import { type ReactNode, useState } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'

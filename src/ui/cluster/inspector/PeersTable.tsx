@@ -92,7 +92,6 @@ function leaderColumns(server: ServerViewModel, settings: Settings): Column[] {
       ),
     },
   ]
-  // `pipeline` is how many AppendEntries may be unacknowledged at once (Thesis §10.2.2). It is 0 if pipelining is off.
   const isPipelining = settings.pipeline > 0
   if (isPipelining || peers.some(({ mode }) => mode === 'snapshot'))
     columns.push({ name: t('mode'), render: formatReplicationMode })

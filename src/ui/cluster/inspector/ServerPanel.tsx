@@ -1,5 +1,5 @@
 // The debugger's panel for the selected server. It stacks one section for each part of the server's state, and sections
-// that do not apply render nothing. A `frame` is the displayed state of the whole cluster.
+// that do not apply render nothing.
 
 import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -107,8 +107,6 @@ function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerViewM
 /** Combines the server's role and membership status into one label, such as "Candidate, not a member". */
 function describeRole({ servers }: Frame, server: ServerViewModel): string {
   const { id, role } = server
-  // During a membership change, servers can disagree. Only then does `countedBy` list those that count this server as
-  // a member.
   const { membership, countedBy } = getMembershipStatus(servers, server)
   const roleTitle =
     role === 'pre-candidate'

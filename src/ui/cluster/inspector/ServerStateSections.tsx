@@ -1,6 +1,5 @@
 // The sections of the debugger's server panel. Each shows one part of a server's state as a list of named fields, and
-// the sections for Raft's extensions render nothing unless they have something to show. A `frame` is the displayed
-// state of the whole cluster. Times are in simulated µs. "Thesis" is Ongaro's dissertation on Raft.
+// the sections for Raft's extensions render nothing unless they have something to show. Times are in simulated µs.
 
 import { HardDrive, MemoryStick } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
@@ -30,7 +29,6 @@ const CLOCK_RATE_PER_PERCENT = 10
 export function PersistentStateSection({ frame, server }: SectionProps) {
   const { currentTerm, votedFor, lastIndex, lastTerm, diskLatency, writing, cache, stalledUntil } = server
   const latency = diskLatency ?? frame.settings.diskLatency
-  // `writing` is a disk write in progress, and `cache` is data that has been written but not yet synced.
   const isAllOnDisk = writing === null && cache === null
   const unsyncedTitle = cache === null ? t('On disk, or being written') : t('On disk, or in the page cache')
   const title = isAllOnDisk ? t('On disk') : unsyncedTitle

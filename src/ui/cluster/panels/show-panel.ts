@@ -1,5 +1,4 @@
-// Brings one of the debugger's panels into view, for buttons such as "Details". The debugger is the optional set of
-// panels around the cluster diagram: a side panel, and tabs below the logs. On a small screen the page may have to
+// Brings one of the debugger's panels into view, for buttons such as "Details". On a small screen the page may have to
 // scroll to the panel, and the debugger's code is loaded on demand, so the scrolling may happen later.
 
 import { setDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'

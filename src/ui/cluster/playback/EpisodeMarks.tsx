@@ -1,5 +1,4 @@
-// The row of buttons above the seek bar. Each *mark* replays an *episode*: a stretch of the run with one theme, such as
-// an election or a command. The bar measures *viewing time*, which is how long playback takes to reach a position.
+// The row of marks above the seek bar. Positions on the bar are in viewing time.
 
 import {
   Camera,

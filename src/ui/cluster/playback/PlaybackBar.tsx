@@ -114,8 +114,8 @@ function SpeedMenu() {
 }
 
 /**
- * The menu that jumps to an election, a commit or an intervention (a user's action, such as a crash). In a recorded
- * trace, the items for interventions are labeled as crashes.
+ * The menu that jumps to an election, a commit or an intervention. In a recorded trace, the items for interventions are
+ * labeled as crashes.
  */
 function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
   const run = useRun()

@@ -1,6 +1,5 @@
-// The seek bar, which works like that of a video player. It is linear in *viewing time*: the milliseconds that playback
-// takes to reach a position, in which idle simulated time counts for little. Its *span* is the viewing time that its
-// full width stands for, which grows with the run.
+// The seek bar, which works like that of a video player. It is linear in viewing time, in which idle simulated time
+// counts for little.
 
 import { memo, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
@@ -125,7 +124,9 @@ function useUpcomingInterventions(): readonly ScriptItem[] {
 /** The span before the first one is chosen. */
 const NO_SPAN_MS = 0
 
-/** Returns the viewing time that the bar covers, in milliseconds. It does not change while `isFrozen`. */
+/**
+ * Returns the bar's span: the viewing time that the bar covers, in milliseconds. It does not change while `isFrozen`.
+ */
 function useSpan({ isFrozen }: { isFrozen: boolean }): number {
   const run = useRun()
   const [spanMs, setSpanMs] = useState(() =>
@@ -149,13 +150,12 @@ function useSpan({ isFrozen }: { isFrozen: boolean }): number {
 }
 
 /**
- * Returns the viewing time that the bar must reach: the playhead, the end of what has been simulated, and every step
- * (page) of the open lesson that shows this scenario.
+ * Returns the viewing time that the bar must reach: the playhead, the end of what has been simulated, and every step of
+ * the open lesson that shows this scenario.
  */
 function getKnownViewingTime(run: Run): number {
   const { player, records } = run
   const { lesson, opened } = getLessonStore(run).getState()
-  // A lesson calls the scenario that a step shows its scene.
   const openScenario = opened?.scene
   const stepTimes = lesson.steps.flatMap(({ scene, at }) => (isSameScene(scene, openScenario) ? at : []))
   const simulatedUntil = records.knownTo

@@ -22,7 +22,6 @@ export function StepButton({ direction, hideShortcut = false }: Props) {
   const canMove = useRunState(({ frame }) => {
     if (frame === null) return false
     if (direction === -1) return frame.eventCount > 0
-    // `until` is the time of the next event, or `Infinity` if there is none.
     const hasNextEvent = frame.end === null && frame.until < Infinity
     // In a comparison, time can also pass while the other run continues.
     return hasNextEvent || run.player.canPlayPastEnd()

@@ -1,5 +1,4 @@
-// Marks on the seek bar for the *interventions* (outside actions, such as a crash) that the scenario's script will
-// still perform. The bar measures *viewing time*, which is how long playback takes to reach a position.
+// Marks on the seek bar for the interventions that the script will still perform.
 
 import { useEffect } from 'react'
 import { useShallow } from 'zustand/react/shallow'

@@ -1,6 +1,5 @@
-// The arithmetic of the seek bar: its scale, and where its marks go. The bar measures *viewing time*, which is how long
-// playback takes to reach a position. Its *span* is the viewing time that its full width stands for. It marks
-// *episodes* (stretches of the run with one theme, such as an election) and upcoming scripted actions, such as a crash.
+// The arithmetic of the seek bar: its scale, and where its marks go. The bar's *span* is the viewing time that its full
+// width stands for.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'

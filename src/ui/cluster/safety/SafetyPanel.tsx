@@ -1,6 +1,5 @@
 // The debugger's Safety panel. It lists the properties that the simulator checks and whether each has held so far, and
-// explains any violation or *halt* (the simulation being unable to continue). A `Frame` is the cluster's state after
-// some number of events, and the *playhead* is the point in the run that is on screen.
+// explains any violation or *halt* (the simulation being unable to continue).
 //
 // A violated property is *guaranteed* if Raft promises it under the current settings. Playback stops at such a
 // violation. Other violations, such as a stale read that the settings allow, are shown as warnings.
@@ -163,7 +162,7 @@ function ViolationDetails({ frame, playedEventCount }: ViolationDetailsProps) {
   const run = useRun()
   const { end, violation, epoch } = frame
   const violationEvent = frame.eventCount - 1
-  // The epoch is the scenario's revision, so this key resets the children when the scenario or the violation changes.
+  // This key resets the children when the scenario or the violation changes.
   const violationKey = `${epoch} ${frame.eventCount}`
   const isAtPlayhead = playedEventCount === frame.eventCount
   const isGuaranteed = isHaltOrGuaranteeViolation(frame)
@@ -230,7 +229,7 @@ function ViolationText({ frame }: { frame: Frame }) {
   const { violation, end } = frame
   const cause = findCauseOfFrameViolation(useRun(), frame)
   const [summary, explanation] = violation === null ? [] : describeSafetyViolation(violation)
-  // A halt without a violation is described by its `fact`, the record of what ended the run.
+  // A halt without a violation is described by its `fact`.
   const text = summary ?? (end?.fact && <NarrationSentenceText parts={describeFact(end.fact).parts} />)
   if (!text) return null
   return (

@@ -1,6 +1,5 @@
-// The banner that appears when the displayed event violates a safety property or *halts* the run, which means that the
-// simulation cannot continue. The same place shows the *replay mismatch* warning: a shared link's run may differ from
-// the one that its author saw. A `frame` is the displayed state of the cluster.
+// The banner that appears when the displayed event violates a safety property or halts the run. The same place shows
+// the *replay mismatch* warning: a shared link's run may differ from the one that its author saw.
 
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeViolationCause } from '#content/narration/safety/causes.ts'

@@ -1,6 +1,5 @@
-// A small screen cannot show both the ring (the diagram of the cluster) and the logs at full size. This file
-// decides which of the two panes gets the space, from what the latest captions were about. Each caption
-// describes one *group of key events*, which are similar events that are important enough to be described.
+// A small screen cannot show both the ring and the logs at full size. This file decides which of the two panes gets the
+// space, from what the latest captions were about.
 
 import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
@@ -56,14 +55,12 @@ export function findSubjectPane(
 
 /** Returns the pane that shows a group of key events, or `null` if either will do, as for a client's reply. */
 function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: boolean } | null {
-  // `topic` is what the group is about, such as 'commit'. `kind` is a type of fact, such as 'LinkCut'.
   const { topic, kind, stage, event: firstEvent } = group
   // A group gains events as the run is simulated further. Look only at its first, so that the result does not change.
   const firstEventHas = (matches: (fact: Fact) => boolean) =>
     group.facts.some(({ event, fact }) => event === firstEvent && matches(fact))
   if (DISCONNECTIONS.includes(kind) || firstEventHas(changesLeadership)) return { pane: 'ring' }
   if (ELECTION_TOPICS.includes(topic)) return { pane: 'ring', isRoutine: true }
-  // A group has a `stage` if it shows one part of a command or a log repair, such as the commit.
   const isRepair = REPAIR_TOPICS.includes(topic) || (stage !== undefined && isRepairStage(stage))
   if (isRepair || firstEventHas((fact) => LOG_CHANGES.includes(fact.kind))) return { pane: 'logs' }
   if (stage !== undefined || COMMAND_TOPICS.includes(topic)) {

@@ -1,7 +1,3 @@
-// A picture's *subject* is what the user should look at: the servers, log entries and messages that a
-// lesson's step or the current caption is about. The pictures of the cluster and of the logs give the subject
-// labels and space first, and play down everything else.
-
 import { type LogIndex, type ServerId, serverId } from '#core/base/ids.ts'
 import type { RunOccurrence } from '#core/scenario/conditions.ts'
 import type { DecisionQuestion, HighlightTarget, ScenarioStep } from '#core/scenario/step.ts'
@@ -9,7 +5,10 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 
-/** The servers, entries, messages, links and decisions that a picture is about. */
+/**
+ * The servers, entries, messages, links and decisions that a picture is about. The ring and the logs give the subject
+ * labels and space first, and play down everything else.
+ */
 export interface PictureSubject {
   readonly servers: readonly ServerId[]
   /** An entry whose `server` is `null` is meant in every log. */
@@ -23,7 +22,7 @@ export interface PictureSubject {
    * decision of each kind is shown, however long ago it was made.
    */
   readonly evidence: readonly RunOccurrence[]
-  /** What the caption describes while the user steps through the run with ‹ and ›. Otherwise `null`. */
+  /** What the caption describes while the user steps through the run. Otherwise `null`. */
   readonly caption: RestCaption | null
   /**
    * Whether a lesson's author chose the subject. Labels about anything else are then left out, and the
@@ -37,12 +36,7 @@ export interface PictureSubject {
   readonly isOutcome?: true
 }
 
-/**
- * What the caption describes at a *rest*, a position at which the ‹ and › buttons stop.
- *
- * Each rest shows one *group* of similar events, such as four servers granting their votes. The simulator records what
- * happens in those events as *facts*, and the caption puts some of the facts into words.
- */
+/** What the caption describes at a rest: some of the facts of one group of key events. */
 export interface RestCaption {
   /** The facts that the caption describes, in order. */
   readonly facts: readonly FactRecord[]
@@ -56,7 +50,6 @@ export interface RestCaption {
 export function toRestCaption(facts: readonly FactRecord[], schedule: PlaybackSchedule): RestCaption | null {
   const [firstCaptionFact] = facts
   if (firstCaptionFact === undefined) return null
-  // `findKeyEventGroup` returns the latest group that has started at a position.
   const group = schedule.findKeyEventGroup(positionAfter(firstCaptionFact))
   const firstGroupFact = group?.facts[0] ?? firstCaptionFact
   const previousGroup = schedule.findKeyEventGroup(positionBefore(firstGroupFact))

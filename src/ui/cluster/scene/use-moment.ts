@@ -5,9 +5,8 @@ import { memoizePerRun } from '#engine/client/run/run.ts'
 import { useRun } from '../../hooks/run-context.ts'
 
 /**
- * Returns the *moment* that playback is showing: the cluster's state and the progress of its animation.
- * Returns `null` until the first state has arrived. The calling component renders in every animation frame,
- * so keep it small, subscribe to stores in its parent, and memoize its children.
+ * Returns the moment that playback is showing. Returns `null` until the first state has arrived. The calling component
+ * renders in every animation frame, so keep it small, subscribe to stores in its parent, and memoize its children.
  */
 export function usePlaybackMoment(): PlaybackMoment | null {
   const run = useRun()

@@ -1,6 +1,3 @@
-// Hooks that find the current *subject*: the servers, log entries and messages that the pictures emphasize.
-// A lesson's current step (page) chooses the subject. Elsewhere in a run, the subject follows the caption.
-
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
@@ -31,8 +28,8 @@ import {
 export const pointedServerStore = createStore<{ readonly server: ServerId | null }>(() => ({ server: null }))
 
 /**
- * Returns the server that the user is pointing at as a subject, or `null`. Only the diagram of the cluster
- * uses it, since a new subject would move the rows of the logs.
+ * Returns the server that the user is pointing at as a subject, or `null`. Only the ring uses it, since a new subject
+ * would move the rows of the logs.
  */
 export function usePointedSubject(): PictureSubject | null {
   const { server } = useStore(pointedServerStore)
@@ -42,8 +39,8 @@ export function usePointedSubject(): PictureSubject | null {
 /**
  * Returns the subject of the current run's pictures:
  * - At a lesson's step, it is what the step highlights, or the outcome of its question.
- * - While the user moves through the run with the ‹ and › buttons, it is what the caption describes. The same
- *   goes for a step that stops at a stage and highlights nothing.
+ * - While the user is stepping, it is what the caption describes. The same goes for a step that stops at a stage and
+ *   highlights nothing.
  * - After an ordinary pause, it is the last event.
  *
  * The last two also include any log entries that Raft compared in the last event, as in a consistency check.
@@ -82,7 +79,7 @@ export function useSubject(): PictureSubject {
   }, [isAtLessonStep, lessonStep, evidence, questionPhase, pausedAtFact, shownRule, caption])
 }
 
-/** Returns how far the user is with the step's question. A *goal* is a question that is answered by acting. */
+/** Returns how far the user is with the step's question or goal. */
 function useQuestionPhase(): 'unanswered' | 'pursuing-goal' | 'answered' {
   return useLessonState(({ attempt: goalAttempt, isAnswerRevealed }) => {
     const isUserActing = goalAttempt?.phase === 'trying'
@@ -92,10 +89,7 @@ function useQuestionPhase(): 'unanswered' | 'pursuing-goal' | 'answered' {
   })
 }
 
-/**
- * Whether playback is paused at a *stage*: one part of an event, such as the deletion in a log repair. Highlighting
- * the whole event would then show more than that part.
- */
+/** Whether playback is paused at a stage. Highlighting the whole event would then show more than that stage. */
 function useIsPausedAtStage(): boolean {
   const { player } = useRun()
   return useRunState(({ playing, stage }) => {
@@ -108,8 +102,8 @@ function useIsPausedAtStage(): boolean {
 }
 
 /**
- * After an ordinary pause, returns the *fact* (the simulator's record of what happened) that the caption describes.
- * Returns `null` at other times, or if that fact is older than the last event.
+ * After an ordinary pause, returns the fact that the caption describes. Returns `null` at other times, or if that fact
+ * is older than the last event.
  */
 function usePausedAtFact({ isEnabled }: { readonly isEnabled: boolean }): FactRecord | null {
   const run = useRun()
@@ -124,9 +118,9 @@ const isFromLastEvent = ({ event }: FactRecord, frame: Frame | null): boolean =>
   frame !== null && event === frame.eventCount - 1
 
 /**
- * Returns what the caption describes while the user is *stepping* with ‹ and ›. Each press leads to a stop, or *rest*.
- * The result is already set on the way there, so that the picture does not change on arrival.
- * Returns `null` if the user is not stepping, or if the rest shows only heartbeats.
+ * Returns what the caption describes while the user is stepping. The result is already set on the way to a rest, so
+ * that the picture does not change on arrival. Returns `null` if the user is not stepping, or if the rest shows only
+ * heartbeats.
  */
 function useRestCaption(): RestCaption | null {
   const { player } = useRun()

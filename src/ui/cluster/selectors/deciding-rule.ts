@@ -3,13 +3,10 @@ import { type DecidingRule, findDecidingRule } from '#content/algorithm/deciding
 import { useRunState } from '../../hooks/run-context.ts'
 
 /**
- * Returns the rule of Raft (a statement of Figure 2 or of an extension) that decided the event at which
- * playback is paused. If playback stopped for a particular rule, as at a breakpoint, that rule is preferred.
- * Returns `null` while playing, and if no rule decided the event.
+ * Returns the rule that decided the event at which playback is paused. If playback stopped for a particular rule, as at
+ * a breakpoint, that rule is preferred. Returns `null` while playing, and if no rule decided the event.
  */
 export function useDecidingRule(): DecidingRule | null {
-  // What the servers handled in that event, such as a message or a timeout, with the rules that they
-  // evaluated.
   const inputs = useRunState(({ frame, playing }) => (playing ? undefined : frame?.lastEvent?.inputs))
   const preferred = useRunState(({ ruleStop }) => ruleStop?.rule)
   return useMemo(

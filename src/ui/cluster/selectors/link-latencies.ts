@@ -1,6 +1,5 @@
-// Looks up the network settings of one link between two servers, for the diagram of the cluster and the
-// settings panel. Each direction of a link either has settings of its own (an override), or inherits the
-// cluster's.
+// Looks up the network settings of one link between two servers, for the ring and the settings panel. Each direction of
+// a link either has settings of its own (an override), or inherits the cluster's.
 
 import type { ServerId } from '#core/base/ids.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
@@ -18,8 +17,8 @@ export const findLinkOverride = ({ links }: LinkSource, from: ServerId, to: Serv
   links.find((link) => link.from === from && link.to === to)?.settings ?? null
 
 /**
- * Returns what applies to a link without settings of its own: the cluster's settings. If a latency is set
- * between the sites (data centers) of its two servers, that replaces the cluster's latency.
+ * Returns what applies to a link without settings of its own: the cluster's settings. If a latency is set between the
+ * sites of its two servers, that replaces the cluster's latency.
  */
 export function getInheritedLinkSettings(
   source: LinkSource,

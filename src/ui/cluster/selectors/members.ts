@@ -31,7 +31,6 @@ type ServerView = Pick<
 
 /** Returns the status of server `id` according to another server's configuration. */
 function statusSeenBy({ members, leaderState }: ServerView, id: ServerId): MembershipStatus {
-  // `members` is the server's configuration. It has `next` only during joint consensus.
   const { voters, next: newVoters } = members
   const isOld = voters.includes(id)
   const isNew = newVoters?.includes(id) === true

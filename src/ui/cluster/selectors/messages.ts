@@ -1,5 +1,4 @@
-// Questions that the views ask about messages and about the replies to clients. A `Frame` is the cluster's
-// state at one point of a run, and a *fact* is the simulator's record of something that happened in an event.
+// Questions that the views ask about messages and about the replies to clients.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ClientId } from '#core/base/ids.ts'

@@ -1,6 +1,3 @@
-// Names the things that a user can select or act on in the diagram of the cluster: servers, links and
-// messages.
-
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'

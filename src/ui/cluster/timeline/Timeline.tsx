@@ -119,7 +119,7 @@ const MIN_FIT_MICROS = 500_000
 
 /**
  * In present mode, zooms to fit the whole run. That includes what is still to come: the scripted actions, such as
- * crashes, and the lesson's steps (slides) that show the same scenario, which a lesson calls their `scene`.
+ * crashes, and the lesson's steps that show the same scenario.
  */
 function useFitWholeRun(presenting: boolean): void {
   const run = useRun()

@@ -1,6 +1,6 @@
 // Decides which period of simulated time the timeline shows. Unless the user has panned away, the view follows the
-// playhead (the line at the current time) in one of three ways: it scrolls smoothly, it scrolls a page at a time if
-// the user prefers reduced motion, or it zooms out to keep the whole run in view ("auto-fit", for present mode).
+// playhead in one of three ways: it scrolls smoothly, it scrolls a page at a time if the user prefers reduced motion,
+// or it zooms out to keep the whole run in view ("auto-fit", for present mode).
 
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import { clamp } from '../scene/geometry.ts'

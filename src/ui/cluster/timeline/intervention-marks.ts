@@ -1,6 +1,5 @@
-// Lays out the timeline's marks for interventions, which are outside actions such as a crash or a client command. A
-// mark is a vertical line with a label. The labels share a few rows: the most important are placed first, and a label
-// that would overlap another in every row is left out.
+// Lays out the timeline's marks for interventions. A mark is a vertical line with a label. The labels share a few rows:
+// the most important are placed first, and a label that would overlap another in every row is left out.
 
 import { groups, least, sort } from 'd3-array'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
@@ -16,8 +15,8 @@ import {
 import type { TimelineLayout, TimelineViewport } from './model/layout.ts'
 
 /**
- * Builds the marks for a script (the timed list of interventions) at the surface's zoom. Simultaneous interventions
- * share one mark, whose label names the most important one and counts the others, as in "+2".
+ * Builds the marks for a script at the surface's zoom. Simultaneous interventions share one mark, whose label names the
+ * most important one and counts the others, as in "+2".
  */
 export function layOutInterventionMarks(
   { context, layout, palette, view }: TimelineSurface,

@@ -1,6 +1,6 @@
-// Paints the timeline, which has a horizontal lane for each server and a line for each message. The picture has three
-// layers: the messages, the annotations (guide lines, labeled marks and the axis) and the lanes. Each layer is cached
-// in tiles that cover fixed periods, so a paint only copies tiles and adds the highlights and the playhead.
+// Paints the timeline. The picture has three layers: the messages, the annotations (guide lines, labeled marks and the
+// axis) and the lanes. Each layer is cached in tiles that cover fixed periods, so a paint only copies tiles and adds
+// the highlights and the playhead.
 
 import { shallow } from 'zustand/shallow'
 import type { ServerId } from '#core/base/ids.ts'
@@ -31,7 +31,7 @@ interface Appearance {
   readonly height: number
   readonly layout: TimelineLayout
   readonly palette: TimelinePalette
-  /** The labeled lines for outside actions, such as crashes and client commands. */
+  /** The labeled lines for interventions. */
   readonly marks: readonly TimelineInterventionMark[]
   /** The server whose messages are drawn, or `null` for all. */
   readonly server: ServerId | null

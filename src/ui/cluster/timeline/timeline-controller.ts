@@ -1,6 +1,5 @@
-// The timeline shows a run (one execution of the cluster) with a lane per server and a line per message. This file
-// connects its parts: the camera, which holds the pan and zoom; the canvas; the playhead at the current time, which
-// the user can drag ("scrub"); and the marks, which are labeled lines for outside actions such as a crash.
+// Connects the timeline's parts: the camera, the canvas, the marks of interventions, and the playhead, which the user
+// can drag ("scrub").
 
 import { shallow } from 'zustand/shallow'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
@@ -198,7 +197,7 @@ export class TimelineController {
     )
   }
 
-  /** Runs in every animation frame. `now` is the playhead's simulated time (µs), and `frame` the cluster's state. */
+  /** Runs in every animation frame. `now` is the playhead's simulated time (µs). */
   private tick(now: number, frame: Frame, elapsedMs: number): void {
     const wallClockMs = performance.now()
     this.moveCamera(now, elapsedMs)
@@ -257,7 +256,7 @@ export class TimelineController {
     return { context: this.measureContext, layout: this.layout, palette: this.palette, view: timelineCamera }
   }
 
-  /** Lays out the marks again if the script (the timed list of outside actions), zoom or appearance has changed. */
+  /** Lays out the marks again if the script, zoom or appearance has changed. */
   private updateMarks(): void {
     const { layout, palette } = this
     const { script } = this.run.state.getState().scenario
@@ -314,8 +313,8 @@ const THROTTLE_DURATION_MS = 10_000
 const THROTTLED_INTERVAL_MS = 50
 
 /**
- * Limits the timeline to 20 fps when frames are late, so that the animated diagram of the servers stays smooth.
- * Without a GPU, a scrolling timeline doubles the cost of a frame.
+ * Limits the timeline to 20 fps when frames are late, so that the ring stays smooth. Without a GPU, a scrolling
+ * timeline doubles the cost of a frame.
  */
 export class TimelineFrameRateLimiter {
   // Timestamps in ms. What has not happened yet counts as infinitely long ago.

@@ -18,14 +18,13 @@ import { ServerHeader, StateTable, useTableSource, ValueCell, VariableHeader } f
  * Shows the variables of the Raft paper's Figure 2, with a row per server. The columns are grouped by whether they
  * survive a crash. A leader's nextIndex and matchIndex for a follower are in that follower's row.
  *
- * The table marks the values that the last event changed, and those that the deciding rule (the rule of Figure 2 that
- * determined the event's outcome) compared or wrote. Its size follows the surrounding font size.
+ * The table marks the values that the last event changed, and those that the deciding rule compared or wrote. Its size
+ * follows the surrounding font size.
  *
  * While the run is paused, the values can be edited in the simulator and in a slide presentation. They share one tab
  * stop, and the arrow keys move between them.
  */
 export function VariablesTable() {
-  // A trace is a run that was recorded from another Raft implementation.
   const { isRecorded: isTrace } = useRun()
   const isInSimulatorOrTraceViewer = useIsInWorkbench()
   const presenting = useUiState(isPresenting)

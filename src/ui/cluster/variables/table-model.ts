@@ -10,7 +10,7 @@ import type { LeaderVariableName, ServerVariableName } from '#core/simulation/hi
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../components/format.ts'
 
-/** What the table needs of a frame (the cluster's current state). `changes` lists what the last event changed. */
+/** What the table needs of a frame. `changes` lists what the last event changed. */
 export type TableSource = Pick<Frame, 'servers' | 'changes' | 'settings'>
 
 /** One value in a table. */

@@ -1,4 +1,4 @@
-// The hook and components that make up the variables table, which shows each server's Raft state in a row.
+// The hook and components that make up the variables table.
 
 import { Crown, Pause, PowerOff } from 'lucide-react'
 import { memo, type ReactNode, useRef } from 'react'

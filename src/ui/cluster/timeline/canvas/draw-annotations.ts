@@ -1,6 +1,4 @@
-// Draws what surrounds the servers' lanes on the timeline: the marks of interventions (outside actions such as a crash
-// or a client command), the time axis and the playhead. From top to bottom, the timeline has the lanes, the rows of
-// intervention labels, a colored band that shows the terms, and the axis.
+// Draws what surrounds the servers' lanes on the timeline: the marks of interventions, the time axis and the playhead.
 
 import { range, tickStep } from 'd3-array'
 import { formatMillisWithoutUnit } from '../../../components/format.ts'

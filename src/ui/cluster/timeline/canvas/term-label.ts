@@ -1,6 +1,6 @@
-// The labels in the timeline's term band, the strip below the servers' lanes that has a colored segment for each term.
-// A label is drawn on the canvas at the start of its segment. Once that start has scrolled out of view, a DOM element
-// shows the label at the left edge instead. Term 0 is the time before the first election.
+// The labels in the timeline's term band. A label is drawn on the canvas at the start of its segment. Once that start
+// has scrolled out of view, a DOM element shows the label at the left edge instead. Term 0 is the time before the first
+// election.
 
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -1,6 +1,5 @@
-// The timeline has a lane for each server, which shows its status (role, term, and whether it is up) over time, and a
-// band that shows the cluster's highest term. A run records all status changes in one list. This file sorts them into
-// a list per lane and a list of term starts, which can be searched by time.
+// A run records all changes of the servers' status (role, term, and whether they are up) in one list. This file sorts
+// them into a list per lane and a list of term starts, which can be searched by time.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'

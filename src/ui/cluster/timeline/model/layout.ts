@@ -1,6 +1,5 @@
 // The geometry of the timeline, on which time runs from left to right. From top to bottom, it has a horizontal lane for
-// each server, rows of labels for interventions (outside actions such as a crash), a band that shows the terms, and
-// the time axis.
+// each server, rows of labels for interventions, a band that shows the terms, and the time axis.
 
 /** The vertical layout of the timeline, in CSS pixels. */
 export interface TimelineLayout {

@@ -1,6 +1,6 @@
-// The geometry and style of the lines that stand for messages on the timeline. Time runs from left to right, and each
-// server has a horizontal lane. A message's line runs from the sender's lane to the recipient's, or ends between them
-// if the message is lost. Clients have no lane, so their messages are short lines ("stubs") above a server's lane.
+// The geometry and style of the lines that stand for messages on the timeline. A message's line runs from the sender's
+// lane to the recipient's, or ends between them if the message is lost. Clients have no lane, so their messages are
+// short lines ("stubs") above a server's lane.
 
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'

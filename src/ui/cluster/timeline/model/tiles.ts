@@ -1,6 +1,5 @@
-// The timeline caches its drawing in tiles of equal width, so that scrolling only moves them. This file converts
-// between simulated time and tile indexes. Tile 0 starts at time 0, and the period that a tile covers depends on the
-// zoom, which is given in µs per CSS pixel.
+// Converts between simulated time and tile indexes. Tile 0 starts at time 0, and the period that a tile covers depends
+// on the zoom, which is given in µs per CSS pixel.
 
 export const TIMELINE_TILE_WIDTH_PX = 512
 /** How far a message line can extend beyond its time range into a neighboring tile. */
