@@ -1,5 +1,3 @@
-// Chooses what to draw attention to after an event: the fact to narrate, and the servers and log entries to highlight.
-
 import { isServer, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import { type FactImportance, factImportance } from '#core/simulation/history/notable-events.ts'

@@ -1,6 +1,3 @@
-// The glossary of Raft's vocabulary that learners see, and a function that finds its terms in a text so that the page
-// can link them to their definitions.
-
 import { terms } from '#compiled/glossary'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { createTermPattern, splitTermList } from './terms.ts'
@@ -42,7 +39,10 @@ const ENTRY_BY_FORM = new Map(
 )
 const TERM_PATTERN = createTermPattern([...ENTRY_BY_FORM.keys()])
 
-/** Splits text into glossary terms, which have an `entry`, and the possibly empty text around them. */
+/**
+ * Splits text into glossary terms, which have an `entry`, and the possibly empty text around them. The page links the
+ * terms to their definitions.
+ */
 export const splitAtGlossaryTerms = (text: string): { text: string; entry: GlossaryEntry | undefined }[] =>
   text.split(TERM_PATTERN).map((part, i) => ({
     text: part,

@@ -1,5 +1,4 @@
-// Describes interventions. Each kind has a short label for the timeline (`S4 crashed`) and a sentence (`S4 crashes`).
-// C1 is the client that the user controls.
+// In these texts, C1 is the client that the user controls.
 
 import { formatNodeName, type NodeId, serverId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'

@@ -1,5 +1,3 @@
-// Summarizes a set of directed network links between servers, for a caption about links that were cut or restored.
-
 import { sort } from 'd3-array'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
@@ -12,7 +10,10 @@ type Links = readonly (readonly [ServerId, ServerId])[]
 /** The most links that a caption names. A longer list is replaced by a count. */
 const MAX_LISTED_LINKS = 6
 
-/** Returns a phrase such as `S1 ↔ S2 and S3 → S4`. The two directions between a pair count as one link. */
+/**
+ * Summarizes directed links in a phrase such as `S1 ↔ S2 and S3 → S4`. The two directions between a pair count as one
+ * link.
+ */
 export function formatLinkList(links: Links): string {
   const names = links.flatMap(([from, to]) => {
     const isTwoWay = hasLink(links, to, from)

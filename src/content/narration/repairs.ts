@@ -1,5 +1,3 @@
-// Describes the fixes that a caption suggests when the cluster is stuck, such as restarting a crashed server.
-
 import type { ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -7,7 +5,7 @@ import { formatNodeList } from './sentence.ts'
 
 const MICROS_PER_MS = 1000
 
-/** Something that the user can do to remove one lasting fault. */
+/** Something that the user can do to remove one lasting fault. A caption suggests it when the cluster is stuck. */
 export type Repair =
   | { readonly kind: 'restart' | 'resume' | 'resetClocks'; readonly servers: readonly ServerId[] }
   | { readonly kind: 'heal' | 'stopLoss' | 'usePreVote' }

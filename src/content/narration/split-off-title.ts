@@ -1,6 +1,3 @@
-// Makes a title for a slide that has none, from the first sentence of its text. For example, "S1 wins the election. It
-// sends heartbeats." gets the title "S1 wins the election". The text may be in English or Chinese, and contain markup.
-
 import { parseMarkup } from './markup.ts'
 import { formatTextBlock, parseTextBlocks } from './text-blocks.ts'
 
@@ -22,9 +19,9 @@ const FINAL_PERIOD = /(?<!\.)[.。](?=(?:\*\*)?$)/
 const MIN_SENTENCE_LENGTH = { latin: 13, chinese: 6 } as const
 
 /**
- * Splits a text into a title and the rest. The title is the first sentence without its period. If that sentence is very
- * short or ends inside markup, the title extends to a later sentence's end. The title is empty unless the text starts
- * with a paragraph.
+ * Splits an English or Chinese text into a title and the rest, for a slide that has no title. The title is the first
+ * sentence without its period. If that sentence is very short or ends inside markup, the title extends to a later
+ * sentence's end. The title is empty unless the text starts with a paragraph.
  */
 export function splitOffTitle(text: string): [title: string, rest: string] {
   const [firstBlock, ...laterBlocks] = parseTextBlocks(text)

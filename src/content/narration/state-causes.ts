@@ -1,14 +1,12 @@
-// Sentences for the *Why?* view, which explains an event with a chain of causes. Some causes are a lasting state
-// rather than an event, such as a server being down or a link being cut. This file describes those causes.
-
 import type { StateCause } from '#analysis/causes/state-origins.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 
 /**
- * Describes a state that contributed to an event, in the past tense. Returns `null` for the kinds that need no sentence
- * of their own, because the caption of the action behind them, such as a manual edit, says enough.
+ * Describes a lasting state that contributed to an event, such as a cut link, in the past tense for *Why?*. Returns
+ * `null` for the kinds that need no sentence of their own, because the caption of the action behind them, such as a
+ * manual edit, says enough.
  */
 export function describeStateCause(cause: StateCause): string | null {
   switch (cause.kind) {

@@ -1,6 +1,3 @@
-// The text of a what-if comparison: the question that it asks, the list of changes, and a summary of each run's
-// outcome.
-
 import type { ClusterStateDiff, ServerDiffField } from '#analysis/compare/state-diff.ts'
 import type { LeadershipSummary } from '#analysis/compare/status-diff.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'

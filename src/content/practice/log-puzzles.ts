@@ -1,9 +1,7 @@
-// The "Read the logs" exercises, each of which shows the logs of a cluster and asks questions about them.
-
 /**
- * Each puzzle's logs as they are written in its URL, easiest first. Dots separate the servers, each digit is the term
- * of one entry, and `d` marks a server that is down. So in `1.13.11d`, S2's entries are from terms 1 and 3, and S3 is
- * down. The list is the output of `generateLogPuzzles`, and a test checks that the two agree.
+ * The logs of each "Read the logs" puzzle as they are written in its URL, easiest first. Dots separate the servers,
+ * each digit is the term of one entry, and `d` marks a server that is down. So in `1.13.11d`, S2's entries are from
+ * terms 1 and 3, and S3 is down. The list is the output of `generateLogPuzzles`, and a test checks that the two agree.
  */
 export const LOG_PUZZLES: readonly string[] = [
   '112.111.1',

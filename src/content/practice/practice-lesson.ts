@@ -1,6 +1,3 @@
-// Turns a randomly generated practice question into a lesson with one step. Most questions ask for a decision. A
-// question whose `decision` is `null` instead asks who can win the next election.
-
 import type { Decision } from '#analysis/decisions/decision.ts'
 import type { PracticeQuestion } from '#analysis/practice/practice.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -13,7 +10,10 @@ import { moveStepToDecision } from '../decisions/decision-step.ts'
 import { BLANK_LESSON, BLANK_STEP, type Lesson } from '../lessons/lesson.ts'
 import { PRACTICE_KIND_LABELS } from './kind-labels.ts'
 
-/** Builds the lesson whose only step asks a generated question, so that it is played and explained like any other. */
+/**
+ * Builds the lesson whose only step asks a generated question, so that it is played and explained like any other. A
+ * question whose `decision` is `null` asks who can win the next election.
+ */
 export function buildPracticeLesson(question: PracticeQuestion): Lesson {
   const { kind, setup, at, decision, solution } = question
   // A step that asks for a decision is shown just before the message arrives.

@@ -1,9 +1,7 @@
-// Builds the quotation that is shown under a search result, with the words that match the query marked.
-
 import { greatest, sum } from 'd3-array'
 import { tokenize } from './tokenize.ts'
 
-/** A short quotation, in parts. The marked ones match the query. */
+/** The short quotation under a search result, in parts. The marked ones match the query. */
 export type Excerpt = readonly { readonly text: string; readonly isMarked: boolean }[]
 
 /** Matches between sentences: after English punctuation unless a lowercase letter follows, or after Chinese. */

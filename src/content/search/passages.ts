@@ -1,6 +1,3 @@
-// Divides the course and the scenario library into passages. There is one passage for each lesson's description, each
-// step of a lesson, and each library scenario.
-
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { getSettingDefinition } from '#core/scenario/settings/all-definitions.ts'
@@ -16,7 +13,10 @@ import { parseMarkup } from '../narration/markup.ts'
 import { formatCitation } from '../narration/paper-sections.ts'
 import { findStepsThatTeachTerms } from './term-steps.ts'
 
-/** Something that a search can find. All its text is without markup. */
+/**
+ * Something that a search can find: a lesson's description, a step or a library scenario. All its text is without
+ * markup.
+ */
 export interface Passage {
   /** The title, and then other labels, such as keywords. A match here counts for more than one in a paragraph. */
   readonly headings: readonly string[]

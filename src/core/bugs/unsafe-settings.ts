@@ -1,6 +1,3 @@
-// Implements the values of ordinary settings that depart from Raft, such as reads without a quorum. Real systems offer
-// them, to trade safety for speed.
-
 import { isMember } from '../raft/clients/follower-reads.ts'
 import { sendReadResult } from '../raft/clients/reads.ts'
 import type { RaftSettings } from '../raft/model/settings.ts'
@@ -15,7 +12,10 @@ interface UnsafeSettingPatch extends Patch {
   readonly isOn: (settings: RaftSettings) => boolean
 }
 
-/** What each unsafe value changes. */
+/**
+ * What each unsafe value of an ordinary setting changes, such as reads without a quorum. Real systems offer these
+ * values, to trade safety for speed.
+ */
 export const UNSAFE_SETTING_PATCHES: readonly UnsafeSettingPatch[] = [
   // A leader answers a read from its own state, without confirming that it still leads (Thesis §6.4).
   {

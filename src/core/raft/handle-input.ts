@@ -1,5 +1,3 @@
-// The entry point of the Raft core, which passes each input to the handler for its kind.
-
 import { unreachable } from '../base/assert.ts'
 import { type LogIndex, logIndex, NEVER, type ServerId, type Term } from '../base/ids.ts'
 import { flushCommandBatch } from './clients/batching.ts'

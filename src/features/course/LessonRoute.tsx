@@ -1,6 +1,3 @@
-// The page at `#/learn/<lesson>/<step>`. It loads the lesson, plays it, and saves the reader's answers and progress.
-// The lesson may be built in, saved in this browser by its author, or encoded whole in the link.
-
 import { useCallback, useEffect, useMemo, useState } from 'react'
 import { COURSE_INDEX, findLessonEntry, getLoadedLesson } from '#content/built-in/lesson-index.ts'
 import { hasCredits, type Lesson } from '#content/lessons/lesson.ts'
@@ -35,7 +32,10 @@ import { useSavedRevision } from './use-saved-revision.ts'
 
 const ChallengeRoute = lazyPage(() => import('./ChallengeRoute.tsx').then((module) => module.ChallengeRoute))
 
-/** Plays the lesson or challenge that the route names, or shows a not-found page. */
+/**
+ * Plays the lesson or challenge at `#/learn/<lesson>/<step>` and saves the reader's answers and progress, or shows a
+ * not-found page. The lesson may be built in, saved in this browser, or encoded whole in the link.
+ */
 export function LessonRoute({ route }: { route: RouteOfKind<'lesson'> }) {
   const entry = findLessonEntry(route.id)
   return entry?.kind === 'challenge' ? <ChallengeRoute id={entry.id} /> : <LoadedLesson route={route} />

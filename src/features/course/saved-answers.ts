@@ -1,5 +1,3 @@
-// Keeps a reader's answers to each lesson's questions in localStorage.
-
 import { Hasher } from '#core/base/hash.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
@@ -11,7 +9,7 @@ function storageKey(lessonId: string): string {
   return `whitewater.answers.${shortId}`
 }
 
-/** Returns the answers that the user has submitted in a lesson. Damaged ones are left out. */
+/** Returns the answers that the user has submitted in a lesson, from localStorage. Damaged ones are left out. */
 export function loadLessonAnswers(lessonId: string): LessonAnswers {
   const entries = Object.entries(safeLocalStorage.getJson(storageKey(lessonId)) ?? {})
   return Object.fromEntries(entries.filter((entry): entry is [string, number[]] => isAnswer(entry[1])))

@@ -1,6 +1,3 @@
-// What the commands "Edit a server's …" and "Edit a message in flight" do: pause, select a server or message, and open
-// one of its fields in the inspector.
-
 import { t } from '#core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'

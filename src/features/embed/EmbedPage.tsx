@@ -1,6 +1,3 @@
-// The page inside an embed. The URL's fragment says what to show, and its query string holds the options. A host page
-// can have many embeds, so each one starts only when it is first seen, and plays only while it is visible.
-
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import type { Micros } from '#core/base/ids.ts'
@@ -22,7 +19,10 @@ import { connectToHostPage } from './host-page.ts'
 import { type EmbedOptions, parseEmbedOptions } from './options.ts'
 import './embed.css'
 
-/** Root component of the embed iframe. The simulation starts only when the iframe first becomes visible. */
+/**
+ * Root component of the embed iframe. The URL's fragment says what to show, and its query string holds the options. A
+ * host page can have many embeds, so each one starts only when it is first seen, and plays only while it is visible.
+ */
 export function EmbedPage() {
   const options = useMemo(() => parseEmbedOptions(location.search), [])
   const isVisible = useIsVisible(options)

@@ -1,5 +1,3 @@
-// The form beside the preview in the Share dialog's "Image or video" tab.
-
 import { useId } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { Segments } from '#ui/components/Segments.tsx'

@@ -1,6 +1,3 @@
-// The Share dialog's "Image or video" tab. Opening it pauses playback and captures the displayed moment. The preview
-// and a still image show that moment. A video shows a range of simulated time, which by default ends or starts there.
-
 import { Copy, Download } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -40,7 +37,10 @@ let lastOptions: ExportOptions = {
   hasCaptions: true,
 }
 
-/** The part of the Share dialog that exports the current state as SVG or PNG, or a time range as a video or GIF. */
+/**
+ * The Share dialog's "Image or video" tab. Opening it pauses playback and captures the displayed moment. The preview
+ * and an SVG or PNG show that moment. A video or GIF shows a range of time, which by default ends or starts there.
+ */
 export function ExportPanel() {
   const run = useRun()
   const paused = usePausedState(run)

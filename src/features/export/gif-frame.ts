@@ -1,6 +1,3 @@
-// Prepares one frame of an animated GIF. A frame has at most 256 colors, so its pixels become indexes into a palette.
-// To keep the file small, pixels that have not changed since the previous frame are made transparent.
-
 import { applyPalette, quantize } from 'gifenc'
 
 /** The most frequent colors are kept exactly. Otherwise whatever moves over a flat area would leave a faint trail. */
@@ -10,8 +7,8 @@ const APPROXIMATE_COLORS = { firstFrame: 240, laterFrames: 48 }
 const BLACK = [0, 0, 0]
 
 /**
- * Converts a frame to indexes into a palette of RGB triples. A pixel that equals the previous frame's gets the index
- * `palette.length`, which is to be transparent.
+ * Converts a frame of a GIF, which has at most 256 colors, to indexes into a palette of RGB triples. A pixel that
+ * equals the previous frame's gets the index `palette.length`, which is to be transparent, to keep the file small.
  * @param current The RGBA bytes of the frame, viewed as one number per pixel.
  * @param previous The previous frame in the same form, or `null` if this is the first.
  */

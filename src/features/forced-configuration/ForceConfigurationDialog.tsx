@@ -1,7 +1,3 @@
-// The dialog for an operator's last resort after a majority of the servers is permanently lost: declaring the survivors
-// to be the whole cluster, like etcd's `--force-new-cluster`. That bypasses Raft and can lose committed entries, so the
-// dialog previews the loss first.
-
 import { useEffect, useState } from 'react'
 import {
   describeForcedConfigurationRisks,
@@ -22,7 +18,10 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import './force-configuration.css'
 
-/** Lets the user choose the survivors of a forced reconfiguration, and shows what it would lose. */
+/**
+ * Lets the user declare some survivors to be the whole cluster after its majority is lost for good, like etcd's
+ * `--force-new-cluster`. That bypasses Raft and can lose committed entries, so the dialog previews the loss first.
+ */
 export function ForceConfigurationDialog() {
   const run = useRun()
   const frame = useRunState((state) => state.frame)

@@ -1,5 +1,3 @@
-// The Help dialog's "Keyboard shortcuts" tab. The list is generated from the app's commands and their keys.
-
 import { Fragment, useId } from 'react'
 import { useStore } from 'zustand'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -28,7 +26,7 @@ function listShortcutRows(): readonly ShortcutRow[] {
     })
 }
 
-/** Lists all keyboard shortcuts, with a switch that turns off single-key shortcuts. */
+/** Lists the keyboard shortcuts of all UI commands, with a switch that turns off single-key shortcuts. */
 export function KeyboardShortcuts() {
   const rows = listShortcutRows()
   const groups = [...new Set(rows.map(({ group }) => group))]

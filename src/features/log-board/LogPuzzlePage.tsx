@@ -1,6 +1,3 @@
-// A log puzzle shows a board and asks three questions: can a correct cluster reach this state, who can win an election,
-// and is a given entry committed? The log board's analysis supplies the correct answers.
-
 import { Check, RotateCcw, X } from 'lucide-react'
 import { useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
@@ -39,7 +36,10 @@ const TITLE = t('Read the logs')
 /** The space for the legend and the note below the logs. */
 const LEGEND_HEIGHT_PX = 80
 
-/** An exercise about a set of server logs, URL-encoded in `logs`. Reveals the solution once the user answers. */
+/**
+ * An exercise about a set of server logs, URL-encoded in `logs`. It asks whether a correct cluster can reach them, who
+ * can win an election, and whether an entry is committed. Reveals the log board's analysis once the user answers.
+ */
 export function LogPuzzlePage({ logs }: { logs: string }) {
   const decoded = decodeClusterLogsFromUrl(logs)
   if (!decoded.ok)

@@ -1,6 +1,3 @@
-// Lays out the image that "Export image" saves on the log board: the logs, optionally with the answers about them. All
-// sizes are in pixels.
-
 import { formatCitation } from '#content/narration/paper-sections.ts'
 import type { TextShape } from '#ui/cluster/logs/scene/shapes.ts'
 import { textShape } from '#ui/cluster/logs/scene/shapes.ts'
@@ -20,7 +17,7 @@ import {
 } from './model/text/answers.ts'
 import { answerWhetherLogsCanOccur } from './model/text/reachability.ts'
 
-/** The logs and the words around them. Its size includes the words. */
+/** The log board's exported image: the logs and the words around them. Its size, in pixels, includes the words. */
 export interface BoardImage extends StaticLogsScene {
   readonly texts: readonly TextShape[]
   /** The top left corners of the legend's swatches. */

@@ -1,6 +1,3 @@
-// Runs the analysis of a board in a worker, because its search can be slow. The search cannot be interrupted, so a
-// request that has become outdated and takes too long is aborted by replacing the worker.
-
 import type { LogBoardState } from '#analysis/logs/board.ts'
 import { openWorkerPort, type WorkerPort } from '#engine/client/workers/worker-port.ts'
 import type { AnalyzedLogs, LogAnalysisResponse } from './worker/protocol.ts'
@@ -15,7 +12,10 @@ interface Options {
   readonly onFail: () => void
 }
 
-/** Sends boards to the log analysis worker one at a time, queuing only the latest while it is busy. */
+/**
+ * Sends boards to the log analysis worker one at a time, queuing only the latest while it is busy. The worker's search
+ * can be slow and cannot be interrupted, so an outdated request that takes too long is aborted by replacing the worker.
+ */
 export class LogAnalysisWorkerClient {
   private readonly options: Options
   private worker: BoardPort

@@ -1,6 +1,3 @@
-// The always-loaded part of the command palette, the search box for actions, settings and lessons. The dialog itself is
-// downloaded when it is first opened.
-
 import { useEffect } from 'react'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { startTypeAhead } from '#services/ui-state/type-ahead.ts'
@@ -13,7 +10,10 @@ const PaletteDialog = lazyDialog(() => import('./PaletteDialog.tsx').then((modul
 /** Opens and closes the command palette. */
 export const PALETTE_SHORTCUT = 'Control+k'
 
-/** Listens for the palette's shortcut, and renders the palette while it is open. Mount it once per page. */
+/**
+ * Listens for the palette's shortcut, and renders the palette while it is open. The dialog is downloaded when it is
+ * first opened. Mount this once per page.
+ */
 export function CommandPalette() {
   const isOpen = useUiState(({ dialog }) => dialog === 'palette')
   useEffect(() => {

@@ -1,6 +1,3 @@
-// The command palette's dialog. It searches the app's actions, settings and pages by name and the lessons by their
-// text, and opens a pasted link. The search of the lessons is downloaded separately, and joins in once it has loaded.
-
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Dialog } from '@base-ui/react/dialog'
 import { Search } from 'lucide-react'
@@ -25,7 +22,10 @@ import { listPaletteItems, type PaletteItem, searchPaletteItems as searchLiteral
 import { keepResultsInPresentation, listOutlineItems } from './presentation-items.ts'
 import './palette.css'
 
-/** The open command palette: a search field and its results. */
+/**
+ * The open command palette. It searches the app's actions, settings and pages by name and the lessons by their text,
+ * and opens a pasted link. The search of the lessons is downloaded separately, and joins in once it has loaded.
+ */
 export function PaletteDialog() {
   const [query, setQuery] = useState('')
   const { results, link, languageNotice, findBestLessonMatch } = usePaletteSearch(query)

@@ -1,6 +1,3 @@
-// Lists everything that the command palette offers, from the current view's actions to settings, lessons and glossary
-// terms, and searches that list for the words of a query.
-
 import { matchSorter, rankings } from 'match-sorter'
 import { getRuleSectionTitle, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { RAFT_FAQ } from '#content/lessons/faq.ts'

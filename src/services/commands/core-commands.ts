@@ -1,6 +1,3 @@
-// The table of built-in UI commands, from which keyboard shortcuts, the command palette and the help dialog
-// are made. An entry without `run` only declares a label and keys, and a view supplies its handler.
-
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -47,7 +44,10 @@ import type { UiCommand } from './command.ts'
 const inGroup = (group: NonNullable<UiCommand['group']>, commands: readonly UiCommand[]): UiCommand[] =>
   commands.map((command) => ({ ...command, group }))
 
-/** The built-in UI commands, such as play, crash and undo. Feature modules register the others. */
+/**
+ * The built-in UI commands, such as play, crash and undo. Feature modules register the others. An entry without `run`
+ * only declares a label and keys, and a view supplies its handler.
+ */
 export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   ...inGroup('time', [
     { id: 'time.play', label: t('Play or pause'), keys: ['Space'], run: togglePlayback },

@@ -1,6 +1,3 @@
-// Turns key presses into shortcut names that work across keyboard layouts, and formats those names for
-// display.
-
 /**
  * A key with its modifiers, such as `x`, `Space`, `Shift+ArrowRight` or `Control+Shift+z`. Keys are named as
  * in `KeyboardEvent.key`, with letters in lower case. `Control` also matches ⌘.
@@ -17,7 +14,10 @@ const PRINTABLE_ASCII = /^[!-~]$/
 /** Whether a shortcut is a letter, digit or symbol without modifiers. Users can turn these off (WCAG 2.1.4). */
 export const isSingleKeyShortcut = (shortcut: Shortcut): boolean => PRINTABLE_ASCII.test(shortcut)
 
-/** Returns the shortcut that was pressed, or `null` to leave it to the browser, as for most Alt combinations. */
+/**
+ * Returns the shortcut that was pressed, or `null` to leave it to the browser, as for most Alt combinations. The name
+ * works across keyboard layouts.
+ */
 export function shortcutFromKeyEvent(event: KeyPress): Shortcut | null {
   const { key, shiftKey, ctrlKey, metaKey, altKey } = event
   if (altKey) {

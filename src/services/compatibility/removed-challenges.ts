@@ -1,7 +1,7 @@
-// Five challenges were removed because a step of a lesson sets the same goal. Old links and homework assignments may
-// still name them.
-
-/** The lesson and step that replace each removed challenge, by the challenge's ID. */
+/**
+ * The lesson and step that replace each removed challenge, by the challenge's ID. The step sets the same goal. Old
+ * links and homework assignments may still name the challenge.
+ */
 export const CHALLENGE_REPLACEMENTS: ReadonlyMap<string, { readonly id: string; readonly stepId: string }> =
   new Map([
     ['two-leaders-at-once', { id: 'raft-in-ten-minutes', stepId: 'split' }],

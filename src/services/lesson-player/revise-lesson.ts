@@ -1,6 +1,3 @@
-// Lets an author edit a lesson in one tab while another tab shows it. The edited version replaces the running
-// one without losing the reader's place.
-
 import { dequal } from 'dequal'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -15,8 +12,8 @@ import {
 } from './lesson-state.ts'
 
 /**
- * Replaces the lesson that a run plays with an edited version, and stays at the current step. The displayed cluster and
- * the user's answer are kept unless the step's scenario, position or question has changed.
+ * Replaces the lesson that a run plays with a version that was edited in another tab, and stays at the current step.
+ * The displayed cluster and the user's answer are kept unless the step's scenario, position or question has changed.
  *
  * If the replacement would interrupt something, such as playback or a presenter's changes to the cluster, it
  * waits until that is over. Returns a function that cancels the wait.

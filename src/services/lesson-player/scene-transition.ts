@@ -1,6 +1,3 @@
-// When a lesson moves on to its next step, the simulation plays up to that step's position. This file decides how long
-// that may take and, if the step has a different scene, at which time playback starts.
-
 import { findDivergenceTime } from '#analysis/compare/script-diff.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Micros } from '#core/base/ids.ts'

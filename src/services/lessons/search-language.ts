@@ -1,5 +1,3 @@
-// Lets the user search the course in a language other than the page's.
-//
 // Import this module only with `import()`, so that it gets a chunk of its own. The build groups translations
 // by chunk, and this chunk's translations cover all the text that the search reads. `import.meta.url` names
 // that chunk.

@@ -1,6 +1,3 @@
-// A thin wrapper around IndexedDB, where the user's scenarios and lessons are saved, and a timeout for
-// callers that cannot wait for it indefinitely.
-
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb'
 import { trackWork } from '#engine/client/pending-work.ts'
 

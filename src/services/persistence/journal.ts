@@ -1,5 +1,3 @@
-// Reads a journal (see `serializeEditJournal`). Replaying its lines rebuilds the scenario and its undo history.
-
 import { t } from '#core/i18n/translate.ts'
 import { fillMissingSpeakerNotes, parseScenarioFile } from '#core/scenario/file.ts'
 import { nonNegativeIntegerCodec, timestampCodec } from '#core/scenario/intervention-codec.ts'
@@ -20,7 +18,8 @@ export type EditJournalParseResult =
   { readonly ok: true; readonly edits: EditHistory } | { readonly ok: false; readonly sentence: string }
 
 /**
- * Parses and validates a saved scenario and its undo history, as written by `serializeEditJournal`.
+ * Parses and validates a saved scenario and its undo history, as written by `serializeEditJournal`, by replaying the
+ * journal's lines.
  * @param view The playback position and selection with which the scenario will open.
  */
 export function parseEditJournal(text: string, view: ScenarioViewState): EditJournalParseResult {

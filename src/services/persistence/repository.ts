@@ -1,6 +1,3 @@
-// Stores the user's documents, such as edited scenarios and lessons, in the browser. An edit survives even if
-// the page closes right after it, and if two tabs edit one document differently, both versions are kept.
-
 import { createSafeStorage } from '../storage/safe-storage.ts'
 import { IndexedDbStore, SAVE_TIME_INDEX_NAME, STORAGE_TIMEOUT_MS, withTimeout } from './database.ts'
 import { createRandomId } from './random.ts'
@@ -68,8 +65,8 @@ interface Removal<T> {
 const LOOKUP_TIMEOUT_MS = 500
 
 /**
- * Saved documents of one kind, shared by all tabs. No method rejects, and no save discards another tab's
- * edits.
+ * Saved documents of one kind, shared by all tabs. No method rejects, and no save discards another tab's edits: if two
+ * tabs edit one document differently, both versions are kept. An edit survives even if the page closes right after it.
  *
  * IndexedDB is durable within milliseconds, but cannot finish a write once the page is gone. localStorage is
  * synchronous, but small and slow to reach the disk. So it serves as a write-ahead log: a record stays there

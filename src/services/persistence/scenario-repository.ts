@@ -1,6 +1,3 @@
-// The format and the store of the scenarios that the user has edited in this browser. Each is saved as a journal, which
-// preserves the undo history, and shows whether the versions of two tabs conflict.
-
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'

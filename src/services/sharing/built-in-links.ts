@@ -1,6 +1,3 @@
-// Short links to the scenarios of the built-in library. Such a link names a scenario by its ID, instead of
-// containing the whole scenario.
-
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'

@@ -1,6 +1,3 @@
-// While the app is running from a scenario's hosted page, the page's own short address can replace a long link, as long
-// as the scenario has not been edited.
-
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getPageDocument } from '../routing/page-document.ts'
@@ -17,8 +14,8 @@ interface PageScenarioLink {
 }
 
 /**
- * Resolves to the link to the running page, if others can reach the page and it was saved with `scenario`.
- * Resolves to `null` otherwise, or if the scenario has been edited since.
+ * Resolves to the running page's own short address, which can replace a long link, if others can reach the page and it
+ * was saved with `scenario`. Resolves to `null` otherwise, or if the scenario has been edited since.
  */
 export async function findPageScenario(scenario: Scenario): Promise<PageScenarioLink | null> {
   const link = getScenarioLink(parseRoute(getPageDocument()?.fragment ?? ''))

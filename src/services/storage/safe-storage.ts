@@ -1,7 +1,7 @@
-// Access to localStorage and sessionStorage that cannot throw. Browsers throw when storage is full or
-// blocked, as in a sandboxed frame, and the app has to keep working there.
-
-/** A string key-value store over Web Storage whose methods never throw. */
+/**
+ * A string key-value store over Web Storage whose methods never throw. Browsers throw when storage is full or blocked,
+ * as in a sandboxed frame, and the app has to keep working there.
+ */
 export interface SafeStorage {
   get(key: string): string | null
   /** Parses the JSON under `key`. Returns `null` if there is none, or if it is damaged. */

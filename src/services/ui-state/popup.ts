@@ -1,6 +1,3 @@
-// Opens pop-up windows, such as the presenter's notes, and remembers that one has opened. Browsers leave full
-// screen when a pop-up opens, which must not be mistaken for the user pressing Escape.
-
 let hasOpenedPopup = false
 
 /** Opens a URL in the pop-up window with this name. Returns false if the browser blocks it. */
@@ -9,7 +6,10 @@ export function openPopup(url: string, name: string): boolean {
   return hasOpenedPopup
 }
 
-/** Returns whether a pop-up has opened since the previous call, and resets that record. */
+/**
+ * Returns whether a pop-up has opened since the previous call, and resets that record. Browsers leave full screen when
+ * a pop-up opens, which must not be mistaken for the user pressing Escape.
+ */
 export function takePopupOpened(): boolean {
   const hasOpened = hasOpenedPopup
   hasOpenedPopup = false

@@ -1,10 +1,10 @@
-// Reloads the page so that it runs the newest version of the app. A plain reload is not enough: a downloaded
-// update of the service worker waits, and the old version keeps being served, until the update is activated.
-
 /** How long to wait for an updated service worker to activate before reloading anyway. */
 const ACTIVATION_TIMEOUT_MS = 10_000
 
-/** Activates any waiting service worker update, then reloads this tab to run the newest app version. */
+/**
+ * Activates any waiting service worker update, then reloads this tab to run the newest app version. After a plain
+ * reload, the update would keep waiting and the old version would be served.
+ */
 export function reloadPage(): void {
   const reload = () => location.reload()
   // Reload even if `activateUpdate` rejects, as it does where service workers are unavailable: in a sandboxed

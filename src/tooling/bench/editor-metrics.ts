@@ -1,6 +1,3 @@
-// The benchmark's measurement of the lesson editor: how quickly it responds to typing in a very long lesson. The editor
-// has two views, one of the lesson's steps as slides and one of its Markdown.
-
 import type { Page } from '@playwright/test'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { createImageId, embedImages } from '#content/lessons/image-text.ts'
@@ -47,8 +44,9 @@ const drawImages = (page: Page): Promise<string[]> =>
   }, IMAGE_COUNT)
 
 /**
- * Opens a lesson of 80 steps and ten images in the editor and types a sentence in each view. Returns, for each view,
- * the longest time from a key press to the next paint, in milliseconds. Anything below 16 ms counts as 16.
+ * Opens a lesson of 80 steps and ten images in the editor and types a sentence in each view (slides and Markdown).
+ * Returns, for each view, the longest time from a key press to the next paint, in milliseconds. Anything below 16 ms
+ * counts as 16.
  */
 export async function measureTyping(page: Page, url: string): Promise<{ slides: number; markdown: number }> {
   await page.goto(`${url}#/teach`)

@@ -1,6 +1,3 @@
-// The benchmark's measurements of an experiment, which simulates a scenario with many seeds. It is timed both in Node,
-// without a UI, and on the Experiments page.
-
 import type { Page } from '@playwright/test'
 import { World } from '#core/simulation/world.ts'
 import { type ExperimentDefinition, resolveExperiment } from '#features/experiments/model/definition.ts'

@@ -1,5 +1,3 @@
-// The benchmark's measurement of the grading page, on which a teacher adds the result files that a class handed in.
-
 import type { Page } from '@playwright/test'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'

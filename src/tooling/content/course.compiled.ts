@@ -1,6 +1,3 @@
-// Reads the course's lessons from their Markdown files.
-// Runs at build time: the app imports only the resulting data, as `#compiled/course`.
-
 import { LESSON_CHAPTERS, type Lesson } from '#content/lessons/lesson.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
 import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
@@ -8,7 +5,7 @@ import { CONTENT_PATHS, listContentFiles, readContentFile } from './files.ts'
 /** The introductory lesson has no chapter (`null`), and comes first. */
 const CHAPTER_ORDER: readonly Lesson['chapter'][] = [null, ...LESSON_CHAPTERS, 'Outages']
 
-/** The lessons in English, sorted by chapter and `order`. */
+/** The lessons in English, sorted by chapter and `order`. Read at build time, and imported as `#compiled/course`. */
 export const lessons = listContentFiles(CONTENT_PATHS.course)
   .map((path) => readContentFile(path, readLesson))
   .sort((a, b) => CHAPTER_ORDER.indexOf(a.chapter) - CHAPTER_ORDER.indexOf(b.chapter) || a.order - b.order)

@@ -1,7 +1,3 @@
-// Reads an example scenario of the library from Markdown. The file is written as a lesson with one scene and a few more
-// fields in its front matter. Either its steps narrate the run, or it has only an overview and an `until` time, for
-// which a final step is generated.
-
 import { BLANK_STEP, type LessonStep, listScenes } from '#content/lessons/lesson.ts'
 import type { MarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { MarkdownError } from '#content/lessons/markdown/error.ts'
@@ -54,7 +50,9 @@ export const getLibraryDescription = (introduction: string): string =>
   introduction.replace(/ ?\*\*[^*]+\*\*$/, '')
 
 /**
- * Reads a lesson with one scene as an entry of the scenario library, which opens at its first step.
+ * Reads a lesson with one scene as an entry of the scenario library, which opens at its first step. Its front matter
+ * has a few more fields than a lesson's. Either its steps narrate the run, or it has only an overview and an `until`
+ * time, for which a final step is generated.
  * @throws MarkdownError
  */
 export function readLibraryEntry(document: MarkdownDocument): { order: number; entry: ScenarioLibraryEntry } {

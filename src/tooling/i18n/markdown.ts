@@ -1,6 +1,3 @@
-// Parses a document from `docs` that the app also shows, such as the description of the trace format. Each heading,
-// paragraph, list item and table cell becomes one message, which the catalogs translate like any other text of the UI.
-
 import { lexer, type MarkedToken } from 'marked'
 import type { MarkdownBlock, MarkdownSection } from '#features/trace/markdown-section.ts'
 
@@ -8,7 +5,7 @@ import type { MarkdownBlock, MarkdownSection } from '#features/trace/markdown-se
 const OMIT_COMMENT = '<!-- This section is not shown in the app. -->'
 
 /**
- * Splits a Markdown document that the page shows into sections, at its headings.
+ * Splits a Markdown document from `docs` that the page shows into sections, at its headings.
  * @throws If it has a kind of block that the page cannot render.
  */
 export function parseMarkdownSections(text: string): MarkdownSection[] {

@@ -1,5 +1,3 @@
-// Vite plugins that add meta tags to the built pages: the preview of a link, and the Content Security Policy.
-
 import { createHash } from 'node:crypto'
 import type { HtmlTagDescriptor, Plugin } from 'vite'
 import { readHostedAddress } from './hosted-address-plugin.ts'

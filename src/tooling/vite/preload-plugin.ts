@@ -1,6 +1,3 @@
-// A page's entry script imports the main script dynamically, and that in turn imports the code of the route. A browser
-// would discover these files one after another. This plugin names them in the HTML, so that they download in parallel.
-
 import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { HtmlTagDescriptor, Plugin, Rolldown } from 'vite'
@@ -17,8 +14,9 @@ const ROUTE_MODULES = {
 }
 
 /**
- * Speeds up startup by preloading the main script, styles, fonts and what the route needs. Also inlines the script
- * that sets the theme and starts the route's preloads.
+ * Speeds up startup by preloading the main script, styles, fonts and what the route needs, which a browser would
+ * otherwise discover and download one after another. Also inlines the script that sets the theme and starts the route's
+ * preloads.
  */
 export const preloadPlugin = (): Plugin => ({
   name: 'whitewater-preload',

@@ -1,6 +1,3 @@
-// The Vite configuration of the single-file build: the whole app, with its workers, styles and fonts, in one HTML file.
-// *Save as a web page* adds a lesson or scenario to a copy of that file.
-
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
@@ -123,7 +120,10 @@ function takeAsset(bundle: Rolldown.OutputBundle, name: string): string {
 
 const licenses = createLicensePlugins(FONT_PACKAGES)
 
-/** `npm run build:single`: builds the app as a single HTML file that works from a `file:` URL. */
+/**
+ * `npm run build:single`: builds the app, with its workers, styles and fonts, as a single HTML file that works from a
+ * `file:` URL. *Save as a web page* adds a lesson or scenario to a copy of that file.
+ */
 export default defineConfig({
   mode: 'single-file',
   base: './',

@@ -1,5 +1,3 @@
-// An `InlineEdit` shows its value as a button, and a text field covers that button during the edit.
-
 import {
   type CSSProperties,
   type KeyboardEvent,
@@ -44,7 +42,7 @@ interface Props {
 }
 
 /**
- * A displayed value that turns into a text field on a click or Enter, which also pauses the simulation. Enter or
+ * A value shown as a button. A text field covers it on a click or Enter, which also pauses the simulation. Enter or
  * leaving the field commits the edit. Escape or resuming playback cancels it. A text that is refused stays in the
  * field, with the reason beside it.
  */

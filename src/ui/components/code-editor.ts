@@ -1,6 +1,3 @@
-// What the page's CodeMirror editors have in common. Each lives in a shadow root, where the Content Security Policy
-// lets it add its styles. The page's style sheets do not apply in a shadow root, but their CSS variables are inherited.
-
 import { EditorView, highlightSpecialChars } from '@codemirror/view'
 
 /**
@@ -13,7 +10,11 @@ function typeOverSelection({ inputType, data }: InputEvent, view: EditorView): b
   return true
 }
 
-/** The input handling and the colors of an editor, in both themes. */
+/**
+ * The input handling and the colors of a CodeMirror editor, in both themes. Each editor lives in a shadow root, where
+ * the Content Security Policy lets it add its styles. The page's style sheets do not apply there, but their CSS
+ * variables are inherited.
+ */
 export const CODE_EDITOR_SETUP = [
   EditorView.domEventHandlers({
     beforeinput: typeOverSelection,

@@ -1,6 +1,3 @@
-// Looks up and runs UI commands. The view that is on screen, such as a lesson, can override them with its
-// `ViewCommandOverrides`.
-
 import { createStore, useStore } from 'zustand'
 import { LANGUAGES } from '#content/locales/languages.ts'
 import type { Run } from '#engine/client/run/run.ts'

@@ -1,6 +1,3 @@
-// Turns a picture on the page into SVG markup for export. On the page, pictures depend on our style sheets and fonts,
-// which an exported file does not have. So this copies each element with its computed style as plain attributes.
-
 import {
   escapeXml,
   formatSvgAttributes,
@@ -15,8 +12,9 @@ import { renderTextAsSvg } from './svg-text.ts'
 const GEOMETRY_ATTRIBUTES = ['x', 'y', 'width', 'height', 'rx', 'r', 'cx', 'cy', 'x1', 'y1', 'x2', 'y2']
 
 /**
- * Serializes a mounted SVG element as standalone markup, with computed styles inlined and text converted to
- * outlines. Returns an empty string if the element is hidden.
+ * Serializes a mounted SVG element as standalone markup, with computed styles inlined and text converted to outlines,
+ * because an exported file has neither our style sheets nor our fonts. Returns an empty string if the element is
+ * hidden.
  */
 export function serializeSvgElement(element: Element): string {
   const style = getComputedStyle(element)

@@ -1,5 +1,3 @@
-// The last stage of exporting a picture: wraps its SVG markup in a document, and converts that to a PNG if needed.
-
 import { escapeXml, formatSvgColorAttributes } from './svg-attributes.ts'
 
 /** A standalone SVG document and its size in pixels. */

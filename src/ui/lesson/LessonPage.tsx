@@ -1,5 +1,3 @@
-// The page that plays a lesson.
-//
 // `LessonPage` creates the lesson's run, `ActiveLesson` reports the user's progress and chooses between present mode
 // and the ordinary page, and `LessonView` draws the ordinary page.
 

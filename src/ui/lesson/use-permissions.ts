@@ -1,6 +1,3 @@
-// Homework restricts what a student may do in a lesson. Hiding buttons is not enough for that, so this file also leaves
-// present mode, closes dialogs and sends the student back from a step that is still locked.
-
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'
@@ -10,8 +7,9 @@ import { useIsDetour, useLessonState } from '../hooks/use-lesson-state.ts'
 import { getPermissions, type LessonMode, type LessonPermissions } from './lesson-mode.ts'
 
 /**
- * Returns what the user may do at the current step, and enforces it. A detour has the permissions of the step where it
- * began, but none of its own steps is locked.
+ * Returns what the user may do at the current step, and enforces it. Hiding buttons is not enough for homework, so this
+ * also leaves present mode, closes dialogs and sends the student back from a locked step. A detour has the permissions
+ * of the step where it began, but none of its own steps is locked.
  */
 export function useEnforcedPermissions(
   mode: LessonMode,

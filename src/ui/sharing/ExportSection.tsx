@@ -1,6 +1,3 @@
-// The parts that the exports in a Share dialog have in common, such as those of a web page and of slides: a section
-// with buttons and a status line, and a hook that creates and downloads the file.
-
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'

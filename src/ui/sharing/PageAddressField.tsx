@@ -1,6 +1,3 @@
-// An author can save a lesson as a web page and upload it. Once they enter the page's address here, the lesson's links
-// and QR codes lead there.
-
 import { useRef, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { getPageDocument } from '#services/routing/page-document.ts'
@@ -26,7 +23,10 @@ function parse(text: string) {
   return isRunningFromSavedPage ? parsePageAddress(text) : parsePageAddress(text, buildPublicUrl(''))
 }
 
-/** One line that says where a lesson's saved web page is hosted. A click on it shows the field for that address. */
+/**
+ * One line that says where a lesson's saved web page is hosted. A click on it shows the field for that address. Once
+ * the author enters it, the lesson's links and QR codes lead there.
+ */
 export function PageAddressField({ address, onSave }: Props) {
   const [isOpen, setOpen] = useState(false)
   const summary = useRef<HTMLElement>(null)

@@ -1,6 +1,3 @@
-// A slide has a title, a picture, a line of text, and the answer buttons if the step asks a question. The picture is a
-// view of the simulated cluster, an experiment's plot, or the text and image of a step that has neither.
-
 import { sum } from 'd3-array'
 import { Check, X } from 'lucide-react'
 import { type CSSProperties, type PointerEvent, type ReactNode, useMemo, useRef } from 'react'
@@ -50,8 +47,9 @@ interface Props {
 const MIN_TITLE_SCALE = 0.7
 
 /**
- * Shows the current step as a slide. It fills its container, which must give it a size, and scales with it. The picture
- * is the element `.slide-picture`.
+ * Shows the current step as a slide: a title, a picture, a line of text and any answer buttons. It fills its container,
+ * which must give it a size, and scales with it. The picture is the element `.slide-picture`, and holds the cluster, an
+ * experiment's plot, or else the step's text and image.
  */
 export function Slide({ minFontSize = 0, replacement, picture, onPartClick, children }: Props) {
   const box = useRef<HTMLDivElement>(null)

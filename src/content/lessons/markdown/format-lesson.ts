@@ -1,6 +1,3 @@
-// Writes a lesson as Markdown. The editor does this after every change, so the author's own formatting must survive:
-// each part that has not changed is copied from the original file, and only the other parts are formatted again.
-
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -24,7 +21,7 @@ import { formatScene } from './scene.ts'
 /**
  * Formats a lesson as the Markdown file that `parseLesson` reads. Fields with their default values are left out.
  * @param original The file that the lesson was edited from. Whatever has not changed keeps its text, and the rest
- * keeps its comments.
+ * keeps its comments. The editor calls this after every change, so the author's own formatting must survive.
  */
 export function formatLesson(lesson: Lesson, original: OriginalText = NO_ORIGINAL): string {
   const pieces = [

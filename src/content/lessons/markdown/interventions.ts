@@ -1,6 +1,5 @@
-// How an intervention, such as `crash S1`, is written in a lesson. The syntax follows from `INTERVENTION_SCHEMAS`,
-// which lists the fields of each kind of intervention and their types. So a new kind needs no code here unless it has a
-// new type of field.
+// The syntax follows from `INTERVENTION_SCHEMAS`, so a new kind of intervention needs no code here unless it has a new
+// type of field.
 
 import { dequal } from 'dequal'
 import type { ServerId } from '#core/base/ids.ts'

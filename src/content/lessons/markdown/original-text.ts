@@ -1,6 +1,3 @@
-// Remembers how each part of a lesson's Markdown file was written. When the editor changes one step, the formatter
-// copies the other parts from this record, so that the author's formatting and comments survive.
-
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getWrittenSection } from '../include.ts'
 import type { LessonStep } from '../lesson.ts'
@@ -62,7 +59,10 @@ interface ParsedPiece extends Piece {
   readonly steps: readonly LessonStep[]
 }
 
-/** Records the text of each part of a parsed lesson, so that `formatLesson` can keep whatever was not edited. */
+/**
+ * Records the text of each part of a parsed lesson, so that `formatLesson` can keep the author's formatting and
+ * comments in whatever was not edited.
+ */
 export function readOriginalText(parsed: ParsedLesson): OriginalText {
   const [head, ...pieces] = listParsedPieces(parsed)
   const { headings, recap, trailingHeadings } = attachHeadings(pieces)

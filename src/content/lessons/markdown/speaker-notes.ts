@@ -1,5 +1,3 @@
-// Speaker notes are the HTML comments in a lesson's Markdown. They are removed before the lesson is put into a link.
-
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { lexBlocks, splitFrontMatter } from './lexer.ts'
 
@@ -7,8 +5,9 @@ import { lexBlocks, splitFrontMatter } from './lexer.ts'
 const LEADING_COMMENT = /^ *<!--(?:.*-->|.*)/s
 
 /**
- * Returns a lesson's text without its speaker notes. They are found by the lexer that the parser uses, so a
- * comment in a block of code stays. A text is returned unchanged if it has no notes, or is too large to be parsed.
+ * Returns a lesson's text without its speaker notes (its HTML comments), to be put into a link. The notes are found by
+ * the lexer that the parser uses, so a comment in a block of code stays. A text is returned unchanged if it has no
+ * notes, or is too large to be parsed.
  */
 export function removeSpeakerNotes(text: string): string {
   if (!text.includes('<!--') || text.length > MAX_LESSON_FILE_LENGTH) return text

@@ -1,6 +1,3 @@
-// How a lesson's step says what to draw: its `focus` field picks the pictures, and its `highlight` field picks the
-// targets to emphasize in them.
-
 import { logIndex } from '#core/base/ids.ts'
 import { CLOSE_UP_FIELDS } from '#core/scenario/close-up-fields.ts'
 import { type HighlightTarget, PICTURE_IDS, type PictureId } from '#core/scenario/step.ts'

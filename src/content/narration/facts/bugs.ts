@@ -1,6 +1,3 @@
-// The sentences for a server that breaks a rule of Raft. When a deliberate bug changes what a server does, the caption
-// and the event list name the mistake.
-
 import type { BugId, BugTriggeredFact } from '#core/bugs/bugs.ts'
 import { msg } from '#core/i18n/translate.ts'
 import type { InvariantViolationFact } from '#core/raft/model/facts.ts'
@@ -8,7 +5,10 @@ import { claim } from './claim.ts'
 import type { FactFormatters } from './fact-description.ts'
 import { describeImpossibility } from './failed-invariants.ts'
 
-/** Formatters for deliberate bugs and the invariant violations they lead to (Raft Figure 3). */
+/**
+ * Formatters for deliberate bugs and the invariant violations they lead to (Raft Figure 3). When a bug changes what a
+ * server does, the sentence names the mistake.
+ */
 export const BUG_FORMATTERS: FactFormatters<(BugTriggeredFact | InvariantViolationFact)['kind']> = {
   BugTriggered: ({ bug }, server) => ({ statement: claim(bug, BUG_MESSAGES[bug], { server }) }),
   Impossible: describeImpossibility,

@@ -1,6 +1,3 @@
-// The sentences for one action that changes several servers or links at once, such as "Crash all servers". The
-// simulator records each change as a separate fact, but a caption has space for only one, so it merges them first.
-
 import type { ServerId } from '#core/base/ids.ts'
 import type { CombinedFact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
@@ -8,7 +5,10 @@ import { findLinkedGroups } from '../link-list.ts'
 import { type Claim, claim } from './claim.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
 
-/** Formatters for the facts that `combineSimultaneousFacts` creates. */
+/**
+ * Formatters for one action that changes several servers or links at once, such as "Crash all servers". The simulator
+ * records each change as a fact, but a caption has space for only one, so `combineSimultaneousFacts` merges them.
+ */
 export const COMBINED_FACT_FORMATTERS: FactFormatters<CombinedFact['kind']> = {
   ServersCrashed: describeCrashes,
   ServersRestarted: ({ servers }) => ({

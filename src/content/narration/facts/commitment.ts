@@ -1,8 +1,3 @@
-// The sentences that captions and the event list show when entries are committed and applied (Raft §5.3, §5.4.2).
-//
-// A server can be wrong about what is committed, for example after the user edits its state by hand (`afterEdit`).
-// The sentences then say only what the server did, or add a warning.
-
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { CommitFact } from '#core/raft/model/replication-facts.ts'
@@ -11,7 +6,12 @@ import { CAPTION_UPDATES } from './caption-updates.ts'
 import { type Claim, claim } from './claim.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
 
-/** Formatters for committing and applying entries (Raft §5.3, §5.4.2). */
+/**
+ * Formatters for committing and applying entries (Raft §5.3, §5.4.2).
+ *
+ * A server can be wrong about what is committed, for example after the user edits its state by hand (`afterEdit`). The
+ * sentences then say only what the server did, or add a warning.
+ */
 export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
   Committed: describeCommit,
   // The leader holds back from committing an entry of an earlier term.

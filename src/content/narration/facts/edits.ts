@@ -1,6 +1,3 @@
-// The sentences that captions and the event list show for an edit: a change that the user makes by hand to a server's
-// variable, log or election timer, or to a message in flight. Some edits are harmless; others void Raft's guarantees.
-
 import { unreachable } from '#core/base/assert.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { EditFact, EditNoEffectReason } from '#core/simulation/model/edit-facts.ts'
@@ -16,7 +13,7 @@ interface EditSentences {
   readonly statement: Claim
 }
 
-/** Formatters for edits. Each says what changed, and whether Raft tolerates it. */
+/** Formatters for the user's edits to a server or a message. Each says what changed, and whether Raft tolerates it. */
 export const EDIT_FACT_FORMATTERS: FactFormatters<EditFact['kind']> = {
   VariableEdited(fact, server) {
     const sideEffect =

@@ -1,5 +1,3 @@
-// The types and helpers that all fact formatters share.
-
 import type { ClientId, ServerId } from '#core/base/ids.ts'
 import type { ClientSideFact, FactAnnotations, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'

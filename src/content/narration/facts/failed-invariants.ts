@@ -1,14 +1,13 @@
-// The sentences for a server that finds itself in a state that correct Raft rules out (Figure 3), such as hearing from
-// a second leader of its own term. The run halts there. It takes a deliberate bug or a broken assumption, such as a
-// disk that loses data, to get this far.
-
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { BrokenAssumption, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 import type { FactDescription } from './fact-description.ts'
 
-/** Describes the failed invariant that halted a server, and why Raft did not prevent it. */
+/**
+ * Describes the failed invariant that halted a server, and why Raft did not prevent it. Correct Raft rules such states
+ * out (Figure 3), so it takes a deliberate bug or a broken assumption, such as a disk that loses data.
+ */
 export function describeImpossibility(
   { what: violation, brokenAssumption }: FactOfKind<'Impossible'>,
   server: ServerId,

@@ -1,13 +1,13 @@
-// The captions that sum up several similar things in one sentence: "S1 and S2 vote for S3." instead of one caption for
-// each vote. The caller groups the facts, and this file words each group.
-
 import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
 
-/** Facts of one kind that share a sentence, because they differ only in the server or the command involved. */
+/**
+ * Facts of one kind that share a sentence, because they differ only in the server or the command involved: "S1 and S2
+ * vote for S3."
+ */
 export interface FactGroup {
   /** The fact that represents the group, and supplies what all members have in common, such as the candidate. */
   readonly fact: Fact

@@ -1,6 +1,3 @@
-// The sentences that captions and the event list show for a leadership transfer (Thesis §3.10). The leader stops
-// accepting commands, brings the target's log up to date, and sends it TimeoutNow, which makes it start an election.
-
 import { unreachable } from '#core/base/assert.ts'
 import type { LeadershipTransferFact } from '#core/raft/model/membership-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'

@@ -1,7 +1,3 @@
-// The sentences that captions and the event list show about reads that bypass the log (Thesis §6.4). The leader takes
-// its commitIndex as the read's readIndex, and confirms that it still leads, by heartbeats or by a lease. The read is
-// answered once the log is applied up to the readIndex, either by the leader or by a follower that asked for the index.
-
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { ReadOnlyQueryFact } from '#core/raft/model/client-facts.ts'
@@ -9,7 +5,7 @@ import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim } from './claim.ts'
 import { type FactFormatters, type Reason, simpleReason } from './fact-description.ts'
 
-/** Formatters for ReadIndex reads, lease reads and follower reads, and for their unsafe variants. */
+/** Formatters for ReadIndex reads, lease reads and follower reads, and for their unsafe variants (Thesis §6.4). */
 export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind']> = {
   // `follower` is set if a follower asked for the readIndex on a client's behalf.
   ReadStarted: (fact, server) => ({

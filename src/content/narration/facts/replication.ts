@@ -1,6 +1,3 @@
-// The sentences that captions and the event list show as a leader sends entries and heartbeats, and as its followers
-// accept or reject them (Raft §5.3). The sentences for the leader's handling of replies are in `append-replies.ts`.
-
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { ReplicationFact } from '#core/raft/model/replication-facts.ts'
@@ -20,7 +17,10 @@ import {
   type FactFormatters,
 } from './fact-description.ts'
 
-/** Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). */
+/**
+ * Formatters for heartbeats, AppendEntries, the consistency check and nextIndex backtracking (Raft §5.3). The sentences
+ * for the leader's handling of replies are in `append-replies.ts`.
+ */
 export const REPLICATION_FACT_FORMATTERS: FactFormatters<ReplicationFact['kind']> = {
   NoOpAppended: (fact, server) => ({
     summary: [claim('appendedNoOp', '{server} appends a no-op entry.', { server }), explainNoOp(fact)],

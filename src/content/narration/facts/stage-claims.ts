@@ -1,12 +1,12 @@
-// The captions that walk a learner through replicating a command or repairing a follower's log (§5.3), one stage at a
-// time. Tests check each sentence against the run by its ID, in `src/ui/cluster/testing/stage-claim-oracles.ts`.
-
 import { msg } from '#core/i18n/translate.ts'
 
 export type StageClaimId = keyof typeof STAGE_MESSAGES
 
 /**
- * The sentences that `stageClaim` can return, by ID. The less obvious placeholders are:
+ * The sentences that `stageClaim` can return, by ID. They walk a learner through replicating a command or repairing a
+ * log (§5.3), and have their oracles in `src/ui/cluster/testing/stage-claim-oracles.ts`.
+ *
+ * The less obvious placeholders are:
  * - `contents`: some log entries, named by their commands or by their indexes.
  * - `count` and `length`: the number of servers and the number of entries, which select singular or plural.
  * - `copyCount`: how many servers the leader knows to have the entry.

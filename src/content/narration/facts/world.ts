@@ -1,6 +1,3 @@
-// The sentences that captions and the event list show for what happens around the Raft servers: crashes, disk
-// failures, cut links, changes of settings, and actions by the user that had no effect.
-//
 // The placeholder `{log}` takes a log's length, and prints as "an empty log" or "a log of 3 entries".
 
 import type { ServerId } from '#core/base/ids.ts'

@@ -1,5 +1,3 @@
-// Explains what a safety violation is blamed on, such as a deliberate bug, lost data or an unsafe setting.
-
 import {
   findViolationCause,
   type HarmlessFaults,
@@ -41,7 +39,7 @@ export function describeViolationWithCause(
   )
 }
 
-/** Describes what a safety violation is blamed on, as plain text. */
+/** Describes what a safety violation is blamed on, such as a bug, lost data or an unsafe setting, as plain text. */
 export function describeViolationCause(cause: ViolationCause): string {
   if (cause.kind === 'RepeatedWrite') {
     const { client, command, first, index } = cause.write

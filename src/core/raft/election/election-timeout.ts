@@ -1,5 +1,3 @@
-// Figure 2, "Followers" and "Candidates": what happens when the election timeout elapses (§5.2).
-
 import { NEVER } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { Server } from '../model/server.ts'
@@ -10,7 +8,7 @@ import { findReasonNotToStartElection } from './election-timer.ts'
 import { startPreVote } from './pre-vote.ts'
 
 /**
- * If the election timeout elapses, starts an election.
+ * If the election timeout elapses, starts an election (§5.2; Figure 2, "Followers" and "Candidates").
  * @param isForced Whether the user fired the timer.
  */
 export function onElectionTimeout(server: Server, isForced: boolean, context: RaftContext): void {

@@ -1,5 +1,3 @@
-// Counts majorities in a server's current configuration: of votes, of replies, and of copies of a log entry.
-
 import type { ServerId } from '../../base/ids.ts'
 import { hasQuorum, highestValueReachedByQuorum, listVoters } from './configuration.ts'
 import type { RaftContext } from './effects.ts'

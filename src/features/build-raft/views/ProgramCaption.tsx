@@ -1,6 +1,3 @@
-// The caption below a cluster that runs a learner's Raft program. The simulator's usual captions explain why Raft acts
-// correctly, which a learner's program may not do. This caption only reports which handler ran and what it did.
-
 import { useState } from 'react'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
@@ -13,7 +10,10 @@ import type { ProgramView } from '../model/playback/program-playback.ts'
 import { describeProgramFault } from '../model/stages/faults.ts'
 import { useFailureHere, useProgramError, useShownEvent } from './program-context.ts'
 
-/** Shows the call that the displayed event made, with its arguments and effects, or else what the simulator did. */
+/**
+ * Shows the call that the displayed event made, with its arguments and effects, or else what the simulator did. The
+ * usual captions would explain why Raft acts correctly, which a learner's program may not do.
+ */
 export function ProgramCaption() {
   const run = useRun()
   const playing = useRunState((state) => state.playing)

@@ -1,6 +1,3 @@
-// Above the editor, a bar has the title and a button for each stage. Below it, one of two panes can be open: the
-// stage's task, or the API reference.
-
 import { Check, ChevronDown, ChevronUp, X } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -24,7 +21,10 @@ interface Props {
   readonly onGoToLine: (line: number) => void
 }
 
-/** The open stage's task and its part of Figure 2, below the buttons that lead to the other stages. */
+/**
+ * The open stage's task and its part of Figure 2, below the buttons that lead to the other stages. The API reference
+ * can be open in the task's place.
+ */
 export function StageTask({ brief, onGoToLine }: Props) {
   const stage = useProgramState((state) => state.stage)
   const hasFailure = useProgramState(({ shownFailure }) => shownFailure !== null)

@@ -1,6 +1,3 @@
-// "Find a violation" has two searches through random scenarios: one for a safety violation, and one for a cluster that
-// does not recover after its faults stop. This file wraps both in one interface, so that the worker treats them alike.
-
 import { getSearchHints, listViolationKindsExpectedFromBugs } from '#analysis/search/bugs.ts'
 import type { SearchableViolationKind } from '#analysis/search/counterexample.ts'
 import { CounterexampleSearch, RecoverySearch } from '#analysis/search/search.ts'
@@ -15,7 +12,10 @@ import { listActiveBugs } from '#core/scenario/bugs/catalog.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { ViolationSearchRequest, ViolationSearchTarget } from './search-messages.ts'
 
-/** One worker's search, and the function that shrinks what it finds. */
+/**
+ * One worker's search, and the function that shrinks what it finds. The worker treats both kinds of search alike: for a
+ * safety violation, and for a cluster that does not recover after its faults stop.
+ */
 export interface SearchJob {
   readonly search: CounterexampleSearch | RecoverySearch
   /** The kinds of violation that it looks for, or `null` if it does not look for particular ones. */

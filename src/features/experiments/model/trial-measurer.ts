@@ -1,7 +1,3 @@
-// Runs the trials of an experiment within a budget of simulation events, so that an oversized experiment fails quickly
-// with advice instead of running for hours. Each trial adds an equal share of the total to the budget, and then spends
-// the events that it needs.
-
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
@@ -17,8 +13,9 @@ const MAX_TOTAL_EVENTS = 500_000_000
 const SPARE_EVENTS = 2_000_000
 
 /**
- * Simulates the trials of an experiment, and gives up early if they are on course to need too many events. The
- * settings alone do not determine the cost, because a run may end long before its time limit.
+ * Simulates the trials of an experiment, and gives up early if they are on course to need too many events. The settings
+ * alone do not determine the cost, because a run may end long before its time limit. Instead, each trial adds an equal
+ * share of the total to a budget, and then spends the events that it needs.
  */
 export class TrialMeasurer {
   private readonly experiment: Experiment

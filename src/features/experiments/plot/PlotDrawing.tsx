@@ -1,5 +1,3 @@
-// Draws the plot of an experiment's results, without any interaction. An unfinished run is drawn as ×.
-
 import { line, symbol, symbolCross, symbolsFill } from 'd3'
 import { memo } from 'react'
 import { termColor } from '#ui/components/format.ts'
@@ -17,7 +15,10 @@ const SYMBOL_AREA_RATIO = 0.62
 /** The opacity of the other series while one is emphasized. */
 const DIMMED_OPACITY = 0.35
 
-/** Draws a plot's axes and series as an SVG group. `emphasized` is the index of a series to bring forward. */
+/**
+ * Draws a plot's axes and series as an SVG group, without any interaction. An unfinished run is drawn as ×.
+ * `emphasized` is the index of a series to bring forward.
+ */
 export const PlotDrawing = memo(function PlotDrawing({
   layout: { kind, fontSize, frame, xAxis, yAxis, series },
   emphasized = null,

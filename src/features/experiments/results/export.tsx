@@ -1,6 +1,3 @@
-// The Export menu's downloads: an experiment's definition as JSON, its measurements as CSV, or an SVG or PNG image. The
-// image has a heading, the plot, and a table with one row per series.
-
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -44,7 +41,10 @@ const PNG_SCALE = 2
 /** Message loss is stored in parts per million. */
 const PPM_PER_PERCENT = 10_000
 
-/** Downloads the open experiment's definition, its results or its plot, and reports the outcome in a toast. */
+/**
+ * Downloads the open experiment's definition (JSON), its results (CSV) or its plot with a table of the series (SVG or
+ * PNG), and reports the outcome in a toast.
+ */
 export async function exportExperiment(format: 'file' | 'csv' | 'svg' | 'png'): Promise<void> {
   const { definition, results } = experimentStore.getState()
   if (definition === null) return

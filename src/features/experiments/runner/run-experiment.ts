@@ -1,6 +1,3 @@
-// Runs an experiment in parallel on Web Workers. Trials are handed to the workers in batches of consecutive numbers. A
-// worker gets another batch whenever it finishes one, and the measurements are put back in order.
-
 import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client/workers/worker-pool.ts'
 import { InvalidExperimentError } from '../model/definition.ts'
 import type { Experiment } from '../model/experiment.ts'
@@ -18,7 +15,8 @@ const BATCHES_PER_WORKER = 2
 const PROGRESS_INTERVAL_MS = 100
 
 /**
- * Runs an experiment on the worker pool, and resolves to its measurements. They do not depend on the number of workers.
+ * Runs an experiment on the worker pool, and resolves to its measurements. Workers take the trials in batches, and the
+ * measurements are put back in order, so they do not depend on the number of workers.
  *
  * `onProgress` is called at most ten times per second, and not for the final results. It gets new arrays that hold
  * the first runs of every series, equally many of each and at least one, so partial results are an unbiased sample.

@@ -1,5 +1,3 @@
-// The edits that the sliders and the Reset button make to an experiment. Each returns a new definition.
-
 import { diffSettings } from '#core/scenario/settings/definition.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ExperimentDefinition } from '../model/definition.ts'

@@ -1,13 +1,10 @@
-// A student who worked on several computers may hand in several files. The report on the teacher's grading page still
-// has one result per student.
-
 import { activeCatalog } from '#core/i18n/translate.ts'
 import type { GradedFile, ItemGrade, RejectedFile } from './grading.ts'
 import { type MergedSubmission, mergeSubmissions } from './merge.ts'
 import { createSimilarNameFinder } from './similar-names.ts'
 import { normalizeStudentName } from './variant.ts'
 
-/** One student's result, from all of their files. */
+/** One student's result, from all of their files. A student who worked on several computers may hand in several. */
 export interface StudentResult extends MergedSubmission {
   /** The files that were merged, without identical copies. */
   readonly files: readonly GradedFile[]

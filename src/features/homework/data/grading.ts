@@ -1,5 +1,3 @@
-// Grades one student's homework, both for the student's own progress page and from the file that they hand in.
-
 import { generatePracticeQuestion } from '#analysis/practice/practice.ts'
 import { solvesChallenge } from '#content/challenges/replay.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'

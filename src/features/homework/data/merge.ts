@@ -1,6 +1,3 @@
-// Combines the homework that one student did on several computers. The teacher's grading page and the student's page
-// both use this rule, so they show the same score.
-
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { type GradedSubmission, type ItemGrade, type Mark, tallyMarks } from './grading.ts'
 import type { Submission } from './result-file.ts'
@@ -13,6 +10,7 @@ export interface MergedSubmission extends GradedSubmission {
 
 /**
  * Merges submissions of one student to one assignment, question by question. The score does not depend on their order.
+ * The teacher's grading page and the student's page both use this rule, so they show the same score.
  *
  * Only the first answer to a question counts, but nothing proves which came first. So a wrong or revealed answer takes
  * precedence over a correct one, and answering again elsewhere never gains a point. A challenge may be tried any number

@@ -1,5 +1,3 @@
-// A student's variant of an assignment is derived from their name, so that grading can reproduce it.
-
 import { PRACTICE_GENERATOR_VERSION, type PracticeKind } from '#analysis/practice/practice.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
@@ -44,7 +42,10 @@ export function normalizeStudentName(name: string): string {
   return normalized.replace(SPACE_IN_CHINESE_NAME, '').replace(MIDDLE_DOTS, '·')
 }
 
-/** Derives a student's variant. It depends only on the assignment's ID and the normalized name. */
+/**
+ * Derives a student's variant. It depends only on the assignment's ID and the normalized name, so grading can reproduce
+ * it.
+ */
 export function getAssignmentVariant(assignment: Assignment, student: string): AssignmentVariant {
   const normalizedName = normalizeStudentName(student)
   const seedFor = (purpose: string) =>

@@ -1,6 +1,3 @@
-// The Assign homework page. The browser stores one draft, which the page normally continues. When opened from one of
-// the teacher's lessons, the page starts a new draft with that lesson.
-
 import { useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { loadLessonText } from '#services/lessons/lesson-links.ts'
@@ -18,7 +15,7 @@ import { addOwnLesson, changeDraft, countItems } from './draft.ts'
 
 /**
  * The page on which a teacher picks an assignment's items and gets its link.
- * @param props.lessonId A saved lesson with which to start a new assignment, instead of continuing the draft.
+ * @param props.lessonId A saved lesson with which to start a new assignment, instead of continuing the stored draft.
  */
 export function AssignmentEditor({ lessonId }: { lessonId: string | null }) {
   const [loaded, setLoaded] = useState<{ lessonText: string | null }>()

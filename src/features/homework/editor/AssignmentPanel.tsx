@@ -1,6 +1,3 @@
-// A link holds the whole assignment, so its length is limited and it has no images. A saved web page holds more, and is
-// suggested when a link falls short.
-
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
@@ -41,7 +38,8 @@ interface Props {
 
 /**
  * The side panel of the Assign homework page. It offers a draft as a link and as a web page, and lets the teacher
- * choose what counts in its lessons.
+ * choose what counts in its lessons. A link has a limited length and no images, so the panel suggests the web page when
+ * a link falls short.
  */
 export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props) {
   const assignment = useMemo(() => resolveAssignment(draft), [draft])

@@ -1,6 +1,3 @@
-// Finds the "Be the server" questions that an author can ask at a step of a lesson. In such a question, a message is
-// about to arrive and the learner makes the recipient's decision: whether to vote, to accept entries or to commit.
-
 import { findNextDecision } from '#analysis/decisions/next-decision.ts'
 import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/decision-step.ts'
 import { describeDecision } from '#content/practice/practice-lesson.ts'
@@ -8,7 +5,10 @@ import { type ServerId, serverId } from '#core/base/ids.ts'
 import { countScenarioServers, type Scenario } from '#core/scenario/scenario.ts'
 import type { DecisionQuestion, ScenarioStep } from '#core/scenario/step.ts'
 
-/** What a step needs in order to ask for a decision: the question, and the moment and picture that go with it. */
+/**
+ * What a step needs in order to ask for a decision ("Be the server"): the question, and the moment and picture that go
+ * with it.
+ */
 export type DecisionChoice = Pick<ScenarioStep, 'at' | 'skip' | 'targets' | 'shows'> & {
   readonly question: DecisionQuestion
 }

@@ -1,6 +1,3 @@
-// Checks the links from a lesson's Markdown to pages of this app, such as `[elections](#/learn/…)`, so that the editor
-// can warn the author. Only built-in content counts as existing, because readers do not have the author's saved work.
-
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { isBuiltInExperimentId } from '#content/experiments/experiment-summaries.ts'
 import { FULL_LECTURE, type Lesson } from '#content/lessons/lesson.ts'
@@ -15,7 +12,10 @@ import { describeMissingStep } from '#services/sharing/link-notices.ts'
 /** Captures the address in `](#…)`. The first alternative consumes inline code, in which a link is only text. */
 const PAGE_LINK = /`[^`]*`|\]\((#[^\s()]*)\)/g
 
-/** Lists the `#/…` links in a lesson's text that lead to a page or step that not every reader has. */
+/**
+ * Lists the `#/…` links in a lesson's text that lead to a page or step that not every reader has. Only built-in content
+ * counts, because readers do not have the author's saved work.
+ */
 export const listBrokenLinks = (text: string): LessonMistake[] =>
   text.split('\n').flatMap((line, i) =>
     [...line.matchAll(PAGE_LINK)].flatMap(([, address]) => {

@@ -1,6 +1,3 @@
-// Turns a file from the user into an image that a lesson can hold. The image is redrawn on a canvas, which scales it
-// down, turns it upright, and leaves out its metadata and any scripts that an SVG file may have.
-
 import { MAX_IMAGE_URL_LENGTH } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { readAsDataUrl } from '#services/persistence/files.ts'
@@ -26,7 +23,12 @@ export const isPictureFile = ({ type, name }: File): boolean =>
  */
 export type ImportedImage = { readonly url: string; readonly notice: string } | { readonly error: string }
 
-/** Reads an image in any format that the browser can show. Never rejects. */
+/**
+ * Reads an image in any format that the browser can show. Never rejects.
+ *
+ * The image is redrawn on a canvas, which scales it down, turns it upright, and leaves out its metadata and any scripts
+ * that an SVG file may have.
+ */
 export async function importImage(file: File): Promise<ImportedImage> {
   const tooLarge = t(
     /* id: imageTooLarge */ '“{name}” is too large. An image can have up to {size} MB and {megapixels} megapixels.',

@@ -1,5 +1,3 @@
-// Turns what is in the simulator into lesson steps: those that its scenario already has, and slides of its episodes.
-
 import { dequal } from 'dequal'
 import { BLANK_LESSON, type LessonStep } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'

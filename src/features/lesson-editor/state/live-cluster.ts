@@ -1,6 +1,3 @@
-// Keeps the editor's interactive cluster and the lesson in sync, in both directions. Selecting a step opens its scene
-// and seeks to the step's moment. Acting on the cluster, as by crashing a server, changes that scene in the lesson.
-
 import { dequal } from 'dequal'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
@@ -18,8 +15,8 @@ import type { EditorSession, EditorState } from './editor-session.ts'
 import { toScene } from './moments.ts'
 
 /**
- * Makes `run` show the selected step, and turns what the user does to the cluster into edits of the lesson. Returns a
- * function that stops.
+ * Makes `run` show the selected step, and turns what the user does to the cluster into edits of that step's scene.
+ * Returns a function that stops.
  */
 export function connectLiveCluster(session: EditorSession, run: Run): () => void {
   // By default, a new action discards the later ones in the run's script. Keep them, because later steps show them.

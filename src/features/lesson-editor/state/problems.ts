@@ -1,6 +1,3 @@
-// Finds the problems that the editor shows to a lesson's author. A step can have assertions about its simulated run,
-// such as who leads, and a goal for the learner to reach. Both are checked by simulating the run.
-
 import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { findStepProblems, type LessonProblem } from '#content/lessons/markdown/check-lesson.ts'

@@ -1,7 +1,3 @@
-// The lesson editor's dialog "Add steps from the course". The user picks a source on the left, and checks which of its
-// steps to add on the right. Steps of the user's own lessons are copied. For a built-in step, the lesson stores a
-// reference to the original, so that the step stays up to date and translated.
-
 import { difference } from 'd3-array'
 import { matchSorter } from 'match-sorter'
 import { Fragment, type ReactNode, useMemo, useRef, useState } from 'react'
@@ -78,7 +74,11 @@ const BUILT_IN_SOURCES: readonly Source[] = [
   })),
 ]
 
-/** Offers the user's other lessons, followed by the built-in sources. Every step is checked at first. */
+/**
+ * The dialog "Add steps from the course". It offers the user's other lessons, followed by the built-in sources. Every
+ * step is checked at first. The user's own steps are copied, while a built-in step is included by reference, so that it
+ * stays up to date and translated.
+ */
 export function IncludeDialog() {
   const session = useEditor()
   const search = useRef<HTMLInputElement>(null)

@@ -1,6 +1,3 @@
-// The list of lessons that two dialogs share: the one that adds steps from another lesson, and the one that adds the
-// simulator's run to a lesson.
-
 import { useEffect, useMemo } from 'react'
 import { useStore } from 'zustand'
 import type { Lesson } from '#content/lessons/lesson.ts'

@@ -1,6 +1,3 @@
-// The lesson editor's field for the text of a slide that has no cluster. As in other slide editors, the text starts as
-// a bulleted list, and Enter adds the next item. The list is plain Markdown, whose markers are `-`, `*` or `1.`.
-
 import { type KeyboardEvent, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { diffText } from '#services/lessons/lesson-repository.ts'
@@ -13,7 +10,10 @@ interface Props {
   readonly onChange: (text: string) => void
 }
 
-/** A text field that helps with typing a list. The first bullet is not saved until the user types. */
+/**
+ * The field for the text of a slide without a cluster. As in other slide editors, the text starts as a bulleted list
+ * (in Markdown), and Enter adds the next item. The first bullet is not saved until the user types.
+ */
 export function ListField({ value, startsAsList, onChange }: Props) {
   const [offersBullet, setOffersBullet] = useState(false)
   const displayedText = value === '' && offersBullet ? '- ' : value

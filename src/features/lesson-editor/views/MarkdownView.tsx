@@ -1,5 +1,3 @@
-// The lesson editor's Markdown view: a CodeMirror editor that saves as the author types, and checks the lesson.
-
 import { defaultKeymap } from '@codemirror/commands'
 import { defineLanguageFacet, HighlightStyle, Language, syntaxHighlighting } from '@codemirror/language'
 import { linter, lintGutter } from '@codemirror/lint'
@@ -49,7 +47,8 @@ function replaceText(view: EditorView, text: string): void {
 }
 
 /**
- * The lesson's Markdown, with its problems at their lines and in a list. It opens at the selected step.
+ * The lesson's Markdown, with its problems at their lines and in a list. It opens at the selected step, and saves as
+ * the author types.
  * @param props.cursorLine Receives the 1-based line of the cursor.
  */
 export function MarkdownView({ cursorLine }: { readonly cursorLine: RefObject<number | undefined> }) {

@@ -1,7 +1,3 @@
-// The part of the lesson editor's form in which an author gives a step a question. Three kinds can be set up here:
-// multiple choice; "Who can win?", which asks which servers could win an election; and "Be the server", which asks for
-// a server's decision on an arriving message. The simulation supplies the answers to the last two.
-
 import { Plus, X } from 'lucide-react'
 import { useId, useRef, useState } from 'react'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
@@ -39,7 +35,10 @@ const BLANK_CHOICE: ChoiceQuestion = {
 }
 const MIN_OPTIONS = 2
 
-/** The kind of the step's question, and its wording. Other kinds, such as goals, are set up in the Markdown. */
+/**
+ * The kind of the step's question, and its wording: multiple choice, "Who can win?" or "Be the server". The simulation
+ * supplies the answers to the last two. Other kinds, such as goals, are set up in the Markdown.
+ */
 export function QuestionFields({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
   const id = useId()

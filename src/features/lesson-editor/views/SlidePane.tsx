@@ -1,6 +1,3 @@
-// The middle of the lesson editor. The author can play the selected step's run away from the step's moment, act on it,
-// and add steps for other moments.
-
 import { Plus } from 'lucide-react'
 import { useEffect } from 'react'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'

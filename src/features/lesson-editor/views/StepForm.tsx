@@ -1,5 +1,3 @@
-// The form on the right of the lesson editor. The Markdown can express more than this form offers.
-
 import { dequal } from 'dequal'
 import { X } from 'lucide-react'
 import { useDeferredValue, useId } from 'react'
@@ -36,7 +34,7 @@ import { TitleForm } from './TitleForm.tsx'
 
 const MAX_TITLE_LENGTH = 200
 
-/** The form for what is selected: the title slide, one step or several. */
+/** The form for what is selected: the title slide, one step or several. The Markdown can express more. */
 export function StepForm() {
   const draft = useEditorState((state) => state.draft)
   if (draft === null) return null

@@ -1,4 +1,4 @@
-// Shortens a replay's script. Its interventions were generated without looking ahead, so some are needless.
+// A replay's interventions were generated without looking ahead, so some are needless.
 //
 // Going from the last intervention to the first, try to drop it, or to merge it with the next partition. For example,
 // "split off S1, S2 and S3" followed by "split off S1 and S2" may work as well with the second alone, done earlier.

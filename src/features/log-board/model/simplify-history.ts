@@ -1,5 +1,4 @@
-// Shortens the run that produces a board's logs. In the history that `history.ts` finds, followers get their entries
-// very late.
+// In the history that `history.ts` finds, followers get their entries very late.
 //
 // Two rewrites are tried greedily, and each is kept only if the history still obeys Raft and ends in the same logs:
 // 1. Add a recipient to a term. For the logs `1 2`, `1 2` and `1 2`, the history may have S1 write entry 1 in isolation

@@ -1,6 +1,3 @@
-// The banner that appears when the displayed event violates a safety property or halts the run. The same place shows
-// the *replay mismatch* warning: a shared link's run may differ from the one that its author saw.
-
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { describeViolationCause } from '#content/narration/safety/causes.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
@@ -24,7 +21,10 @@ import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { openAndScrollToSidePanel } from '../panels/show-panel.ts'
 import '../../errors/failure.css'
 
-/** Explains a violation or halt, and offers to go back or continue. Otherwise, shows only the warning, if any. */
+/**
+ * Explains a violation or halt at the displayed event, and offers to go back or continue. Otherwise, shows only the
+ * replay mismatch warning, if a shared link's run may differ from the one that its author saw.
+ */
 export function ViolationBanner() {
   const run = useRun()
   const frame = useRunState((state) => state.frame)

@@ -1,7 +1,3 @@
-// Draws one log entry in SVG: a rounded rectangle in its term's color, with its term and its command. The
-// text adapts to the size. The command goes below the term or, in a *flat* entry (one too low for two lines),
-// beside it. If there is no space for the command, only the term is shown.
-
 import { memo } from 'react'
 import { formatEntryTerm, termColor } from '../../components/format.ts'
 import type { Size } from './geometry.ts'
@@ -55,7 +51,12 @@ const SOLID_CORNER_SHARE = 0.45
 /** The strike through a flat entry is thin, so that the text under it can be read. */
 const STRIKE = { insetPx: 3, maxWidthPx: 2, widthShareOfHeight: 0.07 } as const
 
-/** Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export. */
+/**
+ * Draws a log entry with its top left corner at the origin. It looks the same in a log, a message and an export.
+ *
+ * The command goes below the term or, in a flat entry (one too low for two lines), beside it. If there is no space for
+ * the command, only the term is shown.
+ */
 export const EntryGlyph = memo(function EntryGlyph(props: Props) {
   const { look, term, width, height } = props
   if (width < 0 || height < 0) return null

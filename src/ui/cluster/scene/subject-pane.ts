@@ -1,6 +1,3 @@
-// A small screen cannot show both the ring and the logs at full size. This file decides which of the two panes gets the
-// space, from what the latest captions were about.
-
 import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
@@ -25,8 +22,8 @@ const LOG_CHANGES: readonly FactKind[] = ['EntriesErased', 'LogEdited', 'LogTail
 const DISCONNECTIONS: readonly FactKind[] = ['Partitioned', 'Isolated', 'LinkCut', 'SiteDisconnected']
 
 /**
- * Returns the pane that best shows the run at a position: the logs after a command or a log repair, and the
- * ring after an election or a cut in the network.
+ * Returns the pane that best shows the run at a position: the logs after a command or a log repair, and the ring after
+ * an election or a cut in the network. That pane gets the space on a small screen, which cannot show both at full size.
  *
  * Commands that the user did not send and repeated elections are *routine*. Their captions can come between any
  * others, so they switch the pane only after several in a row.

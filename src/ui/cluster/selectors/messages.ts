@@ -1,5 +1,3 @@
-// Questions that the views ask about messages and about the replies to clients.
-
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ClientId } from '#core/base/ids.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'

@@ -1,6 +1,3 @@
-// Helpers for the views that show what a server stores: its log on disk, its snapshot and its key-value
-// store.
-
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 

@@ -1,10 +1,10 @@
-// When a run violates a safety property, such as Log Matching (Figure 3), the pictures mark the servers and
-// log entries at fault. This file says which ones those are.
-
 import { unreachable } from '#core/base/assert.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 
-/** Returns the log indexes involved in a violation. Empty if it does not concern particular entries. */
+/**
+ * Returns the log indexes involved in a violation, such as one of Log Matching (Figure 3). Empty if it does not concern
+ * particular entries.
+ */
 export function logIndexesInViolation(violation: SafetyViolation): readonly number[] {
   switch (violation.kind) {
     case 'ElectionSafety':

@@ -1,6 +1,3 @@
-// A stage's caption can borrow sentences about an event or about the cluster's state. Their own tests check them only
-// where they come from, so this checks every sentence where the stage shows it.
-
 import { type Claim, type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
 import { findFactSubject } from '#content/narration/facts/describe-fact.ts'
 import { isServer } from '#core/base/ids.ts'
@@ -14,7 +11,12 @@ import { STAGE_ORACLES } from './stage-claim-oracles.ts'
 import type { WatchedEvent } from './stage-oracle.ts'
 import type { SeenRest } from './stepper.ts'
 
-/** Lists the false sentences at those of a run's `rests` that show a stage. The rests must be in order. */
+/**
+ * Lists the false sentences at those of a run's `rests` that show a stage. The rests must be in order.
+ *
+ * A stage's caption can borrow sentences about an event or the cluster's state. Their own tests check them only where
+ * they come from, so this checks those too.
+ */
 export function listFalseStageClaims(
   setup: SimulationConfig,
   rests: readonly SeenRest[],

@@ -1,5 +1,3 @@
-// Checks the sentences about stages against the servers' states and messages.
-
 import { dequal } from 'dequal'
 import type { ClaimValues } from '#content/narration/facts/claim.ts'
 import type { StageClaimId } from '#content/narration/facts/stage-claims.ts'
@@ -150,7 +148,7 @@ const comesFromLeader: Oracle = ({ server, leader, term }, evidence) => {
 const getHint = ({ leader }: Values, evidence: StageEvidence) =>
   (findTurn(leader, evidence).received as AppendEntriesReply).conflict
 
-/** The oracle of each sentence about a stage, by claim ID. */
+/** The oracle of each sentence about a stage, by claim ID. It checks the servers' states and messages. */
 export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
   asksAllToStore: (values, evidence) =>
     asksToStore(

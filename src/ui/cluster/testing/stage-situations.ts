@@ -1,5 +1,3 @@
-// The situations in which a stage's usual sentence would be false, and short runs that are full of them.
-
 import { range } from 'd3-array'
 import { millis } from '#core/base/ids.ts'
 import type { EntryPayload } from '#core/raft/model/commands.ts'
@@ -82,7 +80,7 @@ export const SITUATIONS: Readonly<Record<string, Situation>> = {
   'an entry from an earlier term': (fact) => fact.kind === 'Committed' && fact.earlier > 0,
 }
 
-/** Names the situations that the stage at a rest is in. */
+/** Names the situations, among those that would make a stage's usual sentence false, that the stage at a rest is in. */
 export function listSituations(rest: SeenRest): string[] {
   const facts = rest.caption?.stage === undefined ? [] : rest.caption.neighbors
   return Object.entries(SITUATIONS).flatMap(([name, holds]) =>

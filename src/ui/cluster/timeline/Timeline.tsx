@@ -1,6 +1,3 @@
-// The timeline's React part: the servers' names, the buttons, the violation markers, and empty elements for the plot.
-// `TimelineController` draws into those elements in every animation frame, without a React render.
-
 import { ZoomIn, ZoomOut } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState, useSyncExternalStore } from 'react'
 import { isSameScene } from '#content/lessons/lesson.ts'
@@ -40,8 +37,8 @@ interface Props {
 }
 
 /**
- * The space-time diagram of the current run: a lane per server, messages between the lanes, and a draggable
- * playhead.
+ * The space-time diagram of the current run: a lane per server, messages between the lanes, and a draggable playhead.
+ * The plot's elements are rendered empty, and `TimelineController` draws into them in every animation frame.
  */
 export function Timeline({ label = t('Timeline'), children }: Props) {
   const run = useRun()

@@ -1,6 +1,3 @@
-// Turns raw pointer and wheel events on the timeline into gestures. One pointer hovers, clicks or drags, and two
-// fingers pinch to zoom and pan. The wheel pans, or zooms while Ctrl or ⌘ is held.
-
 import { clamp, type Point } from '../scene/geometry.ts'
 
 /** Callbacks for gestures on the timeline. Coordinates are in CSS pixels from its top left corner. */
@@ -29,8 +26,8 @@ const MAX_WHEEL_DELTA_PX = 50
 const WHEEL_LINE_PX = 16
 
 /**
- * Recognizes hover, click, drag, pinch and wheel gestures on `element`. Returns a function that removes the
- * listeners.
+ * Recognizes hover, click, drag, pinch and wheel gestures on `element`. Two fingers pinch to zoom and pan. The wheel
+ * pans, or zooms while Ctrl or ⌘ is held. Returns a function that removes the listeners.
  */
 export function attachTimelineGestures(element: HTMLElement, handlers: TimelineGestureHandlers): () => void {
   /** The last position of each pressed pointer, by its ID. */

@@ -1,6 +1,3 @@
-// What happens under the pointer on the timeline: finding the message whose line it points at, and writing and placing
-// the tooltip. The tooltip can also describe the mark of an intervention.
-
 import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'

@@ -1,7 +1,3 @@
-// Paints the timeline. The picture has three layers: the messages, the annotations (guide lines, labeled marks and the
-// axis) and the lanes. Each layer is cached in tiles that cover fixed periods, so a paint only copies tiles and adds
-// the highlights and the playhead.
-
 import { shallow } from 'zustand/shallow'
 import type { ServerId } from '#core/base/ids.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
@@ -51,7 +47,12 @@ interface Overlay {
 /** Everything that the size of the canvas and the content of the tiles depend on, apart from the run's records. */
 type Config = Appearance & TileScale & { readonly width: number }
 
-/** Owns the timeline's canvas. It indexes the run's records, draws them into tiles, and shows the visible ones. */
+/**
+ * Owns the timeline's canvas. It indexes the run's records, draws them into tiles, and shows the visible ones.
+ *
+ * The picture has three layers: the messages, the annotations (guide lines, labeled marks and the axis) and the lanes.
+ * Each is cached in tiles, so a paint only copies tiles and adds the highlights and the playhead.
+ */
 export class TimelineCanvas {
   private readonly run: Run
   readonly messages = new MessageIntervalIndex()

@@ -1,6 +1,3 @@
-// Connects the timeline's parts: the camera, the canvas, the marks of interventions, and the playhead, which the user
-// can drag ("scrub").
-
 import { shallow } from 'zustand/shallow'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Run } from '#engine/client/run/run.ts'

@@ -1,5 +1,3 @@
-// Arrow-key navigation between the editable values of the variables table, each of which is a button in a cell.
-
 import type { KeyboardEvent } from 'react'
 
 /** Each row starts with one header cell, which does not count as a column. */

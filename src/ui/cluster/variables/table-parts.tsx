@@ -1,5 +1,3 @@
-// The hook and components that make up the variables table.
-
 import { Crown, Pause, PowerOff } from 'lucide-react'
 import { memo, type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'

@@ -1,5 +1,3 @@
-// The data attributes of a step's layout tell lesson-layout.css how to divide the space.
-
 import type { CSSProperties, ReactNode } from 'react'
 import { isTextStep } from '#content/lessons/lesson.ts'
 import { useRunState } from '../../hooks/run-context.ts'
@@ -22,8 +20,9 @@ interface Props {
 }
 
 /**
- * Puts the step's picture beside its panel of text or, on a narrow screen, above it. `data-subject` says which panes
- * the picture has, and `data-subject-pane` which of them gets the spare height on a small screen.
+ * Puts the step's picture beside its panel of text or, on a narrow screen, above it. For lesson-layout.css,
+ * `data-subject` says which panes the picture has, and `data-subject-pane` which of them gets the spare height on a
+ * small screen.
  */
 export function LessonLayout({ isLesson, footer, children }: Props) {
   const step = useCurrentStep()

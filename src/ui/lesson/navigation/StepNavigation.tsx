@@ -1,6 +1,3 @@
-// The Back button, the progress bar and the forward button below a step of a lesson. The forward button also checks or
-// reveals the answer to the step's question.
-
 import { ChevronLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -51,7 +48,7 @@ export interface StepNavigationProps {
   readonly hotkey?: string | undefined
 }
 
-/** A lesson's Back and Next buttons, and its progress. */
+/** A lesson's Back and Next buttons, and its progress. Next also checks or reveals the answer to a question. */
 export function StepNavigation({
   lastOpenIndex = Number.POSITIVE_INFINITY,
   seriesButtons,

@@ -1,6 +1,3 @@
-// Many wrong answers to a `decide` question match one of the deliberate bugs, so the user can watch, on a detour, what
-// the mistake would lead to.
-
 import { Play, RotateCcw } from 'lucide-react'
 import { useMemo } from 'react'
 import { findBug } from '#analysis/decisions/decision.ts'
@@ -54,7 +51,10 @@ export function DecisionFeedback({ question }: { readonly question: DecisionQues
   )
 }
 
-/** Offers a run in which the user's wrong decision does harm. Renders nothing if none is known. */
+/**
+ * Offers a detour to a run in which the deliberate bug that matches the user's wrong decision does harm. Renders
+ * nothing if none is known.
+ */
 export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenario) => void }) {
   const decision = useDecision()
   const chosen = useLessonState((state) => (state.isAnswerRevealed ? state.chosenAnswers[0] : undefined))

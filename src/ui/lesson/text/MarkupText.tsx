@@ -1,7 +1,3 @@
-// Renders the subset of Markdown in which lessons are written: paragraphs, lists, tables and code blocks, with
-// emphasis, links and citations of the paper. The first use of a glossary term offers its definition, and pointing at
-// a server's name highlights that server in the picture.
-
 import { type AriaRole, type ComponentProps, Fragment, type ReactNode, useEffect } from 'react'
 import type { GlossaryEntry } from '#content/narration/glossary.ts'
 import { type MarkupSpan, parseMarkup } from '#content/narration/markup.ts'
@@ -12,7 +8,11 @@ import { linkGlossaryTerms } from '../../components/GlossaryText.tsx'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import './markup.css'
 
-/** Renders a text as inline content, which can go inside a `<p>`. Its first paragraph continues the current line. */
+/**
+ * Renders a lesson's Markdown as inline content, which can go inside a `<p>`. Its first paragraph continues the current
+ * line. The first use of a glossary term offers its definition, and pointing at a server's name highlights that server
+ * in the picture.
+ */
 export function MarkupText({ text }: { text: string }) {
   const linkedTerms = new Set<GlossaryEntry>()
   const renderLine = (line: string) =>

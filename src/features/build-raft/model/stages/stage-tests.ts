@@ -1,8 +1,3 @@
-// The tests that a learner's Raft program has to pass in each stage of Build Raft.
-//
-// A test only sets up a situation and waits for progress. Raft's rules are checked throughout the run and decide what
-// is wrong, so every legal way of handling the situation passes. No test needs what a later stage teaches.
-
 import { range } from 'd3-array'
 import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -450,7 +445,12 @@ const BAD_NETWORK = [
   ...range(1, RANDOM_RUNS + 1).map(randomTest),
 ]
 
-/** The tests of each stage in order, so that those of stage 1 are at index 0. */
+/**
+ * The tests of each stage in order, so that those of stage 1 are at index 0.
+ *
+ * A test only sets up a situation and waits for progress. Raft's rules are checked throughout the run and decide what
+ * is wrong, so every legal way of handling the situation passes. No test needs what a later stage teaches.
+ */
 export const TESTS_BY_STAGE: readonly (readonly StageTest[])[] = [
   ASK_FOR_VOTES,
   VOTE,

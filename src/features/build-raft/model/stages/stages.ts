@@ -1,6 +1,3 @@
-// Each stage's instructions, and the scenario in which the learner watches their code run. In the texts, backticks mark
-// code.
-
 import { millis, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
@@ -10,7 +7,7 @@ import type { Intervention, ScriptItem } from '#core/simulation/model/script.ts'
 import type { HandlerName } from '../sandbox/handler-call.ts'
 import { createServersWithLogs } from './initial-logs.ts'
 
-/** One stage of Build Raft. */
+/** One stage of Build Raft: its instructions, in which backticks mark code, and the scenario that runs the program. */
 export interface Stage {
   readonly title: string
   readonly task: string

@@ -1,5 +1,3 @@
-// Chooses which decisions get a card, and places those cards. Only a few cards fit, so the subject comes first.
-
 import { dequal } from 'dequal'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -49,7 +47,8 @@ interface ShownDecision {
 }
 
 /**
- * Places the cards of the decisions that matter most, and reserves their boxes in `space`.
+ * Places the cards of the decisions that matter most, and reserves their boxes in `space`. Only a few cards fit, so the
+ * subject comes first.
  *
  * A card comes in several lengths, and each length gets its best spot as if there were no other cards. If an
  * earlier card is in that spot, another length is tried, or the card is left out. So no card moves aside for another.

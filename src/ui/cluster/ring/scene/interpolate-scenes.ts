@@ -1,7 +1,3 @@
-// When the network splits or heals, the servers glide to new places. Placing the labels again in every animation frame
-// of that move would make them flicker. Instead, the scene is built for the start and for the end, and this file blends
-// the two.
-
 import { type Box, boxAround, centerOf, lerpPoint } from '../../scene/geometry.ts'
 import type { MessagePath } from '../layout/message-paths.ts'
 import { getNodePosition, interpolateRingLayout } from '../layout/ring-layout.ts'
@@ -17,6 +13,9 @@ const FADE_SHARE = 0.25
  * Returns the scene that lies `fraction` (0 to 1) of the way between two scenes that differ only in their
  * layouts. Positions are interpolated. Anything else, such as a label's words or a partition's wall, is taken
  * from the nearer scene.
+ *
+ * The servers glide to new places when the network splits or heals, and placing the labels again in every animation
+ * frame of that move would make them flicker.
  */
 export function interpolateRingScenes(from: RingScene, to: RingScene, fraction: number): RingScene {
   const [near, far] = fraction < 0.5 ? [from, to] : [to, from]

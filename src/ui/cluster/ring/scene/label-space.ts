@@ -1,6 +1,3 @@
-// Keeps the labels on the ring from overlapping. Each spot beside a server or client has a cost, shortening the label
-// adds to that cost, and the cheapest free placement wins.
-
 import { type Box, boxesOverlap, inflate } from '../../scene/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import { isClearOfLayout, listSpots, type SpotPurpose } from '../layout/spots.ts'
@@ -15,7 +12,10 @@ export interface PlacedLabel {
 /** The least space between two labels, in CSS pixels. */
 export const LABEL_GAP_PX = 2
 
-/** Tracks which boxes on the ring are taken while one picture is built. Whatever asks first has priority. */
+/**
+ * Tracks which boxes on the ring are taken while one picture is built, so that labels do not overlap. Whatever asks
+ * first has priority. Each spot has a cost, shortening the label adds to it, and the cheapest free placement wins.
+ */
 export class LabelSpace {
   readonly layout: RingLayout
   private readonly taken: Box[]

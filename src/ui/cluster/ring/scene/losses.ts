@@ -1,6 +1,3 @@
-// Marks where a message was lost on the ring: a cross at that point, and a trail from the sender. A mark fades after a
-// few seconds of playback.
-
 import { listResends } from '#analysis/episodes/resends.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
@@ -19,7 +16,7 @@ import {
 import type { RingLayout } from '../layout/ring-layout.ts'
 import { fadeOut, MARK_DURATION_MS } from './recent-facts.ts'
 
-/** A cross where a message was lost. */
+/** A cross where a message was lost, with a trail from the sender. It fades after a few seconds of playback. */
 export interface SceneLoss {
   readonly record: MessageRecord
   readonly at: Point

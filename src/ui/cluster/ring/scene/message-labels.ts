@@ -1,6 +1,3 @@
-// What each message says as it crosses the ring, such as "Vote for S1?" or "has #4". A message gets several labels,
-// from the longest to the shortest, and the caller draws the longest one that fits. A routine message gets none.
-
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
@@ -52,8 +49,8 @@ const card = (term: number, ...rows: LabelPart[][]): Label => ({ rows, isFramed:
 const noticeLabels = (text: string, term: number): Label[] => [{ ...row(pill(text)), color: term }, dot(term)]
 
 /**
- * Returns a message's labels from the longest to the shortest, which is a shape without words. Returns none
- * for a routine heartbeat or its reply.
+ * Returns a message's labels, such as "Vote for S1?", from the longest to the shortest, which is a shape without words.
+ * The caller draws the longest that fits. Returns none for a routine heartbeat or its reply.
  */
 export function listMessageLabels(flight: InFlightMessage, context: MessageContext): Label[] {
   const { message } = flight

@@ -1,5 +1,3 @@
-// Puts a server's state into words, for the label beside it on the ring and for screen readers.
-
 import type { ServerId } from '#core/base/ids.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { joinPhrases } from '#core/i18n/join.ts'

@@ -1,5 +1,3 @@
-// Runs for the tests of the ring's scene, and a way to walk through one event by event.
-
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'

@@ -1,5 +1,3 @@
-// What the functions that draw the timeline on a canvas have in common.
-
 import type { TimelineLayout, TimelineViewport } from '../model/layout.ts'
 import type { TimelinePalette } from './palette.ts'
 

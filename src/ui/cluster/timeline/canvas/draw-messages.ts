@@ -1,6 +1,3 @@
-// Draws the messages on the timeline. Each is a line from the sender's lane, at the time it was sent, to the
-// recipient's lane, at the time it arrives. Lines that look the same are stroked together as one path.
-
 import { group } from 'd3-array'
 import {
   getCandidateIdFromMessageRecord,
@@ -41,7 +38,10 @@ const MIN_CROSS_ALPHA = 0.7
 const TIGHT_LANE_GAP_PX = 15
 const TIGHT_WIDTH_FACTOR = 0.75
 
-/** Draws messages as lines between the timeline's lanes. A lost message ends in a cross. */
+/**
+ * Draws messages as lines between the timeline's lanes. A lost message ends in a cross. Lines that look the same are
+ * stroked together as one path.
+ */
 export function drawMessageLines(
   { context, layout, palette }: TimelineSurface,
   lines: readonly PlacedMessageLine[],

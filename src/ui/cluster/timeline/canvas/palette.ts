@@ -1,5 +1,3 @@
-// A canvas cannot use CSS custom properties, so the timeline reads the theme's values and draws with those.
-
 import { TERM_COLOR_TOKENS, termColorToken } from '../../../components/term-colors.ts'
 
 const CSS_VARIABLES = [
@@ -23,7 +21,7 @@ const CSS_VARIABLES = [
   'font-ui',
 ] as const
 
-/** The theme's colors and font, resolved from CSS custom properties for use on the timeline canvas. */
+/** The theme's colors and font, resolved from CSS custom properties, which a canvas cannot use. */
 export type TimelinePalette = Readonly<Record<(typeof CSS_VARIABLES)[number], string>>
 
 /** Reads the timeline's colors and font from the page's computed style. */

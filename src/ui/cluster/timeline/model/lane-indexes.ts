@@ -1,6 +1,3 @@
-// A run records all changes of the servers' status (role, term, and whether they are up) in one list. This file sorts
-// them into a list per lane and a list of term starts, which can be searched by time.
-
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
 
