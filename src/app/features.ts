@@ -1,6 +1,3 @@
-// Through its module, a feature adds things such as commands, dialogs and components to the shared UI, which therefore
-// never has to import a feature.
-
 import { clusterQuestionsFeatureModule } from '#features/ask/feature.ts'
 import { counterexampleFeatureModule } from '#features/counterexample/feature.ts'
 import { editStateFeatureModule } from '#features/edit-state/feature.ts'
@@ -19,7 +16,10 @@ import { slideExportFeatureModule } from '#features/slide-export/feature.ts'
 import { whatIfFeatureModule } from '#features/what-if/feature.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 
-/** The feature modules registered at startup. Components that they add to the same UI slot appear in this order. */
+/**
+ * The feature modules registered at startup. Components that they add to the same UI slot appear in this order.
+ * Features add their commands, dialogs and components through these, so the shared UI never has to import a feature.
+ */
 export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
   editStateFeatureModule,
   whatIfFeatureModule,

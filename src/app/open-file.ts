@@ -1,5 +1,5 @@
-// Opens a file that the user has chosen or dropped. The file's name and first bytes decide what kind it is, and so
-// which page shows it. The functions that open a file report their own failures in a toast, and then return false.
+// A file's name and first bytes decide what kind it is, and so which page shows it. The functions that open a file
+// report their own failures in a toast, and then return false.
 
 import { MAX_LESSON_FILE_BYTES } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -1,5 +1,3 @@
-// Connects the simulator's run to the browser: it follows navigation, and saves the user's edits.
-
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'

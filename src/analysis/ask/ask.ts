@@ -1,7 +1,3 @@
-// Answers the questions that a user can ask about a cluster: whether a server would win an election, whether an entry
-// can be lost, what would commit it, and whether a new command would be committed. The answers come from experiments on
-// copies of the simulation.
-
 import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
@@ -54,8 +50,8 @@ export type ClusterQuestionAnswer =
   ElectionAnswer | EntryLossAnalysis | EntryCommitAnalysis | ClusterProgressAnalysis
 
 /**
- * Answers a question such as "Can this entry be lost?" by simulating what could happen after the saved state
- * `fork`.
+ * Answers a question such as "Can this entry be lost?" by simulating what could happen after the saved state `fork`.
+ * The experiments run on copies of the simulation.
  */
 export function answerClusterQuestion(
   fork: SimulationForkPoint,

@@ -1,6 +1,3 @@
-// Finds what a user could do to get a stalled cluster to commit, such as "restart S2 and heal the network". It lists
-// the actions that might help and tries sets of them, smallest first.
-
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
@@ -38,8 +35,8 @@ const MAX_FUTURES = 60
 const MAX_ALTERNATIVES = 2
 
 /**
- * Searches for the fewest actions, such as restarts, that get the cluster to commit. Returns `null` if it
- * finds none.
+ * Searches for the fewest actions, such as restarts, that get the cluster to commit, by trying sets of them, smallest
+ * first. Returns `null` if it finds none.
  * @param extraActions Actions to try besides restarting, resuming, healing and crashing the leader.
  * @param succeeds Tests one set of actions. It must perform any `Elect` and `Command` actions itself.
  */

@@ -1,5 +1,3 @@
-// Runs experiments on copies of a simulation, to answer questions such as "Can this entry be lost?"
-
 import { MANUAL_CLIENT_ID, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'

@@ -1,6 +1,3 @@
-// Answers "Can this entry still be lost?" by trying to lose it. For each server that lacks the entry, an experiment
-// partitions the network so that this server can be elected, and has it commit another entry at the same index.
-
 import { isServer, type ServerId, type Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
@@ -86,7 +83,11 @@ export interface EntryLossAnalysis extends EntryStatus {
   readonly tried: number
 }
 
-/** Searches for a continuation of the run in which a server without `entry` is elected and overwrites it. */
+/**
+ * Searches for a continuation of the run in which a server without `entry` is elected and overwrites it. For each such
+ * server, an experiment partitions the network so that it can be elected, and has it commit another entry at the same
+ * index.
+ */
 export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis {
   const { state } = fork
   const { hosts } = state

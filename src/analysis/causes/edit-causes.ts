@@ -1,6 +1,3 @@
-// A user can edit a server's variables or log by hand. When asked why a later event happened, this file finds the edits
-// that the event depends on: the event made a decision that reads the edited value, and the value was still in place.
-
 import { logIndex, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
 import { findPeer, type Server } from '#core/raft/model/server.ts'
@@ -46,8 +43,8 @@ const READERS: Readonly<Record<EditableVariable | 'log', readonly FactKind[]>> =
 }
 
 /**
- * Returns the indexes of the events that edited a variable or a log that the given event read. Changes the history's
- * position.
+ * Returns the indexes of the events in which the user edited a variable or a log that the given event read, while the
+ * edited value was still in place. Changes the history's position.
  * @param recipient If not `null`, only the event's message to this node is being explained, and not its other messages.
  */
 export function findEditsReadBy(

@@ -1,7 +1,3 @@
-// A run can have several faults, such as deliberate bugs and data losses, of which only some contribute to a safety
-// violation. This file finds the harmless ones by experiment, so that they are not blamed. It replays the run without
-// one suspect after another. If the violation still occurs, that suspect is harmless and stays out of later replays.
-
 import { dequal } from 'dequal'
 import type { Micros } from '#core/base/ids.ts'
 import { BUG_IDS, type BugId } from '#core/bugs/bugs.ts'
@@ -41,9 +37,12 @@ const MAX_SEARCH_EVENTS = 200_000
 const MAX_REPLAYED_EVENTS = 200_000
 
 /**
- * Finds bugs, unsafe settings, data losses and edits that can all be removed while the failure still occurs. If either
- * of two faults would cause the failure alone, only one of them counts as harmless. Returns none if there is only one
- * suspect, if the run is too long to replay, or if the violated property is not one that Raft guarantees.
+ * Finds bugs, unsafe settings, data losses and edits that can all be removed while the failure still occurs, so that
+ * they are not blamed. It replays the run without one suspect after another, and a harmless one stays out of later
+ * replays.
+ *
+ * If either of two faults would cause the failure alone, only one of them counts as harmless. Returns none if there is
+ * only one suspect, if the run is too long to replay, or if the violated property is not one that Raft guarantees.
  */
 export function findHarmlessFaults(setup: SimulationConfig, failure: Failure): HarmlessFaults {
   if (failure.violation !== null && !violatesRaftGuarantee(failure.violation)) return NO_HARMLESS_FAULTS

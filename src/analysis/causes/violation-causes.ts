@@ -1,7 +1,3 @@
-// Finds what to blame for a safety violation. Correct Raft is safe, so the run must have a fault: a deliberate bug, an
-// unsafe setting, a data loss, or a user's edit of a server. The `Breach` that is most closely tied to the violation is
-// reported as its cause.
-
 import type { ServerId } from '#core/base/ids.ts'
 import { hasBugEffect } from '#core/bugs/bugs.ts'
 import { BUG_DEFINITIONS } from '#core/bugs/definitions.ts'
@@ -25,7 +21,10 @@ import {
 } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 
-/** What a safety violation is blamed on. */
+/**
+ * What a safety violation is blamed on. Correct Raft is safe, so the run must have a fault: a deliberate bug, an unsafe
+ * setting, a data loss, or a user's edit of a server.
+ */
 export type ViolationCause =
   /** A write without a session was applied twice (§8). Unless `wasRetried`, the network duplicated it. */
   | { readonly kind: 'RepeatedWrite'; readonly write: RepeatedWrite; readonly wasRetried: boolean }

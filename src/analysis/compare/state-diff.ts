@@ -1,6 +1,3 @@
-// Compares the states of two runs at one instant, so that *What if* can highlight the servers, log entries, messages
-// and links that differ.
-
 import type { LogIndex, ServerId } from '#core/base/ids.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -86,7 +83,10 @@ export interface ClusterStateDiff {
   readonly network: boolean
 }
 
-/** Compares the servers, logs, in-flight messages and links of two runs at the same point in time. */
+/**
+ * Compares the servers, logs, in-flight messages and links of two runs at the same point in time, so that *What if* can
+ * highlight those that differ.
+ */
 export function diffClusterStates(a: ComparedClusterState, b: ComparedClusterState): ClusterStateDiff {
   const ids = [...new Set([...a.servers, ...b.servers].map(({ id }) => id))].sort((x, y) => x - y)
   const findServer = ({ servers }: ComparedClusterState, id: ServerId) =>

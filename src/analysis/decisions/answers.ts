@@ -1,9 +1,7 @@
-// Encodes each possible answer to a "be the server" question as one number, which is the form in which lessons save and
-// grade answers.
-
 /**
- * An answer. If the question asks what a server commits, it is the new commitIndex. The other kinds of
- * question use the constants and functions below.
+ * An answer to a "be the server" question as one number, the form in which lessons save and grade it. If the question
+ * asks what a server commits, it is the new commitIndex. The other kinds of question use the constants and functions
+ * below.
  */
 export type DecisionAnswer = number
 

@@ -1,6 +1,3 @@
-// Finds the message that a "be the server" question asks about. This file simulates ahead until such a message arrives,
-// and chooses where playback pauses just before it.
-
 import { isServer, type Micros, micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { RuleReporter } from '#core/raft/model/rules.ts'
@@ -50,7 +47,10 @@ const REMAINING_PATH_FRACTION = 0.25
 /** The observer must return a listener for the rules that the server evaluates. This one ignores them. */
 const IGNORE_RULES: RuleReporter = { report() {} }
 
-/** Simulates a scenario, and finds the first matching decision after `start`. Returns `null` if none comes soon. */
+/**
+ * Simulates a scenario, and finds the first matching decision after `start`, and where playback pauses just before it.
+ * Returns `null` if none comes soon.
+ */
 export function findNextDecision(
   setup: SimulationConfig,
   start: StoredPosition,

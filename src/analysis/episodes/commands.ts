@@ -1,6 +1,3 @@
-// Finds the episodes of client commands. In a simulated run, an episode lasts from a client's request to its outcome. A
-// trace has no clients, so there it lasts from append to commit.
-
 import { dequal } from 'dequal'
 import { type ClientId, type LogIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
 import { type ClientCommand, isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -29,7 +26,10 @@ const OUTCOME_OF_FACT: Partial<Record<FactKind, CommandEpisodeOutcome>> = {
   ClientLostSession: 'abandoned',
 }
 
-/** Finds the commands and membership changes of a run or a trace. */
+/**
+ * Finds the commands and membership changes of a run or a trace. In a run, an episode lasts from a client's request to
+ * its outcome. A trace has no clients, so there it lasts from append to commit.
+ */
 export const findCommandEpisodes = (facts: readonly FactRecord[]): Episode[] => [
   ...followClientRequests(facts),
   ...followTraceEntries(facts),

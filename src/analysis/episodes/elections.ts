@@ -1,6 +1,3 @@
-// Finds the episodes of elections. If terms 2 and 3 fail and S1 wins term 4, there are two episodes: one for terms 2
-// and 3, and one for term 4.
-
 import type { ServerId, Term } from '#core/base/ids.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
@@ -13,7 +10,10 @@ interface Candidacy {
   readonly start: EpisodeBoundary
 }
 
-/** Finds each election that was won, and between them each series of terms that nobody won (§5.2). */
+/**
+ * Finds each election that was won, and between them each series of terms that nobody won (§5.2). If terms 2 and 3 fail
+ * and S1 wins term 4, there are two episodes: one for terms 2 and 3, and one for term 4.
+ */
 export function findElectionEpisodes(facts: readonly FactRecord[]): Episode[] {
   const elections = new ElectionTracker()
   for (const record of facts) {

@@ -1,6 +1,3 @@
-// Checks a goal for the author of a lesson. The check simulates the author's solutions, to find out whether they work
-// and whether a user could play them with the controls on offer.
-
 import { dequal } from 'dequal'
 import { type Micros, micros } from '#core/base/ids.ts'
 import { type GoalMove, type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
@@ -27,7 +24,8 @@ export type GoalProblem =
   | { readonly kind: 'notImpossible'; readonly moves: readonly GoalMove[] }
 
 /**
- * Checks that a goal step can be played as its author intends, and returns what is wrong.
+ * Checks that a goal step can be played as its author intends, and returns what is wrong. It simulates the author's
+ * solutions, which must work and be playable with the controls on offer.
  * @param scene The step's scenario, whose script includes the solution.
  * @param randomAttempts How many random attempts an impossible goal must withstand. Each takes about 10 ms.
  */

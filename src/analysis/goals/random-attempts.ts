@@ -1,6 +1,3 @@
-// Some lessons set a goal that Raft makes impossible, such as losing a committed entry. To test that it really is, the
-// lesson checker plays random sequences of the moves that the goal allows.
-
 import { micros, millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { GOAL_KEY, type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
@@ -17,8 +14,9 @@ const MAX_MOVES = 12
 const WAITS_MS = [0, 0, 0, 5, 15, 25, 40, 80, 200, 400]
 
 /**
- * Returns the `n`th random sequence of the moves that a goal allows, starting at its step. The same
- * arguments give the same moves.
+ * Returns the `n`th random sequence of the moves that a goal allows, starting at its step. The same arguments give the
+ * same moves. The lesson checker plays these to test that an impossible goal, such as losing a committed entry, really
+ * is impossible.
  */
 export function createRandomAttempt(
   setup: SimulationConfig,

@@ -1,6 +1,3 @@
-// A simulation for checking the goals and assertions of lessons. Some of their conditions refer to the past,
-// such as "an acknowledged write was lost", so this wrapper records that history while the simulation runs.
-
 import type { LogIndex, Micros, Term } from '#core/base/ids.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
 import { termAt } from '#core/raft/model/log.ts'
@@ -31,7 +28,10 @@ export interface MessageTimes {
   readonly dueAt: Micros
 }
 
-/** A simulation that checks safety and remembers as much of its past as `ClusterConditions` ask about. */
+/**
+ * A simulation that checks safety and remembers as much of its past as `ClusterConditions` ask about, such as whether
+ * an acknowledged write was lost.
+ */
 export class WatchedRun {
   readonly world: World
   /** The facts since the start, or since the last call of `forgetFacts`. */

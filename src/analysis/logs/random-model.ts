@@ -1,6 +1,3 @@
-// Generates random sets of logs that Raft can really produce, by running a tiny model of the protocol. They become
-// practice questions, and test cases for the log board.
-
 import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { LogBoardState } from './board.ts'
@@ -15,8 +12,9 @@ interface ModelResult {
 }
 
 /**
- * Runs a minimal model of Figure 2 with random delays and losses, and returns its final state. Elections are
- * frequent so that the logs diverge. The model shares no code with the log board's analysis, so it can test that code.
+ * Runs a minimal model of Figure 2 with random delays and losses, and returns its final state: logs that Raft can
+ * really produce. Elections are frequent so that the logs diverge. The model shares no code with the log board's
+ * analysis, so it can test that code.
  *
  * Practice questions are built on the result, so changing it requires a new `PRACTICE_GENERATOR_VERSION`.
  * That includes any change in the order or range of the random draws.

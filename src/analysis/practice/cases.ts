@@ -1,5 +1,3 @@
-// The types of randomly generated practice questions.
-
 import type { ServerId, Term } from '#core/base/ids.ts'
 import type { LogBoardServer } from '../logs/board.ts'
 

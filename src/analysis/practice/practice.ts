@@ -1,6 +1,3 @@
-// Generates practice questions from a seed. It picks a situation, draws random clusters until one fits, and simulates a
-// run that leads up to the question. The Raft core supplies the answer.
-
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import type { PracticeCase, PracticeCluster } from './cases.ts'
 import { generateCluster } from './clusters.ts'
@@ -43,8 +40,9 @@ const ATTEMPTS_PER_CLUSTER = 4
 const CLUSTER_SIZES = [3, 5]
 
 /**
- * Generates a question about a state that a correct cluster of three or five servers can reach. The result
- * depends only on the arguments.
+ * Generates a question about a state that a correct cluster of three or five servers can reach. It picks a situation,
+ * draws random clusters until one fits, and simulates a run that leads up to the question. The result depends only on
+ * the arguments.
  * @param seed An unsigned 32-bit integer.
  */
 export function generatePracticeQuestion(kind: PracticeKind, seed: number): PracticeQuestion {

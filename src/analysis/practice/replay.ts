@@ -1,6 +1,3 @@
-// Turns a practice case into a simulated run that leads up to the message in question. The learner can watch the run,
-// and the right answer is whatever the Raft core does when the message arrives.
-
 import { assert } from '#core/base/assert.ts'
 import { logIndex, type Micros, micros, millis, type ServerId, term } from '#core/base/ids.ts'
 import type { Message } from '#core/raft/model/messages.ts'
@@ -21,7 +18,7 @@ import {
 } from './cases.ts'
 import { listServerIds, withServer } from './clusters.ts'
 
-/** A simulated run that leads up to a practice question. */
+/** A simulated run that leads up to a practice question. The learner can watch it. */
 export interface PracticeReplay {
   readonly setup: SimulationConfig
   /** A time at which the cluster is as the case describes it, and the message in question is in flight. */
@@ -30,7 +27,7 @@ export interface PracticeReplay {
   readonly decision: (Decision & Pick<DecisionQuestion, 'until'>) | null
 }
 
-/** Builds the run of a case, and lets the core decide. */
+/** Builds the run of a case. The right answer is whatever the Raft core does when the message in question arrives. */
 export function replayPracticeCase(practiceCase: PracticeCase): PracticeReplay {
   switch (practiceCase.kind) {
     case 'vote':

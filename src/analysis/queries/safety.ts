@@ -1,6 +1,3 @@
-// Summarizes what the safety checker has found in a simulation. The page and the command line both use this summary, so
-// they always agree.
-
 import type { ServerId } from '#core/base/ids.ts'
 import type { SafetyCheckedSimulationHistory } from '#core/check/checked-history.ts'
 import {
@@ -34,7 +31,10 @@ export interface SafetyCheckSummary {
   readonly hasHadUnsafeSetting: boolean
 }
 
-/** Summarizes the safety checks up to the history's current position. */
+/**
+ * Summarizes the safety checks up to the history's current position. The page and the command line both use this
+ * summary, so they always agree.
+ */
 export function summarizeSafetyChecks({
   notes,
   end,

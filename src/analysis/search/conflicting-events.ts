@@ -1,7 +1,3 @@
-// A safety violation is usually a conflict with something that happened earlier: a second leader conflicts with the
-// first one's election, and a lost entry with its commit. This file finds those earlier events, so that the explanation
-// of a violation can show both sides.
-//
 // An event is identified by its index in the run, so every `number[]` below is a list of event indexes.
 
 import { unreachable } from '#core/base/assert.ts'
@@ -21,8 +17,9 @@ type FactPredicate = (fact: Fact) => boolean
 type Records = readonly FactRecord[]
 
 /**
- * Returns the indexes of the earlier events that help explain a safety violation, even if they did not cause
- * it. For a lost entry, for example, they include its commit.
+ * Returns the indexes of the earlier events that help explain a safety violation, even if they did not cause it. A
+ * violation usually conflicts with one: a second leader with the first one's election, and a lost entry with its
+ * commit.
  * @param allRecords The run's facts, up to and including the violation.
  */
 export function findEventsExplainingViolation(allRecords: Records, finding: FoundViolation): number[] {

@@ -1,6 +1,3 @@
-// One action of the counterexample search. It targets bugs in which a leader serves reads under its lease while a late
-// TimeoutNow message gets another server elected.
-
 import { micros } from '#core/base/ids.ts'
 import type { RandomSequence } from '#core/base/random.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
@@ -13,7 +10,9 @@ const ONLY_LATE_PERCENT = 50
 const DELAYS_IN_TIMEOUTS = [1, 2]
 
 /**
- * Starts a leadership transfer whose TimeoutNow arrives only after the leader has given up on it (Thesis §3.10).
+ * Starts a leadership transfer whose TimeoutNow arrives only after the leader has given up on it (Thesis §3.10). This
+ * targets bugs in which a leader serves reads under its lease while another server gets elected.
+ *
  * Also cuts a link from the target, so that one server will not hear of the late election. Sometimes a copy of the
  * TimeoutNow arrives on time. Stops early if there is no leader, or if it does not send TimeoutNow at once.
  * @param intervene Applies an intervention. Returns false if the run has ended.

@@ -1,5 +1,3 @@
-// One action of the counterexample search. It tries to provoke a stale read.
-//
 // Some stale reads are possible only during a short window, such as the remainder of a deposed leader's lease.
 // Independent random actions rarely fit a whole write and then a read into that window, so this action does both.
 
@@ -15,8 +13,9 @@ const MAX_WAIT_EVENTS = 40
 const KEY = 'x'
 
 /**
- * Writes through the newest leader and, as soon as the client has the reply, reads from another server that answers
- * reads itself: a deposed leader, or a follower if follower reads are on. Sends nothing if either server is missing.
+ * Tries to provoke a stale read. Writes through the newest leader and, as soon as the client has the reply, reads from
+ * another server that answers reads itself: a deposed leader, or a follower if follower reads are on. Sends nothing if
+ * either server is missing.
  * @param intervene Applies an intervention. Returns false if the run has ended.
  * @returns False if the run has ended, for example at a violation.
  */

@@ -1,5 +1,4 @@
-// `checkRecovery` tests whether a simulated cluster works again once its faults have ended. This file has the
-// conditions of that test: the interventions that end the faults, and how long the cluster then gets.
+// The conditions of `checkRecovery`: the interventions that end the faults, and how long the cluster then gets.
 
 import { type Micros, micros, type ServerId } from '#core/base/ids.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'

@@ -1,6 +1,5 @@
-// Shows a notice in place of the app if the browser is too old for it.
-// This file also runs in browsers that cannot parse the application, so it uses only long-established DOM APIs.
-// Those browsers cannot load the translations either, so the notice is in English.
+// This file also runs in browsers that cannot parse the application, so it uses only long-established DOM APIs. Those
+// browsers cannot load the translations either, so the notice is in English.
 
 /** Returns true, and replaces the page with an error message, if the browser is too old to run the app. */
 export function rejectOldBrowser(): boolean {

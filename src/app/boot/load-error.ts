@@ -1,5 +1,3 @@
-// What the user sees if the app loads slowly or not at all.
-
 import { msg } from '#core/i18n/translate.ts'
 import { removePlaceholder, setPlaceholderStatus } from '#services/ui-state/placeholder.ts'
 import { reloadPage } from '#services/ui-state/reload.ts'

@@ -1,5 +1,3 @@
-// Picks the one rule evaluation that the Algorithm panel and the ring emphasize for an event.
-
 import type { RuleEvaluation, RuleId } from '#core/raft/model/rules.ts'
 import type { HandledInput } from '#core/simulation/history/notable-events.ts'
 
@@ -10,8 +8,9 @@ export interface DecidingRule {
 }
 
 /**
- * Picks the rule that best explains what the servers did: a broken one, or else the most significant that took
- * effect, or else the last one evaluated. Returns `null` if no rule was evaluated.
+ * Picks the rule that best explains what the servers did: a broken one, or else the most significant that took effect,
+ * or else the last one evaluated. The Algorithm panel and the ring emphasize it. Returns `null` if no rule was
+ * evaluated.
  * @param preferred A rule that wins if it took effect, such as the one whose breakpoint paused playback.
  */
 export function findDecidingRule(

@@ -1,6 +1,3 @@
-// The heading of the Algorithm panel. It says which input the server was handling, such as a message or a timer, and
-// lists a message's arguments.
-
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -9,7 +6,10 @@ import type { ServerMessage } from '#core/raft/model/messages.ts'
 import type { HandledInput } from '#core/simulation/history/notable-events.ts'
 import { formatEntryRange } from '../narration/sentence.ts'
 
-/** Returns a heading for the input that a server handled, such as `S7 handles AppendEntries from S1`. */
+/**
+ * Returns the Algorithm panel's heading for the input that a server handled, such as `S7 handles AppendEntries from
+ * S1`.
+ */
 export function formatInputTitle({ server: id, input, evaluations }: HandledInput): string {
   const server = formatNodeName(id)
   switch (input.kind) {

@@ -1,10 +1,11 @@
-// Turns the library's example scenarios into lessons, so that a user's lesson can include their steps.
-
 import type { Lesson } from '../lessons/lesson.ts'
 import { toLesson } from '../lessons/scenario-lesson.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '../library/library.ts'
 
-/** The library's scenarios that have steps, as lessons with the scenario's ID. */
+/**
+ * The library's scenarios that have steps, as lessons with the scenario's ID, so that a user's lesson can include their
+ * steps.
+ */
 export const LIBRARY_LESSONS: readonly Lesson[] = SCENARIO_LIBRARY.map(toLibraryLesson).filter(
   ({ steps }) => steps.length > 0,
 )

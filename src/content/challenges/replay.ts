@@ -1,6 +1,3 @@
-// Grades a challenge that was handed in as homework. The student's script is replayed in the challenge's scenario to
-// see whether it reaches the goal.
-
 import { findGoalOutcome } from '#analysis/goals/attempt.ts'
 import { micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
@@ -29,8 +26,8 @@ const FORMER_GOALS: Readonly<Record<string, ClusterConditions>> = {
 export const hasFormerGoal = (id: string): boolean => Object.hasOwn(FORMER_GOALS, id)
 
 /**
- * Whether a validated script reaches a challenge's goal. Solutions in older result files may act earlier than the
- * challenge starts, or use actions that it does not offer, so neither is checked.
+ * Whether a validated script, handed in as homework, reaches a challenge's goal when it is replayed. Solutions in older
+ * result files may act earlier than the challenge starts, or use actions that it does not offer, so neither is checked.
  * @param options.acceptsFormerGoals Whether the former goal is enough, for an assignment that may predate the change.
  */
 export function solvesChallenge(

@@ -1,5 +1,3 @@
-// Turns the story of a failure into steps. The input is a caption for each event that led to the failure.
-
 import { joinSentences } from '#core/i18n/join.ts'
 import {
   type HighlightTarget,

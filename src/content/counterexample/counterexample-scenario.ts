@@ -1,6 +1,3 @@
-// Packages a counterexample so that it can be opened and shared like any other scenario. It gets a name and steps that
-// lead through the run to the violation.
-
 import { findEventsBehindViolation } from '#analysis/causes/causal-events.ts'
 import { findHarmlessFaults } from '#analysis/causes/harmless-faults.ts'
 import type {

@@ -1,10 +1,11 @@
-// The text for the optional faults of the counterexample search. The search dialog and the command line both show it.
-
 import type { OptionalFaultGroup } from '#analysis/search/optional-faults.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 
-/** For each group of optional faults: its label, its name within a sentence, and what it consists of. */
+/**
+ * For each group of optional faults: its label, its name within a sentence, and what it consists of. The search dialog
+ * and the command line both show these.
+ */
 export const OPTIONAL_FAULT_TEXT: Readonly<
   Record<OptionalFaultGroup, { label: string; name: string; detail: string }>
 > = {

@@ -1,5 +1,3 @@
-// The answers to choose from in a "be the server" question, and their labels.
-
 import {
   APPEND_ANSWERS,
   type DecisionAnswer,
@@ -12,7 +10,10 @@ import {
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { DecisionKind } from '#core/scenario/step.ts'
 
-/** The answers that are offered as buttons, in display order. For `commit`, the learner picks a log entry instead. */
+/**
+ * The answers to a "be the server" question that are offered as buttons, in display order. For `commit`, the learner
+ * picks a log entry instead.
+ */
 export const DECISION_OPTIONS: Readonly<Record<DecisionKind, readonly DecisionAnswer[]>> = {
   vote: [VOTE_ANSWERS.grant, VOTE_ANSWERS.refuse],
   append: [APPEND_ANSWERS.accept, APPEND_ANSWERS.reject],

@@ -1,6 +1,3 @@
-// Prepares a "be the server" question for a step. The lesson's author names only the server and the kind of decision.
-// The message and the right answer come from simulating the scenario.
-
 import { isDecidedByBug } from '#analysis/decisions/decision.ts'
 import {
   DECISION_SEARCH_MS,
@@ -14,7 +11,8 @@ import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 
 /**
- * Builds the question about the first message after `start` that calls for a decision, with correct Raft's answer.
+ * Builds the "be the server" question about the first message after `start` that calls for a decision. The message and
+ * correct Raft's answer come from simulating the scenario.
  * @returns The question, or an error message for the author if there is no such message, or if a bug in the scenario
  * would make the server decide wrongly.
  */

@@ -1,6 +1,3 @@
-// Explains the right answer to a "be the server" question, addressing the server as "you". The numbers come from
-// `getRuleValues`, so they are the same ones that the algorithm used.
-
 import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -8,7 +5,10 @@ import { t } from '#core/i18n/translate.ts'
 import { termAt } from '#core/raft/model/log.ts'
 import { formatNodeList } from '../narration/sentence.ts'
 
-/** Returns a few sentences that explain why Raft's answer to a decision is right. */
+/**
+ * Returns a few sentences that explain why Raft's answer to a decision is right, addressing the server as "you". The
+ * numbers come from `getRuleValues`, so they are the ones that the algorithm used.
+ */
 export function explainDecision(decision: Decision): string {
   switch (decision.kind) {
     case 'vote':

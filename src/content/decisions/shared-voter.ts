@@ -1,7 +1,3 @@
-// In one lesson question, the learner picks two majorities: the servers that store an entry, and those that vote in the
-// next election. This file builds a scenario from that choice, which shows why the entry survives: some server, the
-// "shared voter", is in both.
-
 import { formatNodeName, logIndex, millis, serverId, term } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
@@ -18,7 +14,10 @@ import {
 } from '#core/simulation/model/script-builders.ts'
 import { formatNodeList } from '../narration/sentence.ts'
 
-/** Two majorities of a cluster of at least three servers, each in ascending order. */
+/**
+ * Two majorities of a cluster of at least three servers, each in ascending order. The learner picks them in a lesson's
+ * question.
+ */
 export interface MajorityPair {
   readonly serverCount: number
   /** The IDs of the servers that store the new entry. */

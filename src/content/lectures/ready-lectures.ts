@@ -1,6 +1,3 @@
-// The ready-made lectures: lessons whose steps are slides to present to a class. They are written in the Markdown files
-// of this folder. There is one full lecture, and the shorter ones reuse many of its slides.
-
 import { fullLecture, shortLectures } from '#compiled/lectures'
 import type { Lesson } from '../lessons/lesson.ts'
 import { translateLesson } from '../lessons/translate-lesson.ts'
@@ -17,7 +14,10 @@ function translateShortLecture(lecture: Lesson): Lesson {
   return { ...translated, steps: translated.steps.map((step) => findInFullLecture(step.id) ?? step) }
 }
 
-/** The lectures in the active language, shortest first. `isDeck` marks a lesson as written in slides. */
+/**
+ * The ready-made lectures in the active language, shortest first, from this folder's Markdown files. The shorter ones
+ * reuse many slides of the full one. `isDeck` marks a lesson as written in slides.
+ */
 export const READY_LECTURES: readonly Lesson[] = [
   ...shortLectures.map(translateShortLecture),
   FULL_LECTURE,

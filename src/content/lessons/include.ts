@@ -1,6 +1,3 @@
-// A lesson can include steps of a built-in lesson or scenario by reference, instead of copying them. These functions
-// give such a step its ID and its section, and record its origin.
-
 import type { BuiltInId, Lesson, LessonStep } from './lesson.ts'
 
 const MAX_STEP_ID_LENGTH = 60
@@ -8,8 +5,8 @@ const MAX_STEP_ID_LENGTH = 60
 const ID_SUFFIX_LENGTH = 5
 
 /**
- * Returns the steps of a built-in lesson as another lesson includes them. They keep their translation, and their
- * section is the title of the lesson that they come from.
+ * Returns the steps of a built-in lesson as another lesson includes them, by reference instead of as copies. They keep
+ * their translation, and their section is the title of the lesson that they come from.
  */
 export const includeSteps = (
   { id, title, sources, isDeck = false, steps }: Lesson,

@@ -1,5 +1,3 @@
-// The data model of a lesson, and small queries on it.
-
 import { dequal } from 'dequal'
 import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import { Hasher } from '#core/base/hash.ts'

@@ -1,5 +1,3 @@
-// Shorthand for writing built-in scenarios and tests.
-
 import { millis } from '../base/ids.ts'
 import { afterEventsAt } from '../simulation/history/position.ts'
 import type { InitialServerState, ScriptItem } from '../simulation/model/script.ts'
@@ -28,7 +26,10 @@ export interface ScenarioOptions {
   readonly script?: readonly ScriptItem[]
 }
 
-/** Builds a complete scenario, taking omitted fields and settings from `SCENARIO_FORMAT_DEFAULTS`. */
+/**
+ * Builds a complete scenario, taking omitted fields and settings from `SCENARIO_FORMAT_DEFAULTS`. It is shorthand for
+ * built-in scenarios and tests.
+ */
 export const buildScenario = (options: ScenarioOptions): Scenario => ({
   engine: ENGINE_VERSION,
   ...SCENARIO_FORMAT_DEFAULTS,

@@ -1,12 +1,11 @@
-// The language in which a lesson states something about a simulated run: either an assertion that is checked at one of
-// its steps, or a goal that the user must reach. For example, "S1 is down and some server leads" is `{ down: { atLeast:
-// [1] }, leaders: { atLeast: 1 } }`.
-
 import type { Micros } from '../base/ids.ts'
 
 /**
- * Statements about a run, all of which must hold. A number or a list must match exactly, unless it is wrapped in
- * `AtLeast`. A server is "running" if it is neither down nor paused. The "newest" leader has the highest term.
+ * Statements about a run, all of which must hold. A lesson uses them as an assertion or as a goal. For example, "S1 is
+ * down and some server leads" is `{ down: { atLeast: [1] }, leaders: { atLeast: 1 } }`.
+ *
+ * A number or a list must match exactly, unless it is wrapped in `AtLeast`. A server is "running" if it is neither down
+ * nor paused. The "newest" leader has the highest term.
  */
 export interface ClusterConditions {
   /** The running servers in the leader role, including stale leaders, or how many there are. */

@@ -1,6 +1,3 @@
-// Writes and reads the JSON file in which a user saves a scenario. A file starts with `"whitewater": 1`, the version of
-// this format.
-
 import { t } from '../i18n/translate.ts'
 import { isJsonObject } from './encoding/codec.ts'
 import { ENGINE_VERSION, SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scenario.ts'
@@ -13,8 +10,8 @@ const FILE_VERSION = 1
 export const MAX_SCENARIO_FILE_LENGTH = 4_000_000
 
 /**
- * Formats a scenario as a JSON file with one line per action of its script. Settings with basic Raft's values are
- * omitted.
+ * Formats a scenario as a JSON file with one line per action of its script. It starts with `"whitewater": 1`, the
+ * version of this format. Settings with basic Raft's values are omitted.
  */
 export function serializeScenario(scenario: Scenario): string {
   const { engine, name, seed, servers, settings, initial, script, view, steps } = scenario

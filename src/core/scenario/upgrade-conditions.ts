@@ -1,6 +1,3 @@
-// Older scenarios and Markdown lessons use fields of `ClusterConditions` that no longer exist, which are rewritten
-// here. For example, `{ termAtLeast: 3, splitVote: true }` becomes `{ terms: { atLeast: 3 }, now: ['split-vote'] }`.
-
 import { type ClusterSituation, RUN_OCCURRENCE_KINDS, type RunOccurrenceKind } from './conditions.ts'
 import { isJsonObject } from './encoding/codec.ts'
 
@@ -10,7 +7,9 @@ type Conditions = Readonly<Record<string, unknown>>
 const REMOVED = null
 
 /**
- * Brings unvalidated `ClusterConditions` up to date. Malformed fields are left for validation to report.
+ * Brings unvalidated `ClusterConditions` from older scenarios and lessons up to date. For example, `{ termAtLeast: 3,
+ * splitVote: true }` becomes `{ terms: { atLeast: 3 }, now: ['split-vote'] }`. Malformed fields are left for validation
+ * to report.
  * @returns `null` if they use something that was removed, and that nothing replaces, or if an item of the former
  * field `all` is not an object.
  */

@@ -1,6 +1,3 @@
-// The event loop of the simulator. A `World` holds the network, the clients and the hosts, and jumps from one event to
-// the next. It keeps no history, but reports each event to its observer, with the event's cause and facts.
-
 import { AssertionFailedError } from '../base/assert.ts'
 import {
   type ClientId,
@@ -80,9 +77,11 @@ export type RaftImplementation = (
 ) => void
 
 /**
- * A deterministic discrete-event simulation of a cluster. `advance` executes the next event. Within one
- * microsecond, messages come first, then disks and server timers, then clients. An intervention runs before all of
- * these, unless its `skip` lets some of them go first.
+ * A deterministic discrete-event simulation of a cluster. `advance` executes the next event. It keeps no history, but
+ * reports each event to its observer, with the event's cause and facts.
+ *
+ * Within one microsecond, messages come first, then disks and server timers, then clients. An intervention runs before
+ * all of these, unless its `skip` lets some of them go first.
  */
 export class World {
   readonly setup: SimulationConfig

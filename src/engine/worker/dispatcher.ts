@@ -1,5 +1,3 @@
-// The worker's side of the request/response protocol with the page. A request's `kind` names the method to call.
-
 import { type EncodedWorkerResponse, WorkerResponseEncoder } from '../protocol/encoding.ts'
 import type {
   FrameSource,
@@ -24,8 +22,8 @@ const callHandler = <Kind extends WorkerRequest['kind']>(
 ) => source[kind]?.(request)
 
 /**
- * Creates a worker's message handler, which calls the requested method of `source` and posts the result.
- * An exception is posted as a `failure` reply. Synchronous methods are answered immediately.
+ * Creates a worker's message handler, which calls the method of `source` that a request's `kind` names, and posts the
+ * result. An exception is posted as a `failure` reply. Synchronous methods are answered immediately.
  */
 export function createWorkerRequestHandler(
   source: FrameSource,

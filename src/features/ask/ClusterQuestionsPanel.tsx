@@ -1,6 +1,3 @@
-// The "Ask about this moment" panel: questions about the cluster at the current playback position, such as "Who can win
-// an election now?". A question is answered by simulating possible futures from that position.
-
 import { Check, ChevronRight, Play, X } from 'lucide-react'
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
@@ -176,7 +173,10 @@ function isSameEntry(entry: LogEntry, reference: LogEntryRef | null): boolean {
   return isSamePayload(entry.command, reference.command ?? entry.command)
 }
 
-/** Dialog with questions about the current cluster state. In present mode, it opens beside the servers. */
+/**
+ * The "Ask about this moment" dialog, with questions such as "Who can win an election now?" In present mode, it opens
+ * beside the servers.
+ */
 export function ClusterQuestionsDialog() {
   const presenting = useUiState(isPresenting)
   return (

@@ -1,6 +1,3 @@
-// A link that is shared from Build Raft (`#/build/b1.…`) holds the stage, a scenario and, if its author chooses, the
-// code.
-
 import { t } from '#core/i18n/translate.ts'
 import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
@@ -8,7 +5,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { MAX_PROGRAM_LENGTH } from './model/sandbox/program-error.ts'
 import { BUILD_RAFT_STAGES } from './model/stages/stages.ts'
 
-/** What a link holds. Without `source`, the recipient's own program runs the scenario. */
+/** What a shared link (`#/build/b1.…`) holds. Without `source`, the recipient's own program runs the scenario. */
 export interface BuildLink {
   /** Counts from 1. */
   readonly stage: number

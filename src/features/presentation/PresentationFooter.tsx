@@ -1,6 +1,3 @@
-// The row of controls at the foot of a slide in present mode: playback and actions for the slide's simulated cluster,
-// any buttons of the current slide, and navigation between slides.
-
 import { ArrowLeft, ArrowRight, ChevronUp, X } from 'lucide-react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { endDetour, startDetour } from '#services/lesson-player/lesson-state.ts'
@@ -30,7 +27,10 @@ interface Props {
   readonly endAction: LessonEndAction | null
 }
 
-/** Renders the presenter's controls. The navigation buttons on the right keep their places from slide to slide. */
+/**
+ * Renders the presenter's controls at the foot of a slide. The navigation buttons on the right keep their places from
+ * slide to slide.
+ */
 export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useLessonState((state) => state.lesson.title) || formatScenarioTitle(name)

@@ -1,9 +1,3 @@
-// The full-screen QR code with which an audience opens what the presenter is showing.
-//
-// A link can contain a whole scenario or lesson, so its code may be too dense to scan from across a room. The dialog
-// then offers a fallback: a shorter link to something similar. If the lesson is published as a web page, the code leads
-// to that page instead.
-
 import { Dialog } from '@base-ui/react/dialog'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -56,7 +50,13 @@ const FALLBACK_TEXTS: Readonly<Record<QrCodeFallback['kind'], { label: string; n
 
 const close = () => closeDialog()
 
-/** Full-screen dialog with a QR code that links to the current page and position. */
+/**
+ * Full-screen dialog with a QR code that links to the current page and position.
+ *
+ * A link can contain a whole scenario or lesson, so its code may be too dense to scan from across a room. The dialog
+ * then offers a fallback: a shorter link to something similar. If the lesson is published as a web page, the code leads
+ * to that page instead.
+ */
 export function QrCodeDialog() {
   const target = useQrCodeTarget()
   const [chosenFallback, setChosenFallback] = useState<QrCodeFallback | null>(null)

@@ -1,6 +1,3 @@
-// The Links page of the settings dialog, where the user gives a pair of servers a latency of their own. An edit is
-// added to the run's script as an intervention, so it takes effect at the current time and can be undone.
-
 import { type KeyboardEvent, useId, useState } from 'react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -22,7 +19,10 @@ import './links-page.css'
 export const LINKS_PAGE_TITLE = t('Links')
 const TABLE_TITLE = t('One-way latency of each link, in ms')
 
-/** The page of the settings dialog with a table of latencies, which has one cell for each pair of servers. */
+/**
+ * The page of the settings dialog with a table of latencies, which has one cell for each pair of servers. An edit is an
+ * intervention, so it takes effect at the current time and can be undone.
+ */
 export function useLinksPage(): DialogPage {
   const run = useRun()
   const isChanged = useRunState(({ frame }) => frame !== null && frame.links.length > 0)

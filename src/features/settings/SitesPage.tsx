@@ -1,6 +1,3 @@
-// An edit on the Sites page is added to the run's script as an intervention, so it takes effect at the current time and
-// can be undone.
-
 import { dequal } from 'dequal'
 import { type KeyboardEvent, useState } from 'react'
 import { type ClientId, formatNodeName, type Micros, micros } from '#core/base/ids.ts'
@@ -27,7 +24,10 @@ import './sites-page.css'
 
 export const SITES_PAGE_TITLE = t('Sites')
 
-/** The page of the settings dialog that sets up sites, edits their latencies, and places servers and clients. */
+/**
+ * The page of the settings dialog that sets up sites, edits their latencies, and places servers and clients. An edit is
+ * an intervention, so it takes effect at the current time and can be undone.
+ */
 export function useSitesPage(topology: Topology, allWarnings: readonly SettingsWarning[]): DialogPage {
   const run = useRun()
   const warnings = allWarnings.filter(({ isAboutSites }) => isAboutSites)

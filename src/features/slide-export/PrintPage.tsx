@@ -1,6 +1,3 @@
-// The Print / PDF page. It draws each slide of a lesson off screen, shows copies of them on sheets of paper, and leaves
-// the rest to the browser's print dialog.
-
 import { ChevronLeft, Printer } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -28,7 +25,10 @@ const LAYOUT_LABELS: Readonly<Record<PrintLayout, string>> = {
   notes: t('Slides with speaker notes'),
 }
 
-/** Previews and prints the slides of the lesson or scenario at a URL fragment. */
+/**
+ * Previews and prints the slides of the lesson or scenario at a URL fragment. It draws them off screen, shows copies on
+ * sheets of paper, and leaves the rest to the browser's print dialog.
+ */
 export function PrintPage({ fragment }: { readonly fragment: string }) {
   useFocusRecovery()
   useLinksInPdf()

@@ -1,6 +1,3 @@
-// The section of the Teach page that lists the lessons that the teacher has written. They are saved as Markdown, which
-// may have mistakes, so each row parses its lesson to show either its length or a warning.
-
 import { FolderOpen, Plus, Presentation } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
@@ -34,7 +31,10 @@ interface Props {
   readonly onShare: (lesson: Lesson) => void
 }
 
-/** Lists the lessons that are saved in this browser, with buttons to start or open another. */
+/**
+ * Lists the lessons that are saved in this browser, with buttons to start or open another. Their Markdown may have
+ * mistakes, so each row parses its lesson to show either its length or a warning.
+ */
 export function LessonList({ onShare }: Props) {
   const pickFile = useFilePicker()
   const { all, deleted, isPartial, unreadable } = useStore(savedLessonStore)

@@ -1,6 +1,3 @@
-// Renders a section of the trace documentation inside the "Check your Raft" page. The Markdown is split into blocks at
-// build time, so only inline markup is parsed here.
-
 import { Copy } from 'lucide-react'
 import { Fragment, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -9,7 +6,10 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { type MarkdownBlock, type MarkdownSection, translateMarkdown } from './markdown-section.ts'
 
-/** Renders a Markdown section in the active language, with a copy button on each code block. */
+/**
+ * Renders a Markdown section in the active language, with a copy button on each code block. It was split into blocks at
+ * build time, so only inline markup is parsed here.
+ */
 export const MarkdownSectionBody = ({ section }: { section: MarkdownSection }) =>
   section.blocks.map((block, i) => (
     <div key={i} className={block.kind === 'code' ? 'trace-code' : 'trace-text'}>

@@ -1,6 +1,3 @@
-// Shows the two documents on traces inside the "Check your Raft" page. A build plugin splits each Markdown file into
-// sections at its headings.
-
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -12,7 +9,10 @@ import { translateMarkdown } from './markdown-section.ts'
 // The guide has an introduction, then "Where to record events", and then one section for each programming language.
 const [INTRODUCTION, WHERE_TO_RECORD, ...LANGUAGES] = guide
 
-/** Explains how to make a Raft implementation write a trace, with sample code in several languages. */
+/**
+ * Explains how to make a Raft implementation write a trace, with sample code in several languages. The text comes from
+ * the two Markdown documents on traces, which a build plugin splits into sections at their headings.
+ */
 export function TraceFormatGuide() {
   const [chosenLanguage, setChosenLanguage] = useState(LANGUAGES[0])
   return (

@@ -1,6 +1,3 @@
-// The "Check your Raft" page. Once a trace is open, the page plays it back. Until then, or if it cannot be played, the
-// page shows a file picker with the format guide, the progress or a plain report.
-
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
@@ -18,7 +15,11 @@ import './trace.css'
 
 const PAGE_TITLE = t('Check your Raft')
 
-/** The page on which users open a trace from their own Raft implementation and see which rules it violates. */
+/**
+ * The "Check your Raft" page, which plays back a trace from the user's own Raft implementation and shows which rules it
+ * violates. Until a trace is open, or if it cannot be played, the page shows a file picker with the format guide, the
+ * progress or a plain report.
+ */
 export function TracePage() {
   const check = useStore(traceCheckStore, (state) => state.check)
   usePasteTrace()

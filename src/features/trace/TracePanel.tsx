@@ -1,6 +1,3 @@
-// The Trace tab beside the playback of a trace. It quotes the lines at the playhead, explains what the checker found
-// there, and ends with the result for the whole trace.
-
 import { useEffect, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -20,7 +17,10 @@ import { useCurrentTraceFinding, useTrace, useTraceFindings } from './trace-cont
 import type { SeekableLineNote, SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
 
-/** Shows the trace lines around the current event and the problems found. Clicking a line seeks to its event. */
+/**
+ * The Trace tab: the lines around the current event, the problems found there, and the result for the whole trace.
+ * Clicking a line seeks to its event.
+ */
 export function TracePanel() {
   const run = useRun()
   const eventCount = useThrottledRunState(({ frame }) => frame?.eventCount ?? 0)

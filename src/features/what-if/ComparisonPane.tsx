@@ -1,6 +1,3 @@
-// One half of the *What if* view. From top to bottom, a pane has a header, the ring, the logs or the timeline, and a
-// caption.
-
 import { Settings, Undo2, Unlink } from 'lucide-react'
 import { useCallback, useMemo, useRef } from 'react'
 import { useStore } from 'zustand'

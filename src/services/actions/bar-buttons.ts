@@ -1,6 +1,3 @@
-// The action bar offers one-click buttons such as Send, Crash the leader and Split. This file decides which of them fit
-// the cluster's current state, and what each one does. The view adds their labels.
-
 import type { ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -11,7 +8,7 @@ import { requestQuickAction } from './quick-actions.ts'
 import { sendCommand } from './send-command.ts'
 import { findCutOffLeader, findOfferedRetry, findServerToRestart } from './suggestions.ts'
 
-/** A one-click button of the action bar. */
+/** A one-click button of the action bar, such as Send or Split. The view adds its label. */
 export type BarButton =
   | { readonly kind: 'send' }
   /** Sends a new command to a leader that was cut off from the majority. */

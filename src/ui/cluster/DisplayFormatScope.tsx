@@ -1,6 +1,3 @@
-// Lets a view choose how servers are named and how indexes and terms are numbered. For example, a trace may call its
-// servers "a", "b" and "c", and count log entries from 0.
-
 import { type ReactNode, useLayoutEffect, useState } from 'react'
 import { activateDisplayFormat, type DisplayFormat } from '#core/base/display-format.ts'
 
@@ -11,9 +8,11 @@ interface Props {
 }
 
 /**
- * Keeps a format in effect while the children are mounted. The format is global state, not a React context, so the
- * scope that was mounted last applies to the whole page. The children do not subscribe to that state, so they are
- * remounted when `format` changes.
+ * Keeps a format in effect while the children are mounted. For example, a trace may call its servers "a", "b" and "c",
+ * and count log entries from 0.
+ *
+ * The format is global state, not a React context, so the scope that was mounted last applies to the whole page. The
+ * children do not subscribe to that state, so they are remounted when `format` changes.
  */
 export const DisplayFormatScope = (props: Props) => (
   <FixedFormatScope key={JSON.stringify(props.format)} {...props} />

@@ -1,5 +1,3 @@
-// Draws the scene of a built-in step at rest, without the page and the highlights that it adds.
-
 import type { ReactElement } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { CloseUpId } from '#core/scenario/step.ts'
@@ -23,7 +21,7 @@ import {
 const PANE = { width: 800, height: 500 } as const
 
 /**
- * Draws one view of a step as it is first shown.
+ * Draws one view of a built-in step as it is first shown, at rest, without the page and the highlights that it adds.
  * @throws Error if there is no such step, or it has no run.
  */
 export function drawStep(lessonId: string, stepId: string, view: 'ring' | 'logs' | CloseUpId): ReactElement {

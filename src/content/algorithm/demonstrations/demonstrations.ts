@@ -1,5 +1,4 @@
-// Each deliberate bug breaks one rule of Raft, and comes with a demonstration: a short scripted run that shows why the
-// rule is needed. This file turns a demonstration into a playable scenario. The page loads it on demand.
+// The page loads this file on demand.
 
 import { millis } from '#core/base/ids.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
@@ -11,7 +10,10 @@ import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 const LATENCY_MS = 10
 const DEFAULT_SERVER_COUNT = 3
 
-/** Builds the scenario of a bug's demonstration, with the bug switched on. It opens at time 0. */
+/**
+ * Builds the scenario of a bug's demonstration: a short scripted run, with the bug switched on, that shows why the
+ * broken rule is needed. It opens at time 0.
+ */
 export function buildDemonstrationScenario({ label, unsafeSettings, demonstration }: Bug): Scenario {
   const { initial, servers, settings, script: timedActions } = demonstration
   return buildScenario({

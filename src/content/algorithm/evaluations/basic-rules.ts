@@ -1,6 +1,3 @@
-// The text that the Algorithm panel shows when a server evaluates one of the rules in the paper's Figure 2. Where a
-// rule reports `to`, that is the new value of the variable that it changes, such as commitIndex.
-
 import { formatNodeName, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { BasicRuleId, ElectionTimeout } from '#core/raft/model/rules.ts'
@@ -54,7 +51,10 @@ function describeTimerResetCause(
   return t('refused to vote for {candidate}', { candidate: peer })
 }
 
-/** Describes the evaluations of the rules in Figure 2. */
+/**
+ * Describes the evaluations of the rules in Figure 2, for the Algorithm panel. Where a rule reports `to`, that is the
+ * new value of the variable that it changes, such as commitIndex.
+ */
 export const BASIC_RULE_DESCRIPTIONS: RuleDescriptions<BasicRuleId> = {
   'appendEntries.term': (terms) => [
     formatTermComparison(terms),

@@ -1,6 +1,3 @@
-// The text that the Algorithm panel shows when a server evaluates a rule of one of Raft's extensions: snapshots,
-// PreVote, CheckQuorum, sessions, reads, batching, pipelining, membership changes and leadership transfer.
-
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -52,7 +49,7 @@ const TRANSFER_REFUSALS = {
   NotAMember: t('ignore: not a member'),
 }
 
-/** Describes the evaluations of the rules beyond Figure 2. */
+/** Describes the evaluations of the rules beyond Figure 2, for the Algorithm panel. */
 export const EXTENSION_RULE_DESCRIPTIONS: RuleDescriptions<ExtensionRuleId> = {
   'snapshot.take': ({ first, last, retained }) => [
     `lastApplied = ${last}`,

@@ -1,6 +1,3 @@
-// Checks a lesson's step against a simulation of its scene. The lesson editor reports the problems to the author. Three
-// things are checked: the assertions in the step's `expect` field, its goal, and its "be the server" decision.
-
 import { dequal } from 'dequal'
 import { forecastElections } from '#analysis/ask/elections.ts'
 import { findGoalProblems, type GoalProblem } from '#analysis/goals/check-goal.ts'
@@ -27,7 +24,8 @@ export interface LessonProblem {
 }
 
 /**
- * Simulates a step. Returns one problem for each false assertion, and for each flaw in its goal or decision.
+ * Simulates a step. Returns one problem for each false assertion in its `expect` field, and for each flaw in its goal
+ * or decision.
  * @param randomAttempts How many random attempts a goal that is marked as impossible must withstand.
  */
 export function findStepProblems(step: LessonStep, randomAttempts?: number): LessonProblem[] {

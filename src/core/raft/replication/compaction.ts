@@ -1,5 +1,3 @@
-// Log compaction (§7): a server takes a snapshot of its state machine, and discards the entries that it covers.
-
 import { assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, NEVER } from '../../base/ids.ts'
 import type { ConfigurationWithLogIndex } from '../model/configuration.ts'

@@ -1,5 +1,3 @@
-// The simulated network.
-//
 // A message's latency, and whether it is lost or duplicated, are drawn when it is sent. Each draw depends on the seed,
 // the link and the message's number on that link, `n`, so traffic on one link never changes the draws of another.
 

@@ -1,6 +1,3 @@
-// Detects the situation of Figure 8 (d): a follower erases an entry that was stored on a majority of the servers, yet
-// was never committed. The follower cannot know this, so the simulator adds it to the follower's fact.
-
 import type { ServerId } from '../../base/ids.ts'
 import { hasQuorum } from '../../raft/model/configuration.ts'
 import { findTermAt } from '../../raft/model/log.ts'
@@ -12,8 +9,9 @@ import type { World } from '../world.ts'
 import type { FactRecord } from './records.ts'
 
 /**
- * Returns the fact with `wasOnMajority` set if the erased entry was on a majority, and otherwise unchanged. Only the
- * first erased entry is checked, because a log that has a later one also has the first (§5.3).
+ * Returns the fact with `wasOnMajority` set if the erased entry was on a majority yet never committed, as in Figure 8
+ * (d), and otherwise unchanged. The follower itself cannot know this. Only the first erased entry is checked, because a
+ * log that has a later one also has the first (§5.3).
  * @param fact An erasure in the world's current event.
  * @param earlierRecords The facts that were recorded before it.
  */

@@ -1,5 +1,3 @@
-// Predicts what a message will mean to its recipient, by looking at the recipient's state when the message is sent.
-
 import { lastIndex, lastTerm } from '../../raft/model/log.ts'
 import { type AppendEntries, indexOfLastNewEntry } from '../../raft/model/messages.ts'
 import { isInFirstReadRound } from '../../raft/model/read-round.ts'
@@ -9,7 +7,10 @@ import { findGapOf } from '../observations/log-gaps.ts'
 import type { World } from '../world.ts'
 import { type MessageRecord, toMessageRecord } from './records.ts'
 
-/** Summarizes a message that is being sent, including whether it is significant. */
+/**
+ * Summarizes a message that is being sent, including whether it is significant, which is predicted from the recipient's
+ * state at this time.
+ */
 export function recordMessage(flight: InFlightMessage, world: World): MessageRecord {
   const record = toMessageRecord(flight, isSignificant(flight, world))
   const { message } = flight

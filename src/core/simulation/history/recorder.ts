@@ -1,6 +1,3 @@
-// Builds the records from which the timeline, the event log and the captions are drawn. The simulation's history calls
-// the recorder as events run. An intervention can change what happens to a message that is already recorded.
-
 import { dequal } from 'dequal'
 import { NEVER } from '../../base/ids.ts'
 import type { Host } from '../cluster/host.ts'
@@ -23,7 +20,10 @@ import {
 } from './records.ts'
 import { noteRetryAfterDrop } from './retries.ts'
 
-/** Records the messages, facts and server status changes of a running simulation. */
+/**
+ * Records the messages, facts and server status changes of a running simulation. The history calls it as events run. An
+ * intervention can change what happens to a message that is already recorded.
+ */
 export class RunRecorder extends RunRecords {
   /** The index of the next event to record. */
   end: number

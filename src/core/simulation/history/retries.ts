@@ -1,6 +1,3 @@
-// Recognizes a retry that makes up for a message that the user or a script has dropped, so that the event log can show
-// how Raft recovers. Other retries are not recorded, because a server retries to a crashed peer forever.
-
 import type { ServerId } from '../../base/ids.ts'
 import { PRE_VOTE_RULE } from '../../raft/model/election-facts.ts'
 import type { MessageKind } from '../../raft/model/messages.ts'
@@ -15,8 +12,9 @@ interface Retry {
 }
 
 /**
- * Marks a fact that reports a retry after a drop. The returned copy lists in `afterDrop` the recipients whose previous
- * attempt was dropped. Any other fact is returned unchanged.
+ * Marks a fact that reports a retry after a drop by the user or a script, so that the event log can show how Raft
+ * recovers. The returned copy lists in `afterDrop` the recipients whose previous attempt was dropped. Any other fact is
+ * returned unchanged. Other retries are not recorded, because a server retries to a crashed peer forever.
  * @param messages The messages recorded so far, in sending order.
  */
 export function noteRetryAfterDrop(fact: Fact, messages: readonly MessageRecord[], world: World): Fact {

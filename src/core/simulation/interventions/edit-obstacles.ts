@@ -1,6 +1,3 @@
-// Finds what prevents an edit, such as a server that does not exist. Both the simulator and the UI ask, each with its
-// own view of the cluster.
-
 import {
   type LogIndex,
   logIndex,
@@ -16,7 +13,10 @@ import { readMessageField } from '../model/edit.ts'
 import type { InterventionNoEffectReason } from '../model/facts.ts'
 import type { Edit, MessageId } from '../model/script.ts'
 
-/** The parts of a cluster that decide whether an edit can be made. */
+/**
+ * The parts of a cluster that decide whether an edit can be made. The simulator and the UI each supply their own view
+ * of it.
+ */
 export interface EditTargets {
   /** In order of ID. */
   readonly servers: readonly {

@@ -1,6 +1,3 @@
-// Applies edits. Related state is adjusted to match: a new term also clears the vote, for example. Each edit is
-// reported in a fact, which says whether Raft tolerates it.
-
 import { unreachable } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Micros, NEVER, serverId, term } from '../../base/ids.ts'
 import { resetElectionTimer } from '../../raft/election/election-timer.ts'
@@ -35,7 +32,11 @@ import { couldAcknowledge, couldReplicate, isMessageEditTolerated, mayLearnCommi
 
 type EditOfKind<Kind extends Edit['kind']> = Extract<Edit, { kind: Kind }>
 
-/** Applies an edit and reports it. If it cannot be made or changes nothing, emits a NothingToDo fact instead. */
+/**
+ * Applies an edit and reports it in a fact, which says whether Raft tolerates it. Related state is adjusted to match: a
+ * new term also clears the vote, for example. If the edit cannot be made or changes nothing, emits a NothingToDo fact
+ * instead.
+ */
 export function executeEdit(world: SimulationEventContext, edit: Edit): void {
   const obstacle = findEditObstacle(edit, {
     servers: world.hosts.map(({ server, up }) => ({

@@ -1,7 +1,3 @@
-// Carries out interventions, each of which reports what it did as a fact.
-//
-// `executeIntervention` dispatches on the kind. Below it come the actions on settings, servers, links and messages.
-
 import { unreachable } from '../../base/assert.ts'
 import {
   isServer,
@@ -58,7 +54,10 @@ import { executeEdit } from './execute-edit.ts'
 import { executeForcedConfiguration } from './forced-configuration.ts'
 import { executeSiteIntervention } from './site-interventions.ts'
 
-/** Applies an intervention to the world. If it cannot have any effect, emits a NothingToDo fact instead. */
+/**
+ * Applies an intervention to the world, and reports what it did as a fact. If it cannot have any effect, emits a
+ * NothingToDo fact instead.
+ */
 export function executeIntervention(world: SimulationEventContext, intervention: Intervention): void {
   switch (intervention.kind) {
     case 'Crash':

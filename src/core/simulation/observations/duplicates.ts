@@ -1,6 +1,3 @@
-// Recognizes a write that is committed more than once because its request was repeated (§8), so that captions can
-// point it out. A leader appends a repeated request like any other, so only the simulator notices.
-
 import { logIndex } from '../../base/ids.ts'
 import { isKeyValueWrite, isSamePayload, type RequestId } from '../../raft/model/commands.ts'
 import { entriesBetween, type Log, type LogEntry } from '../../raft/model/log.ts'
@@ -13,8 +10,11 @@ import type { FactOfKind } from '../model/facts.ts'
 const MAX_LOOKBACK = 100
 
 /**
- * Returns a report for each write that a leader has just committed and that repeats an earlier entry. Call it before
- * `world.committed` is raised to the leader's commitIndex, because it examines the entries between the two.
+ * Returns a report for each write that a leader has just committed and that repeats an earlier entry (§8). A leader
+ * appends a repeated request like any other, so only the simulator notices.
+ *
+ * Call it before `world.committed` is raised to the leader's commitIndex, because it examines the entries between the
+ * two.
  */
 export function listDuplicates(
   { log, commitIndex }: Server,

@@ -1,6 +1,3 @@
-// Recognizes a split vote (§5.2), so that a caption can explain why an election has no winner. No server can know this,
-// because a candidate sees only its own votes, but the simulator sees every server's votedFor.
-
 import { isVoter } from '../../raft/model/configuration.ts'
 import { lastTerm } from '../../raft/model/log.ts'
 import { currentConfiguration, type Server } from '../../raft/model/server.ts'
@@ -9,10 +6,12 @@ import { type Host, isHostRunning } from '../cluster/host.ts'
 import type { FactOfKind } from '../model/facts.ts'
 
 /**
- * Call after a server's term or vote has changed. Returns a report if that has completed a split vote, or else `null`.
+ * Call after a server's term or vote has changed. Returns a report if that has completed a split vote (§5.2), or else
+ * `null`. No server can know this, because a candidate sees only its own votes.
+ *
  * A vote is split once every server that the candidates can reach has decided, and the candidates together have a
- * majority of the votes, but none has a majority alone. Elections during joint consensus are not examined.
- * The tallies list every member that ran in the term, even one that is now down or out of reach.
+ * majority of the votes, but none has a majority alone. Elections during joint consensus are not examined. The tallies
+ * list every member that ran in the term, even one that is now down or out of reach.
  */
 export function findSplitVote(voter: Server, world: SimulationEventContext): FactOfKind<'VoteSplit'> | null {
   const term = voter.currentTerm

@@ -1,5 +1,3 @@
-// Short runs in which a fact is easy to get wrong. Tests check both their facts and their captions.
-
 import { millis } from '../../base/ids.ts'
 import {
   type Act,
@@ -27,7 +25,10 @@ const resetLink = (from: number, to: number): Act => ({ kind: 'SetLink', from, t
 const NO_OP = { settings: { noOp: true } }
 const ALL = [1, 2, 3]
 
-/** Scenarios by name. What each is named for happens within 400 ms of its last intervention. */
+/**
+ * Short runs in which a fact is easy to get wrong, by name, for tests of both facts and captions. What each is named
+ * for happens within 400 ms of its last intervention.
+ */
 export const RARE_RUNS = {
   removedWhileReplying: shortRun(NO_OP, ELECT_S1, [70, change([], [3])]),
   catchUpIsAbandoned: shortRun(

@@ -1,6 +1,3 @@
-// Playback can pass several events between one frame and the next. This file finds the safety violation or breakpoint
-// among them at which it must pause.
-
 import type { Frame } from '../../protocol/protocol.ts'
 
 /** Where playback stops on its way to a new frame. */
@@ -19,7 +16,10 @@ interface Approach {
   readonly stopsAtViolations: boolean
 }
 
-/** Finds the first safety violation or breakpoint on the way to `frame`. Returns `null` if playback goes on. */
+/**
+ * Finds the first safety violation or breakpoint on the way to `frame`, which can be several events away. Returns
+ * `null` if playback goes on.
+ */
 export function findPlaybackStop(frame: Frame, approach: Approach): PlaybackStop | null {
   const { eventCount, breakpoint, safety } = frame
   const violationEvent = approach.stopsAtViolations

@@ -1,6 +1,3 @@
-// The playback controls of a run: seeking, playing to a position, and stepping with the ‹ and › buttons. The player is
-// always in one `PlayerMode`.
-
 import type { StoreApi } from 'zustand/vanilla'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -54,8 +51,9 @@ const LONG_STEP = { hurriesAfterMs: 2500, skipMs: 200 } as const
 const WATCHDOG_INTERVAL_MS = 500
 
 /**
- * Decides where a run's playback is heading and where it pauses, and drives the run's animations. Its
- * `PlaybackAdvancer` works out how far each animation frame gets, and its `Playhead` displays that position.
+ * Decides where a run's playback is heading and where it pauses, and drives the run's animations. It is always in one
+ * `PlayerMode`. Its `PlaybackAdvancer` works out how far each animation frame gets, and its `Playhead` displays that
+ * position.
  */
 export class Player {
   private mode: PlayerMode = { kind: 'ordinary' }

@@ -1,6 +1,3 @@
-// The page's handle on one simulation. A worker simulates the scenario and answers with frames, along with records of
-// the messages and events around them.
-
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'

@@ -1,6 +1,3 @@
-// Captures a scenario's view state from an open run, so that a link, an exported file or an autosave reopens where the
-// user was.
-
 import { dequal } from 'dequal'
 import { MAX_SERVERS, type Micros } from '#core/base/ids.ts'
 import {

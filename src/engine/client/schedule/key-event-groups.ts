@@ -1,6 +1,3 @@
-// Groups key events. A topic that keeps coming up, as in endless elections, reaches its repetition limit and gets no
-// more captions.
-
 import { isRepairStage } from '#analysis/episodes/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import {
@@ -52,7 +49,10 @@ interface OpenGroup {
   readonly runningMs: number
 }
 
-/** Sorts key events into groups as they happen, and tracks which topics have been repeated too often. */
+/**
+ * Sorts key events into groups as they happen, and tracks which topics have been repeated too often. Such a topic, as
+ * in endless elections, gets no more captions.
+ */
 export class KeyEventGrouper {
   /** The latest group of each category, oldest first. The caption describes the last one. */
   private openGroups: OpenGroup[] = []

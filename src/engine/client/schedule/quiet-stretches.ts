@@ -1,6 +1,3 @@
-// When a shared link plays its run up to the shared position, playback fast-forwards through quiet stretches: those
-// without a key event. All durations are in milliseconds of viewing time.
-
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MAX_READING_MS } from './reading-time.ts'
 import type { PlaybackSchedule } from './schedule.ts'
@@ -15,8 +12,10 @@ const MIN_SPEEDUP = 4
 const SKIP_MS = 250
 
 /**
- * Returns how far to advance from `fromMs`, where normal speed would advance by `elapsedMs`. Key events and
- * the time to read their captions play at normal speed, as does the approach to the destination `endMs`.
+ * Returns how far to advance from `fromMs`, where normal speed would advance by `elapsedMs`, while a shared link plays
+ * up to its position. Stretches without a key event are fast-forwarded. Key events and the time to read their captions
+ * play at normal speed, as does the approach to the destination `endMs`. All values are in milliseconds of viewing
+ * time.
  */
 export function measureHurriedAdvance(
   schedule: PlaybackSchedule,

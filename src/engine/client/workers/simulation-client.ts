@@ -1,5 +1,3 @@
-// The page's side of the connection to the Web Worker that runs a simulation or replays a recorded trace.
-
 import { t } from '#core/i18n/translate.ts'
 import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
 import type {
@@ -15,7 +13,9 @@ type PendingRequest = { resolve: (response: never) => void; reject: (error: Erro
 /** How long the worker may take to respond. Only time during which the page is visible counts. */
 const RESPONSE_TIMEOUT_MS = 10_000
 
-/** A promise-based request/response client for the simulation worker, with a watchdog that detects a hung worker. */
+/**
+ * A promise-based request/response client for a simulation or trace worker, with a watchdog that detects a hung worker.
+ */
 export class SimulationWorkerClient {
   private readonly port: FrameSourcePort
   private readonly onFailure: (message: string | null) => void

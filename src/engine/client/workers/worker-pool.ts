@@ -1,5 +1,3 @@
-// Spreads one long computation over several Web Workers. The page sends each worker jobs, and gets reports back.
-
 import { t } from '#core/i18n/translate.ts'
 import type { WorkerPort } from './worker-port.ts'
 
@@ -16,7 +14,10 @@ interface WorkerPoolOptions<Job, Report> {
   readonly onFail: (message: string, index: number, remaining: number) => void
 }
 
-/** A handle to a group of Web Workers that run parts of one task in parallel. */
+/**
+ * A handle to a group of Web Workers that run parts of one task in parallel. The page sends each worker jobs, and gets
+ * reports back.
+ */
 export interface WorkerPool<Job> {
   /** Sends a job to one worker. Does nothing if that worker has failed. */
   post(index: number, job: Job): void

@@ -1,6 +1,3 @@
-// Plays one test against a learner's Raft program, and reduces a run that fails to a short scenario that the page can
-// open.
-
 import type { StartRun } from '#analysis/search/search.ts'
 import { shrinkStepwise } from '#analysis/search/shrink.ts'
 import { micros, millis } from '#core/base/ids.ts'

@@ -1,5 +1,3 @@
-// One test run of a learner's Raft program. A test drives the run with interventions and waits for progress.
-
 import { mode } from 'd3-array'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_RUN_LIMITS } from '#core/simulation/cluster/world-state.ts'
@@ -57,7 +55,10 @@ export const MAX_RUN_EVENTS = 20_000
  */
 const STALL_WINDOW = { time: millis(600), eventCount: 120 }
 
-/** A simulation of a learner's program. It stops at the first failure, after which its methods do nothing. */
+/**
+ * A simulation of a learner's program, which a test drives with interventions. It stops at the first failure, after
+ * which its methods do nothing.
+ */
 export class ProgramRun {
   readonly world: World
   private readonly sandbox: ProgramSandbox

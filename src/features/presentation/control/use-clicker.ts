@@ -1,6 +1,3 @@
-// Handles a clicker, the handheld presentation remote that sends Page Down and Page Up. A presenter who holds one
-// cannot easily move the focus or press Escape, so these keys must work wherever the focus is.
-
 import { useEffect } from 'react'
 import { closeDialog, isScreenBlank, isSideDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import { executeShortcut } from '#ui/extensions/command-table.ts'
@@ -9,8 +6,9 @@ import { wasFocusedByPointer } from '#ui/keyboard/focus.ts'
 import { controlOwnsKey, isKeyEventInsideElement } from '#ui/keyboard/use-keyboard-commands.ts'
 
 /**
- * While mounted, sends a clicker's keys to the presentation, even if a click has left the focus in a slider, a log or a
- * field. If the QR code or a side dialog is open, the keys close it instead.
+ * While mounted, sends the Page Down and Page Up of a clicker (a handheld remote) to the presentation, even if a click
+ * has left the focus in a slider, a log or a field. If the QR code or a side dialog is open, the keys close it instead.
+ * A presenter who holds a clicker cannot easily move the focus or press Escape.
  */
 export function useClicker(): void {
   const run = useRun()

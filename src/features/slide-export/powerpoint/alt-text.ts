@@ -1,7 +1,7 @@
-// Writes the alternative text of a picture in an exported PowerPoint slide, from the accessible labels and text of the
-// HTML and SVG that the picture was taken of.
-
-/** Returns a picture's description, one phrase per line. It reveals no more than a screen reader gets on the page. */
+/**
+ * Returns a picture's alternative text, one phrase per line, from the accessible labels and text of the HTML and SVG
+ * that it was taken of. It reveals no more than a screen reader gets on the page.
+ */
 export const describePicture = (picture: Element): string => listPhrases(picture).join('\n')
 
 /**

@@ -1,5 +1,4 @@
-// Reads a slide that has been drawn as HTML, and describes it as PowerPoint shapes. Text and tables stay editable, with
-// the positions and styles that the browser computed for them, and diagrams become pictures. A run here is a `TextRun`.
+// A run here is a `TextRun`.
 
 import { normalizeColor } from '#ui/images/svg-attributes.ts'
 import { describePicture } from './alt-text.ts'
@@ -15,7 +14,10 @@ const LINES =
 /** Selects everything that becomes a shape. */
 const PARTS = `${DRAWINGS}, ${LINES}, .slide-text, .title-slide-words > p, img`
 
-/** Converts a drawn slide to shapes that have the same words and pictures, in the same places and sizes. */
+/**
+ * Converts a drawn slide to shapes that have the same words and pictures, in the same places and sizes. Text and tables
+ * stay editable, with the styles that the browser computed, and diagrams become pictures.
+ */
 export async function readSlide(slide: HTMLElement, rasterizer: SlideRasterizer): Promise<Shape[]> {
   const shapes: Shape[] = []
   // A spacer is an invisible copy of a caption, which only reserves space.

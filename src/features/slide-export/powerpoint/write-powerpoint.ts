@@ -1,5 +1,5 @@
-// Writes slides, given as lists of shapes, to a PowerPoint file with the PptxGenJS library. Shapes are measured in CSS
-// pixels, while the library takes positions in inches and text sizes in points. A run here is a `TextRun`.
+// Shapes are measured in CSS pixels, while PptxGenJS takes positions in inches and text sizes in points. A run here is
+// a `TextRun`.
 
 import PptxGenJS from 'pptxgenjs'
 import { repairPackage } from './repair-package.ts'

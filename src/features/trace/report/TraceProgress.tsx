@@ -1,6 +1,3 @@
-// The "How the run ended" section of the report on a trace. It covers the last run, and the first few earlier ones that
-// hung.
-
 import { Fragment, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { tRich } from '#ui/components/rich-message.ts'
@@ -15,7 +12,10 @@ interface Props {
   readonly renderLines?: (lines: readonly SeekableLineNote[]) => ReactNode
 }
 
-/** Says whether the cluster was making progress at the end, and if not, since when and what each server did last. */
+/**
+ * The report's "How the run ended" section. It says whether the cluster was making progress at the end, and if not,
+ * since when and what each server did last. It covers the last run, and the first few earlier ones that hung.
+ */
 export function TraceProgress({ result, Heading, renderLines }: Props) {
   if (result.progress.length === 0) return null
   const renderPlainLines = (lines: readonly SeekableLineNote[]) => (

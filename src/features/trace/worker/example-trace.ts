@@ -1,6 +1,3 @@
-// Generates the trace behind "Try an example" on the "Check your Raft" page. It simulates a cluster with a deliberate
-// bug, and logs its events as a user's own implementation would.
-
 import { millis, serverId } from '#core/base/ids.ts'
 import { buildScenario, LONG_CLIENT_TIMEOUTS } from '#core/scenario/build-scenario.ts'
 import { advanceWorldTo, afterEventsAt } from '#core/simulation/history/position.ts'
@@ -37,7 +34,10 @@ const FAULTY_SCENARIO = buildScenario({
 
 const TRACE_DURATION = millis(500)
 
-/** Returns an NDJSON trace of a three-server cluster that ignores the election restriction (Raft §5.4.1). */
+/**
+ * Returns the NDJSON trace behind "Try an example": a simulated three-server cluster that ignores the election
+ * restriction (Raft §5.4.1).
+ */
 export function generateExampleTrace(): string {
   const world = new World(FAULTY_SCENARIO)
   const lines: string[] = []

@@ -1,6 +1,3 @@
-// The URL fragment that shares a *What if* comparison holds two encoded scenarios with a separator between them: the
-// original and the variant.
-
 import { encodeScenarioLink, fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -10,7 +7,10 @@ import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { encodeRunLink } from '#services/sharing/share.ts'
 import type { RunComparison } from './comparison.ts'
 
-/** Copies a link to the comparison at the current playback time. */
+/**
+ * Copies a link to the comparison at the current playback time. Its fragment holds the encoded original and variant,
+ * with a separator between them.
+ */
 export async function copyComparisonLink(comparison: RunComparison): Promise<void> {
   await copyLink(createComparisonLink(comparison))
 }

@@ -1,6 +1,3 @@
-// Sets up a *What if* comparison. Each run has its own worker, but the variant has no clock of its own. It follows the
-// original's, and forwards its seeks there.
-
 import { dequal } from 'dequal'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
@@ -21,7 +18,10 @@ import { serializeScenarioCompact } from '#services/persistence/scenario-reposit
 import { setSelection } from '#services/selection/selection.ts'
 import { type ComparisonOptions, endComparison } from '#services/ui-state/ui-store.ts'
 
-/** Two runs on a shared clock: the user's original, and a variant with the what-if changes. */
+/**
+ * Two runs on a shared clock: the user's original, and a variant with the what-if changes. Each has its own worker. The
+ * variant follows the original's clock, and forwards its seeks there.
+ */
 export interface RunComparison {
   readonly original: Run
   readonly variant: Run

@@ -1,6 +1,3 @@
-// Works out the captions under the two runs of the *What if* view from their displayed frames: who leads in each, and
-// how it differs from the other. A difference that a lag explains is reported as a delay, not as a different outcome.
-
 import type { LagBetweenRuns, RunComparisonMetric } from '#analysis/compare/run-diff.ts'
 import { findLastLeaderAgreementTime, summarizeLeadership } from '#analysis/compare/status-diff.ts'
 import { isRunningLeader, runningLeaders } from '#analysis/queries/cluster.ts'
@@ -17,7 +14,7 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /**
  * Describes what has happened in two runs since they diverged. Returns a `[headline, detail]` pair for the original,
- * and then one for the variant.
+ * and then one for the variant. A difference that a lag explains is reported as a delay, not as a different outcome.
  * @param divergedAt The time of the runs' first difference, or `undefined` if none is known.
  * @param lags A lag's `delay` is positive if the variant is the later run.
  */

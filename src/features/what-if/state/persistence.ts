@@ -1,6 +1,3 @@
-// Lets a *What if* comparison survive a reload. The variant is saved in the tab's session storage with its undo
-// history. This file does not save the original.
-
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { serializeEditJournal } from '#services/persistence/scenario-repository.ts'
@@ -34,7 +31,10 @@ interface SavedComparison {
 /** Identifies the open scenario and route. A saved comparison is restored only if this key matches. */
 const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
 
-/** Saves the comparison and its undo history in session storage, to survive a reload. Returns a cleanup function. */
+/**
+ * Saves the comparison's variant and its undo history in session storage, to survive a reload. It does not save the
+ * original. Returns a cleanup function.
+ */
 export function autosaveRunComparison(
   { variant, serializedInitialScenario, initialView }: RunComparison,
   { title }: ComparisonOptions,

@@ -1,5 +1,4 @@
-// A lesson's close-up of a snapshot (§7, Figure 12): a server's log, and below it a card with one box for each field of
-// the snapshot. Sizes are in pixels unless their name says ems.
+// Sizes are in pixels unless their name says ems.
 
 import { t } from '#core/i18n/translate.ts'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
@@ -32,8 +31,9 @@ const TOTAL_HEIGHT_EM = 2 * LABELS_EM + ROW_EM + GAP_EM + FIELD_HEIGHT_EM + SPAR
 const INDEX_OFFSET_EM = 0.85
 
 /**
- * Builds the log and the snapshot of the first highlighted server that has a snapshot at the lesson's current step.
- * Until playback reaches the event that takes the snapshot, there is only the log.
+ * Builds the log and the snapshot of the first highlighted server that has a snapshot at the lesson's current step (§7,
+ * Figure 12). The snapshot is a card below the log. Until playback reaches the event that takes the snapshot, there is
+ * only the log.
  */
 export function buildSnapshotScene(options: CloseUpOptions): CloseUpScene {
   const highlighted = listHighlightedServers(options)

@@ -1,6 +1,3 @@
-// The action bar's form for changing the cluster's membership (Raft §6). The user can add a server, promote a learner,
-// or check the servers that should be voters and request that change.
-
 import { dequal } from 'dequal'
 import { Plus } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
@@ -21,7 +18,10 @@ import { Button } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { getLatestVoterIds } from '../selectors/members.ts'
 
-/** Shows the form for the current frame. Renders nothing until there is one. */
+/**
+ * The action bar's form for changing the membership (§6). The user can add a server, promote a learner, or check the
+ * servers that should be voters and request that change. Renders nothing until there is a frame.
+ */
 export function MembershipControls() {
   const frame = useThrottledRunState((state) => state.frame)
   return frame === null ? null : <MembershipForm frame={frame} members={getLatestVoterIds(frame)} />

@@ -1,6 +1,3 @@
-// The debugger's Algorithm panel: the rules of Figure 2 and of Raft's extensions, as one event ran them. The panel
-// shows one of the event's inputs at a time.
-
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { findDecidingRule } from '#content/algorithm/deciding-rule.ts'
@@ -27,8 +24,9 @@ import './algorithm.css'
 type ShownEvent = Frame['lastEvent']
 
 /**
- * Lists the rules of Raft, and shows which of them the current event evaluated and with what values. It fills
- * its parent's height, scrolls to keep the deciding rule in view, and scales with the surrounding font size.
+ * Lists the rules of Figure 2 and of Raft's extensions, and shows which of them the current event evaluated and with
+ * what values, for one of the event's inputs at a time. It fills its parent's height, scrolls to keep the deciding rule
+ * in view, and scales with the surrounding font size.
  * @param compact Shows only the rules that the current event evaluated, without any controls.
  */
 export function AlgorithmPanel({ compact = false }: { compact?: boolean }) {

@@ -1,6 +1,3 @@
-// One rule of Raft in the debugger's Algorithm panel. From its row, the user can set a breakpoint on the rule, jump to
-// the other times that it took effect, or break it by turning on a deliberate bug.
-
 import { Check, ChevronDown, ChevronLeft, ChevronRight, Play, TriangleAlert } from 'lucide-react'
 import { memo, useState } from 'react'
 import type { EvaluationText } from '#content/algorithm/describe-evaluation.ts'
@@ -40,7 +37,10 @@ interface RuleRowProps {
 /** The most results to list until a row is expanded, so that a leader with many followers does not fill the panel. */
 const MAX_RESULTS = 2
 
-/** One rule with its breakpoint toggle, the values that it was evaluated with, and its links. */
+/**
+ * One rule with its breakpoint toggle, the values that it was evaluated with, and links that jump to the other times
+ * that it took effect, or break it with a deliberate bug.
+ */
 export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
   const { id, results = [], brokenBy, isMarked, isDeciding, isAtBreakpoint, isExpanded, onExpand } = props
   const run = useRun()

@@ -1,7 +1,3 @@
-// Merges simultaneous changes into one caption. A single action of the user, such as cutting a link in both directions,
-// can cause several events, each with its own fact. The event list shows them one by one, but a caption's headline
-// needs a single fact that sums them up.
-
 import { dequal } from 'dequal'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { CombinedFact, Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
@@ -21,8 +17,9 @@ const SETS_MANY_LINKS: readonly FactKind[] = [
 const combinedRecords = new WeakMap<FactRecord, FactRecord>()
 
 /**
- * Returns a record that sums up `record` and the similar changes made at the same instant, or `record`
- * itself if there are none.
+ * Returns a record that sums up `record` and the similar changes made at the same instant, or `record` itself if there
+ * are none. One action, such as cutting a link in both directions, can cause several facts, but a headline needs a
+ * single one.
  * @param simultaneous The records of that instant so far, in order, including `record`.
  */
 export function combineSimultaneousFacts(

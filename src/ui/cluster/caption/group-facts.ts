@@ -1,7 +1,3 @@
-// Collects what one sentence of a caption needs in order to cover several similar facts: the servers that did the same
-// thing, and the commands involved. A fact often identifies a log entry only by its index, so the command is looked up
-// in the leader's earlier append.
-
 import { dequal } from 'dequal'
 import type { FactGroup } from '#content/narration/facts/groups.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -15,7 +11,8 @@ import { canShareSentence, isCatchUp, isPlainCommit } from './similar-facts.ts'
 const MAX_LOOKBACK = 2000
 
 /**
- * Finds the servers that did the same as in `record`, and the commands that it was about.
+ * Finds the servers that did the same as in `record`, and the commands that it was about, so that one sentence can
+ * cover them. A fact often has only an entry's index, so the command is looked up in the leader's earlier append.
  * @param neighbors The records that share a caption with `record`. It is added if it is not among them.
  * @param facts All the records of the run.
  */

@@ -1,6 +1,3 @@
-// Election timeouts are random (§5.2). The captions say so at most twice in a run: when chance first decides who starts
-// an election, and when it first ends a split vote. This file finds those two places among the run's facts.
-
 import { CAPTION_UPDATES, describeFirstTimeouts } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -13,8 +10,8 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 const MAX_EVENTS_BEFORE_FIRST_ELECTION = 1000
 
 /**
- * Returns the sentence that credits random timeouts with a candidacy or a victory, or `null` if the caption
- * is at neither of the two places.
+ * Returns the sentence that credits random timeouts with a candidacy or a victory (§5.2), or `null`. The captions say
+ * so at most twice in a run: when chance first decides who starts an election, and when it first ends a split vote.
  * @param headlineFacts The facts that the headline sums up, in order, such as the candidacies of one term.
  */
 export function explainByRandomTimeouts(

@@ -1,6 +1,3 @@
-// Decides which facts are alike enough to share one sentence of a caption, as in "S2 and S3 vote for S1". They must
-// have the same kind and equal grouping keys.
-
 import { dequal } from 'dequal'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -10,7 +7,10 @@ import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 /** A key that is the same for all the facts of a kind, so that they all share a sentence. */
 const SHARED_BY_ALL: readonly unknown[] = []
 
-/** Whether two records can share a sentence, such as two votes for the same candidate. */
+/**
+ * Whether two records can share a sentence, such as two votes for the same candidate. They must have the same kind and
+ * equal grouping keys.
+ */
 export function canShareSentence(a: FactRecord, b: FactRecord): boolean {
   if (a === b) return true
   const key = a.fact.kind === b.fact.kind ? getGroupingKey(a.fact) : null

@@ -1,6 +1,3 @@
-// A caption stays on screen while the run goes on. This file decides whether it may keep the present tense:
-// "S1 is a candidate" must change to the past tense once S1 has won or lost.
-
 import { dequal } from 'dequal'
 import {
   areConnected,
@@ -17,8 +14,9 @@ import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /**
- * Whether a fact's summary is true in `frame`. If the frame cannot confirm or refute it, the summary counts
- * as true only until the next event.
+ * Whether a fact's summary is true in `frame`, so that its caption may keep the present tense. "S1 is a candidate" must
+ * change to the past tense once S1 has won or lost. If the frame cannot confirm or refute it, the summary counts as
+ * true only until the next event.
  */
 export function isSummaryStillTrue({ fact, event }: FactRecord, frame: Frame): boolean {
   const verdict = holdsInFrame(fact, frame)

@@ -1,13 +1,13 @@
-// How the user answers each kind of decision: how the buttons are labeled, and whether selecting a log entry is also an
-// answer. An answer is a number. For a commit decision, it is the new commitIndex.
-
 import { APPEND_ANSWERS, acceptAndErase, type DecisionAnswer } from '#analysis/decisions/answers.ts'
 import type { Decision } from '#analysis/decisions/decision.ts'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { StaticEntry } from '../logs/static-scene.ts'
 
-/** How the user answers one kind of decision. */
+/**
+ * How the user answers one kind of decision: how the buttons are labeled, and whether selecting a log entry is also an
+ * answer.
+ */
 export interface AnswerForm {
   readonly formatAnswer: (answer: DecisionAnswer) => string
   /** `null` if the buttons are the only way to answer. */

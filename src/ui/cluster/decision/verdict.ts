@@ -1,12 +1,10 @@
-// A verdict comes from the values that the Raft core reported for its rules when it handled the message.
-
 import { type Decision, findEvaluation, getRuleValues } from '#analysis/decisions/decision.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { termAt } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 
-/** The comparisons that settled a decision. */
+/** The comparisons that settled a decision, from the values that the Raft core reported for its rules. */
 export interface Verdict {
   /** What was compared, and how that came out, such as "length" and "2 < 3". The last one decides. */
   readonly checks: readonly (readonly [name: string, value: string])[]

@@ -1,5 +1,3 @@
-// The debugger's event list. Each row describes one fact, and clicking the row seeks to that event.
-//
 // Only a slice of the rows is rendered. The slice follows the current event until the user scrolls away. Then it is
 // pinned, so that playback does not move the text that the user is reading.
 
@@ -42,7 +40,10 @@ const PAGE_SIZE = 40
 
 type Importance = EventListFilter['importance']
 
-/** Side panel that lists the run's events as sentences, and marks the current one. */
+/**
+ * Side panel that lists the run's events as sentences, and marks the current one. Each row describes one fact, and
+ * clicking it seeks to that event.
+ */
 export function EventListPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const [importance, setImportance] = useState<Importance>('all')

@@ -1,6 +1,5 @@
-// Keeps the debugger's event list scrolled to the current event during playback, like a log viewer that follows its
-// tail. The browser fires the same scroll event whether the user scrolled, this code did, or the rows changed, so
-// much of the work is telling those apart.
+// The browser fires the same scroll event whether the user scrolled, this code did, or the rows changed, so much of the
+// work is telling those apart.
 
 import { type RefObject, useCallback, useLayoutEffect, useRef, useState } from 'react'
 
@@ -23,8 +22,8 @@ interface Options {
 }
 
 /**
- * Scrolls to the current event whenever the rows change size. Stops when the user scrolls away, and resumes when they
- * scroll back or seek while paused.
+ * Scrolls the event list to the current event whenever the rows change size. Stops when the user scrolls away, and
+ * resumes when they scroll back or seek while paused.
  * @param scroller The scroll container. Its first child must hold the past rows, up to the current event.
  * @returns `onScroll` must be attached to the container. `rowsInView` says how many past and future rows fill the
  * viewport, so that the caller can leave out the others unless `isScrolledAway`.

@@ -1,5 +1,5 @@
-// The debugger's panel for the selected message. The selection outlives the delivery, and the user can rewind to before
-// the message was sent, so the panel covers both a message that is in flight and one that is not.
+// The selection outlives the delivery, and the user can rewind to before the message was sent, so the panel covers both
+// a message that is in flight and one that is not.
 //
 // Times are in simulated µs.
 

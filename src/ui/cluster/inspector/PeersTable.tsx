@@ -1,6 +1,3 @@
-// The table in a server's panel that shows what the server tracks about each of its peers. A leader has nextIndex,
-// matchIndex and timers for each follower, and a candidate has each peer's vote.
-
 import type { ReactNode } from 'react'
 import { formatNodeName, NEVER } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -25,7 +22,10 @@ interface Column {
 /** With more columns than this, the table gets the class `many`, which lets its headings wrap. */
 const MAX_UNWRAPPED_COLUMNS = 5
 
-/** Renders one row for each peer, or nothing if the server is a follower or has no peers. */
+/**
+ * Renders one row for each peer, or nothing if the server is a follower or has no peers. A leader has nextIndex,
+ * matchIndex and timers for each follower, and a candidate has each peer's vote.
+ */
 export function PeersTable({ server, settings }: Props) {
   const { role, peers } = server
   if (role === 'follower' || peers.length === 0) return null

@@ -1,6 +1,3 @@
-// The collapsible "Links" section of a server's panel. Each direction of a network link can be cut, and can override
-// the cluster's settings for latency and for dropped, duplicated and reordered messages.
-
 import { SlidersHorizontal } from 'lucide-react'
 import { type FormEvent, useState } from 'react'
 import { describeLinkSettings } from '#content/narration/settings.ts'

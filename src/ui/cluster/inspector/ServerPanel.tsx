@@ -1,6 +1,3 @@
-// The debugger's panel for the selected server. It stacks one section for each part of the server's state, and sections
-// that do not apply render nothing.
-
 import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
@@ -33,7 +30,10 @@ import {
 } from './ServerStateSections.tsx'
 import './inspector.css'
 
-/** Shows the selected server's full state, or nothing if no server is selected. */
+/**
+ * Shows the selected server's full state, or nothing if no server is selected. Sections that do not apply render
+ * nothing.
+ */
 export function ServerPanel() {
   const frame = useThrottledRunState((state) => state.frame)
   const id = useThrottledRunState(findSelectedServer)

@@ -1,6 +1,3 @@
-// Turns a Raft message into the rows of names and values that the debugger shows for it. Fields from the paper keep the
-// paper's names. Most fields that this implementation adds, such as `rpcId`, come with a note that explains them.
-
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -17,7 +14,10 @@ export interface MessageField {
   readonly note?: string
 }
 
-/** Formats all fields of a message except `entries`, which are shown separately. */
+/**
+ * Formats all fields of a message except `entries`, which are shown separately. Fields from the paper keep its names.
+ * Most that this implementation adds, such as `rpcId`, come with a note.
+ */
 export function listMessageFields(message: Message): readonly MessageField[] {
   return [...kindSpecificFields(message), leaderField(message)]
 }

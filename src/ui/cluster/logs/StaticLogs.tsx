@@ -1,6 +1,3 @@
-// Shows logs that are given as plain data instead of coming from a simulation, as in an exercise. They look like the
-// simulator's logs.
-
 import { type ComponentProps, type ReactNode, useLayoutEffect, useRef } from 'react'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -35,8 +32,9 @@ interface Props extends Omit<StaticLogsOptions, 'width'> {
 }
 
 /**
- * Draws the logs as large as the container's width allows. Long logs scroll underneath a second copy of the names,
- * which stays in place. An invisible table on top of the drawing serves screen readers and holds the buttons.
+ * Draws logs that are given as plain data, such as an exercise's, as large as the container's width allows. Long logs
+ * scroll underneath a second copy of the names, which stays in place. An invisible table on top of the drawing serves
+ * screen readers and holds the buttons.
  */
 export function StaticLogs({ logs, opensAt, getEntryButton, getNameButton, ...options }: Props) {
   const container = useRef<HTMLDivElement>(null)

@@ -1,5 +1,3 @@
-// Building blocks for the debugger's panels, such as those that show a server's state or the safety properties.
-
 import type { ReactNode } from 'react'
 
 interface Props {

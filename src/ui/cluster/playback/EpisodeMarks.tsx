@@ -1,5 +1,3 @@
-// The row of marks above the seek bar. Positions on the bar are in viewing time.
-
 import {
   Camera,
   ChevronsRight,
@@ -31,7 +29,10 @@ interface Props {
   readonly onReplay: (mark: EpisodeMark) => void
 }
 
-/** The episodes of a run, as buttons that replay them. They are one tab stop, and the arrow keys move among them. */
+/**
+ * The episodes of a run, as buttons above the seek bar that replay them. Their positions are in viewing time. They are
+ * one tab stop, and the arrow keys move among them.
+ */
 export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width, onReplay }: Props) {
   const { player } = useRun()
   const row = useRef<HTMLDivElement>(null)

@@ -1,6 +1,3 @@
-// The seek bar, which works like that of a video player. It is linear in viewing time, in which idle simulated time
-// counts for little.
-
 import { memo, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Episode } from '#analysis/episodes/episode.ts'
@@ -33,9 +30,9 @@ interface Props {
 }
 
 /**
- * A slider for the position in a run, which shows each term up to the playhead in that term's color. Buttons above it
- * replay the run's episodes, such as elections. Scripted interventions, such as crashes, are marked ahead of the
- * playhead.
+ * A slider for the position in a run, which shows each term up to the playhead in that term's color. It is linear in
+ * viewing time, in which idle simulated time counts for little. Buttons above it replay the run's episodes, such as
+ * elections. Scripted interventions, such as crashes, are marked ahead of the playhead.
  */
 export function SeekBar(props: Props) {
   const run = useRun()

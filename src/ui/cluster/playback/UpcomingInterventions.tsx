@@ -1,5 +1,3 @@
-// Marks on the seek bar for the interventions that the script will still perform.
-
 import { useEffect } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { describeIntervention } from '#content/narration/interventions.ts'
@@ -21,7 +19,10 @@ interface Props {
   readonly width: number
 }
 
-/** Draws the marks, so that no intervention seems to happen by itself. Interventions that are close share a mark. */
+/**
+ * Marks on the seek bar the interventions that the script will still perform, so that none seems to happen by itself.
+ * Interventions that are close share a mark.
+ */
 export function UpcomingInterventions({ items, spanMs, width }: Props) {
   const { player } = useRun()
   useSimulateAhead()

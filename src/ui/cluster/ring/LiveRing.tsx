@@ -1,6 +1,3 @@
-// Connects the ring to the current run. In each animation frame, it builds a scene from the state of playback, and adds
-// the user's selection and the highlights.
-
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { MessageId } from '#core/simulation/model/script.ts'

@@ -1,6 +1,3 @@
-// The pane that holds the ring. It measures itself, handles the pointer and the context menu, and lays two things over
-// the ring: the status chips and a seek's progress.
-
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
@@ -44,8 +41,8 @@ interface Props {
 }
 
 /**
- * The current run's ring of servers, with its status chips. Shows an error with recovery options if rendering or
- * simulation fails.
+ * The current run's ring of servers, with its status chips, context menu and a seek's progress. Shows an error with
+ * recovery options if rendering or simulation fails.
  */
 export function RingPane(props: Props) {
   const failure = useRunState(({ status }) => (status.kind === 'failed' ? status.message : null))

@@ -1,6 +1,3 @@
-// Checks each call of a handler in a learner's Raft program, such as `onRequestVote`, against Figure 2. These are the
-// rules that a trace of states and messages cannot show, such as those about timers and disks.
-
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { HandlerCallRecord } from '../cluster/program-cluster.ts'
 import type { SentRequest } from '../sandbox/handler-call.ts'
@@ -216,7 +213,10 @@ function savesCountedEntries(call: HandlerCallRecord, acknowledgedBy: Acknowledg
 
 const { askForVotes, vote, heartbeats, replicate, keepCommitted, crash } = STAGE
 
-/** The rules for single calls of a handler. When a call breaks several, the first is reported. */
+/**
+ * The rules for single calls of a handler: those of Figure 2 that a trace of states and messages cannot show, such as
+ * the rules about timers and disks. When a call breaks several, the first is reported.
+ */
 export const HANDLER_RULES = {
   TimeoutRaisesTerm: { stage: askForVotes, section: '§5.2', check: timeoutRaisesTerm },
   TimeoutAsksForVotes: { stage: askForVotes, section: '§5.2', check: timeoutAsksForVotes },

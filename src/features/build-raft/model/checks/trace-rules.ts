@@ -1,6 +1,3 @@
-// Checks a run of a learner's Raft program with the trace checker. A violation is then followed back to the handler
-// call and the line of the program that caused it.
-
 import {
   checkTrace,
   DEFAULT_TRACE_CONVENTIONS,
@@ -80,7 +77,10 @@ export interface TracedFinding {
   readonly line: number
 }
 
-/** Returns a run's first violation of a rule that counts in `stage`, or `null` if there is none. */
+/**
+ * Returns a run's first violation of a rule that counts in `stage`, or `null` if there is none. The trace checker finds
+ * it, and it is then followed back to the handler call and the program line that caused it.
+ */
 export function findViolatedTraceRule(
   traceLines: readonly TracedLine[],
   stage: number,

@@ -1,5 +1,3 @@
-// Grades a learner's Raft program, for the page, for homework and for the command line.
-
 import { type FailedRun, playStageTest } from '../failed-run.ts'
 import type { ProgramFailure } from '../program-run.ts'
 import { ProgramError } from '../sandbox/program-error.ts'

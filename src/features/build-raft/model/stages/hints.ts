@@ -1,6 +1,3 @@
-// The hints that a learner can open when their Raft program fails a test. The failure's own message says what happened.
-// A hint adds a question that leads to the bug, without saying what code to write.
-
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { type FailedRun, type FailureName, nameFailure } from '../failed-run.ts'
@@ -138,7 +135,10 @@ const HINTS: readonly (readonly [failures: readonly FailureName[], hint: string]
   ],
 ]
 
-/** Returns a hint for a failure, or `null` for an error whose message is advice enough. */
+/**
+ * Returns a hint for a failure, or `null` for an error whose message is advice enough. A hint asks a question that
+ * leads to the bug, without saying what code to write.
+ */
 export function findHint({ failure, test }: FailedRun): string | null {
   const name = nameFailure(failure)
   const hint = HINTS.find(([names]) => names.includes(name))?.[1] ?? null

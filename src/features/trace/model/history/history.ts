@@ -1,6 +1,3 @@
-// Indexes one run of a traced Raft cluster, so that the checker's rules can look beyond the line that they judge: what
-// each server did in each term, which entries were committed, and in which order things can have happened.
-
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
@@ -15,7 +12,10 @@ import { pairRequestsWithReplies } from './replies.ts'
 import { type TermHistory, TermRecords } from './terms.ts'
 import { TraceTransition } from './transition.ts'
 
-/** A run's transitions, and what can be inferred from all of them together. */
+/**
+ * A run's transitions, and what can be inferred from all of them together, so that a rule can look beyond the line that
+ * it judges.
+ */
 export class TraceHistory {
   /** In causal order. */
   readonly transitions: TraceTransition[]

@@ -1,7 +1,3 @@
-// Links each request that a server receives in a trace with the reply that it sends, which may be on a later line.
-// Traces need not give RPCs an ID, so a link is often inferred from the order of the lines, and left out where that is
-// ambiguous.
-
 import { group } from 'd3-array'
 import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { TraceTransition } from './transition.ts'
@@ -9,7 +5,10 @@ import type { TraceTransition } from './transition.ts'
 /** Beyond this many unanswered requests in a queue, the oldest is forgotten. The limit keeps checking time linear. */
 const MAX_PENDING_REQUESTS = 250
 
-/** Sets `replyTransition` and `requestTransition` of a run's transitions, where the pairing is unambiguous. */
+/**
+ * Sets `replyTransition` and `requestTransition` of a run's transitions, where the pairing is unambiguous. Traces need
+ * not give RPCs an ID, so it is often inferred from the order of the lines.
+ */
 export function pairRequestsWithReplies(transitions: readonly TraceTransition[]): void {
   const answersLatestRequest = everyReplyFollowsItsRequest(transitions)
   for (const serverTransitions of group(transitions, ({ node }) => node).values())

@@ -1,6 +1,3 @@
-// Indexes a traced run of a Raft cluster by server and term: who voted for whom, what each leader's log was, and how
-// far the followers had matched it. The checker's rules that compare servers look their evidence up here.
-
 import type { Log } from '#core/raft/model/log.ts'
 import { isLeaderRequest, isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
 import type { ProgramHabits } from './habits.ts'
@@ -52,7 +49,7 @@ const UNKNOWN_TERM = -1
 /** A corrupt term must not make a gap span millions of terms. */
 const MAX_TERMS_IN_GAP = 100
 
-/** The history of every server in every term of a run. */
+/** The history of every server in every term of a run. The rules that compare servers look their evidence up here. */
 export class TermRecords {
   private readonly byServer: Map<number, TermHistory>[] = []
   /** Whether the traced program always puts an up-to-date term in its replies. */

@@ -1,6 +1,3 @@
-// Builds the simulator's `Log` objects from the entries that a trace records. The entries up to a log's `base` are
-// compacted, or were never shown.
-
 import { logIndex, term as toTerm } from '#core/base/ids.ts'
 import {
   appendToLog,
@@ -12,7 +9,10 @@ import {
 } from '#core/raft/model/log.ts'
 import type { RecordedEntryId, RecordedLogEntry } from '../events/parsed-line.ts'
 
-/** Builds the logs of one trace. They share their entry objects, so a long trace uses little memory. */
+/**
+ * Builds the `Log` objects of one trace. They share their entry objects, so a long trace uses little memory. The
+ * entries up to a log's `base` are compacted, or were never shown.
+ */
 export class TraceLogBuilder {
   private readonly entries = new Map<string, LogEntry>()
 

@@ -1,13 +1,15 @@
-// Infers what the role names in a trace mean. Most programs write something like `Follower` or `Role.LEADER`. Numbers
-// and private names, such as `2` or `primary`, are recognized by what the servers do while they have that role.
-
 import type { Role } from '#core/raft/model/server.ts'
 import type { NumberedTraceLine } from '../events/parsed-line.ts'
 import { lookUpName, type TraceMapping } from './conventions.ts'
 
 const BASIC_ROLES = ['follower', 'leader', 'candidate'] as const
 
-/** Maps each role name to a role, or to `null` if it is not understood. The user's `mapping` takes precedence. */
+/**
+ * Maps each role name to a role, or to `null` if it is not understood. The user's `mapping` takes precedence.
+ *
+ * Most programs write something like `Follower` or `Role.LEADER`. Numbers and private names, such as `2` or `primary`,
+ * are recognized by what the servers do while they have that role.
+ */
 export function inferRoles(
   lines: readonly NumberedTraceLine[],
   mapping: TraceMapping,

@@ -1,6 +1,3 @@
-// Streams the files of a trace, plain or gzipped, into the trace parser. Limits on the number of lines and on the
-// decompressed size keep a huge file from exhausting memory.
-
 import { DecodeUTF8, Gunzip } from 'fflate'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'
@@ -35,8 +32,9 @@ interface EarlyStop {
 }
 
 /**
- * Reads files as one merged trace. A file that is cut off or exceeds a limit is read up to that point: then
- * `isWhole` is false, and the reason comes first in `unreadable`. Rejects if a source does.
+ * Reads files as one merged trace. A file that is cut off or exceeds a limit is read up to that point: then `isWhole`
+ * is false, and the reason comes first in `unreadable`. The limits, on lines and on decompressed size, keep a huge file
+ * from exhausting memory. Rejects if a source does.
  */
 export async function readTraceFiles(
   sources: readonly TraceByteSource[],

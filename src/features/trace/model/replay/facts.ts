@@ -1,6 +1,3 @@
-// Lets the page narrate a replayed trace as it does a simulation. Captions are written from facts, which a trace lacks,
-// so they are derived here from each event.
-
 import {
   deriveStateFacts,
   listReferenceFacts,
@@ -24,8 +21,8 @@ interface ReplayedEvent extends TraceEvent {
 }
 
 /**
- * Derives simulator facts, such as BecameLeader, from the trace event at index `eventIndex`. A fact is omitted if
- * it would state a value that the trace does not show.
+ * Derives simulator facts, such as BecameLeader, from the trace event at index `eventIndex`, so that a trace gets
+ * captions as a simulation does. A fact is omitted if it would state a value that the trace does not show.
  */
 export function deriveReplayFacts(replay: TraceReplay, eventIndex: number): readonly Fact[] {
   const event = replay.timeline.events[eventIndex]

@@ -1,6 +1,3 @@
-// Converts the messages of a trace to the simulator's message type, so that the page can draw a replayed trace as it
-// draws a simulation. A trace records fewer fields than that type has, so the rest get placeholder values.
-
 import { logIndex, type ServerId, type Term, term } from '#core/base/ids.ts'
 import { NO_CONFIGURATION } from '#core/raft/model/configuration.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
@@ -18,9 +15,9 @@ const EMPTY_SNAPSHOT_CONTENT = {
 } as const
 
 /**
- * Converts a trace message to the simulator's type, with defaults for missing fields. Returns `null` for
- * `Other`, and if a field that decides how the message is drawn is unknown: a request's term or entries, or a reply's
- * outcome.
+ * Converts a trace message to the simulator's type, so that it can be drawn. Missing fields get defaults. Returns
+ * `null` for `Other`, and if a field that decides how the message is drawn is unknown: a request's term or entries, or
+ * a reply's outcome.
  */
 export function toPeerMessage(
   message: TraceMessage,

@@ -1,6 +1,3 @@
-// Lists the messages that the replay of a trace draws in flight. A trace may log both ends of a message or only one, so
-// a missing time is estimated.
-
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { NO_PEER, type TraceEvent } from '../events/event.ts'
 import type { TraceMessage } from '../events/parsed-line.ts'
@@ -34,7 +31,10 @@ export const NOT_LOGGED = -1
 const DEFAULT_LATENCY_MICROS = 2000
 const MAX_LATENCY_SAMPLES = 1000
 
-/** Returns the trace's Raft messages in send order. A missing send or receive time is estimated. */
+/**
+ * Returns the trace's Raft messages in send order. A trace may log only one end of a message, so a missing send or
+ * receive time is estimated.
+ */
 export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] {
   const { events, times, senders: sendEventIndexes } = timeline
   const messages: ReplayMessage[] = []

@@ -1,6 +1,3 @@
-// Answers questions about a trace at any point of its playback, such as a server's state or its term's leader. No state
-// carries over from one run to the next.
-
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { type LogIndex, logIndex, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
 import type { Log } from '#core/raft/model/log.ts'
@@ -18,7 +15,10 @@ const NO_EVENT = -1
 /** How many messages, from the start of the trace, `medianLatency` looks at. */
 const MAX_LATENCY_SAMPLES = 5000
 
-/** Indexes a parsed trace for random access to the cluster state after any event. */
+/**
+ * Indexes a parsed trace for random access to the cluster state after any event. No state carries over from one run to
+ * the next.
+ */
 export class TraceReplay {
   /** The trace that is replayed. */
   readonly recording: ParsedTrace

@@ -1,6 +1,3 @@
-// Lays out the events of a trace on the single time axis that playback needs. The servers' clocks may disagree or be
-// missing, and a file may hold several runs, which are played one after another.
-
 import type { TraceEvent, TraceRun } from '../events/event.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
 import { NO_SENDER, pairSendsWithReceives, type SendReceivePairing } from '../order/message-pairing.ts'
@@ -25,7 +22,10 @@ const MIN_MICROS_PER_EVENT = 10
 /** The time between events in a trace without timestamps. */
 const EVENT_SPACING_MICROS = 1000
 
-/** Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. */
+/**
+ * Sorts trace events chronologically, corrects clock skew, and places consecutive runs on one time axis. The servers'
+ * clocks may disagree or be missing.
+ */
 export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
   const events: TraceEvent[] = []
   const times: number[] = []

@@ -1,12 +1,10 @@
-// Links the trace checker's rules to the statements of Figure 2 that the page's Algorithm panel lists, so that the
-// panel can point to the statement that a traced program violates.
-
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { TraceRuleId } from '../checks/finding.ts'
 
 /**
- * Returns the panel's rule that a finding violates, or `null` if the finding concerns a property that no single rule
- * establishes, such as one in Figure 3. `details` holds the values that the checker reported with the finding.
+ * Returns the Algorithm panel's rule (Figure 2) that a finding violates, or `null` if the finding concerns a property
+ * that no single rule establishes, such as one in Figure 3. `details` holds the values that the checker reported with
+ * the finding.
  */
 export function findRuleForTraceFinding(rule: TraceRuleId, details: object): RuleId | null {
   // A term or vote that is lost in a restart was not persisted, whichever check noticed the loss.

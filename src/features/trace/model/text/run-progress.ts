@@ -1,6 +1,3 @@
-// Writes the "Progress" section of a trace's report: whether the cluster was still making progress at the end, since
-// which line it or one of its servers was stuck, and what each server did last.
-
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceEvent } from '../events/event.ts'

@@ -1,6 +1,3 @@
-// Chooses the caption's sentences that say who leads or, if no leader can commit, why not and what would restore a
-// majority.
-
 import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
   canServerReachQuorum,

@@ -1,5 +1,3 @@
-// The sentences of the status caption that say how logs differ. Logs are compared with that of `Cluster.reference`.
-
 import { compareLogRecency } from '#analysis/queries/cluster.ts'
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
@@ -14,7 +12,7 @@ interface LogDifferences {
 }
 
 /**
- * Compares the logs of `servers` with the first `length` entries of the reference's log. Says which of those
+ * Compares the logs of `servers` with the first `length` entries of the log of `Cluster.reference`. Says which of those
  * entries they lack, and which other entries they have.
  * @param length At least the number of committed entries, because any other entries are called uncommitted.
  */

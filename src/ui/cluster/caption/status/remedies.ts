@@ -1,6 +1,3 @@
-// Makes sure that the remedy in a status caption works. A remedy asks for one or two *repairs*, such as `heal`. If the
-// cluster needs other repairs too, the remedy is replaced by a sentence that lists them all.
-
 import { clusterConfiguration, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { type Claim, type ClaimId, stateClaim } from '#content/narration/facts/claim.ts'
 import type { Repair } from '#content/narration/repairs.ts'
@@ -41,8 +38,9 @@ const NEED_LASTING_LEADER: readonly ClaimId[] = [
 const HARMLESS_LOSS_PPM = 50_000
 
 /**
- * Returns `remedy` if no other fault would keep it from working. Otherwise, returns a remedy that lists the
- * repairs for all the faults, most urgent first, or `null` if one of those repairs cannot be made.
+ * A remedy asks for one or two repairs, such as `heal`. Returns `remedy` if no other fault would keep it from working.
+ * Otherwise, returns a remedy that lists the repairs for all the faults, most urgent first, or `null` if one of those
+ * repairs cannot be made.
  */
 export function completeRemedy(remedy: Claim | null, frame: Frame): Claim | null {
   // A sentence without an ID, such as a general truth about Raft, promises nothing about this run.

@@ -1,8 +1,3 @@
-// Finds the problems that remain although a leader has a quorum, for the caption that shows the cluster's
-// status: entries that are not yet copied or committed, and servers that are cut off, down or paused.
-//
-// Unless the cluster `isSound`, nothing is predicted about the logs.
-
 import {
   areConnected,
   canServerReachQuorum,
@@ -26,7 +21,11 @@ import { type Cluster, listCommands, nameEntrySet, nameServers, type Problem } f
 import { describeStalledDisks } from './tolerated-faults.ts'
 import { type EntrySet, listEntriesToName, listExtraEntries, listMissingEntries } from './unsettled.ts'
 
-/** Lists a cluster's problems, most important first. `cluster.reference` must be the leader. */
+/**
+ * Lists the problems that remain although a leader has a quorum, most important first: entries that are not yet copied
+ * or committed, and servers that are cut off, down or paused. `cluster.reference` must be the leader. Unless the
+ * cluster `isSound`, nothing is predicted about the logs.
+ */
 export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
   const { frame, members, reference: leader } = cluster
   const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))

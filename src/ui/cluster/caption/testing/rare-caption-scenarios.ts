@@ -1,5 +1,3 @@
-// Short runs that lead to the sentences that the scenario library does not.
-
 import { MAX_MESSAGE_COPIES, millis } from '#core/base/ids.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { EDIT_RUNS } from '#core/simulation/testing/edit-runs.ts'
@@ -434,7 +432,10 @@ const FAULTS = {
   ),
 }
 
-/** Scenarios by name. Each is played until shortly after its last intervention. */
+/**
+ * Short runs, by name, that lead to the sentences that the scenario library does not. Each is played until shortly
+ * after its last intervention.
+ */
 export const RARE_CAPTION_SCENARIOS: Readonly<Record<string, SimulationConfig>> = {
   'a dropped vote': shortRun({}, [1, crash(3), timeOut(1)], [15, drop(2, 1, 1)]),
   'a vote split four ways': shortRun({ servers: 4 }, [1, ...[1, 2, 3, 4].map(timeOut)]),

@@ -1,5 +1,3 @@
-// Decides which gutters are open in the logs picture, and how far. `row-heights.ts` turns the result into pixels.
-
 import { sum } from 'd3-array'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { findLastArrival, hasErased, readCheck } from './arrivals.ts'
@@ -7,7 +5,7 @@ import { type Erasure, leavesUpward, PUSH_PHASE } from './erasures.ts'
 import { easeInRequest, listDroppedRepairs, type RepairLane } from './lanes.ts'
 import type { SceneTiming } from './timing.ts'
 
-/** The gutters that one row needs. */
+/** The gutters that one row needs, and how far each is open. `row-heights.ts` turns this into pixels. */
 export interface Gutters {
   readonly above: readonly Gutter[]
   readonly below: readonly Gutter[]

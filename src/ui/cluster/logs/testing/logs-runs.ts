@@ -1,5 +1,3 @@
-// The runs on which the picture of the logs is tested.
-
 import { dequal } from 'dequal'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'

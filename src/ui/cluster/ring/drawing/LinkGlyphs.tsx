@@ -1,5 +1,3 @@
-// Draws the network in the cluster diagram: the links between servers, the marks on cut links, and partitions.
-
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import type { Frame } from '#engine/protocol/protocol.ts'

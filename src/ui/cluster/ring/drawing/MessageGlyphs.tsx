@@ -1,6 +1,3 @@
-// Draws the messages in the cluster diagram: each one in flight as a label or a dot, the trail that shows its path, and
-// a cross where one was lost.
-
 import {
   centerOf,
   crossPath,

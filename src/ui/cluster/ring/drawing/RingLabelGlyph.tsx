@@ -1,5 +1,3 @@
-// Draws a label of the ring as SVG. Statuses, decisions and messages are all drawn as labels.
-
 import { dequal } from 'dequal'
 import { memo } from 'react'
 import { termColor } from '../../../components/format.ts'
@@ -36,7 +34,7 @@ export function getLabelColor({ color }: { readonly color?: Label['color'] }): s
   return color ? termColor(color) : 'var(--ink-2)'
 }
 
-/** Draws a label with its top left corner at the origin. */
+/** Draws a label with its top left corner at the origin. Statuses, decisions and messages are all drawn as labels. */
 export const RingLabelGlyph = memo(function RingLabelGlyph(props: Props) {
   const { label, fontSize } = props
   const { width, height, parts } = layOutLabel(label, fontSize)

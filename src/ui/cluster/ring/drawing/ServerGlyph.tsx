@@ -1,5 +1,4 @@
-// Draws one server of the cluster diagram as SVG: a disc with its name and term, its timers as arcs, and a crown if it
-// is the leader. Coordinates are relative to the disc's center. *Glyph units* are CSS pixels at the server's natural
+// Coordinates are relative to the center of the server's disc. *Glyph units* are CSS pixels at the server's natural
 // size, and are multiplied by the layout's `scale`.
 
 import { dequal } from 'dequal'

@@ -1,6 +1,3 @@
-// Finds out why the elections in a trace produce no leader (§5.2). A single failure can be chance, so the rule waits
-// for a streak of failed terms.
-
 import { greatest, group } from 'd3-array'
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
@@ -208,7 +205,10 @@ function countVotesCast(candidate: number, term: number, history: TraceHistory):
   return history.servers.filter(votedForCandidate).length
 }
 
-/** The rule about failed elections. */
+/**
+ * The rule that finds out why elections produce no leader (§5.2). A single failure can be chance, so it waits for a
+ * streak of failed terms.
+ */
 export const ELECTION_PROGRESS_RULES = {
   ElectionsSucceed: electionsSucceed,
 }

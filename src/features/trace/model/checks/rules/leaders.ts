@@ -1,6 +1,3 @@
-// Checks what the leaders in a trace append, send and commit (Figure 2 of the Raft paper, "Rules for Servers:
-// Leaders").
-
 import { isLeaderRequest } from '../../events/parsed-line.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import {
@@ -327,7 +324,7 @@ function isOutsideReplyHandler(transition: TraceTransition, { recordedKinds }: T
   return nextReceipt === undefined || nextReceipt.event.at - event.at > MAX_HANDLER_MICROS
 }
 
-/** The rules about what a leader appends, sends and commits. */
+/** The rules about what a leader appends, sends and commits (Figure 2, "Rules for Servers: Leaders"). */
 export const LEADER_RULES = {
   AppendsInOwnTerm: appendsInOwnTerm,
   OnlyLeaderSendsRequests: onlyLeaderSendsRequests,

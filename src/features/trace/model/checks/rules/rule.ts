@@ -1,12 +1,13 @@
-// A rule checks one transition at a time. It can also consult the history of the whole run.
-
 import type { PaperSection } from '#core/raft/model/paper-section.ts'
 import type { TraceHistory } from '../../history/history.ts'
 import type { TraceTransition } from '../../history/transition.ts'
 import type { TransitionEvidence, TransitionWith } from './evidence.ts'
 import type { RuleResult } from './rule-result.ts'
 
-/** A rule of Raft, and how to check a trace against it. */
+/**
+ * A rule of Raft, and how to check a trace against it. It checks one transition at a time, and can consult the history
+ * of the whole run.
+ */
 export interface TraceRule<Needs extends TransitionEvidence, Details> {
   /** Where the paper states the rule. */
   readonly section: PaperSection

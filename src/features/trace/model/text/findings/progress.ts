@@ -1,7 +1,3 @@
-// What the trace checker's report says when a user's Raft program fails to make progress: elections fail, followers
-// never catch up, or entries are never committed or applied. The durations that `describe` receives are in
-// microseconds.
-
 import { describeDuration } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
@@ -70,7 +66,10 @@ const FAILED_ELECTION_TEXT = {
   },
 }
 
-/** The text for each rule about progress, by the rule's ID. */
+/**
+ * The report's text for each rule about progress, by the rule's ID. The durations that `describe` receives are in
+ * microseconds.
+ */
 export const PROGRESS_FINDINGS = {
   NextIndexBacksOff: {
     name: t('nextIndex backs off'),

@@ -1,10 +1,7 @@
-// What the trace checker's report says when a user's Raft program violates one of the five safety properties in
-// Figure 3 of the paper. `other` is the second server involved.
-
 import { t } from '#core/i18n/translate.ts'
 import type { TraceRuleTexts } from './formatter.ts'
 
-/** The text for each safety property, by its ID. */
+/** The report's text for each safety property (Figure 3), by its ID. `other` is the second server involved. */
 export const SAFETY_FINDINGS = {
   ElectionSafety: {
     name: t('Election Safety'),
