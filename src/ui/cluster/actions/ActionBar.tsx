@@ -26,7 +26,7 @@ interface Props {
 
 /**
  * Renders the bar, or nothing for a read-only run. The bar's height never changes, so switching its contents does not
- * move the cluster diagram.
+ * move the ring.
  */
 export function ActionBar({ hasDetails = true }: Props) {
   const run = useRun()

@@ -135,6 +135,6 @@ function useAddServer(serverCount: number): (as: 'voter' | 'learner') => void {
   }
 }
 
-/** Returns a server's element in the cluster diagram, or `null` if it is not drawn. */
+/** Returns a server's element on the ring, or `null` if it is not drawn. */
 const findServerGlyph = (id: number): SVGElement | null =>
   document.querySelector(`.ring-svg [data-server-id="${id}"]`)

@@ -1,5 +1,5 @@
-// The toolbars that the action bar shows while something in the cluster diagram is selected: their shared layout, and
-// the buttons for a message, a site and a network link.
+// The toolbars that the action bar shows while something on the ring is selected: their shared layout, and the buttons
+// for a message, a site and a network link.
 
 import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'

@@ -1,5 +1,5 @@
-// What the user can do to a *target*: a message, a network link or a server in the cluster diagram. The action bar and
-// the context menu are both built from these lists.
+// What the user can do to a *target*: a message, a network link or a server on the ring. The action bar and the context
+// menu are both built from these lists.
 
 import { formatNodeName, millis } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'

@@ -105,7 +105,7 @@ const atWindowEdge = (button: HTMLElement) => ({
   },
 })
 
-/** The open list of causes as a panel, for views in which a popup would cover the cluster diagram. */
+/** The open list of causes as a panel, for views in which a popup would cover the ring. */
 export function CauseListPanel() {
   const { list } = useCauseList()
   return (

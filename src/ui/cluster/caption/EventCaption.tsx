@@ -1,5 +1,5 @@
-// The caption below the cluster diagram, which narrates the run: a bold headline, a detail sentence, an optional
-// technical line and the "Why?" button. Before anything has happened, it shows an opening.
+// The caption below the ring, which narrates the run: a bold headline, a detail sentence, an optional technical line
+// and the "Why?" button. Before anything has happened, it shows an opening.
 
 import type { ReactNode } from 'react'
 import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'

@@ -1,6 +1,6 @@
-// Reads the caption below the cluster diagram to users of screen readers. Four subscriptions choose what is announced:
-// one each for playback, the cluster's status, seeking, and stepping. Each `announce…` function starts one of them, and
-// returns a function that ends it.
+// Reads the caption below the ring to users of screen readers. Four subscriptions choose what is announced: one each
+// for playback, the cluster's status, seeking, and stepping. Each `announce…` function starts one of them, and returns
+// a function that ends it.
 
 import { useEffect, useState } from 'react'
 import type { Stage } from '#analysis/episodes/stages.ts'

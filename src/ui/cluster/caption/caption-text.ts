@@ -1,5 +1,5 @@
-// Puts the caption below the cluster diagram into words. While its subject is new, the caption describes those events.
-// Later, it switches to the cluster's status.
+// Puts the caption below the ring into words. While its subject is new, the caption describes those events. Later, it
+// switches to the cluster's status.
 
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {

@@ -1,5 +1,5 @@
-// Keeps the caption below the cluster diagram up to date with playback, in one store per run. The code for the wording
-// is downloaded separately.
+// Keeps the caption below the ring up to date with playback, in one store per run. The code for the wording is
+// downloaded separately.
 
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'

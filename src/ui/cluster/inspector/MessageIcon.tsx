@@ -9,7 +9,7 @@ const VIEW_BOX_SIZE = 20
 /** Routine heartbeats and their replies have no labels, and are drawn as a dot. */
 const HEARTBEAT: Label = { rows: [[{ kind: 'dot' }]] }
 
-/** A small icon for a message in a list or heading. It is the plainest shape that the cluster diagram uses for it. */
+/** A small icon for a message in a list or heading. It is the plainest shape that the ring uses for it. */
 export function MessageIcon({ flight }: { flight: InFlightMessage }) {
   // The labels are ordered from the most detailed to the plainest.
   const label = listMessageLabels(flight, { servers: [], facts: [] }).at(-1) ?? HEARTBEAT

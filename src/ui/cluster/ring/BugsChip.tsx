@@ -9,9 +9,9 @@ import { ChipWithDetails } from './ChipWithDetails.tsx'
 import './status-chips.css'
 
 /**
- * A badge in the corner of the cluster diagram that counts the bugs which were deliberately added to Raft, and opens
- * their dialog. A single bug is also named, if the pane is wide enough. The badge looks like an alarm only if one of
- * the bugs can violate safety.
+ * A badge in the corner of the ring that counts the bugs which were deliberately added to Raft, and opens their dialog.
+ * A single bug is also named, if the pane is wide enough. The badge looks like an alarm only if one of the bugs can
+ * violate safety.
  */
 export function BugsChip() {
   const bugs = useRunState(useShallow(selectActiveBugs))

@@ -12,8 +12,8 @@ import { ChipWithDetails } from './ChipWithDetails.tsx'
 import './status-chips.css'
 
 /**
- * A badge in the corner of the cluster diagram, which says that the network loses, duplicates or reorders messages. A
- * click opens the setting that causes it.
+ * A badge in the corner of the ring, which says that the network loses, duplicates or reorders messages. A click opens
+ * the setting that causes it.
  */
 export function NetworkChip() {
   const run = useRun()

@@ -9,7 +9,7 @@ import { areServersMoving, type RingScene } from './scene/shapes.ts'
 /**
  * Makes the servers glide to their new positions when the user partitions or heals the network while playback is
  * paused. That move is normally animated as part of playback, so in a paused run the servers would jump.
- * @param scene The shapes of the cluster diagram, or `null` while the run loads.
+ * @param scene The shapes of the ring, or `null` while the run loads.
  * @param now The scene's simulated time in µs. No glide starts when this changes, as it does in a seek.
  * @returns The scene to draw in place of `scene`.
  */

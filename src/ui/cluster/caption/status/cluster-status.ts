@@ -1,6 +1,5 @@
-// When nothing new happens in a run, the caption below the cluster diagram shows the cluster's status: each problem
-// that is still open, such as a missing majority or a log that differs, and what would fix it. If there is none, it
-// says who leads.
+// When nothing new happens in a run, the caption below the ring shows the cluster's status: each problem that is still
+// open, such as a missing majority or a log that differs, and what would fix it. If there is none, it says who leads.
 
 import { greatest, range } from 'd3-array'
 import {
