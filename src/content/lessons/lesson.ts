@@ -54,6 +54,8 @@ export interface Lesson {
   readonly steps: readonly LessonStep[]
   /** Two to four sentences that sum up the lesson. They are shown with the score and may use step markup. */
   readonly recap: readonly string[]
+  /** The usual names of what the whole lesson teaches. A search for one leads to the lesson's start. */
+  readonly topics?: readonly string[]
   /** Search terms that the lesson's text does not contain, such as synonyms. */
   readonly keywords?: readonly string[]
   /** The ID of a built-in experiment that measures what the lesson shows. It is linked from the recap. */

@@ -11,17 +11,19 @@ export const getStepContext = (lessonId: string, stepId = ''): string => `${less
 
 /** Returns a built-in lesson in the active language. Its search keywords are in both that language and English. */
 export function translateLesson(lesson: Lesson): Lesson {
-  const { id, keywords } = lesson
+  const { id, topics, keywords } = lesson
   const translate = (text: string) => tInContext(id, text)
+  const addTranslations = (terms: readonly string[]) => [
+    ...new Set([...splitTermList(translate(terms.join(', '))), ...terms]),
+  ]
   return {
     ...lesson,
     title: translate(lesson.title),
     description: translate(lesson.description),
     misconception: translate(lesson.misconception),
     recap: lesson.recap.map(translate),
-    ...(keywords && {
-      keywords: [...new Set([...splitTermList(translate(keywords.join(', '))), ...keywords])],
-    }),
+    ...(keywords && { keywords: addTranslations(keywords) }),
+    ...(topics && { topics: addTranslations(topics) }),
     steps: lesson.steps.map((step) => translateStep(id, step)),
   }
 }

@@ -14,6 +14,7 @@ import {
   type LessonPassage,
   type LibraryPassage,
   listCoursePassages,
+  listLessonNames,
   type Passage,
   toLibraryPassage,
 } from './passages.ts'
@@ -49,10 +50,16 @@ export class CourseIndex {
   private readonly headingOwners: readonly number[]
   /** Caches how many passages have a term, because one query needs the rarity of a term several times. */
   private readonly passageCounts = new Map<string, number>()
+  /** The names of each lesson, as whole-text terms. */
+  private readonly lessonNames: readonly string[][]
 
   /** @param catalog The translations to search. The tokenizer must know their language (see `learnVocabulary`). */
   constructor(catalog: Catalog) {
-    const { byLesson: passagesByLesson, all } = withCatalog(catalog, () => listPassages(translateCourse()))
+    const course = withCatalog(catalog, translateCourse)
+    this.lessonNames = withCatalog(catalog, () => course.map(listLessonNames)).map((names) =>
+      names.map(listQueryTerms).map(toWholeTextTerm),
+    )
+    const { byLesson: passagesByLesson, all } = withCatalog(catalog, () => listPassages(course))
     this.headings = all.flatMap(({ headings }) => headings)
     this.headingOwners = all.flatMap(({ headings }, id) => headings.map(() => id))
     this.byHeading.addAll(
@@ -99,6 +106,12 @@ export class CourseIndex {
       .sort((a, b) => b.score - a.score)
   }
 
+  /** Returns the first lesson whose title, chapter or topic has exactly these terms. */
+  findNamedLesson(terms: readonly string[]): Lesson | undefined {
+    const name = toWholeTextTerm(terms)
+    return COURSE_LESSONS.find((_, i) => this.lessonNames[i]?.includes(name))
+  }
+
   /** Scores each lesson that has any of `terms` from 0 to 1, as one text. The keys are the lessons' IDs. */
   scoreLessons(terms: readonly string[]): Map<string, number> {
     return new Map(
@@ -130,9 +143,11 @@ function toFields({ headings, paragraphs }: Passage) {
  */
 function addPhraseTerms(terms: readonly string[]): string[] {
   const pairTerms = terms.slice(1).map((term, i) => `${PREFIXES.pair}${terms[i]},${term}`)
-  const wholeTextTerm = PREFIXES.wholeText + [...new Set(terms)].sort().join()
-  return [...terms, ...pairTerms, wholeTextTerm]
+  return [...terms, ...pairTerms, toWholeTextTerm(terms)]
 }
+
+const toWholeTextTerm = (terms: readonly string[]): string =>
+  PREFIXES.wholeText + [...new Set(terms)].sort().join()
 
 const getBoost = (term: string): number => (term.startsWith(PREFIXES.pair) ? BOOST.pair : 1)
 

@@ -63,15 +63,21 @@ function listGlossaryHeadings(): StepHeading[] {
   }))
 }
 
+/** Lists what a lesson as a whole may be called, starting with its title. */
+export const listLessonNames = ({ title, chapter, topics = [] }: Lesson): string[] => [
+  title,
+  t(chapter ?? ''),
+  ...topics,
+]
+
 function listLessonPassages(lesson: Lesson, stepHeadings: readonly StepHeading[]): LessonPassage[] {
-  const { title, description, misconception, chapter, keywords = [], sources = [], recap, steps } = lesson
+  const { description, misconception, keywords = [], sources = [], recap, steps } = lesson
   return [
     {
       lesson,
       step: null,
       headings: [
-        title,
-        t(chapter ?? ''),
+        ...listLessonNames(lesson),
         misconception,
         ...keywords,
         ...sources.map(({ publisher }) => publisher),

@@ -95,6 +95,15 @@ test.for([
   expect(lesson.steps[(step ?? 0) - 1]?.id).toBe(stepId)
 })
 
+test.for([
+  ['log repair', 'whose-log-is-right', searchCourse],
+  ['repairing logs', 'whose-log-is-right', searchCourse],
+  ['Elections', 'who-decides-who-leads', searchCourse],
+  ['日志修复', 'whose-log-is-right', chinese.searchCourse],
+] as const)('"%s" leads first to the start of %s', ([query, id, search]) =>
+  expect(search(query)[0]).toMatchObject({ lesson: { id }, step: null }),
+)
+
 test('an unfinished last word is ignored if it would find nothing', () => {
   expect(findLessons('heartbeat ra')).toEqual(findLessons('heartbeat'))
 })
@@ -157,6 +166,14 @@ describe.for([
     // A Chinese page has the settings' names only in Chinese, which can tip a near tie for an English query.
     expect(different.length, different.join('\n')).toBeLessThanOrEqual(language === 'en' ? 3 : 0)
     expect(COURSE_LESSONS.map(({ title }) => title)).toContain(searchCourse('任期')[0]?.lesson.title)
+  })
+
+  test('every topic leads to the start of its own lesson', { tags: 'slow' }, () => {
+    for (const { id, topics = [] } of language === 'en' ? COURSE_LESSONS : chinese.COURSE_LESSONS)
+      for (const topic of topics) {
+        const [first] = search(topic)
+        expect.soft([first?.lesson.id, first?.step], topic).toEqual([id, null])
+      }
   })
 
   test('85% of the questions from forums have a right lesson among the first three', { tags: 'slow' }, () => {

@@ -12,7 +12,7 @@ import { translateGlossary } from '../narration/glossary.ts'
 import { CourseIndex, type PassageMatch } from './course-index.ts'
 import { buildExcerpt, type Excerpt, markTerms } from './excerpt.ts'
 import type { LessonPassage } from './passages.ts'
-import { createSpelling, isAboutRaft, listQueryTerms } from './query.ts'
+import { createSpelling, isAboutRaft, isQuestion, listQueryTerms } from './query.ts'
 import { learnVocabulary } from './tokenize.ts'
 import { getQueryLocale, limitQuery } from './typed-query.ts'
 import { listSynonyms } from './vocabulary.ts'
@@ -52,8 +52,12 @@ const MIN_STEP_SHARE = 0.25
  * `addSearchLanguage`. The results are always in the page's language.
  */
 export function searchCourse(query: string): CourseSearchResult[] {
-  const { terms, matches, scoreLessons, quote } = findMatches(query)
-  return rankLessons(matches, scoreLessons(), terms)
+  const { terms, matches, namedLesson, scoreLessons, quote } = findMatches(query)
+  const start = matches.flatMap(({ passage }) =>
+    'lesson' in passage && passage.lesson === namedLesson && passage.step === null ? passage : [],
+  )
+  const others = rankLessons(matches, scoreLessons(), terms).filter(({ lesson }) => lesson !== namedLesson)
+  return [...start, ...others]
     .slice(0, MAX_RESULTS)
     .map((passage) => ({ lesson: passage.lesson, step: passage.step, ...quote(passage) }))
 }
@@ -81,6 +85,7 @@ interface QueryMatches {
   readonly terms: readonly string[]
   /** Best first. */
   readonly matches: readonly PassageMatch[]
+  readonly namedLesson?: Lesson | undefined
   /** Scores each lesson as one text, from 0 to 1. The keys are lesson IDs. */
   readonly scoreLessons: () => ReadonlyMap<string, number>
   /** Returns a passage's title and an excerpt of its text, with the query's terms marked. */
@@ -113,6 +118,7 @@ function matchQuery(typed: string, { index, isKnown, spelling }: SearchData): Qu
     terms,
     // A query on another topic may share a word with the course by chance, so it must match in full.
     matches: isAboutRaft(query, isKnown) ? matches : matches.filter((match) => hasAll(match, terms)),
+    namedLesson: isQuestion(query) ? undefined : index.findNamedLesson(terms),
     scoreLessons: () => index.scoreLessons(terms),
     quote: ({ headings: [title = ''], paragraphs }) => ({
       title: markTerms(title, weights),

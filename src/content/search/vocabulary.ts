@@ -147,7 +147,7 @@ const SYNONYM_LISTS = [
   msg('one-way, asymmetric, one direction, unidirectional'),
   msg('power failure, power loss, power cut, power outage'),
   msg('replay, reapply'),
-  msg('repair, fix, reconcile'),
+  msg('repair, reconcile'),
   msg('fast, faster, fastest, quick, quickly, speed up'),
   msg('large, big, huge'),
   msg('often, frequent, frequently, constantly'),

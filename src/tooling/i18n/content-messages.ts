@@ -103,7 +103,7 @@ const readField = (node: YamlNode, name: string): string =>
 function listLessonPieces(document: MarkdownDocument, english: MarkdownDocument): PiecesByName {
   const id = readField(english.frontMatter, 'id')
   const pieces: PiecesByName = new Map()
-  for (const name of ['title', 'description', 'misconception', 'keywords'])
+  for (const name of ['title', 'description', 'misconception', 'topics', 'keywords'])
     pieces.set(name, { context: id, text: readField(document.frontMatter, name), line: 1 })
   for (const [i, text] of listRecapItems(document.sections).entries())
     pieces.set(`${RECAP_ID} ${i + 1}`, { context: id, text, line: document.sections.at(-1)?.line ?? 1 })

@@ -97,6 +97,7 @@ export const frontMatterSyntax = objectSyntax<FrontMatterFields>(
     minutes: integerSyntax,
     thumbnail: textSyntax,
     misconception: textSyntax,
+    topics: listSyntax(textSyntax),
     keywords: listSyntax(textSyntax),
     experiment: matching(/^([\w-]{1,60})$/, 'figure-16'),
     sources: listSyntax(sourceSyntax),

@@ -44,7 +44,7 @@ const toSource = (lesson: Lesson, kind: BuiltInId['kind'], group: string): Sourc
   id: `${kind} ${lesson.id}`,
   title: lesson.title,
   description: lesson.description,
-  keywords: lesson.keywords ?? [],
+  keywords: [...(lesson.topics ?? []), ...(lesson.keywords ?? [])],
   group,
   read: () => ({ steps: includeSteps(lesson, kind), sections: lesson.steps.map(({ section }) => section) }),
 })
