@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { CATALOG_FOLDER, compileCatalog, listPlaceholders } from './catalog.ts'
 import { extractAllMessages, extractMessages } from './extract.ts'
+import { reportUnfinished } from './report.ts'
 
 describe('the project’s messages', () => {
   const uses = extractAllMessages()
@@ -57,6 +58,12 @@ describe('extraction', () => {
 
 describe('a catalog', () => {
   const entry = (message: string, translation: string) => `msgid "${message}"\nmsgstr "${translation}"\n\n`
+
+  test('is counted together with the Markdown content, which names the file to write', () => {
+    const content = [{ file: 'a.md', key: 'Two', message: 'Two', translation: '' }]
+    const { lines, totals } = reportUnfinished('fr', entry('One', ''), content)
+    expect([lines[1], totals]).toEqual(['missing  content/a.fr.md: Two', 'fr: 2 missing, 0 to review'])
+  })
 
   test('leaves out empty translations, and keeps those that need review', () => {
     const text = `${entry('One', 'Un')}${entry('Two', '')}#, fuzzy\n${entry('Three', 'Trois')}`
