@@ -1,7 +1,7 @@
 import { Download } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { loadSavedLessons, peekLessonTitle, savedLessonStore } from '#services/lessons/saved-lessons.ts'
+import { labelSavedLesson, loadSavedLessons, savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
@@ -22,11 +22,11 @@ export function ExportMenu() {
     kind: 'command',
     command: `experiment.${format}`,
   }))
-  const lessonItems: MenuItems = lessons.map(({ id, text }) => ({
+  const lessonItems: MenuItems = lessons.map((lesson) => ({
     kind: 'action',
-    key: id,
-    label: peekLessonTitle(text),
-    onSelect: () => void addExperimentToLesson(id),
+    key: lesson.id,
+    label: labelSavedLesson(lesson),
+    onSelect: () => void addExperimentToLesson(lesson.id),
   }))
   const items: MenuItems = [
     ...formatItems,

@@ -1,6 +1,7 @@
 import { FolderOpen, Plus, Presentation } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
@@ -12,7 +13,7 @@ import { describeIncludedChanges } from '#services/lessons/included-changes.ts'
 import { loadWrittenLesson } from '#services/lessons/lesson-links.ts'
 import type { SavedLesson } from '#services/lessons/lesson-repository.ts'
 import {
-  peekLessonTitle,
+  labelSavedLesson,
   removeLesson,
   restoreLesson,
   savedLessonStore,
@@ -103,7 +104,7 @@ function LessonRow({
   isDeleted,
   onShare,
 }: Props & { readonly saved: SavedLesson; readonly isDeleted: boolean }) {
-  const { id, text, savedAt } = saved
+  const { id, savedAt } = saved
   const summary = useSummary(saved)
   const edited = savedAt === UNKNOWN_SAVE_TIME ? '' : t('Edited {date}', { date: formatSavedAt(savedAt) })
   const mistake = summary?.lengthText === null ? summary.warning : null
@@ -114,7 +115,7 @@ function LessonRow({
   }
   return (
     <SavedRow
-      title={peekLessonTitle(text)}
+      title={labelSavedLesson(saved, READY_LECTURES)}
       fragment={lessonEditorUrlFragment(id)}
       details={[summary?.lengthText, edited].filter(Boolean).join(' · ')}
       warning={summary?.warning ?? ''}

@@ -14,6 +14,8 @@ export interface SavedLesson {
   readonly id: string
   /** When the lesson was last changed, in ms since the Unix epoch. */
   readonly savedAt: number
+  /** When the lesson was added, in the same unit. Version 1.3 and earlier did not record it. */
+  readonly createdAt?: number
   /** The Markdown, which is kept even while it has mistakes. */
   readonly text: string
   readonly version: VersionVector

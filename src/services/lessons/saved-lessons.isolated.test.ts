@@ -5,6 +5,7 @@ import { lessonRepository } from './lesson-repository.ts'
 import {
   addLesson,
   findSavedLesson,
+  labelSavedLesson,
   loadSavedLessons,
   removeLesson,
   restoreLesson,
@@ -128,4 +129,19 @@ test('a failed deletion is reported, and the lesson returns to the list', async 
   expect(listTexts()).toEqual([])
   await expect.poll(listTexts).toEqual(['Mine'])
   expect(uiStore.getState().toast?.text).toContain('could not delete')
+})
+
+test('lessons with one title are numbered by age, however they are listed or edited', () => {
+  const all = ['Ready', 'Ready', 'Mine', 'Mine'].map((title, i) => ({
+    id: `my-${i}`,
+    createdAt: 9 - i,
+    savedAt: 10 + i,
+    text: `---\r\ntitle: ${title}\r\n---`,
+    version: {},
+    undo: [],
+    redo: [],
+  }))
+  savedLessonStore.setState({ all })
+  const labels = all.map((lesson) => labelSavedLesson(lesson, [{ title: 'Ready' }]))
+  expect(labels).toEqual(['Ready (copy 2)', 'Ready (copy)', 'Mine (2)', 'Mine'])
 })

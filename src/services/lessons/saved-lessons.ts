@@ -137,6 +137,7 @@ export const addLesson = (file: string): string =>
   saveVersion({
     id: `my-${createRandomId()}`,
     savedAt: 0,
+    createdAt: Date.now(),
     text: takeImages(file),
     version: {},
     undo: [],
@@ -222,10 +223,30 @@ export async function restoreLesson(entry: SavedLesson): Promise<void> {
 
 /** Returns the title in a lesson's front matter, or a placeholder. It does not need the lesson to be valid. */
 export function peekLessonTitle(text: string): string {
-  const [, quote, title = ''] = /^title: *(["']?)(.*)\1$/m.exec(text.replaceAll('\r', '')) ?? []
+  const [, quote, title = ''] = /^title: *(["']?)(.*)\1$/m.exec(text) ?? []
   // In YAML, only a double-quoted string has backslash escapes.
   const unescaped = quote === '"' ? title.replace(/\\(["\\])/g, '$1') : title
   return unescaped.trim() || t('Untitled lesson')
+}
+
+/**
+ * Returns a saved lesson's name in a list. Lessons with one title are numbered, oldest first. The title itself stays
+ * as it is, because a class sees it on the first slide.
+ * @param originals The built-in lessons that are listed nearby. A lesson with the title of one is called its copy.
+ */
+export function labelSavedLesson(
+  lesson: SavedLesson,
+  originals: readonly { readonly title: string }[] = [],
+): string {
+  const { all, deleted } = savedLessonStore.getState()
+  const title = peekLessonTitle(lesson.text)
+  const isOlder = ({ id, createdAt = 0 }: SavedLesson) =>
+    (createdAt - (lesson.createdAt ?? 0) || id.localeCompare(lesson.id)) < 0
+  const older = [...(all ?? []), ...deleted].filter(isOlder)
+  const number = 1 + older.filter(({ text }) => peekLessonTitle(text) === title).length
+  if (originals.some((original) => original.title === title))
+    return t('{title} ({number, plural, =1 {copy} other {copy #}})', { title, number })
+  return number === 1 ? title : t('{title} ({number})', { title, number })
 }
 
 /** Downloads a lesson as a `.md` file, including the speaker notes and images, and confirms with a toast. */

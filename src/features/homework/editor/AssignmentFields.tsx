@@ -9,7 +9,7 @@ import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { t } from '#core/i18n/translate.ts'
 import { estimatePresentationMinutes } from '#services/lessons/duration.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
-import { peekLessonTitle, savedLessonStore } from '#services/lessons/saved-lessons.ts'
+import { labelSavedLesson, peekLessonTitle, savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { BUILD_RAFT_STAGES } from '../../build-raft/index.ts'
 import { assignOwnLesson } from '../data/assigned-lesson.ts'
 import { type AssignmentDefinition, MAX_NAME_LENGTH, MAX_PRACTICE_COUNT } from '../data/assignment.ts'
@@ -144,21 +144,23 @@ function LastStageField({ draft, onChange }: FieldProps) {
 function useOwnLessonChoices({ ownLessons }: AssignmentDefinition): ChecklistProps['choices'] {
   const savedLessons = useStore(savedLessonStore, (state) => state.all)
   return useMemo(() => {
-    const savedTexts = (savedLessons ?? []).map(({ text }) => removeSpeakerNotes(text))
-    const texts = new Set([...(ownLessons ?? []), ...savedTexts])
-    return [...texts].map((text) => toOwnLessonChoice(text, savedTexts))
+    const labels = new Map(
+      savedLessons?.map((saved) => [removeSpeakerNotes(saved.text), labelSavedLesson(saved)]),
+    )
+    const texts = new Set([...(ownLessons ?? []), ...labels.keys()])
+    return [...texts].map((text) => toOwnLessonChoice(text, labels.get(text)))
   }, [savedLessons, ownLessons])
 }
 
-function toOwnLessonChoice(text: string, savedTexts: readonly string[]) {
+function toOwnLessonChoice(text: string, savedLabel: string | undefined) {
   // The lesson is only described here, so it needs no ID.
   const lesson = assignOwnLesson(text, '')
   if (lesson === null)
-    return { id: text, title: peekLessonTitle(text), detail: t('This lesson has a mistake.') }
-  const detail = savedTexts.includes(text)
+    return { id: text, title: savedLabel ?? peekLessonTitle(text), detail: t('This lesson has a mistake.') }
+  const detail = savedLabel
     ? describeLesson(lesson, estimatePresentationMinutes(lesson))
     : t('An earlier version')
-  return { id: text, title: lesson.title, detail }
+  return { id: text, title: savedLabel ?? lesson.title, detail }
 }
 
 interface ChecklistProps {

@@ -1,12 +1,13 @@
 import { useEffect, useMemo } from 'react'
 import { useStore } from 'zustand'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LessonText } from '#services/lessons/lesson-links.ts'
-import { peekLessonTitle, savedLessonStore, watchSavedLessons } from '#services/lessons/saved-lessons.ts'
+import { labelSavedLesson, savedLessonStore, watchSavedLessons } from '#services/lessons/saved-lessons.ts'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 
 /** A row in a list of lessons. */
@@ -49,7 +50,7 @@ export function useOwnLessonChoices(): (LessonChoice & LessonText)[] | undefined
         .map((saved) => ({
           id: saved.id,
           group: t('Your lessons'),
-          title: peekLessonTitle(saved.text),
+          title: labelSavedLesson(saved, READY_LECTURES),
           // A time of 0 means that the time of the last edit is unknown.
           description: saved.savedAt === 0 ? '' : t('Edited {date}', { date: formatSavedAt(saved.savedAt) }),
           text: saved.text,
