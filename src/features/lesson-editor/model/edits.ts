@@ -32,8 +32,8 @@ export interface Draft {
   readonly lesson: Lesson
   /** The index of the step that the editor shows, or `TITLE_INDEX`. */
   readonly index: number
-  /** If several steps are selected, their indexes in ascending order. `index` is one of them. */
-  readonly selection?: readonly number[]
+  /** The checked steps, if any, in ascending order. `index` is one of them. Showing a step does not check it. */
+  readonly selection?: readonly number[] | undefined
 }
 
 /** Returns the step that the editor shows, or `undefined` on the title slide. */
@@ -61,10 +61,12 @@ export function selectsWholeSections(draft: Draft): boolean {
 const isUnderHeading = (step: LessonStep): boolean => getWrittenSection(step) !== ''
 
 /** Selects the steps at `indexes` and shows the one at `index`, or the first of them if that is not among them. */
-export function selectSteps({ lesson }: Draft, indexes: readonly number[], index = TITLE_INDEX): Draft {
+export function selectSteps(draft: Draft, indexes: readonly number[], index = TITLE_INDEX): Draft {
+  const { lesson } = draft
   const selection = range(lesson.steps.length).filter((i) => indexes.includes(i))
   const shownIndex = selection.includes(index) ? index : (selection[0] ?? TITLE_INDEX)
-  return { lesson, index: shownIndex, ...(selection.length > 1 && { selection }) }
+  const areChecked = selection.length > 1 || (selection.length === 1 && draft.selection !== undefined)
+  return { lesson, index: shownIndex, ...(areChecked && { selection }) }
 }
 
 const withSteps = ({ lesson }: Draft, steps: readonly LessonStep[], index: number): Draft => ({
@@ -235,7 +237,7 @@ export function moveSteps(draft: Draft, targetIndex: number): Draft {
   const start = otherSteps.indexOf(target) + (isMovingUp ? 0 : 1)
   const reordered = withSteps(draft, otherSteps.toSpliced(start, 0, ...moved), start)
   const shownIndex = start + selected.indexOf(draft.index)
-  return selectSteps(reordered, range(start, start + moved.length), shownIndex)
+  return selectSteps({ ...draft, ...reordered }, range(start, start + moved.length), shownIndex)
 }
 
 /**

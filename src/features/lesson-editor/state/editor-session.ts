@@ -29,7 +29,7 @@ import {
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { listPublishedSteps } from '#services/sharing/hosted-pages.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
+import { setToast, showToast, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   avoidStepIds,
   type Draft,
@@ -169,13 +169,13 @@ export class EditorSession {
   /**
    * Shows a step or the title slide. Each call raises `selectCallCount`, which makes the editor's cluster seek back to
    * the step's moment (live-cluster.ts).
-   * @param selection The steps to select. If `index` is not among them, the first is shown.
+   * @param selection The steps to check. If `index` is not among them, the first is shown.
    */
-  select(index: number, selection: readonly number[] = [index]): void {
+  select(index: number, selection?: readonly number[]): void {
     const { draft, selectCallCount } = this.state.getState()
     if (draft !== null && index >= TITLE_INDEX && index < draft.lesson.steps.length)
       this.state.setState({
-        draft: selectSteps(draft, selection, index),
+        draft: selectSteps({ ...draft, selection }, selection ?? [index], index),
         selectCallCount: selectCallCount + 1,
       })
   }
@@ -189,6 +189,18 @@ export class EditorSession {
     const former = parseLessonFile(before)
     if (former.ok) this.select(findChangedSlide(former.lesson, draft))
     this.saveIncludedChecksums()
+  }
+
+  /** Reports the latest edit in a toast with Undo. The next change dismisses it, since Undo would then revert that. */
+  offerUndo(message: string): void {
+    showToast(message, 'plain', { label: t('Undo'), run: () => this.undoOrRedo('undo') })
+    const { toast } = uiStore.getState()
+    const { id, text } = this.state.getState()
+    const unsubscribe = savedLessonStore.subscribe(() => {
+      if (findSavedLesson(id)?.text === text) return
+      unsubscribe()
+      if (uiStore.getState().toast === toast) setToast(null)
+    })
   }
 
   /** Switches to a view. Coming from Markdown, pass the line of the cursor, whose step is then selected. */

@@ -9,7 +9,6 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { attachStep } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
 import { changeRun, getShownStep } from '../model/edits.ts'
 import type { EditorSession, EditorState } from './editor-session.ts'
 import { toScene } from './moments.ts'
@@ -100,10 +99,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
 }
 
 function warnAboutLaterSteps(session: EditorSession): void {
-  showToast(t('This changes the run for the later steps too. They are marked for you to check.'), 'plain', {
-    label: t('Undo'),
-    run: () => session.undoOrRedo('undo'),
-  })
+  session.offerUndo(t('This changes the run for the later steps too. They are marked for you to check.'))
 }
 
 const countStepsToReview = ({ state }: EditorSession): number =>

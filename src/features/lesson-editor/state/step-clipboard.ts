@@ -40,7 +40,8 @@ export function copySelectedSteps(
       )
     else if (hasMissingImage(text))
       showToast(t('The steps were copied without an image that this browser could not read.'), 'bad')
-    else if (action === 'cut') showToast(t('{count, plural, one {# step} other {# steps}} cut', { count }))
+    else if (action === 'cut')
+      session.offerUndo(t('{count, plural, one {# step} other {# steps}} cut', { count }))
     else showToast(t('{count, plural, one {# step} other {# steps}} copied', { count }))
   })
 }

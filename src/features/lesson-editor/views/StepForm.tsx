@@ -38,7 +38,7 @@ const MAX_TITLE_LENGTH = 200
 export function StepForm() {
   const draft = useEditorState((state) => state.draft)
   if (draft === null) return null
-  const hasSeveralSelected = draft.selection !== undefined
+  const hasSeveralSelected = listSelectedIndexes(draft).length > 1
   if (hasSeveralSelected) return <SelectionForm draft={draft} />
   const step = getShownStep(draft)
   return step === undefined ? <TitleForm lesson={draft.lesson} /> : <StepFields key={step.id} step={step} />

@@ -4,7 +4,6 @@ import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState }
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
-import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
@@ -23,7 +22,7 @@ import { createClusterStep } from '../state/moments.ts'
 import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
-import { listStepMenuItems, STEP_ACTIONS, type StepAction } from './step-actions.ts'
+import { listStepMenuItems, performAction, STEP_ACTIONS } from './step-actions.ts'
 
 const CLUSTER_SIZES = [3, 5, 7]
 
@@ -36,7 +35,6 @@ export function StepList() {
   const session = useEditor()
   const draft = useEditorState((state) => state.draft as Draft)
   const { lesson, index: shownIndex } = draft
-  const hasSeveralSelected = draft.selection !== undefined
   const selected = listSelectedIndexes(draft)
   const list = useRef<HTMLOListElement>(null)
   // Set when a key press, cut or paste on a thumbnail changes the shown step. The new thumbnail may not exist until the
@@ -88,7 +86,7 @@ export function StepList() {
       <ThumbnailProvider>
         <ol
           ref={list}
-          data-multiple={hasSeveralSelected || undefined}
+          data-checking={draft.selection && true}
           onKeyDown={onKeyDown}
           onDragOver={onDragOver}
           onDrop={() => dropIndex !== null && session.edit((draft) => moveSteps(draft, dropIndex))}
@@ -110,7 +108,7 @@ export function StepList() {
               step={step}
               index={i}
               isShown={i === shownIndex}
-              isSelected={selected.includes(i)}
+              isChecked={draft.selection?.includes(i) ?? false}
               startsSection={step.section !== (lesson.steps[i - 1]?.section ?? '')}
               drop={getDropSide(i)}
             />
@@ -156,18 +154,11 @@ function handleThumbnailKey(session: EditorSession, draft: Draft, event: Keyboar
   const lastIndex = lesson.steps.length - 1
   const next = { ArrowUp: index - 1, ArrowDown: index + 1, Home: TITLE_INDEX, End: lastIndex }[key]
   if (action !== undefined) performAction(session, draft, action)
-  else if (next !== undefined) session.select(next, shiftKey ? extendSelection(draft, next) : [next])
+  else if (next !== undefined) session.select(next, shiftKey ? extendSelection(draft, next) : undefined)
   else if (key === 'a' && (ctrlKey || metaKey)) session.select(index, range(lesson.steps.length))
   else if (key === 'Escape' && draft.selection !== undefined) session.select(index)
   else return false
   return true
-}
-
-/** Applies an action. If it would leave the selected steps unchanged and has a message for that, shows the message. */
-function performAction(session: EditorSession, draft: Draft, { apply, refusal }: StepAction): void {
-  if (refusal !== undefined && listSelectedIndexes(draft).length > 0 && apply(draft) === draft)
-    showToast(refusal)
-  else session.edit(apply)
 }
 
 /** Returns the indexes that Shift selects: from the end of the selection opposite the shown step, through `to`. */
@@ -177,16 +168,13 @@ function extendSelection(draft: Draft, to: number): number[] {
   return range(Math.min(anchor, to), Math.max(anchor, to) + 1)
 }
 
-/** Adds a step to the selection, or removes it unless it is the only one. */
-function toggleSelected(session: EditorSession, index: number): void {
+/** Checks or unchecks a step. A Ctrl-click extends the selection, so unlike a checkbox, it checks the shown step too. */
+function toggleChecked(session: EditorSession, index: number, by: 'checkbox' | 'click'): void {
   const draft = session.state.getState().draft as Draft
-  const selected = listSelectedIndexes(draft)
-  if (!selected.includes(index)) session.select(index, [...selected, index])
-  else if (selected.length > 1)
-    session.select(
-      draft.index,
-      selected.filter((other) => other !== index),
-    )
+  const checked = by === 'click' ? listSelectedIndexes(draft) : (draft.selection ?? [])
+  const others = checked.filter((other) => other !== index)
+  if (checked.includes(index)) session.select(draft.index, others.length > 0 ? others : undefined)
+  else session.select(index, [...others, index])
 }
 
 const DRAG_TYPE = 'application/x-whitewater-step'
@@ -197,7 +185,7 @@ interface StepItemProps {
   readonly index: number
   /** Whether the editor shows this step. Others can be selected with it. */
   readonly isShown: boolean
-  readonly isSelected: boolean
+  readonly isChecked: boolean
   readonly startsSection: boolean
   /** On which side of this step the dragged one would land. */
   readonly drop: 'before' | 'after' | undefined
@@ -208,7 +196,7 @@ const StepItem = memo(function StepItem({
   step,
   index,
   isShown,
-  isSelected,
+  isChecked,
   startsSection,
   drop,
 }: StepItemProps) {
@@ -216,13 +204,13 @@ const StepItem = memo(function StepItem({
   return (
     <li
       data-drop={drop}
-      data-selected={isSelected || undefined}
+      data-selected={isChecked || undefined}
       data-starts-section={startsSection || undefined}
       draggable
       onDragStart={({ dataTransfer }) => {
         dataTransfer.setData(DRAG_TYPE, step.id)
         dataTransfer.effectAllowed = 'move'
-        if (!isSelected) session.select(index)
+        if (!isChecked && !isShown) session.select(index)
       }}
     >
       {startsSection && step.section !== '' && <p className="editor-section">{step.section}</p>}
@@ -232,9 +220,9 @@ const StepItem = memo(function StepItem({
             type="checkbox"
             aria-label={t('Select step {number}', { number: index + 1 })}
             tabIndex={-1}
-            checked={isSelected}
+            checked={isChecked}
             onChange={({ currentTarget }) => {
-              toggleSelected(session, index)
+              toggleChecked(session, index, 'checkbox')
               currentTarget.closest('li')?.querySelector<HTMLElement>('.step-thumbnail')?.focus()
             }}
           />
@@ -269,7 +257,7 @@ function ThumbnailButton({ session, index, label, isShown }: ThumbnailButtonProp
         // Safari does not focus a button on a click.
         currentTarget.focus()
         if (shiftKey) session.select(index, extendSelection(session.state.getState().draft as Draft, index))
-        else if (ctrlKey || metaKey) toggleSelected(session, index)
+        else if (ctrlKey || metaKey) toggleChecked(session, index, 'click')
         else session.select(index)
       }}
     />

@@ -1,13 +1,14 @@
 import type { KeyboardEvent } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { formatShortcut } from '#services/commands/keys.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
 import type { ActionItem } from '#ui/components/menu/menu-item.ts'
 import { type Draft, deleteSteps, duplicateSteps, listSelectedIndexes, moveSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { copySelectedSteps, pasteFromClipboard } from '../state/step-clipboard.ts'
 
 /** Something that can be done with the selected steps. */
-export interface StepAction {
+interface StepAction {
   readonly label: string
   /** The keyboard shortcut, as the menu shows it. */
   readonly hint: string
@@ -17,6 +18,8 @@ export interface StepAction {
   readonly apply: (draft: Draft) => Draft
   /** The message to show if the shortcut is pressed but `apply` changes nothing. Omitted if the reason is obvious. */
   readonly refusal?: string
+  /** Words a toast with Undo, for an action whose result may be out of view. */
+  readonly describeResult?: (count: number) => string
 }
 
 /** The edits of the selected steps, by key, menu or button. */
@@ -45,8 +48,17 @@ export const STEP_ACTIONS: readonly StepAction[] = [
     matches: ({ key }) => key === 'Delete' || key === 'Backspace',
     apply: deleteSteps,
     refusal: t('A lesson needs at least one step.'),
+    describeResult: (count) => t('{count, plural, one {# step} other {# steps}} deleted', { count }),
   },
 ]
+
+/** Applies an action to the selected steps, and shows its refusal or result. */
+export function performAction(session: EditorSession, draft: Draft, action: StepAction): void {
+  const { apply, refusal, describeResult } = action
+  const count = listSelectedIndexes(draft).length
+  if (refusal !== undefined && count > 0 && apply(draft) === draft) showToast(refusal)
+  else if (session.edit(apply) && describeResult) session.offerUndo(describeResult(count))
+}
 
 /** Lists what the menu of a thumbnail, or the buttons for several steps, can do with the selected steps. */
 export function listStepMenuItems(session: EditorSession, draft: Draft): (ActionItem & { label: string })[] {
@@ -68,11 +80,11 @@ export function listStepMenuItems(session: EditorSession, draft: Draft): (Action
       onSelect: () => void pasteFromClipboard(session),
     },
   ]
-  const editItems = STEP_ACTIONS.map(({ label, hint, apply }) => ({
-    label,
-    hotkey: hint,
-    disabled: apply(draft) === draft,
-    onSelect: () => session.edit(apply),
+  const editItems = STEP_ACTIONS.map((action) => ({
+    label: action.label,
+    hotkey: action.hint,
+    disabled: action.apply(draft) === draft,
+    onSelect: () => performAction(session, draft, action),
   }))
   return [...clipboardItems, ...editItems].map((item) => ({ kind: 'action', ...item }))
 }
