@@ -95,7 +95,7 @@ describe('pasted text', () => {
     ['1 leader term 0', 'The leader’s term must be between 1 and 99.'],
     ['1 commit x', 'The commit index must be a number from 0 to 30, such as “commit 2”.'],
     ['index 1 2 4\n1 1 1', 'The indexes must be consecutive numbers, such as 1 2 3 or 10 11 12.'],
-    ['(a) 1\nA: 1', 'There are two logs for A.'],
+    ['(a) 1\nA: 1', 'There are two logs for A. Start each line with its own label, as in “S1: 1 1 2”.'],
     ['(a) 1\n(b) 1 x', `(b): ${sourceText('notATerm', { token: 'x' })}`],
   ] as const)('rejects %j', ([text, sentence]) => {
     expect(parseClusterLogs(text)).toEqual({ ok: false, sentence })

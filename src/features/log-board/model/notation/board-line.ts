@@ -137,7 +137,7 @@ export function splitBoardLine(text: string, hasPairs: boolean): BoardLine {
   const line = abbreviateFieldNames(normalizeSymbols(text))
   const { remainder, keywords } = takeKeywords(line)
   const hasColon = /[:=]/.test(remainder)
-  const { label, log } = takeLabel(remainder, hasPairs)
+  const { label, log } = takeLabel(remainder, hasPairs, keywords.isLeader)
   return { text, label, hasColon, entries: tokenizeLog(line, log, hasPairs), ...keywords }
 }
 
@@ -169,16 +169,35 @@ function takeKeywords(line: string) {
 }
 
 /** Reads and erases the label of a line whose keywords are erased: `S1 ░░░: 1 2` leaves the log `░░░░░░░ 1 2`. */
-function takeLabel(line: string, hasPairs: boolean): { label: string | null; log: string } {
+function takeLabel(
+  line: string,
+  hasPairs: boolean,
+  isLeader: boolean,
+): { label: string | null; log: string } {
   // Skip any leading separators and erased keywords.
   const labelStart = line.search(new RegExp(`[^\\s|,:=${TAKEN}]|$`))
-  const { label, length } = matchLabel(line.slice(labelStart), hasPairs)
+  const text = line.slice(labelStart)
+  const match = matchLabel(text, hasPairs)
+  const followsRole = line.slice(0, labelStart).includes(':')
+  const isFirstEntry = followsRole && !isNameAfterRole(match.label ?? '', text.slice(match.length), isLeader)
+  const { label, length } = isFirstEntry ? { label: null, length: 0 } : match
   const logStart = labelStart + length
   const beforeLog = line.slice(0, logStart)
   // Without a label, erase only `:` and `=`. The other separators may enclose empty cells, as in `| | 1 |`.
   const erased = label === null ? beforeLog.replace(/[:=]/g, TAKEN) : erase(beforeLog)
   const colonAfterErasedText = new RegExp(`(?<=${TAKEN}\\s*)[:=]`, 'g')
   return { label, log: (erased + line.slice(logStart)).replace(colonAfterErasedText, TAKEN) }
+}
+
+/**
+ * Whether the word after `Leader:` or `Follower:` names the server, as in `Leader: A 1 1 2` and `Leader: A`. In
+ * `Leader: A B C` and `Leader: 1: A, 2: B`, it starts the log.
+ */
+function isNameAfterRole(word: string, rest: string, isLeader: boolean): boolean {
+  if (new RegExp(String.raw`^(?:S\d|${NUMBERED_NAME})$`, 'i').test(word)) return true
+  if (!/[\p{L}\d-]/u.test(rest)) return isLeader
+  const startsWithTermOrDash = /^\P{L}*(?:t?\d|-)/iu.test(rest)
+  return startsWithTermOrDash && !(/^\d+$/.test(word) && rest.includes(':'))
 }
 
 /** Returns the label that starts `text`, if any, and the number of characters that it and its punctuation take up. */

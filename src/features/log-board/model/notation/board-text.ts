@@ -206,7 +206,12 @@ function nameServers(lines: readonly BoardLine[]): string[] {
     ({ label, isLeader }, s) => label ?? (isLeader && hasLabels ? 'leader' : getDefaultName(s)),
   )
   const repeated = names.find((name, s) => names.findIndex((other) => isSameLabel(other, name)) < s)
-  if (repeated !== undefined) fail(t('There are two logs for {server}.', { server: repeated }))
+  if (repeated !== undefined)
+    fail(
+      t('There are two logs for {server}. Start each line with its own label, as in “S1: 1 1 2”.', {
+        server: repeated,
+      }),
+    )
   return names
 }
 

@@ -60,9 +60,11 @@ const KEY_COMMAND = String.raw`(?:get|del|delete|increment) +\w+`
 const CAS_COMMAND = String.raw`cas(?: +\w+){3}`
 /** The source of a pattern for a command that starts with a verb. */
 export const VERB_COMMAND = String.raw`\b(?:${WRITE_COMMAND}|${KEY_COMMAND}|${CAS_COMMAND})`
+/** `1:put x 3`, but not the two entries of `1:get 2:set` */
+const NUMBERED_COMMAND = String.raw`t?\d+:(?!\w+ +\d)(?:${VERB_COMMAND}|${SPACED_ASSIGNMENT})`
 /** The next piece of a log: a cell separator, an erased keyword, an entry or command, or any stray character. */
 const TOKEN = new RegExp(
-  String.raw`[,|\t]|${TAKEN}+|${GROUP}|${VERB_COMMAND}|${SPACED_ASSIGNMENT}|${WORD}(?:${GROUP})?|\S`,
+  String.raw`[,|\t]|${TAKEN}+|${GROUP}|${NUMBERED_COMMAND}|${VERB_COMMAND}|${SPACED_ASSIGNMENT}|${WORD}(?:${GROUP})?|\S`,
   'gi',
 )
 /**
@@ -79,7 +81,7 @@ const COMMAND_AFTER_TERM = new RegExp(String.raw`^(?:\p{L}\d? *(?:←|:?=) *\w+|
  * @param hasPairs Whether other logs are written as pairs, so that a lone `(1,2)` is a pair and not a list.
  */
 export function tokenizeLog(line: string, maskedLine: string, hasPairs: boolean): EntryToken[] {
-  const log = normalizeSeparators(unwrapList(maskedLine, hasPairs), hasPairs)
+  const log = normalizeSeparators(unwrapList(joinNumberedCommands(maskedLine), hasPairs), hasPairs)
   const groupDividers = findGroupDividers(log)
   const tokens: EntryToken[] = []
   let previousText = ''
@@ -106,6 +108,14 @@ export function tokenizeLog(line: string, maskedLine: string, hasPairs: boolean)
   }
   return tokens
 }
+
+/** The number and punctuation before a command in `1: add`, `1. add`, `1 = add` or `1 → add`. */
+const NUMBER_BEFORE_COMMAND =
+  /(?<=^|[\s,|[{])(?<![=←] *)(t?\d+)(?:[:.=→]| +[:=→] ) *(?![ti]\d|null|nil)(?=[\p{L}"'])/giu
+
+/** Rewrites each of those as `1:add`. Keeps the columns. */
+const joinNumberedCommands = (log: string): string =>
+  log.replace(NUMBER_BEFORE_COMMAND, (whole, number: string) => `${number}:`.padStart(whole.length))
 
 /** Turns decorative separators into spaces, and pairs such as `1,1 2,1` into `1/1 2/1`. Keeps the columns. */
 function normalizeSeparators(log: string, hasPairs: boolean): string {
@@ -144,7 +154,8 @@ function unwrapList(log: string, hasPairs: boolean): string {
   const entry = parseEntry(`(${inner})`)
   const isPair = hasPairs && /^\s*\d+\s*,\s*\d+\s*$/.test(inner)
   // `(t2, i3)` and `(2, add)` are one entry each. The same text in square brackets is read as a list.
-  const isDetailedEntry = open !== '[' && entry !== null && (entry.isOrdered || entry.command !== null)
+  const isList = open === '[' || /,\s*\d+:\p{L}/u.test(inner)
+  const isDetailedEntry = !isList && entry !== null && (entry.isOrdered || entry.command !== null)
   const isSingleEntry = isPair || isDetailedEntry
   return isSingleEntry ? log : `${before} ${inner} ${after}`
 }

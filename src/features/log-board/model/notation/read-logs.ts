@@ -103,7 +103,10 @@ function readEntries(
     const [firstToken] = lines[s]?.entries ?? []
     if (firstToken?.kind === 'omitted' && first <= 1) failAtServer(nameOf(s), describeNonEntry(firstToken))
   }
-  checkCommands(writtenLogs, indexedLogs, names)
+  const mayBeIndexes = areCommandsNumbered(writtenLogs)
+  checkCommands(writtenLogs, indexedLogs, names, mayBeIndexes)
+  if (mayBeIndexes)
+    context.notes.add(t('The number before each command was read as its term, not its index.'))
   noteChangedCommands(writtenLogs.flat(), context)
   // Many implementations keep a dummy entry of term 0 at index 0.
   const firstEntries = indexedLogs.flatMap((log) => log[0] ?? [])
@@ -235,7 +238,10 @@ function describeNonEntry({ kind, text: token }: Pick<EntryToken, 'kind' | 'text
     )
   if (kind === 'command')
     return t('“{token}” has no term, but other entries do. Give each entry its term, as in 1:x=3.', { token })
-  return t(/* id: notATerm */ '“{token}” is not a term. Terms are numbers, such as 1 1 2.', { token })
+  return t(
+    /* id: notATerm */ '“{token}” is not a term. Enter each log on its own line, as in “S1: 1 1 2”, or with commands, “S1: 1:A 1:B 2:C”.',
+    { token },
+  )
 }
 
 /** Checks that a log's indexes count up from `first` without gaps, and do not pass `last`. */
@@ -281,11 +287,20 @@ function checkAlignment(
   }
 }
 
+/** Whether all logs count up like `1:A 2:B 3:C`, so that the numbers may be meant as indexes. */
+function areCommandsNumbered(logs: readonly (readonly Entry[])[]): boolean {
+  const first = Number(logs.flat()[0]?.numbers[0])
+  const isNumbered = (entry: Entry, i: number) =>
+    entry.command !== null && getPrefix(entry) !== 't' && entry.numbers.join() === `${first + i}`
+  return logs.some(({ length }) => length > 1) && logs.every((log) => log.every(isNumbered))
+}
+
 /** Rejects two entries with the same index and term but different commands, which the analysis would treat as equal. */
 function checkCommands(
   writtenLogs: readonly (readonly Entry[])[],
   indexedLogs: readonly (readonly IndexedEntry[])[],
   names: readonly string[],
+  mayBeIndexes: boolean,
 ): void {
   const seen = new Map<string, { command: string; server: string }>()
   for (const [s, log] of indexedLogs.entries())
@@ -295,6 +310,12 @@ function checkCommands(
       const command = normalizeEntryCommand(text)
       const server = names[s] as string
       const earlier = seen.get(`${index} ${term}`) ?? { command, server }
+      if (earlier.command !== command && mayBeIndexes)
+        fail(
+          t(
+            'These numbers look like indexes. Put each entry’s term before its command, as in “S1: 1:A 2:B 2:C” and “S2: 1:A 1:K”. Different commands at one index have different terms (Log Matching, §5.3).',
+          ),
+        )
       if (earlier.command !== command)
         fail(
           t(
