@@ -18,8 +18,17 @@ export function showAppLoadError(translate = (message: string) => message): void
     className: 'placeholder-title',
     textContent: translate(msg(/* id: pageNotLoaded */ 'This page could not be loaded')),
   })
-  const message = translate(msg('Check your connection, then reload the page. Your work is safe.'))
-  notice.append(heading, Object.assign(document.createElement('p'), { textContent: message }))
+  const explanation = document.createElement('p')
+  const isCutShort = document.querySelector('[data-single-file]') && !document.getElementById('end-of-build')
+  if (isCutShort)
+    explanation.append(
+      ...inBothLanguages(
+        'This file is incomplete. Download it again, or ask for a new copy.',
+        '此文件不完整。请重新下载，或请发送者重新发送。',
+      ),
+    )
+  else explanation.append(translate(msg('Check your connection, then reload the page. Your work is safe.')))
+  notice.append(heading, explanation)
   notice.append(
     Object.assign(document.createElement('button'), {
       textContent: translate(msg('Reload')),
@@ -35,15 +44,15 @@ export function showAppLoadError(translate = (message: string) => message): void
  * request can hang, and Chromium fires no event when the download of the HTML page itself breaks off.
  */
 export function suggestReloadIfSlow(): void {
-  setTimeout(() => {
-    // Show the text in both English and Chinese, because the translations may be what has failed to arrive.
-    const chinese = Object.assign(document.createElement('div'), {
-      lang: 'zh-CN',
-      textContent: '仍在加载。如果一直没有反应，请检查网络连接并重新加载页面。',
-    })
-    setPlaceholderStatus(
-      'Still loading. If nothing happens, check your connection and reload the page.',
-      chinese,
-    )
-  }, SLOW_LOAD_MS)
+  const status = inBothLanguages(
+    'Still loading. If nothing happens, check your connection and reload the page.',
+    '仍在加载。如果一直没有反应，请检查网络连接并重新加载页面。',
+  )
+  setTimeout(() => setPlaceholderStatus(...status), SLOW_LOAD_MS)
 }
+
+/** For a failure in which the translations may be what has not arrived. */
+const inBothLanguages = (english: string, chinese: string) => [
+  english,
+  Object.assign(document.createElement('div'), { lang: 'zh-CN', textContent: chinese }),
+]

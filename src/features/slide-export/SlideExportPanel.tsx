@@ -2,6 +2,7 @@ import { Download, Printer } from 'lucide-react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
+import { explainLoadFailure } from '#services/ui-state/load-failure.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
@@ -11,8 +12,10 @@ import { ExportSection, useExport } from '#ui/sharing/ExportSection.tsx'
 import { NO_LINKS_MESSAGE } from './no-links-message.ts'
 import { openPrintPage } from './print-navigation.ts'
 
-const EXPORT_FAILED = t(
-  /* id: powerPointFailed */ 'The PowerPoint file could not be created. Check your connection and reload the page, or print the slides instead.',
+const EXPORT_FAILED = explainLoadFailure(
+  t(
+    /* id: powerPointFailed */ 'The PowerPoint file could not be created. Check your connection and reload the page, or print the slides instead.',
+  ),
 )
 
 /**

@@ -58,6 +58,7 @@ test.each([
 
 test('other pages are told apart', async () => {
   const html = buildWebPage(SINGLE_FILE, DOCUMENT)
+  expect(await read(html.slice(0, html.indexOf('whitewaterPage')))).toBe(sourceText('fileIncomplete'))
   expect(await read(SINGLE_FILE)).toBe(sourceText('webPageHasNoDocument'))
   expect(await read(html.replace('"whitewaterPage":1', '"whitewaterPage":2'))).toBe(
     sourceText('webPageNewerVersion'),

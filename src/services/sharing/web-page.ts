@@ -5,6 +5,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { parseRoute, type Route } from '../routing/routes.ts'
+import { FILE_INCOMPLETE } from '../ui-state/load-failure.ts'
 
 /** What a saved web page opens. */
 export interface WebPageDocument {
@@ -66,6 +67,8 @@ export async function readWebPageFile(file: Blob): Promise<WebPageDocument | str
   const html = await file.text().catch(() => null)
   if (html === null) return t('This file could not be read.')
   const json = DOCUMENT_ELEMENT.exec(html)?.[1]
+  if (json === undefined && html.includes('data-single-file') && !html.includes('</html>'))
+    return FILE_INCOMPLETE
   return json === undefined
     ? t(
         /* id: webPageHasNoDocument */ 'This web page holds no scenario, lesson or assignment from Whitewater.',

@@ -10,6 +10,7 @@ import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { EditHistory } from '#engine/client/run/edit-history.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
+import { explainLoadFailure } from './load-failure.ts'
 import { reloadPage } from './reload.ts'
 
 /** A temporary notification with an optional action button. */
@@ -224,8 +225,10 @@ export function showToast(
 }
 
 /** The error message for lazily loaded code (a chunk) that failed to download. */
-export const CHUNK_LOAD_ERROR_MESSAGE = t(
-  /* id: partNotLoaded */ 'Part of this page could not be loaded. Check your connection, then reload the page.',
+export const CHUNK_LOAD_ERROR_MESSAGE = explainLoadFailure(
+  t(
+    /* id: partNotLoaded */ 'Part of this page could not be loaded. Check your connection, then reload the page.',
+  ),
 )
 
 /**

@@ -5,6 +5,7 @@ import { downloadScenarioBackup } from '#services/persistence/files.ts'
 import { openDefaultScenario } from '#services/persistence/open-scenario.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { isChunkLoadError } from '#services/ui-state/errors.ts'
+import { explainLoadFailure } from '#services/ui-state/load-failure.ts'
 import { reloadPage } from '#services/ui-state/reload.ts'
 import { useRun } from '../hooks/run-context.ts'
 import './failure.css'
@@ -23,7 +24,7 @@ export function FatalErrorScreen({ message }: { message: string }) {
     return (
       <div className="failure" role="alert">
         <h2>{t('This page could not be loaded')}</h2>
-        <p>{t('Check your connection, then reload the page. Your work is safe.')}</p>
+        <p>{explainLoadFailure(t('Check your connection, then reload the page. Your work is safe.'))}</p>
         <div className="button-row failure-actions">
           <ReloadButton />
         </div>

@@ -3,6 +3,7 @@ import { DEFAULT_LANGUAGE } from '#content/locales/languages.ts'
 import { getQueryLocale } from '#content/search/typed-query.ts'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
+import { explainLoadFailure } from '#services/ui-state/load-failure.ts'
 
 /** The locales in which the course can be searched without a download. */
 const searchableLocales = new Set([DEFAULT_LANGUAGE.locale, activeCatalog().locale])
@@ -26,8 +27,10 @@ export function useQueryLanguage(query: string): string | null {
   }, [pendingQuery])
   if (pendingQuery === null) return null
   return outcome === 'failed'
-    ? t(
-        /* id: searchLanguageFailed */ 'The search in this language could not be downloaded. Search in English, or check your connection and reload the page.',
+    ? explainLoadFailure(
+        t(
+          /* id: searchLanguageFailed */ 'The search in this language could not be downloaded. Search in English, or check your connection and reload the page.',
+        ),
       )
     : t('Searching…')
 }

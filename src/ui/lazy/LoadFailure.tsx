@@ -1,5 +1,6 @@
 import { useLayoutEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { explainLoadFailure } from '#services/ui-state/load-failure.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE, setToast, uiStore } from '#services/ui-state/ui-store.ts'
 import '../errors/failure.css'
 
@@ -11,7 +12,11 @@ export function LoadFailure({ onRetry }: { readonly onRetry: () => void }) {
   }, [])
   return (
     <div className="panel-failure" role="alert">
-      <p>{t(/* id: paneNotLoaded */ 'This part could not be loaded. Check your connection.')}</p>
+      <p>
+        {explainLoadFailure(
+          t(/* id: paneNotLoaded */ 'This part could not be loaded. Check your connection.'),
+        )}
+      </p>
       <button type="button" className="button small" onClick={onRetry}>
         {t('Try again')}
       </button>

@@ -4,6 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { loadSingleFile } from '#services/sharing/single-file.ts'
 import { buildWebPage, type WebPageDocument } from '#services/sharing/web-page.ts'
+import { explainLoadFailure } from '#services/ui-state/load-failure.ts'
 import { Button } from '../components/Button.tsx'
 import { ExportSection, useExport } from './ExportSection.tsx'
 
@@ -22,8 +23,10 @@ interface Props {
   readonly footer?: ReactNode
 }
 
-const DOWNLOAD_FAILED = t(
-  /* id: webPageFailed */ 'The web page could not be created, because the app could not be downloaded. Check your connection and try again.',
+const DOWNLOAD_FAILED = explainLoadFailure(
+  t(
+    /* id: webPageFailed */ 'The web page could not be created, because the app could not be downloaded. Check your connection and try again.',
+  ),
 )
 
 /** The part of a Share dialog that saves a scenario, lesson or assignment as one HTML file with the whole app. */
