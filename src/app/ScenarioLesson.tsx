@@ -16,6 +16,7 @@ import { StepPanel } from '#ui/lesson/step/StepPanel.tsx'
 import type { WorkbenchParts } from '#ui/workspace/workbench-parts.ts'
 import { useBackToPreviousPageAction, useLessonEndAction } from './caption-bar/end-actions.ts'
 import { useLibraryPosition } from './caption-bar/use-library-position.ts'
+import '#ui/lesson/step/step-panel.css'
 
 /**
  * Shows the open scenario's steps beside the cluster, in the layout of a lesson. The playback bar is below the picture,

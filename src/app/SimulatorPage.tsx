@@ -26,7 +26,7 @@ import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useLessonEndAction } from './caption-bar/end-actions.ts'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
 import { WelcomePrompt } from './WelcomePrompt.tsx'
-import './forced-colors.css'
+import '#ui/workspace/header.css'
 
 const ScenarioLesson = lazyComponent(() =>
   import('./ScenarioLesson.tsx').then((module) => module.ScenarioLesson),

@@ -17,10 +17,8 @@ import { loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
 import { registerFeatureModules } from '#ui/extensions/registry.ts'
 import { ignoreKeysDuringComposition } from '#ui/keyboard/composition.ts'
 import { App, preloadLessonPage } from './App.tsx'
-import { openInitialScenarioWithAutosave } from './session.ts'
-import './tokens.css'
-// Last, so that the style sheets of features override those of the shared UI.
 import { APP_FEATURE_MODULES } from './features.ts'
+import { openInitialScenarioWithAutosave } from './session.ts'
 
 registerFeatureModules(APP_FEATURE_MODULES)
 

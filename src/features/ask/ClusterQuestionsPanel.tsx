@@ -40,6 +40,7 @@ import {
   submitClusterQuestion,
 } from './ask-store.ts'
 import './ask-panel.css'
+import '#ui/cluster/panels/panels.css'
 
 /** Lists the questions about the whole cluster, and those about one log entry that the user selects. */
 export function ClusterQuestionsPanel() {

@@ -9,6 +9,7 @@ import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { copyProgramLink } from './copy-program-link.ts'
 import { BUGGY_PROGRAMS } from './model/stages/programs.ts'
 import { useProgramSession } from './views/program-context.ts'
+import '#ui/workspace/header.css'
 
 /** The programs that the menu offers. Each `path` is appended to the address of Build Raft. */
 const PROGRAMS = [

@@ -1,6 +1,7 @@
 import { OPTIONAL_FAULT_GROUPS, type OptionalFaultGroup } from '#analysis/search/optional-faults.ts'
 import { OPTIONAL_FAULT_TEXT } from '#content/counterexample/optional-fault-text.ts'
 import { t } from '#core/i18n/translate.ts'
+import './find-violation-dialog.css'
 
 interface OptionalFaultPickerProps {
   readonly chosen: readonly OptionalFaultGroup[]

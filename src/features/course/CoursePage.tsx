@@ -16,6 +16,7 @@ import { Exercises } from './Exercises.tsx'
 import { listReceivedLessons } from './received-lessons.ts'
 import { loadLessonAnswers } from './saved-answers.ts'
 import './course.css'
+import '#ui/workspace/page-layout.css'
 
 /** Shows the tab that the route names: the lessons by chapter with a search field, the outages or the exercises. */
 export function CoursePage({ route: { part } }: { route: RouteOfKind<'course'> }) {

@@ -7,6 +7,8 @@ import { getHistoryEntryQuery, setHistoryEntryQuery } from '#services/routing/na
 import { lessonUrlFragment, scenarioUrlFragment } from '#services/routing/routes.ts'
 import { MarkedText } from '#ui/components/MarkedText.tsx'
 import { useQueryLanguage } from '#ui/hooks/use-query-language.ts'
+import './course.css'
+import '#ui/workspace/page-layout.css'
 
 /** A search field for the lessons, with results that link to the matching steps, and to related library scenarios. */
 export function CourseSearch() {

@@ -6,6 +6,8 @@ import { t } from '#core/i18n/translate.ts'
 import { lessonUrlFragment, PRACTICE_URL_FRAGMENT, puzzleUrlFragment } from '#services/routing/routes.ts'
 import { PRACTICE_TOPICS, type PracticeTopic } from './practice-session.ts'
 import './exercises.css'
+import './course.css'
+import '#ui/workspace/page-layout.css'
 
 const TOPIC_DESCRIPTIONS: Readonly<Record<PracticeTopic, string>> = {
   mix: t('A mix of the other four.'),

@@ -29,6 +29,7 @@ import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { rememberReceivedLesson } from './received-lessons.ts'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 import { useSavedRevision } from './use-saved-revision.ts'
+import '#ui/lesson/layout/lesson.css'
 
 const ChallengeRoute = lazyPage(() => import('./ChallengeRoute.tsx').then((module) => module.ChallengeRoute))
 

@@ -35,6 +35,7 @@ import { LinkNote } from '#ui/workspace/LinkNote.tsx'
 import type { EmbedContent } from './embed-content.ts'
 import type { EmbedOptions } from './options.ts'
 import '#ui/workspace/stacked-panes.css'
+import './embed.css'
 
 interface Props {
   readonly content: EmbedContent
@@ -64,7 +65,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
   return (
     <div className="embed-page">
       <LinkNote hasButtons={options.hasControls} />
-      <main className={`embed ${layout}`} data-subject-pane={subjectPane}>
+      <main className={`embed stacked-panes ${layout}`} data-subject-pane={subjectPane}>
         <MainPanes step={step} layout={layout} hasControls={options.hasControls} />
         {(hasCluster || needsCaption(step)) && <EmbedCaption />}
         <ScreenReaderAnnouncer />

@@ -9,6 +9,7 @@ import { METRICS } from './model/metrics.ts'
 import { withOriginalSettings, withSettings } from './state/edits.ts'
 import { listVariedKeys, startsWithSites } from './state/parameters.ts'
 import { setExperiment, startRuns, stopRuns, useExperimentState } from './state/store.ts'
+import './styles/experiments.css'
 
 interface Props {
   readonly definition: ExperimentDefinition

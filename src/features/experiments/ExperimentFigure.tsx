@@ -11,8 +11,8 @@ import { ResultsTable } from './results/ResultsTable.tsx'
 import { toPlotData } from './results/statistics.ts'
 import { runExperiment } from './runner/run-experiment.ts'
 import type { ExperimentResults } from './state/store.ts'
-import './experiments.css'
-import './experiment-step.css'
+import './styles/experiment-step.css'
+import './styles/experiments.css'
 
 const WIDTH_PX = 650
 const HEIGHT_PX = 300

@@ -11,6 +11,7 @@ import { BUILT_IN_EXPERIMENTS } from './model/built-in.ts'
 import type { ExperimentDefinition } from './model/definition.ts'
 import { withOriginalSettings } from './state/edits.ts'
 import { findUneditedBuiltIn } from './state/persistence.ts'
+import './styles/experiments.css'
 
 /**
  * The sidebar of the Experiments page: a link to each built-in experiment, and a button that opens an experiment file.

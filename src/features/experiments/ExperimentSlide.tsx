@@ -7,8 +7,8 @@ import { ResultsView } from './results/ResultsView.tsx'
 import { reserveTrialWorker } from './runner/trial-workers.ts'
 import { useExperimentFromSource } from './state/persistence.ts'
 import { useExperimentState } from './state/store.ts'
-import './experiments.css'
-import './experiment-step.css'
+import './styles/experiment-step.css'
+import './styles/experiments.css'
 
 /**
  * Runs an experiment and shows its results as one step of a lesson. The presenter can move the sliders, which does not

@@ -34,7 +34,8 @@ import { exportExperiment } from './results/export.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
 import { encodeExperimentSource, useRoutedExperiment } from './state/persistence.ts'
 import { experimentStore, useExperimentState } from './state/store.ts'
-import './experiments.css'
+import './styles/experiments.css'
+import '#ui/workspace/header.css'
 
 /** The handlers of the commands that are available only while this page is shown. */
 const COMMAND_HANDLERS: readonly ViewCommandHandler[] = [

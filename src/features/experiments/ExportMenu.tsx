@@ -6,6 +6,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { addExperimentToLesson } from './add-to-lesson.ts'
+import '#ui/workspace/header.css'
 
 /** The formats in the menu. Each has a command, such as `experiment.svg`. */
 export const EXPORT_FORMATS = ['svg', 'png', 'csv', 'file'] as const

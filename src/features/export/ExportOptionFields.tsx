@@ -9,6 +9,7 @@ import {
   type ExportImageTheme,
 } from './image-renderer.tsx'
 import { canEncodeVideo } from './video.ts'
+import './export-panel.css'
 
 const CONTENT_LABELS = { ring: t('Servers'), logs: t('Logs'), captions: t('Captions') } as const
 const THEME_LABELS = { light: t('Light'), dark: t('Dark'), black: t('Black on white') } as const

@@ -27,6 +27,7 @@ import { useSimulateRange, VideoRangeFields } from './VideoRangeFields.tsx'
 import { renderVideo, type VideoExportOptions } from './video.ts'
 import { getDefaultVideoRange, getVideoSchedule, type VideoRange, validateVideoRange } from './video-range.ts'
 import './export-panel.css'
+import '#ui/components/dialog.css'
 
 /** The most recently chosen export options, restored when the dialog reopens. */
 let lastOptions: ExportOptions = {

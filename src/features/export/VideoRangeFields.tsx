@@ -18,6 +18,7 @@ import {
   type VideoRange,
   validateVideoRange,
 } from './video-range.ts'
+import './export-panel.css'
 
 interface Props {
   readonly range: VideoRange

@@ -17,7 +17,6 @@ import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
 import { CAPTION_BAND_HEIGHT_PX, renderCaptionBand, type VideoCaption } from './caption-band.ts'
 import '#ui/images/offscreen.css'
-import '#ui/images/black-theme.css'
 
 /** The views that an exported image can include, in layout order. */
 export const EXPORT_IMAGE_SECTIONS = ['ring', 'logs'] as const

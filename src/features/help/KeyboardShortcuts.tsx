@@ -7,6 +7,7 @@ import { preferencesStore, setSingleKeyShortcuts } from '#services/ui-state/pref
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
 import { listUiCommands } from '#ui/extensions/command-table.ts'
 import { IS_APPLE_DEVICE } from '#ui/hooks/browser.ts'
+import './help.css'
 
 interface ShortcutRow {
   readonly group: string

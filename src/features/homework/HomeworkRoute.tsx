@@ -18,7 +18,7 @@ import {
 import { AssignmentEditor } from './editor/AssignmentEditor.tsx'
 import { AssignmentChooser, GradingPage } from './grading/GradingPage.tsx'
 import { StudentAssignment } from './student/StudentAssignment.tsx'
-import './homework.css'
+import '#ui/workspace/page-layout.css'
 
 const LINK_PROBLEMS: Readonly<Record<AssignmentLinkProblem, string>> = {
   truncated: t('The end of this link is missing. Copy the whole link and try again.'),

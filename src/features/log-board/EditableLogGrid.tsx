@@ -21,6 +21,8 @@ import {
 import type { LogBoardChangeHandler } from './hooks.ts'
 import { COMMIT_STATUS_LABELS, COMMIT_STATUSES } from './model/text/answers.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
+import './log-board.css'
+import '#ui/cluster/logs/logs-drawing.css'
 
 interface Props {
   readonly board: LogBoardState

@@ -25,6 +25,7 @@ import {
   describeSimulatorDifferences,
 } from './model/text/scenarios.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
+import './log-board.css'
 
 interface Props {
   /** The latest analysis of the logs, or `null` until the first one arrives. */

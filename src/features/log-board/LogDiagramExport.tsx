@@ -11,7 +11,7 @@ import { loadExportFonts } from '#ui/images/svg-text.ts'
 import { layOutBoardImage } from './board-image.ts'
 import { CommitSwatch } from './CommitSwatch.tsx'
 import type { AnalyzedLogs } from './worker/protocol.ts'
-import '#ui/images/black-theme.css'
+import './log-board.css'
 
 const MARGIN_PX = 16
 /** PNG pixels per SVG unit, high enough for printing. */

@@ -31,6 +31,9 @@ import {
   type PuzzleGuess,
 } from './puzzles.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
+import './log-board.css'
+import '#ui/components/question-option.css'
+import '#ui/lesson/question/step-content.css'
 
 const TITLE = t('Read the logs')
 /** The space for the legend and the note below the logs. */

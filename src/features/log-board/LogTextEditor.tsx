@@ -5,6 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import type { LogBoardInput, LogBoardTextHandler } from './hooks.ts'
 import { formatClusterLogs } from './model/notation/board-text.ts'
+import './log-board.css'
 
 interface Props {
   /** The Raft logs that the log board currently shows. */

@@ -28,6 +28,7 @@ import {
 import type { LogBoardChangeHandler } from './hooks.ts'
 import { SERVER_LABEL_RULE } from './model/notation/board-text.ts'
 import { MAX_LOG_BOARD_TERM } from './model/notation/read-logs.ts'
+import './log-board.css'
 
 interface Props {
   readonly board: LogBoardState

@@ -21,6 +21,7 @@ import { openPastedLink } from '#ui/sharing/open-pasted-link.ts'
 import { listPaletteItems, type PaletteItem, searchPaletteItems as searchLiterally } from './palette-items.ts'
 import { keepResultsInPresentation, listOutlineItems } from './presentation-items.ts'
 import './palette.css'
+import '#ui/components/dialog.css'
 
 /**
  * The open command palette. It searches the app's actions, settings and pages by name and the lessons by their text,

@@ -17,6 +17,7 @@ import { getPresentationNextLabel } from './control/navigation.ts'
 import { PlaybackButtons } from './control/PlaybackButtons.tsx'
 import { QuestionActions } from './control/QuestionActions.tsx'
 import { openSpeakerWindow } from './speaker/connection.ts'
+import './presentation.css'
 
 interface Props {
   /** The digits that the presenter has typed so far to jump to a step by number. */

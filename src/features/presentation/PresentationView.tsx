@@ -26,9 +26,8 @@ import { PresentationFooter } from './PresentationFooter.tsx'
 import { isOutsideSteps, PresentedSlide, showsCluster } from './slides/PresentedSlide.tsx'
 import { useSpeakerWindowConnection } from './speaker/connection.ts'
 import { usePresentationCommands } from './use-presentation-commands.ts'
-import '#ui/presentation/presentation-ring.css'
-import '#ui/presentation/presentation-dialogs.css'
 import './presentation.css'
+import '#ui/presentation/present-mode.css'
 
 /**
  * Present mode, as the audience sees it. Shows the run as slides for a projector, above controls that fade while the
@@ -58,8 +57,8 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
   // CSS fades the controls by this value. With a speaker window, merely moving the pointer does not bring them back.
   const effectiveActivity = hasSpeakerWindow && activity === 'pointer' ? 'idle' : activity
   return (
-    <div className="presentation" data-activity={effectiveActivity}>
-      <Main className="presentation-slide">
+    <div className="presentation presentation-view" data-activity={effectiveActivity}>
+      <Main>
         <LiveSlide />
         {hasCluster && <ScreenReaderAnnouncer />}
       </Main>

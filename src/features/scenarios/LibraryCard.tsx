@@ -9,6 +9,7 @@ import { startComparison } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { ClusterSizeIcon } from './NewClusterForm.tsx'
+import './scenarios-dialog.css'
 
 interface Props {
   readonly entry: LibraryEntry

@@ -8,6 +8,7 @@ import { randomSeed } from '#services/persistence/random.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { Segments } from '#ui/components/Segments.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
+import './scenarios-dialog.css'
 
 const SIZE_OPTIONS = CLUSTER_SIZES.map((size) => ({ value: size, label: `${size}` }))
 

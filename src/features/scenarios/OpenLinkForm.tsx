@@ -3,6 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import { NOT_A_LINK_MESSAGE, parsePastedLink } from '#services/routing/pasted-link.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { openPastedLink } from '#ui/sharing/open-pasted-link.ts'
+import './scenarios-dialog.css'
 
 /**
  * The Scenarios dialog's field for a shared link. The link opens in this page, even if it was made by a copy of the app

@@ -18,6 +18,7 @@ import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import './scenarios-dialog.css'
 
 const EMPTY_CONTENTS: StoredDocumentListing<SavedScenario> = { records: [], unreadable: [], isPartial: false }
 const COLLAPSED_ROW_COUNT = 5

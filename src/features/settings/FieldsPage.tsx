@@ -7,6 +7,7 @@ import { useRunState } from '#ui/hooks/run-context.ts'
 import type { DialogPage } from './dialog-page.ts'
 import { SettingField } from './SettingField.tsx'
 import type { DraftSettings } from './use-draft-settings.ts'
+import './settings-dialog.css'
 
 /**
  * Builds a page of the settings dialog that has a field for each of its settings, such as Raft options. Of

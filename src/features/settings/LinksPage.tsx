@@ -15,6 +15,7 @@ import {
   parseLinkLatencies,
 } from './link-latency-text.ts'
 import './links-page.css'
+import './settings-dialog.css'
 
 export const LINKS_PAGE_TITLE = t('Links')
 const TABLE_TITLE = t('One-way latency of each link, in ms')

@@ -9,6 +9,7 @@ import {
   nearestSliderIndex,
   parseSettingInput,
 } from './setting-scale.ts'
+import './settings-dialog.css'
 
 interface Props {
   readonly definition: NumericSettingDefinition

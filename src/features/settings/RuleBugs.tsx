@@ -3,6 +3,7 @@ import type { RuleId } from '#core/raft/model/rules.ts'
 import { listBugsBreakingRule } from '#core/scenario/bugs/catalog.ts'
 import { BugField } from './BugField.tsx'
 import { useDraftSettings } from './use-draft-settings.ts'
+import './bugs.css'
 
 /**
  * Lists the deliberate bugs that break one rule of Raft, each with a switch. The list opens under the rule's row in the

@@ -11,6 +11,7 @@ import { Segments } from '#ui/components/Segments.tsx'
 import { NumberSettingInput } from './NumberSettingInput.tsx'
 import { formatSettingWithUnit } from './setting-scale.ts'
 import { WarningNotice } from './WarningNotice.tsx'
+import './settings-dialog.css'
 
 interface Props {
   readonly definition: SettingDefinition

@@ -21,6 +21,7 @@ import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import type { DialogPage } from './dialog-page.ts'
 import { WarningNotice } from './WarningNotice.tsx'
 import './sites-page.css'
+import './settings-dialog.css'
 
 export const SITES_PAGE_TITLE = t('Sites')
 

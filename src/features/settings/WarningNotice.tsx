@@ -1,3 +1,5 @@
+import './settings-dialog.css'
+
 /** A warning about the settings, shown below the field that it concerns. */
 export const WarningNotice = ({ sentence }: { readonly sentence: string }) => (
   <p className="notice setting-warning">{sentence}</p>

@@ -5,6 +5,7 @@ import { MAX_LINK_NOTE_LENGTH, MAX_LINK_TITLE_LENGTH } from '#core/scenario/scen
 import { findLeadInEpisode } from '#services/sharing/lead-in.ts'
 import type { LinkIntroductionDraft } from '#services/sharing/share.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import './share-dialog.css'
 
 /** The lead-in checkbox's label, by the kind of the latest episode. */
 const LEAD_IN_LABELS: Readonly<Record<Episode['kind'], string>> = {

@@ -1,4 +1,5 @@
 import type { SlideLink } from './links.ts'
+import './still-slide.css'
 
 /** The link in the corner of a printed or exported slide, which opens the live version. Renders nothing for `null`. */
 export function CornerLink({ link }: { readonly link: SlideLink | null }) {

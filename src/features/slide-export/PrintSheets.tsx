@@ -3,6 +3,7 @@ import { useElementSize } from '#ui/hooks/browser.ts'
 import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 import { makeAnchorsPublic } from './anchors.ts'
 import type { Deck, DeckSlide } from './deck.ts'
+import './print.css'
 
 const SLIDES_PER_SHEET = { one: 1, two: 2, six: 6, notes: 1 } as const
 /** How slides are arranged on paper. */

@@ -6,6 +6,7 @@ import { TitleSlide } from '#ui/lesson/layout/TitleSlide.tsx'
 import { LessonSources } from '#ui/lesson/step/LessonSources.tsx'
 import type { Deck } from './deck.ts'
 import { findDeckUrl, getLessonLinkLabel } from './links.ts'
+import './print.css'
 
 /**
  * The first slide of a printed lesson. Links cannot be clicked on paper, so it spells out the addresses of the lesson's

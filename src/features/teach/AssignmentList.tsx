@@ -19,6 +19,7 @@ import {
   saveAssignment,
 } from '../homework/index.ts'
 import { SavedRow } from './SavedRow.tsx'
+import './teach.css'
 
 /**
  * The section of the Teach page that lists the homework handed out from this browser, with buttons to create or grade

@@ -27,6 +27,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { SavedRow, Warning } from './SavedRow.tsx'
+import './teach.css'
 
 interface Props {
   readonly onShare: (lesson: Lesson) => void

@@ -3,6 +3,7 @@ import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { offlineStatusStore, saveAppOffline } from '#services/offline/offline.ts'
+import './teach.css'
 
 const LABELS = {
   unknown: '',

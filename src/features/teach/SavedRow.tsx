@@ -2,6 +2,7 @@ import { Trash2, TriangleAlert } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { Button } from '#ui/components/Button.tsx'
+import './teach.css'
 
 interface Props {
   readonly title: string

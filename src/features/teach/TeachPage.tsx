@@ -14,6 +14,7 @@ import { AssignmentList } from './AssignmentList.tsx'
 import { LessonList, presentLesson } from './LessonList.tsx'
 import { OfflineStatus } from './OfflineStatus.tsx'
 import './teach.css'
+import '#ui/workspace/page-layout.css'
 
 /** The page for teachers: the built-in lectures, and the lessons and assignments that are saved in this browser. */
 export function TeachPage() {

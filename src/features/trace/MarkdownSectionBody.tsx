@@ -5,6 +5,7 @@ import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { type MarkdownBlock, type MarkdownSection, translateMarkdown } from './markdown-section.ts'
+import './styles/trace.css'
 
 /**
  * Renders a Markdown section in the active language, with a copy button on each code block. It was split into blocks at

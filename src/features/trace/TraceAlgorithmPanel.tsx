@@ -10,6 +10,7 @@ import { PaperSectionLink } from '#ui/components/rich-text.tsx'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { formatTraceLines } from './model/text/summary.ts'
 import { useCurrentTraceFinding, useTrace, useTraceFindings } from './trace-context.ts'
+import '#ui/cluster/algorithm/algorithm.css'
 
 /**
  * The rules of basic Raft: those that need no setting to enable them, except for membership changes and leadership

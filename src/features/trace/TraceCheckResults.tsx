@@ -17,6 +17,7 @@ import type { LoadedTrace } from './state/trace-check.ts'
 import { TraceConventionsForm } from './TraceConventionsForm.tsx'
 import { TraceFormatGuide } from './TraceFormatGuide.tsx'
 import type { SeekableTraceProblem, TraceCheckResult } from './worker/protocol.ts'
+import './styles/trace.css'
 
 /**
  * Shows the result of checking a trace that cannot be played back, because it has no events or more servers than can be

@@ -15,6 +15,7 @@ import {
 import { formatTraceConvention, formatTraceLines, TRACE_CONVENTION_LABELS } from './model/text/summary.ts'
 import { type LoadedTrace, startTraceCheck } from './state/trace-check.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
+import './styles/trace.css'
 
 /** The conventions that have a single value, such as the first log index. */
 const SETTINGS = Object.keys(TRACE_CONVENTION_CHOICES) as (keyof typeof TRACE_CONVENTION_CHOICES)[]

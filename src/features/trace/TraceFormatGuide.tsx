@@ -5,6 +5,7 @@ import { sections as formatSections } from '../../../docs/trace.md'
 import { sections as guide } from '../../../docs/your-own-raft.md'
 import { MarkdownSectionBody } from './MarkdownSectionBody.tsx'
 import { translateMarkdown } from './markdown-section.ts'
+import './styles/trace.css'
 
 // The guide has an introduction, then "Where to record events", and then one section for each programming language.
 const [INTRODUCTION, WHERE_TO_RECORD, ...LANGUAGES] = guide

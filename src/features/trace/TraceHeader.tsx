@@ -6,6 +6,8 @@ import { formatTraceSize } from './report/report-sections.tsx'
 import { unloadTraceFile } from './state/trace-check.ts'
 import { useTraceFilePicker } from './TracePicker.tsx'
 import { useTrace } from './trace-context.ts'
+import './styles/trace-workspace.css'
+import '#ui/workspace/header.css'
 
 /**
  * The site header during the playback of a trace. It shows the trace's name and size, with buttons that close it or

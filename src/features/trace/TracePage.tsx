@@ -11,7 +11,7 @@ import { TraceFormatGuide } from './TraceFormatGuide.tsx'
 import { TracePicker, usePasteTrace } from './TracePicker.tsx'
 import { TracePlaybackView } from './TracePlaybackView.tsx'
 import type { PlayableTrace } from './trace-context.ts'
-import './trace.css'
+import './styles/trace.css'
 
 const PAGE_TITLE = t('Check your Raft')
 

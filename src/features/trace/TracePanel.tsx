@@ -16,6 +16,9 @@ import { TraceConventionsForm } from './TraceConventionsForm.tsx'
 import { useCurrentTraceFinding, useTrace, useTraceFindings } from './trace-context.ts'
 import type { SeekableLineNote, SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
+import './styles/trace-workspace.css'
+import './styles/trace.css'
+import '#ui/cluster/panels/panels.css'
 
 /**
  * The Trace tab: the lines around the current event, the problems found there, and the result for the whole trace.

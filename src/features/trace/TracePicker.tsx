@@ -6,6 +6,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import { useFileInput } from '#ui/hooks/use-file-input.tsx'
 import { checkTraceFiles, startTraceCheck } from './state/trace-check.ts'
+import './styles/trace.css'
 
 const EXAMPLE_TRACE_NAME = t('Example')
 

@@ -17,7 +17,7 @@ import { TraceHeader } from './TraceHeader.tsx'
 import { TracePanel } from './TracePanel.tsx'
 import { TraceSafetyPanel } from './TraceSafetyPanel.tsx'
 import { type PlayableTrace, TraceContext } from './trace-context.ts'
-import './trace-workspace.css'
+import './styles/trace-workspace.css'
 
 const TraceTab = () => (
   <PageWithSafety safety={<TraceSafetyPanel />}>

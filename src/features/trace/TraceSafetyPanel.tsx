@@ -9,6 +9,7 @@ import { formatTraceLines } from './model/text/summary.ts'
 import { useTrace } from './trace-context.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
 import '#ui/cluster/safety/safety.css'
+import '#ui/cluster/panels/panels.css'
 
 /** Lists the safety properties in Figure 3 of the Raft paper, each with the checker's verdict on the open trace. */
 export function TraceSafetyPanel() {

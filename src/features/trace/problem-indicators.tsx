@@ -22,6 +22,8 @@ import { formatTraceLines, getTraceOutcome } from './model/text/summary.ts'
 import { useCurrentTraceFinding, useTrace, useTraceFindings } from './trace-context.ts'
 import type { SeekableTraceProblem } from './worker/protocol.ts'
 import '#ui/cluster/timeline/violation-markers.css'
+import './styles/trace-workspace.css'
+import '#ui/cluster/caption/caption.css'
 
 /** Describes the current event or rule violation, with a button that seeks to the next finding. */
 export function TraceProblemBar() {

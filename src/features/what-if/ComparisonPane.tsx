@@ -26,6 +26,7 @@ import {
 import { InterventionDragHandles } from './InterventionDragHandles.tsx'
 import { RingDifferenceMarkers } from './RingDifferenceMarkers.tsx'
 import { keepWhatIfScenario } from './state/actions.ts'
+import './what-if.css'
 
 interface Props extends Pick<FeatureSlotProps['comparisonView'], 'onExplore' | 'isHomework'> {
   /** 0 for the original run, 1 for the what-if run. */

@@ -9,6 +9,7 @@ import { formatMillisWithoutUnit } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useWhatIfChangeSummary } from './hooks.ts'
 import { rescheduleIntervention } from './state/actions.ts'
+import './what-if.css'
 
 /** How far each arrow key moves an intervention, in µs of simulated time. */
 const KEY_OFFSET_MICROS: Readonly<Record<string, number>> = { ArrowLeft: -1000, ArrowRight: 1000 }

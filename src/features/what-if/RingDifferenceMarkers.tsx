@@ -7,6 +7,8 @@ import { formatSvgTransform, type RingLayout } from '#ui/cluster/ring/layout/rin
 import type { RingScene } from '#ui/cluster/ring/scene/shapes.ts'
 import { useRunState } from '#ui/hooks/run-context.ts'
 import { useRunDifferences } from './hooks.ts'
+import './what-if.css'
+import '#ui/cluster/ring/drawing/highlights.css'
 
 interface Props {
   /** The shapes that the ring currently draws. */

@@ -51,9 +51,8 @@ import { cancelRunComparison, stepComparedRunsByEvent } from './state/actions.ts
 import { hasRunEnded, type RunComparison } from './state/comparison.ts'
 import { copyComparisonLink } from './state/comparison-link.ts'
 import '#ui/cluster/playback/playback-bar.css'
-import '#ui/presentation/presentation-ring.css'
-import '#ui/presentation/presentation-dialogs.css'
 import './what-if.css'
+import '#ui/presentation/present-mode.css'
 
 type Props = FeatureSlotProps['comparisonView']
 

@@ -123,3 +123,31 @@ describe('the import graph check', () => {
     expect(check(files)).toMatchObject({ status: 0, stderr: '' })
   })
 })
+
+describe('the style scope check', () => {
+  const check = (files: Files) =>
+    runOn({ 'ui/a.css': '.a { top: 0 } @keyframes fade {}', ...files }, resolve('./style-scope.mjs'))
+
+  test('rejects each selector that can match without a class of its own sheet', () => {
+    const selectors = ['[data-presenting]', ':root', 'p:not(.b)', ':is(.b, p)', '.b, p']
+    const css = selectors.map((selector) => `@media print { ${selector} { --gap: 0 } }`).join('\n')
+    expect(check({ 'ui/b.css': css }).stderr.match(/lacks a class/g)).toHaveLength(selectors.length)
+  })
+
+  test.each<[string, Files]>([
+    ['.a is defined in ui/a.css and ui/b.css', { 'ui/b.css': '.a > p { top: 1px }' }],
+    ['@keyframes fade is defined in', { 'ui/b.css': '@keyframes fade {}' }],
+    ['uses .a without importing ui/a.css', { 'ui/B.tsx': "<p className={isOn ? 'on a' : ''} />" }],
+  ])('reports: %s', (problem, files) => {
+    expect(check(files)).toMatchObject({ status: 1, stderr: expect.stringContaining(problem) })
+  })
+
+  test('accepts base styles, and a component that restyles another within its own class', () => {
+    const files = {
+      'app/tokens.css': 'p { margin: 0 }',
+      'app/b.css': '.b .a, :root:has(.b) .a { top: 1px }',
+      'app/B.tsx': `import '#ui/a.css'; import './b.css'; <p className="a b" />`,
+    }
+    expect(check(files)).toMatchObject({ status: 0, stderr: '' })
+  })
+})

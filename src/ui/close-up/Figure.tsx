@@ -15,6 +15,7 @@ import { buildFigure } from './figures/build-figure.ts'
 import { FigureDrawing } from './figures/FigureDrawing.tsx'
 import type { FigureOptions } from './figures/figure.ts'
 import './close-up.css'
+import './figures/figure.css'
 
 interface Props {
   /**

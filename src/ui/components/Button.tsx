@@ -4,7 +4,6 @@ import { t } from '#core/i18n/translate.ts'
 import { isSingleKeyShortcut } from '#services/commands/keys.ts'
 import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import './controls.css'
 
 /** The props of `Button`: those of a native button plus the options below. */
 export interface ButtonProps extends Omit<ComponentProps<'button'>, 'type'> {

@@ -1,5 +1,4 @@
 import { type ComponentProps, useId } from 'react'
-import './controls.css'
 
 interface Props<Value> extends Pick<ComponentProps<'div'>, 'className' | 'aria-label' | 'aria-labelledby'> {
   readonly options: readonly { readonly value: Value; readonly label: string }[]

@@ -4,6 +4,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { setElementText } from './dom.ts'
 import { formatMillisWithoutUnit } from './format.ts'
+import './simulation-clock.css'
 
 /**
  * Displays the simulated time that playback has reached, in milliseconds. The text is updated ten times per second

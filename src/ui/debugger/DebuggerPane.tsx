@@ -25,6 +25,7 @@ import { lazyPane } from '../lazy/lazy-component.tsx'
 import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
 import '../cluster/panels/panels.css'
 import './debugger.css'
+import '../cluster/caption/why.css'
 
 /** The pane fills its parent, and renders nothing while it is closed. Its content is downloaded on first use. */
 export function DebuggerPane(props: DebuggerPaneProps) {

@@ -8,6 +8,9 @@ import { type ExerciseSeries, getEndAction, SeriesButtons } from './series.tsx'
 import '../lesson/step/step-panel.css'
 import '../lesson/layout/lesson-layout.css'
 import '../lesson/question/step-content.css'
+import './exercise.css'
+import '../lesson/layout/lesson.css'
+import '../workspace/stacked-panes.css'
 
 interface Props {
   readonly series: ExerciseSeries
@@ -36,7 +39,7 @@ export function StaticExercisePage({ series, title, renderPicture, check, childr
   return (
     <PlayerFrame home={series.home} title={title} status={series.status}>
       <main className="lesson-main">
-        <div className="lesson-layout">
+        <div className="lesson-layout stacked-panes">
           <div className="exercise-picture" ref={pane}>
             {renderPicture(height)}
           </div>

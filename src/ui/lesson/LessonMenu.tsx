@@ -9,6 +9,7 @@ import { useDebuggerMenuItem } from '../debugger/DebuggerPane.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
 import { useCurrentStep, useLessonState } from '../hooks/use-lesson-state.ts'
 import type { LessonPermissions } from './lesson-mode.ts'
+import './layout/lesson.css'
 
 /** Opens a step's cluster or experiment on its own page. */
 export interface OpenAction {

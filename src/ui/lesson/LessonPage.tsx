@@ -61,6 +61,8 @@ import { StepPanel } from './step/StepPanel.tsx'
 import { useLessonKeys } from './use-lesson-keys.ts'
 import { useOpenInSimulator } from './use-open-in-simulator.ts'
 import { useEnforcedPermissions } from './use-permissions.ts'
+import './layout/lesson.css'
+import './step/step-panel.css'
 
 const Timeline = lazyPane(() => import('../cluster/timeline/Timeline.tsx').then((module) => module.Timeline))
 

@@ -44,6 +44,7 @@ import { LinkField } from '../sharing/LinkField.tsx'
 import { SpeakerNotesWarning } from '../sharing/LocalLinkNotice.tsx'
 import { PageAddressField } from '../sharing/PageAddressField.tsx'
 import { WebPageSection } from '../sharing/WebPageSection.tsx'
+import '../sharing/link-field.css'
 
 /**
  * The lesson's ID in an app link, which opens it in any browser. It is `null` if the lesson is too long for a link,

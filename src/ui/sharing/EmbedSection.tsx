@@ -7,6 +7,7 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
 import { useLinkReach } from '../hooks/use-link-reach.ts'
 import './embed-section.css'
+import '../components/dialog.css'
 
 interface Props {
   /** The URL fragment of the scenario or lesson, or the absolute URL of a hosted web page to embed instead. */

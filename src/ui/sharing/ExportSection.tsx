@@ -2,6 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import './export-section.css'
+import '../components/dialog.css'
 
 type ExportStatus =
   | { readonly kind: 'idle' }

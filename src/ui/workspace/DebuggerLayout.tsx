@@ -18,6 +18,7 @@ import { StateTabs } from './StateTabs.tsx'
 import { SIMULATION_TABS } from './simulation-tabs.tsx'
 import { SIDE_PANE_SIZE, type WorkbenchParts } from './workbench-parts.ts'
 import './debugger-layout.css'
+import './workbench.css'
 
 const SIDE_PANE: PaneDefinition = {
   id: 'side',

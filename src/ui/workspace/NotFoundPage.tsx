@@ -2,6 +2,7 @@ import { navigate } from '#services/routing/navigation.ts'
 import { Button } from '../components/Button.tsx'
 import { PageLayout } from './PageLayout.tsx'
 import { UnlessOutdated } from './UnlessOutdated.tsx'
+import './page-layout.css'
 
 interface Props {
   readonly title: string

@@ -9,6 +9,8 @@ import { Tabs } from '../components/Tabs.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../errors/boundaries.tsx'
 import { useElementSize } from '../hooks/browser.ts'
 import { useThrottledRunState } from '../hooks/run-context.ts'
+import '../cluster/panels/panels.css'
+import './debugger-layout.css'
 
 interface SidePanelTab {
   readonly id: SidePanelId

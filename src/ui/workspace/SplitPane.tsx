@@ -4,6 +4,7 @@ import { Group, Panel, Separator, usePanelRef } from 'react-resizable-panels'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { type PaneId, paneStore, resetPanes, updatePane } from '#services/ui-state/panes.ts'
+import './debugger-layout.css'
 
 /** The fixed properties of a resizable pane. */
 export interface PaneDefinition {

@@ -8,6 +8,8 @@ import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { lazyPane } from '../lazy/lazy-component.tsx'
 import { STATE_TABS } from './panel-names.ts'
+import '../cluster/panels/panels.css'
+import './debugger-layout.css'
 
 const BODIES: Readonly<Record<StateTabId, ComponentType>> = {
   variables: VariablesTable,

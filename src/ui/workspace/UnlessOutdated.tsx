@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { retryLinkInNewerVersion } from '#services/offline/outdated-page.ts'
 import { SiteHeader } from './SiteHeader.tsx'
+import './page-layout.css'
 
 /**
  * Wraps the error page of a link that cannot be opened. The link may come from a newer version of the app, so this

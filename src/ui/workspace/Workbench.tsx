@@ -110,7 +110,7 @@ export function Workbench(props: Props) {
   return (
     <DebuggerOpenContext value={isDebuggerRequested}>
       <div
-        className={`workbench ${className}`}
+        className={`workbench stacked-panes ${className}`}
         style={sizes}
         data-debugger={isDebuggerRequested || undefined}
         data-timeline={hasTimeline || undefined}
@@ -204,7 +204,7 @@ function DefaultLayout({ parts }: { parts: WorkbenchParts }) {
 /** What a small screen shows without scrolling. `data-subject-pane` says whether to enlarge the ring or the logs. */
 function FirstScreen({ parts, prompt }: { parts: WorkbenchParts; prompt: ReactNode }) {
   return (
-    <div className="workbench-first-screen" data-subject-pane={useSubjectPane() ?? 'ring'}>
+    <div className="workbench-first-screen stacked-panes" data-subject-pane={useSubjectPane() ?? 'ring'}>
       {parts.ring}
       {parts.logs}
       {parts.actions}

@@ -12,6 +12,7 @@ import { Button } from '../components/Button.tsx'
 import { FeatureSlot } from '../extensions/registry.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import { PageWithSafety, type SidePanelTabs } from './SidePanel.tsx'
+import './debugger-layout.css'
 
 /** The side panel's tabs in a simulation. */
 export const SIMULATION_TABS: SidePanelTabs = [

@@ -11,6 +11,7 @@ import {
   useProgramState,
   useShownEvent,
 } from './program-context.ts'
+import './build-raft.css'
 
 /** Lets other parts of the page move the editor's cursor. */
 export interface CodeEditorHandle {

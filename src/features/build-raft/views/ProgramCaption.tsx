@@ -9,6 +9,7 @@ import type { CallSummary } from '../model/playback/call-summary.ts'
 import type { ProgramView } from '../model/playback/program-playback.ts'
 import { describeProgramFault } from '../model/stages/faults.ts'
 import { useFailureHere, useProgramError, useShownEvent } from './program-context.ts'
+import './build-raft.css'
 
 /**
  * Shows the call that the displayed event made, with its arguments and effects, or else what the simulator did. The

@@ -16,6 +16,8 @@ import { STAGE } from '../model/checks/stage.ts'
 import { getProgramView } from '../worker/protocol.ts'
 import { ProgramCaption } from './ProgramCaption.tsx'
 import { useProgramSession, useProgramState, useShownEvent } from './program-context.ts'
+import './build-raft.css'
+import '#ui/workspace/workbench.css'
 
 /**
  * The cluster that runs the learner's Raft program, with the simulator's usual actions and playback controls. Next to

@@ -9,6 +9,7 @@ import { describePassedRuns } from '../model/stages/passed-runs.ts'
 import { BUILD_RAFT_STAGES } from '../model/stages/stages.ts'
 import type { ProgramSessionState } from '../state/program-session.ts'
 import { useProgramSession, useProgramState } from './program-context.ts'
+import './build-raft.css'
 
 interface Props {
   readonly onGoToLine: (line: number) => void

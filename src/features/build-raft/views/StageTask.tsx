@@ -9,6 +9,7 @@ import { BUILD_RAFT_STAGES } from '../model/stages/stages.ts'
 import { getStage } from '../state/program-session.ts'
 import { EDITOR_HELP } from './editor/create-editor.ts'
 import { useProgramSession, useProgramState } from './program-context.ts'
+import './build-raft.css'
 
 /** A title and a task that take the place of the stage's, such as finding a bug. */
 export interface TaskBrief {

@@ -7,6 +7,7 @@ import { formatInteger } from '#ui/components/format.ts'
 import { useElementSize } from '#ui/hooks/browser.ts'
 import { PlotDrawing, seriesColor } from './PlotDrawing.tsx'
 import { layOutPlot, type PlotData, type PlotLayout, type PlotPoint } from './plot-layout.ts'
+import './plot.css'
 
 interface Props {
   /** Must be memoized, because the plot is laid out again whenever this object changes. */

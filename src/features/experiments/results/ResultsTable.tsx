@@ -8,6 +8,7 @@ import { getWorstQuantile } from '../model/metric-text.ts'
 import { SeriesSymbol, seriesColor } from '../plot/PlotDrawing.tsx'
 import type { ExperimentResults } from '../state/store.ts'
 import { formatStatistic, STATISTICS, toPlotData } from './statistics.ts'
+import '../styles/experiments.css'
 
 interface Props {
   readonly results: ExperimentResults

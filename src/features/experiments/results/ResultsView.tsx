@@ -13,6 +13,7 @@ import { findUneditedBuiltIn } from '../state/persistence.ts'
 import { type ExperimentResults, setExperiment, useExperimentState } from '../state/store.ts'
 import { ResultsTable } from './ResultsTable.tsx'
 import { getExperimentTitle, toPlotData } from './statistics.ts'
+import '../styles/experiments.css'
 
 interface Props {
   readonly definition: ExperimentDefinition

@@ -12,6 +12,8 @@ import { EMPTY_DRAFT, loadDraft, saveDraft } from '../state/storage.ts'
 import { AssignmentFields } from './AssignmentFields.tsx'
 import { AssignmentPanel } from './AssignmentPanel.tsx'
 import { addOwnLesson, changeDraft, countItems } from './draft.ts'
+import '../styles/homework.css'
+import '#ui/workspace/page-layout.css'
 
 /**
  * The page on which a teacher picks an assignment's items and gets its link.

@@ -13,6 +13,7 @@ import { labelSavedLesson, peekLessonTitle, savedLessonStore } from '#services/l
 import { BUILD_RAFT_STAGES } from '../../build-raft/index.ts'
 import { assignOwnLesson } from '../data/assigned-lesson.ts'
 import { type AssignmentDefinition, MAX_NAME_LENGTH, MAX_PRACTICE_COUNT } from '../data/assignment.ts'
+import '../styles/homework.css'
 
 const describeLesson = (lesson: Lesson, minutes: number): string =>
   t('{minutes} min · {count, plural, =0 {no graded questions} one {# question} other {# questions}}', {

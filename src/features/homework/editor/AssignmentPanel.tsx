@@ -27,6 +27,7 @@ import {
   previewAssignment,
   rememberAssignment,
 } from './draft-actions.ts'
+import '../styles/homework.css'
 
 interface Props {
   readonly draft: AssignmentDefinition

@@ -10,6 +10,7 @@ import {
   describeUnknownScore,
   listUncountedFiles,
 } from '../data/report-text.ts'
+import '../styles/homework.css'
 
 const MAX_MISSED_QUESTIONS = 10
 

@@ -22,6 +22,8 @@ import { formatGradesAsCsv } from '../data/report-text.ts'
 import { UpdateNotice } from '../sharing/UpdateNotice.tsx'
 import { listSavedAssignments } from '../state/saved-assignments.ts'
 import { ClassReportView } from './ClassReportView.tsx'
+import '../styles/homework.css'
+import '#ui/workspace/page-layout.css'
 
 /**
  * Lets the teacher choose a saved assignment, paste its link or open its web page. Grading takes the questions from

@@ -2,6 +2,7 @@ import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { hasLostPoints } from '../data/assigned-lesson.ts'
 import type { Assignment } from '../data/assignment.ts'
+import '../styles/homework.css'
 
 const formatTitles = (titles: readonly string[]) =>
   formatList(titles.map((title) => t('“{title}”', { title })))

@@ -12,6 +12,7 @@ import {
   useProgramState,
 } from '../../build-raft/views/index.ts'
 import type { SubmittedProgram } from '../data/program.ts'
+import '#ui/workspace/header.css'
 
 interface Props extends Omit<BuildRaftOptions, 'initialSource'> {
   /** The URL fragment of the assignment's overview, to which the Back button leads. */

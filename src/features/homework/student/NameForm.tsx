@@ -9,6 +9,7 @@ import { createSimilarNameFinder } from '../data/similar-names.ts'
 import { normalizeStudentName } from '../data/variant.ts'
 import { listSavedStudents } from '../state/storage.ts'
 import { LoadResultButton } from './LoadResultButton.tsx'
+import '../styles/homework.css'
 
 interface Props {
   readonly assignment: Assignment

@@ -28,6 +28,8 @@ import { AssignedChallenge, AssignedLessonPage, AssignedPractice } from './Assig
 import { downloadResultFile } from './download-result.ts'
 import { LoadResultButton } from './LoadResultButton.tsx'
 import { NameForm } from './NameForm.tsx'
+import '../styles/homework.css'
+import '#ui/workspace/page-layout.css'
 
 const AssignedProgram = lazyPage(() =>
   import('./AssignedProgram.tsx').then((module) => module.AssignedProgram),

@@ -1,4 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
+import './lesson-editor.css'
 
 /** Examples of the features that an author can only write in Markdown. docs/lessons.md has the whole format. */
 const FORMAT_EXAMPLES: readonly (readonly [purpose: string, example: string])[] = [

@@ -6,6 +6,7 @@ import { setImage } from '../model/edits.ts'
 import { chooseImageFile } from './add-images.ts'
 import { useEditor } from './editor-context.ts'
 import { TextField } from './TextField.tsx'
+import './lesson-editor.css'
 
 const MAX_ALT_LENGTH = 500
 

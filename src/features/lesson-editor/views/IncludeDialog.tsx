@@ -22,6 +22,7 @@ import { insertSteps } from '../model/edits.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { type LessonChoice, LessonChoices, readChosenLesson, useOwnLessonChoices } from './LessonChoices.tsx'
 import { StepThumbnail, ThumbnailProvider } from './StepThumbnail.tsx'
+import './lesson-editor.css'
 
 /** Steps that can be added. */
 interface SourceSteps {

@@ -9,6 +9,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { LessonText } from '#services/lessons/lesson-links.ts'
 import { labelSavedLesson, savedLessonStore, watchSavedLessons } from '#services/lessons/saved-lessons.ts'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
+import './lesson-editor.css'
 
 /** A row in a list of lessons. */
 export interface LessonChoice extends Pick<Lesson, 'title' | 'description'> {

@@ -14,6 +14,7 @@ import { CODE_EDITOR_SETUP } from '#ui/components/code-editor.ts'
 import { listProblems } from '../state/problems.ts'
 import { useEditor } from './editor-context.ts'
 import { FormatReference } from './FormatReference.tsx'
+import './lesson-editor.css'
 
 /** Markdown without underlined headings, because the `---` that ends the front matter would be highlighted as one. */
 const MARKDOWN = new Language(defineLanguageFacet(), parser.configure({ remove: ['SetextHeading'] }))

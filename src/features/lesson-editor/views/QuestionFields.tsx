@@ -13,6 +13,7 @@ import { type DecisionChoice, listDecisionChoices } from '../model/decisions.ts'
 import { updateStep } from '../model/edits.ts'
 import { useEditor } from './editor-context.ts'
 import { TextField } from './TextField.tsx'
+import './lesson-editor.css'
 
 type ChoiceQuestion = Question & { kind: 'choice' }
 

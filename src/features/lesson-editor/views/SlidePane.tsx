@@ -21,6 +21,7 @@ import { toggleHighlight, updateStep } from '../model/edits.ts'
 import { getPlayheadPosition } from '../state/moments.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { focusStepField } from './TextField.tsx'
+import './lesson-editor.css'
 
 const MIN_FONT_SIZE_PX = 11
 

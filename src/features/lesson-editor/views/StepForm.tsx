@@ -31,6 +31,7 @@ import { QuestionFields } from './QuestionFields.tsx'
 import { listStepMenuItems } from './step-actions.ts'
 import { TextField } from './TextField.tsx'
 import { TitleForm } from './TitleForm.tsx'
+import './lesson-editor.css'
 
 const MAX_TITLE_LENGTH = 200
 

@@ -23,6 +23,7 @@ import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
 import { listStepMenuItems, performAction, STEP_ACTIONS } from './step-actions.ts'
+import './lesson-editor.css'
 
 const CLUSTER_SIZES = [3, 5, 7]
 

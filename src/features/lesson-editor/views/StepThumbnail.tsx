@@ -15,6 +15,7 @@ import { RunContext } from '#ui/hooks/run-context.ts'
 import { TitleSlide } from '#ui/lesson/layout/TitleSlide.tsx'
 import { Slide } from '#ui/slide/Slide.tsx'
 import { EditorContext } from './editor-context.ts'
+import './lesson-editor.css'
 
 /** Resolves to a frozen run at a moment, or to `null` if simulating fails or `signal` aborts before it starts. */
 type Capture = (scene: Scenario, moment: StepPosition, signal: AbortSignal) => Promise<Run | null>

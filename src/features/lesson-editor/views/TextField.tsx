@@ -3,6 +3,7 @@ import { formatTextBlock, parseTextBlocks } from '#content/narration/text-blocks
 import { t } from '#core/i18n/translate.ts'
 import { MAX_STEP_TEXT_LENGTH } from '#core/scenario/step.ts'
 import { sanitizeMultilineInput } from '#services/persistence/names.ts'
+import './lesson-editor.css'
 
 interface Props extends Omit<ComponentProps<'textarea'>, 'onChange' | 'value'> {
   readonly label: string

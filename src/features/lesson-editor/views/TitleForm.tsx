@@ -5,6 +5,7 @@ import { updateTitleSlide } from '../model/edits.ts'
 import { useEditor } from './editor-context.ts'
 import { ImageField } from './ImageField.tsx'
 import { TextField } from './TextField.tsx'
+import './lesson-editor.css'
 
 const MAX_LINE_LENGTH = 200
 

@@ -17,6 +17,7 @@ import { Slide } from '#ui/slide/Slide.tsx'
 import { getSlideText } from '#ui/slide/slide-text.ts'
 import { getMainLesson, type UpcomingSlide } from '../control/navigation.ts'
 import { PresentedSlide } from '../slides/PresentedSlide.tsx'
+import './speaker.css'
 
 /** The slide is laid out at a projector's size, and scaled down. */
 const SLIDE_SIZE = { width: 1280, height: 720 }

@@ -7,6 +7,7 @@ import { QuestionActions } from '../control/QuestionActions.tsx'
 import { showsCluster } from '../slides/PresentedSlide.tsx'
 import type { PresenterCommand } from './channel.ts'
 import '#ui/lesson/question/step-content.css'
+import './speaker.css'
 
 interface Props {
   /** Whether the projector's simulation is playing. This window's copy stays paused, and only follows its position. */

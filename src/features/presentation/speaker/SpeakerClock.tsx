@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
+import './speaker.css'
 
 const SECOND_MS = 1000
 const STORAGE_KEY = 'whitewater.speakerClock'

@@ -17,6 +17,7 @@ import { useElectionForecasts } from '#ui/hooks/use-election-forecasts.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { formatSolution } from '#ui/lesson/goal/goal-actions.ts'
 import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
+import './speaker.css'
 
 interface Props {
   /** Whether the presenter has left the lesson to try something out. The answer is hidden meanwhile. */

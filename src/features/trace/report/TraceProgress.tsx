@@ -3,6 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { formatTraceLines } from '../model/text/summary.ts'
 import type { SeekableLineNote, TraceCheckResult } from '../worker/protocol.ts'
+import '../styles/trace.css'
 
 interface Props {
   readonly result: TraceCheckResult

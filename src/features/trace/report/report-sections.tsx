@@ -6,6 +6,7 @@ import { tRich } from '#ui/components/rich-message.ts'
 import { formatRuleNames } from '../model/text/not-checked.ts'
 import { formatTraceLines, getTraceOutcome, TRACE_OUTCOME_TEXT } from '../model/text/summary.ts'
 import type { TraceCheckResult } from '../worker/protocol.ts'
+import '../styles/trace.css'
 
 interface Props {
   readonly result: TraceCheckResult

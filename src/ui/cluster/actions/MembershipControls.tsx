@@ -17,6 +17,7 @@ import { openDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { getLatestVoterIds } from '../selectors/members.ts'
+import './action-bar.css'
 
 /**
  * The action bar's form for changing the membership (§6). The user can add a server, promote a learner, or check the

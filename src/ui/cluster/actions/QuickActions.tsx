@@ -38,6 +38,7 @@ import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { useIsSmallScreen } from '../../hooks/browser.ts'
 import { useFrameAtLastIntervention, useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import './action-bar.css'
 
 /** The CSS class of the buttons that follow up on an intervention and share a column with Send. */
 const FOLLOW_UP_CLASS = 'sequel'

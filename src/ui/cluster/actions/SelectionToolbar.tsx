@@ -19,6 +19,7 @@ import { showSelectionDetails } from '../panels/show-panel.ts'
 import { formatFlight, formatLinkName } from '../selectors/target-names.ts'
 import { MessageActions } from './MessageActions.tsx'
 import { listFeatureMessageActions, listLinkActions } from './target-actions.ts'
+import './action-bar.css'
 
 interface Props {
   /** The toolbar's accessible name. */

@@ -15,6 +15,7 @@ import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { CommandBox } from '../clients/CommandBox.tsx'
+import './action-bar.css'
 
 const MembershipControls = lazyComponent(() =>
   import('./MembershipControls.tsx').then((module) => module.MembershipControls),

@@ -11,6 +11,7 @@ import { isStandaloneSimulator } from '#services/routing/navigation.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
+import './algorithm.css'
 
 /** What came of one evaluation of a rule, as text. */
 export interface RuleResult extends EvaluationText {

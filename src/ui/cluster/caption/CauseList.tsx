@@ -16,6 +16,7 @@ import { CausalChainItem, useCausalChain } from '../causes/CausalChainList.tsx'
 import { CausePaneContext } from './cause-pane-context.ts'
 import { useCauseList } from './use-cause-list.ts'
 import './why.css'
+import '../causes/causal-chain.css'
 
 /** The space that the floating list keeps from its button's bar and from the edges of the window. */
 const POPUP_MARGIN_PX = 8

@@ -23,6 +23,7 @@ import { PanelSection } from '../panels/panel-parts.tsx'
 import { isStaleRead } from '../selectors/messages.ts'
 import { CommandBox } from './CommandBox.tsx'
 import './clients.css'
+import '../panels/panels.css'
 
 /** How many finished operations are listed for each client. */
 const MAX_FINISHED_SHOWN = 6

@@ -9,8 +9,8 @@ import { sendCommand } from '#services/actions/send-command.ts'
 import { suggestCommand } from '#services/actions/suggestions.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { clamp } from '../scene/geometry.ts'
-import '../../components/controls.css'
 import './clients.css'
+import '../panels/panels.css'
 
 /** Previously sent commands, oldest first. Shared by all command boxes. */
 const commandHistory: string[] = []

@@ -17,6 +17,8 @@ import { type Board, buildBoard, countColumns, listOptions } from './board.ts'
 import { useDecision } from './use-decision.ts'
 import type { Verdict } from './verdict.ts'
 import './decision.css'
+import '../logs/log-matrix.css'
+import '../../components/question-option.css'
 
 interface Props {
   /** Whether a lecturer enters the answer for a class, which then sees it before the solution. */

@@ -14,6 +14,7 @@ import { type EditableValue, InlineEdit } from '../../components/InlineEdit.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { applyEdit, applyParsed, useCanEditState } from './apply-edit.ts'
 import { parseDuration, parseVote, parseWholeNumber } from './edit-text.ts'
+import '../../components/inline-edit.css'
 
 /** One of a server's variables from Figure 2. A leader has a nextIndex and a matchIndex for each `peer`. */
 export type ServerVariable =

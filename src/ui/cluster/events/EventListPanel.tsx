@@ -34,6 +34,7 @@ import {
 } from './rows.ts'
 import { useAutoScroll } from './use-auto-scroll.ts'
 import './event-list.css'
+import '../panels/panels.css'
 
 /** The number of older facts that each click on "Show earlier" adds to the event list. */
 const PAGE_SIZE = 40

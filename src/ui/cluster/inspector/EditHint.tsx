@@ -1,5 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { useRunState } from '../../hooks/run-context.ts'
+import './inspector.css'
 
 /**
  * A one-line hint, in the panel that shows a server or message, on how to edit the values there. The hint is empty

@@ -15,6 +15,7 @@ import { EditableMessageField } from '../editing/EditableState.tsx'
 import { EntryList, type ReplaceEntries } from '../editing/EntryList.tsx'
 import { EditHint } from './EditHint.tsx'
 import { listMessageFields } from './message-fields.ts'
+import './inspector.css'
 
 interface Props {
   readonly flight: InFlightMessage

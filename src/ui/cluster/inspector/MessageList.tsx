@@ -9,6 +9,7 @@ import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { Countdown } from '../panels/Countdown.tsx'
 import { MessageIcon } from './MessageIcon.tsx'
 import './inspector.css'
+import '../panels/panels.css'
 
 const MAX_LISTED_MESSAGES = 24
 

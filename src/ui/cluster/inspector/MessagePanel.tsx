@@ -30,6 +30,7 @@ import { MessageContents } from './MessageContents.tsx'
 import { MessageIcon } from './MessageIcon.tsx'
 import { MessageList } from './MessageList.tsx'
 import './inspector.css'
+import '../panels/panels.css'
 
 /** Side panel with the selected message's times and fields. Without a selection, it lists the in-flight messages. */
 export function MessagePanel() {

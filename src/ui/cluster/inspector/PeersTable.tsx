@@ -8,6 +8,7 @@ import type { PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.t
 import { EditableVariable } from '../editing/EditableState.tsx'
 import { Countdown, ElapsedTime } from '../panels/Countdown.tsx'
 import { PanelSection } from '../panels/panel-parts.tsx'
+import './inspector.css'
 
 interface Props {
   readonly server: ServerViewModel

@@ -10,6 +10,8 @@ import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { listServerNetworkLinks } from '../actions/server-actions.ts'
 import { findLinkOverride, getInheritedLinkSettings } from '../selectors/link-latencies.ts'
+import './inspector.css'
+import '../panels/panels.css'
 
 interface Props {
   readonly frame: Frame

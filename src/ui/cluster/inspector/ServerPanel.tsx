@@ -29,6 +29,7 @@ import {
   VolatileStateSection,
 } from './ServerStateSections.tsx'
 import './inspector.css'
+import '../panels/panels.css'
 
 /**
  * Shows the selected server's full state, or nothing if no server is selected. Sections that do not apply render

@@ -19,6 +19,7 @@ import { PanelSection } from '../panels/panel-parts.tsx'
 import { formatServerIdRanges } from '../selectors/members.ts'
 import { ROLE_NAMES } from '../selectors/roles.ts'
 import { formatStore, getLastIndexOnDisk } from '../selectors/storage.ts'
+import './inspector.css'
 
 type SectionProps = { readonly frame: Frame; readonly server: ServerViewModel }
 

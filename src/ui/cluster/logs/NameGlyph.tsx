@@ -1,6 +1,7 @@
 import { termColor } from '../../components/format.ts'
 import { CROWN_SVG_PATH, centeredBaseline, type Point } from '../scene/geometry.ts'
 import type { NameShape } from './scene/shapes.ts'
+import './logs-drawing.css'
 
 type Props = Omit<NameShape, 'kind' | 'opacity'>
 

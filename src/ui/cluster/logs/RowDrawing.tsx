@@ -14,6 +14,7 @@ import type { CellOutline, LogCell, LogRow, SnapshotCell } from './scene/rows.ts
 import { discOf, formatEntryLabel } from './scene/shapes.ts'
 import type { StateMachineBox } from './scene/state-machines.ts'
 import { shiftBack, shiftRight } from './scroll-shift.ts'
+import './logs-drawing.css'
 
 interface Props {
   readonly row: LogRow

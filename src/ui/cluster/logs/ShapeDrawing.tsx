@@ -12,6 +12,7 @@ import { TallyGlyph } from '../scene/TallyGlyph.tsx'
 import { NameGlyph } from './NameGlyph.tsx'
 import { ALIGNMENTS, rectShape, type Shape, type TextShape } from './scene/shapes.ts'
 import { layOutSnapshotFace } from './scene/snapshot-face.ts'
+import './logs-drawing.css'
 
 interface Props {
   readonly shapes: readonly Shape[]

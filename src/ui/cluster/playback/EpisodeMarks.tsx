@@ -16,6 +16,7 @@ import { t } from '#core/i18n/translate.ts'
 import { HOLD_MS } from '#engine/client/schedule/schedule.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { type EpisodeMark, layOutEpisodeMarks } from './seek-bar-layout.ts'
+import './seek-bar.css'
 
 /** The smallest click target that WCAG 2.2 allows (2.5.8). */
 const MIN_MARK_WIDTH_PX = 24

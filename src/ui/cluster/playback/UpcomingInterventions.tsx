@@ -6,6 +6,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { layOutUpcomingMarks } from './seek-bar-layout.ts'
+import './seek-bar.css'
 
 /** How far ahead of the playhead to simulate. There is a limit because playback has to wait meanwhile. */
 const MAX_LOOKAHEAD_MICROS = 10_000_000

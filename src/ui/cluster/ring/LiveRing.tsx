@@ -30,6 +30,7 @@ import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
 import { buildRingScene, type RingOptions } from './scene/ring-scene.ts'
 import type { RingScene } from './scene/shapes.ts'
 import { useGlidingSides } from './use-gliding-sides.ts'
+import './drawing/highlights.css'
 
 const StepMarks = lazyComponent(() => import('./drawing/StepMarks.tsx').then((module) => module.StepMarks))
 

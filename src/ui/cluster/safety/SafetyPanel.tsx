@@ -40,6 +40,8 @@ import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { CausalChainList } from '../causes/CausalChainList.tsx'
 import { PanelSection } from '../panels/panel-parts.tsx'
 import './safety.css'
+import '../causes/causal-chain.css'
+import '../panels/panels.css'
 
 const ALL_PROPERTIES = Object.keys(SAFETY_PROPERTY_TEXT) as SafetyPropertyId[]
 const CLIENT_PROPERTIES: readonly SafetyPropertyId[] = ['ExactlyOnce', 'Linearizability']

@@ -16,6 +16,7 @@ import type {
   RadioGroupItem,
   SubmenuItem,
 } from './menu-item.ts'
+import './menu.css'
 
 /** Renders the items of a `MenuPopup`. */
 export function MenuItemList({ items }: { readonly items: MenuItems }) {

@@ -13,6 +13,7 @@ import { formatMove } from './goal-actions.ts'
 import { GoalReachedContext } from './goal-reached.ts'
 import { HintButton } from './HintButton.tsx'
 import './goal.css'
+import '../question/step-content.css'
 
 interface Props {
   readonly question: GoalQuestion

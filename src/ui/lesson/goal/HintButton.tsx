@@ -5,6 +5,7 @@ import { getGoalPlayer } from '#services/goals/goal-player.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import './goal.css'
 
 /** Reveals the next hint for a goal. Renders nothing if the goal has no hints. */
 export function HintButton({ hints }: Pick<GoalQuestion, 'hints'>) {

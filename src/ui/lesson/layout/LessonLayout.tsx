@@ -29,7 +29,7 @@ export function LessonLayout({ isLesson, footer, children }: Props) {
   const serverCount = useRunState(({ frame, scenario }) => frame?.servers.length ?? scenario.servers)
   return (
     <div
-      className="lesson-layout"
+      className="lesson-layout stacked-panes"
       data-subject={usePictureSubject()}
       data-subject-pane={useStepPane()}
       style={{ '--servers': serverCount } as CSSProperties}

@@ -11,7 +11,6 @@ import { PanelErrorBoundary } from '../../errors/boundaries.tsx'
 import { useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState, useShowsDecisionBoard } from '../../hooks/use-lesson-state.ts'
 import { listGoalMenuItems } from '../goal/goal-actions.ts'
-import './omitted-details.css'
 import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'
 
@@ -66,7 +65,7 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
   const hasRingPane = panes !== 'only-logs'
   const hasLogsPane = panes !== 'ring'
   const hasPresenterFault = useHasImprovisedFault()
-  // A step can omit details that the lesson has not explained yet. omitted-details.css hides them.
+  // A step can omit details that the lesson has not explained yet. lesson-layout.css hides them.
   const omitted = useLessonState(getOmittedDetails).filter(
     (detail) => !(hasPresenterFault && ELECTION_DETAILS.includes(detail)),
   )

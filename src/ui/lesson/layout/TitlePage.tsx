@@ -4,6 +4,7 @@ import { leaveTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { lazyPane } from '../../lazy/lazy-component.tsx'
+import './lesson.css'
 
 /** Loaded on demand, because built-in lessons have a title slide only in present mode. */
 const TitleSlide = lazyPane(() => import('./TitleSlide.tsx').then((module) => module.TitleSlide))

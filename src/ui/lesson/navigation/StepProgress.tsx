@@ -5,6 +5,7 @@ import { jumpToStep } from '#services/lesson-player/lesson-state.ts'
 import { buildOutline } from '#services/lesson-player/outline.ts'
 import { useRun } from '../../hooks/run-context.ts'
 import { useLessonState, useStepIndex } from '../../hooks/use-lesson-state.ts'
+import '../question/step-content.css'
 
 /**
  * A lesson's progress bar. It has a segment for each section of the lesson or, without sections, for each step. A click

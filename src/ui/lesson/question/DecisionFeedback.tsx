@@ -18,6 +18,7 @@ import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { Feedback } from './Feedback.tsx'
+import './step-content.css'
 
 /**
  * Explains the server's real decision with the Raft rule that it applied, followed by the author's explanation

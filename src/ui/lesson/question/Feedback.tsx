@@ -7,6 +7,7 @@ import { getCorrectAnswerServers } from '#services/lesson-player/questions.ts'
 import { findCorrectAnswer, isCorrectAnswer } from '#services/lessons/grading.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { MarkupText } from '../text/MarkupText.tsx'
+import './step-content.css'
 
 /**
  * Says whether the answer was correct and explains it. After a wrong or skipped answer, gives the solution. A

@@ -14,6 +14,8 @@ import { formatServerName } from '../../components/format.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import './majority-picker.css'
+import '../../components/question-option.css'
+import './step-content.css'
 
 /** The labels of the first and the second majority, by what the question says that they stand for. */
 const GROUP_NAMES: Readonly<Record<MajoritiesQuestion['subject'], readonly [string, string]>> = {

@@ -24,6 +24,8 @@ import { Feedback, Reply } from '../question/Feedback.tsx'
 import { ShuffleSeedContext, useStepQuestionId } from '../question/lesson-answers.ts'
 import { MarkupText } from '../text/MarkupText.tsx'
 import { useFamiliarTerms } from '../text/use-familiar-terms.ts'
+import '../../components/question-option.css'
+import '../question/step-content.css'
 
 const DecisionFeedback = lazyPane(() =>
   import('../question/DecisionFeedback.tsx').then((module) => module.DecisionFeedback),

@@ -11,6 +11,7 @@ import { StepNavigation, type StepNavigationProps } from '../navigation/StepNavi
 import { LessonSources } from './LessonSources.tsx'
 import { StepContent } from './StepContent.tsx'
 import './step-panel.css'
+import '../question/step-content.css'
 
 /** The controls of a goal. They are loaded on demand, because they bring the simulation's code onto the main thread. */
 const GoalBar = lazyComponent(() => import('../goal/GoalBar.tsx').then((module) => module.GoalBar))

@@ -4,6 +4,7 @@ import { RuleList } from '../../cluster/algorithm/RuleList.tsx'
 import { useDebuggerTab } from '../../debugger/DebuggerPane.tsx'
 import { useAllStepRules, useStepRules } from '../../hooks/use-lesson-state.ts'
 import './step-rules.css'
+import '../../cluster/algorithm/algorithm.css'
 
 /** A step only quotes rules. It does not show how a server evaluated them. */
 const NO_RESULTS = new Map()

@@ -5,6 +5,7 @@ import { useRunState } from '../../../hooks/run-context.ts'
 import { distanceBetween, inflate, lerpPoint } from '../../scene/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
+import './highlights.css'
 
 /** The gap between a highlighted link and the disc of the server at each end. */
 const LINK_GAP_PX = 4

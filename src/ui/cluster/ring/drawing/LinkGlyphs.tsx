@@ -8,6 +8,7 @@ import { areSeparated, type RingLayout } from '../layout/ring-layout.ts'
 import type { SceneLinkLabel } from '../scene/link-labels.ts'
 import { DECORATIVE } from './button-props.ts'
 import { PlacedLabelGlyph } from './RingLabelGlyph.tsx'
+import './ring.css'
 
 /** The mark on a cut link scales with the servers, but not below this factor. */
 const MIN_CUT_MARK_SCALE = 0.7

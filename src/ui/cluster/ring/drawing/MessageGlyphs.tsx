@@ -13,6 +13,7 @@ import type { SceneLoss } from '../scene/losses.ts'
 import type { SceneMessage } from '../scene/messages.ts'
 import { DECORATIVE } from './button-props.ts'
 import { getLabelColor, RingLabelGlyph } from './RingLabelGlyph.tsx'
+import './ring.css'
 
 // Sizes in ems of the ring's font.
 const DOT_DIAMETER_EM = 0.6

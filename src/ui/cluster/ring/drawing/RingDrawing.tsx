@@ -17,6 +17,7 @@ import { getLabelColor, PlacedLabelGlyph, RingLabelGlyph } from './RingLabelGlyp
 import { type ServerEmphasis, ServerGlyph } from './ServerGlyph.tsx'
 import { SiteLabels, SiteOutlines } from './SiteGlyphs.tsx'
 import './ring.css'
+import './sites.css'
 
 /** What the user has picked on the ring, and what a click does. */
 export interface RingInteraction {

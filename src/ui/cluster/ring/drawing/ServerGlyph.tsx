@@ -10,6 +10,7 @@ import { SERVER_DISC_RADIUS } from '../layout/glyph-metrics.ts'
 import { formatSvgTransform, type RingLayout } from '../layout/ring-layout.ts'
 import type { SceneCrown, SceneTimer, ServerDisc } from '../scene/servers.ts'
 import { buttonProps } from './button-props.ts'
+import './ring.css'
 
 /** How the user's choices affect a server's look. */
 export interface ServerEmphasis {
