@@ -572,7 +572,12 @@ test.describe('after a redeploy without a service worker', () => {
     })
 
   test('the picture is shown if the debugger’s style sheet is missing', async ({ page, site }) => {
-    await page.route('**/assets/safety-*.css', (route) => route.fulfill({ status: 404 }))
+    await page.route('**/assets/*.css', async (route) => {
+      const response = await route.fetch()
+      await route.fulfill(
+        (await response.text()).includes('.debugger-pinned') ? { status: 404 } : { response },
+      )
+    })
     await page.goto(site.url)
     await debuggerToggle(page).click()
     await expect(reloadButton(page)).toBeVisible()
