@@ -78,6 +78,7 @@ test('logs can be analyzed, replayed and edited', async ({ page }) => {
     await expect(page.getByRole('heading', { name: 'Examples' })).toBeHidden()
     expect(await cellHeight()).toBeGreaterThan(1.3 * before)
     await expect(answers(page)).toBeInViewport({ ratio: 0.8 })
+    await expect(page.getByRole('button', { name: 'Exit' })).toBeInViewport()
     await press(page, 'Escape')
     await expect(page.getByRole('heading', { name: 'Examples' })).toBeVisible()
   })
