@@ -7,4 +7,5 @@ export const FILE_INCOMPLETE = t(
 
 /** Says why code is missing. A saved web page downloads none, so there, the file must have been cut short. */
 export const explainLoadFailure = (downloadError: string): string =>
-  import.meta.env.MODE === 'single-file' ? FILE_INCOMPLETE : downloadError
+  // Browser tests import this in Node, which has no `env`.
+  import.meta.env?.MODE === 'single-file' ? FILE_INCOMPLETE : downloadError
