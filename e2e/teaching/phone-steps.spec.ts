@@ -34,8 +34,8 @@ function listDecisiveIndexes(step: LessonStep): number[] {
   if (step.scene === null || step.question?.kind !== 'decide') return []
   const decision = findNextDecision(step.scene, step, step.question)
   if (decision === null) return []
-  const { kind, message, server, answer } = decision
-  if (kind === 'commit') return [server.commitIndex + 1, answer]
+  const { kind, message, server, rightAnswer } = decision
+  if (kind === 'commit') return [server.commitIndex + 1, rightAnswer]
   if (message.kind === 'AppendEntries') return [message.prevLogIndex, message.prevLogIndex + 1]
   if (message.kind === 'RequestVote') return [message.lastLogIndex, server.log.length]
   return message.kind === 'InstallSnapshot' ? [message.lastIncludedIndex] : []

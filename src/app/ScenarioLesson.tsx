@@ -86,10 +86,10 @@ function useRevealNewSteps(panel: RefObject<HTMLElement | null>): void {
     if (steps === lastSeenSteps) return
     lastSeenSteps = steps
     // Editing the scenario rebuilds the array of steps. They are not new to the user, so nothing should move.
-    const { operations: edits, scenario: openScenario } = run.state.getState()
+    const { operations, scenario } = run.state.getState()
     const scenarioOfSteps = steps[0]?.scene
-    const belongToOpenScenario = scenarioOfSteps?.steps === openScenario.steps
-    if (edits.length > 0 && belongToOpenScenario) return
+    const belongToOpenScenario = scenarioOfSteps?.steps === scenario.steps
+    if (operations.length > 0 && belongToOpenScenario) return
 
     const lastStepAt = steps.at(-1)?.at ?? 0
     timelineCamera.fit(lastStepAt)

@@ -15,7 +15,7 @@ import './scenario-picker.css'
  */
 export function ScenarioPicker() {
   const name = useRunState(({ scenario }) => formatScenarioTitle(scenario.name))
-  const edited = useRunState((state) => state.edited)
+  const edited = useRunState((state) => state.isEdited)
   return (
     <div className="scenario-picker">
       <h1>

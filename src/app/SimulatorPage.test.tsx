@@ -301,7 +301,7 @@ describe('the command palette', () => {
     await expectText(() => dialog('Command palette'), sourceText('noMatches', { query: 'marmalade xyzzy' }))
     await press('{Enter}{Escape}')
     expect(screen.queryByRole('dialog')).toBeNull()
-    expect(run.state.getState()).toMatchObject({ playing: false, edited: false })
+    expect(run.state.getState()).toMatchObject({ playing: false, isEdited: false })
   })
 })
 

@@ -126,7 +126,7 @@ function RunEndBanner() {
  */
 function isFollowingSteps(run: Run): boolean {
   const state = getLessonStore(run).getState()
-  const isAtOrNearingStep = state.isAnimating || isAtOrSeekingStep(run, state)
+  const isAtOrNearingStep = state.isPlayingToStep || isAtOrSeekingStep(run, state)
   return isAtOrNearingStep && run.state.getState().tool === 'select'
 }
 

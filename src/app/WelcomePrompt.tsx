@@ -12,7 +12,7 @@ import './welcome-prompt.css'
 /** Offers the introductory lesson until the user accepts or dismisses it. It is hidden in an edited scenario. */
 export function WelcomePrompt() {
   const isWelcomed = useStore(courseProgressStore, (state) => state.isWelcomed)
-  const isEdited = useRunState((state) => state.edited)
+  const isEdited = useRunState((state) => state.isEdited)
   const isOffered = !isWelcomed && !isEdited
   const [wasOfferedAtMount] = useState(isOffered)
   // A prompt that disappears leaves an empty row behind. On a phone, the picture would otherwise jump to fill that row.

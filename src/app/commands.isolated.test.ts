@@ -77,7 +77,7 @@ test.for([
 })
 
 test('a recorded run has playback commands and Help, but no tools, other dialogs or present mode', () => {
-  const recorded = new Run(DEFAULT_SCENARIO, { isRecorded: true })
+  const recorded = new Run(DEFAULT_SCENARIO, { isTrace: true })
   for (const shortcut of [...'xtcmrfpqs', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
   expect(recorded.state.getState()).toMatchObject({ tool: 'select', playing: false })
   expect(uiStore.getState().dialog).toBeNull()

@@ -174,7 +174,7 @@ function resumeOrOffer(
   if (lastEdited === null || lastEdited.id === getOpenScenarioId(run)) return
   // The user asked for the linked scenario, so only an edited version of that same scenario may replace it.
   if (isLinkOpen && lastEdited.link !== link?.fragment) return
-  const hasUserMovedOn = signal.aborted || run.state.getState().edited
+  const hasUserMovedOn = signal.aborted || run.state.getState().isEdited
   if (hasUserMovedOn) offerSaved(run, lastEdited)
   else resume(run, lastEdited, link)
 }

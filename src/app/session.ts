@@ -60,8 +60,8 @@ export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
 
 /** Saves every edit immediately, so that a crash cannot lose it. */
 function enableAutosave(run: Run): void {
-  run.state.subscribe(({ edited, operations }, before) => {
-    if (!edited || operations === before.operations) return
+  run.state.subscribe(({ isEdited, operations }, before) => {
+    if (!isEdited || operations === before.operations) return
     // After an edit, the link in the URL no longer describes the scenario.
     if (getScenarioLink(currentRoute()) !== null) {
       cancelNavigation()

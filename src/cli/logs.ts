@@ -1,9 +1,6 @@
 // `whitewater logs`: the command-line version of the log board, the page on which a user types in each server's log.
 // Given such a set of logs (a "board"), it says whether correct Raft can produce them, which servers could win an
 // election, which entries are committed, and which could still be overwritten.
-//
-// If the user's logs start after index 1, the board puts filler entries in front of every log. The code calls their
-// number `hidden`, because the output leaves them out.
 
 import { type ParseArgsConfig, parseArgs } from 'node:util'
 import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analysis/logs/board.ts'
@@ -182,7 +179,7 @@ const describeUnknownOption = (message: string): string =>
   `There is no option ${/'(.+?)'/.exec(message)?.[1] ?? 'like that'}. An empty log is a single dash.`
 
 function formatJson({ board, analysis, notes, link, largerCluster }: Report): string {
-  const { firstIndex, hidden } = getLogBoardNumbering(board)
+  const { firstIndex, placeholderCount } = getLogBoardNumbering(board)
   const details = analysis.kind === 'impossible' ? null : analysis
   // For each server and entry, a way in which the entry could be overwritten, or `null` if the entry is safe.
   const overwritePlans = details === null ? [] : listLogEntryOverwritePlans(board)
@@ -198,8 +195,8 @@ function formatJson({ board, analysis, notes, link, largerCluster }: Report): st
     electable: (details?.candidates ?? [])
       .filter(({ wins }) => wins)
       .map(({ server }) => getServerLabel(board, server)),
-    committed: (details?.commitStatuses ?? []).map((statuses) => statuses.slice(hidden)),
-    safe: overwritePlans.map((plans) => plans.slice(hidden).map((plan) => plan === null)),
+    committed: (details?.commitStatuses ?? []).map((statuses) => statuses.slice(placeholderCount)),
+    safe: overwritePlans.map((plans) => plans.slice(placeholderCount).map((plan) => plan === null)),
   })
 }
 
@@ -231,14 +228,14 @@ type DetailedAnalysis = Exclude<LogBoardAnalysis, { kind: 'impossible' }>
 
 /** Returns a row for each server, with its log and whether it could win an election, and then a legend. */
 function listElections(board: LogBoardState, { candidates, commitStatuses }: DetailedAnalysis): string[] {
-  const { hidden } = getLogBoardNumbering(board)
+  const { placeholderCount } = getLogBoardNumbering(board)
   const width = Math.max(...board.map((_, serverIndex) => getServerLabel(board, serverIndex + 1).length))
   const rows = candidates.map((candidate, serverIndex) => {
     const label = getServerLabel(board, serverIndex + 1)
     const terms = board[serverIndex]?.log ?? []
     const statuses = commitStatuses[serverIndex] ?? []
     const markedTerms = terms.map((term, i) => `${term}${COMMIT_MARKERS[statuses[i] ?? 'maybe']}`)
-    const log = markedTerms.slice(hidden).join(' ')
+    const log = markedTerms.slice(placeholderCount).join(' ')
     const verdict = formatVerdict(describeElectionResultFromLogs(candidate, board))
     return [label.padEnd(width), log.padEnd(LOG_COLUMN_WIDTH), verdict].join('  ')
   })
@@ -247,10 +244,10 @@ function listElections(board: LogBoardState, { candidates, commitStatuses }: Det
 
 /** Says for each entry whether it could still be overwritten, in index order. Identical lines appear only once. */
 function listEntrySafety(board: LogBoardState, { commitStatuses }: DetailedAnalysis): string[] {
-  const { hidden } = getLogBoardNumbering(board)
+  const { placeholderCount } = getLogBoardNumbering(board)
   const answers = listLogEntryOverwritePlans(board).flatMap((plans, serverIndex) =>
     plans.flatMap((overwritePlan, i) => {
-      if (i < hidden) return []
+      if (i < placeholderCount) return []
       const index = i + 1
       const entry = { server: serverId(serverIndex + 1), index }
       const status = commitStatuses[serverIndex]?.[i] ?? null

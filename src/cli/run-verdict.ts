@@ -34,7 +34,7 @@ interface Finding {
 
 /** Reports what the page's Safety panel shows at the history's current position. Leaves the position as it is. */
 export function buildRunVerdict(history: SafetyCheckedSimulationHistory): RunVerdict {
-  const { notes } = summarizeSafetyChecks(history)
+  const { findings: notes } = summarizeSafetyChecks(history)
   const originalPosition = history.world.eventCount
   const findings = notes.map((note) => describeCheckerNote(history, note, notes))
   const halt = describeHalt(history, notes)

@@ -39,6 +39,7 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { diffSettings } from '#core/scenario/settings/definition.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
+import { withJsonNames } from '#core/simulation/model/json-names.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { formatBugList, parseBugName } from './break-option.ts'
@@ -316,7 +317,7 @@ function formatJson(
     ...stats,
     faults,
     sizes,
-    finding,
+    finding: withJsonNames(finding),
     findings,
     captions: plainCaptions,
     scenario,

@@ -23,6 +23,7 @@ import type { SimulationEventTrigger } from '#core/simulation/cluster/event-cont
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import { withJsonNames } from '#core/simulation/model/json-names.ts'
 import { isEditKind } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '#features/trace/model/writing/trace-writer.ts'
@@ -123,12 +124,10 @@ function printRunAsJson(scenario: Scenario, until: Micros): void {
 /** Prints the run in the format of docs/trace.md. Findings go to standard error, so that the trace stays valid. */
 function printRunAsTrace(scenario: Scenario, until: Micros): void {
   const { history, verdict } = runScenario(scenario, until)
-  const { eventCount, scriptDone: executedInterventionCount } = history.world
+  const { eventCount, interventionCount } = history.world
   printTrace(scenario, eventCount)
   // An edit is an intervention that overwrites part of the state, such as a server's term.
-  const hasRunAnEdit = scenario.script
-    .slice(0, executedInterventionCount)
-    .some(({ act }) => isEditKind(act.kind))
+  const hasRunAnEdit = scenario.script.slice(0, interventionCount).some(({ act }) => isEditKind(act.kind))
   if (hasRunAnEdit) printError(EDITS_IN_TRACE_WARNING)
   for (const line of formatFindings(verdict)) printError(line)
 }
@@ -236,14 +235,14 @@ function printTrace(scenario: Scenario, eventCount: number): void {
   writer.end()
 }
 
-const formatJson = ({ event, at, cause, what, facts }: ExecutedEvent): string =>
-  JSON.stringify({ event, at, cause, ...flattenTrigger(what), facts })
+const formatJson = ({ event, at, cause, trigger, facts }: ExecutedEvent): string =>
+  JSON.stringify({ event, at, cause, ...flattenTrigger(trigger), facts: facts.map(withJsonNames) })
 
 /** Returns the JSON fields for an event's trigger. A message is reduced to its ID, payload and send time. */
 function flattenTrigger(trigger: SimulationEventTrigger): object {
   if (trigger.kind === 'Arrival' || trigger.kind === 'Loss') {
-    const { name, message, sentAt } = trigger.flight
-    return { kind: trigger.kind, name, message, sentAt }
+    const { id, message, sentAt } = trigger.flight
+    return { kind: trigger.kind, name: id, message, sentAt }
   }
   return trigger.kind === 'Act' ? { kind: 'Act', act: trigger.item.act } : trigger
 }
@@ -254,9 +253,9 @@ function formatText({ at, facts }: ExecutedEvent, includesMinor: boolean): strin
     .map(describeFact)
     .filter(({ importance }) => includesMinor || importance !== 'quiet')
   return sentences.map((sentence) => {
-    const { name, rest: remainder } = splitLeadingName(sentence)
+    const { name, rest } = splitLeadingName(sentence)
     const citation = sentence.rule === null ? '' : `  ${sentence.rule}`
-    return `${formatTime(at)}  ${name.padEnd(2)}  ${formatSentenceParts(remainder)}${citation}`
+    return `${formatTime(at)}  ${name.padEnd(2)}  ${formatSentenceParts(rest)}${citation}`
   })
 }
 

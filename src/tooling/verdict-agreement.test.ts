@@ -26,7 +26,7 @@ test.for<{ id: string; scenario: Scenario }>([
   const history = createSafetyCheckedHistory(scenario)
   history.goTo(position)
   const { verdict, findings } = buildRunVerdict(history)
-  const shown = [...safety.notes, ...(end?.fact ? [{ kind: end.fact.kind, event: end.event }] : [])]
+  const shown = [...safety.findings, ...(end?.fact ? [{ kind: end.fact.kind, event: end.event }] : [])]
   expect(findings).toMatchObject(shown.map(({ kind, event }) => ({ kind, event })))
   expect(verdict).toBe(end !== null || safety.violatedProperties.length > 0 ? 'violated' : 'safe')
   expect(measureRun('elections', scenario, at).isFinished).toBe(end === null)

@@ -193,14 +193,16 @@ function checkCommit(moment: Moment, entry: LogEntry): void {
   const isCommitted = ({ hosts }: WorldState) =>
     hosts.some(
       ({ server: { log, commitIndex } }) =>
-        commitIndex >= entry.index && (log.base >= entry.index || stores(log, entry)),
+        commitIndex >= entry.index && (log.lastCompactedIndex >= entry.index || stores(log, entry)),
     )
   if (says(answer, 'neverCommitted')) expect(isIntact, where).toBe(true)
   if (says(answer, 'knownCommitted')) expect(isCommitted(state), where).toBe(true)
   if (['onlyOwnTermCounts', 'awaitsOwnTermEntry', 'howLeaderFindsOut'].some((id) => says(answer, id)))
     expect(state.settings.commitOldTerms, where).toBe(false)
   if (commit.outcome !== 'open') return
-  const onDisk = state.hosts.filter(({ disk }) => disk.log.base >= entry.index || stores(disk.log, entry))
+  const onDisk = state.hosts.filter(
+    ({ disk }) => disk.log.lastCompactedIndex >= entry.index || stores(disk.log, entry),
+  )
   expect(commit.stored.count, where).toBeLessThanOrEqual(onDisk.length)
   if (commit.recoveryPlan !== null)
     expect(isEverTrue(moment, commit.recoveryPlan.future, isCommitted, entry), where).toBe(true)
@@ -212,7 +214,7 @@ const toText = ({ answer, reasons }: ClusterQuestionAnswerText): string => [answ
 const says = ({ answer, reasons }: ClusterQuestionAnswerText, id: string): boolean =>
   [answer, ...reasons].some((sentence) => new RegExp(`${sourcePattern(id).source}$`).test(sentence))
 
-const listEntries = (log: Log): LogEntry[] => log.buffer.slice(0, log.length - log.base)
+const listEntries = (log: Log): LogEntry[] => log.buffer.slice(0, log.length - log.lastCompactedIndex)
 const findEntry = (log: Log, index: number) => listEntries(log).find((entry) => entry.index === index)
 
 function stores(log: Log, { index, term, command }: LogEntry): boolean {
@@ -286,7 +288,10 @@ function runFuture(
   { script, until }: ForkedSimulationScript,
   isDone: (state: WorldState) => boolean,
 ): World {
-  const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
+  const world = new World({
+    ...setup,
+    script: [...setup.script.slice(0, state.interventionCount), ...script],
+  })
   world.restore(state)
   while (
     !isDone(world) &&
@@ -305,5 +310,5 @@ function isEverTrue(
   { index }: LogEntry,
 ): boolean {
   const world = runFuture(moment, future, condition)
-  return condition(world) || world.hosts.some(({ server }) => server.log.base >= index)
+  return condition(world) || world.hosts.some(({ server }) => server.log.lastCompactedIndex >= index)
 }

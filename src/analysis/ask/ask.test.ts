@@ -45,7 +45,10 @@ function replayFuture(
   { setup, state }: SimulationForkPoint,
   { script, until }: ForkedSimulationScript,
 ): World {
-  const world = new World({ ...setup, script: [...setup.script.slice(0, state.scriptDone), ...script] })
+  const world = new World({
+    ...setup,
+    script: [...setup.script.slice(0, state.interventionCount), ...script],
+  })
   advanceWorldTo(world, until)
   return world
 }
@@ -67,7 +70,7 @@ describe('Can this entry still be lost?', () => {
       expect(analyzeEntryLoss(at('figure-8', 420), name)).toMatchObject({
         outcome: 'committed',
         lossExample: null,
-        tried: 0,
+        futureCount: 0,
       })
   })
 
@@ -163,7 +166,7 @@ describe('What must happen before this is committed?', () => {
     const fork = at('figure-8', 350)
     const { recoveryPlan, stored } = analyzeEntryCommit(fork, entry(2, 2))
     expect([stored.count, stored.needed]).toEqual([3, 3])
-    expect(recoveryPlan?.steps).toEqual([{ kind: 'Command' }])
+    expect(recoveryPlan?.actions).toEqual([{ kind: 'Command' }])
     expect(recoveryPlan && getEntryCommitOutcome(replayFuture(fork, recoveryPlan.future), entry(2, 2))).toBe(
       'committed',
     )
@@ -180,13 +183,13 @@ describe('What must happen before this is committed?', () => {
   test('for a leader in the minority, healing the network works', () => {
     const answer = analyzeEntryCommit(at('minority-leader', 300), entry(2, 1))
     expect(answer).toMatchObject({ stored: { count: 2, needed: 3 }, leader: { id: 1, hasEntry: true } })
-    expect(answer.recoveryPlan?.steps).toEqual([{ kind: 'Heal' }])
+    expect(answer.recoveryPlan?.actions).toEqual([{ kind: 'Heal' }])
   })
 })
 
 describe('Can the cluster still make progress?', () => {
   test('it can without help when there is a leader and a majority', () => {
-    expect(analyzeClusterProgress(at('first-election', 900)).recoveryPlan?.steps).toEqual([])
+    expect(analyzeClusterProgress(at('first-election', 900)).recoveryPlan?.actions).toEqual([])
   })
 
   test('with two of five servers up it cannot: one more must restart', () => {
@@ -195,10 +198,10 @@ describe('Can the cluster still make progress?', () => {
     const fork = forkAt(setup, 1500)
     const answer = analyzeClusterProgress(fork)
     expect(answer).toMatchObject({
-      isRuledOut: true,
+      isProvenStuck: true,
       obstacles: [{ running: { count: 2, needed: 3, size: 5 } }],
     })
-    expect(answer.recoveryPlan?.steps).toEqual([{ kind: 'Restart', server: 1 }])
+    expect(answer.recoveryPlan?.actions).toEqual([{ kind: 'Restart', server: 1 }])
     // Any of the three would do.
     expect(answer.recoveryPlan?.alternatives).toEqual([2, 3].map((server) => [{ kind: 'Restart', server }]))
   })
@@ -220,7 +223,9 @@ test.for(
 )('in %s, replaying each future produces the claimed outcome', { tags: 'sized' }, (id) => {
   for (const ms of [60, 220, 410]) {
     const { hosts } = at(id, ms).state
-    const lasts = hosts.flatMap(({ server: { log } }) => log.buffer.slice(0, log.length - log.base).slice(-1))
+    const lasts = hosts.flatMap(({ server: { log } }) =>
+      log.buffer.slice(0, log.length - log.lastCompactedIndex).slice(-1),
+    )
     for (const name of lasts) {
       const fork = at(id, ms)
       const lost = analyzeEntryLoss(fork, name).lossExample

@@ -101,7 +101,7 @@ export interface EntryCommitAnalysis extends EntryStatus {
   /** The fewest actions, such as restarts, that get the entry committed. `null` if none were found or needed. */
   readonly recoveryPlan: CommitRecoveryPlan | null
   /** How many futures were simulated. */
-  readonly tried: number
+  readonly futureCount: number
 }
 
 /** Reports how far an entry is replicated, and searches for the fewest actions that get it committed. */
@@ -138,7 +138,7 @@ export function analyzeEntryCommit(fork: SimulationForkPoint, entry: LogEntryRef
       hasEntry: logHasEntry(leader.server.log, entry),
     },
     recoveryPlan,
-    tried: fork.forkCount,
+    futureCount: fork.forkCount,
   }
 }
 
@@ -173,7 +173,7 @@ function tryToCommitEntry(
 export interface ClusterProgressAnalysis {
   readonly kind: 'progress'
   /** True if it is proven that no new command can be committed without an intervention. */
-  readonly isRuledOut: boolean
+  readonly isProvenStuck: boolean
   /** Whether the simulation, left to itself, halts because a server reaches a state that correct Raft rules out. */
   readonly haltsUnaided: boolean
   /** The present conditions that delay or prevent commits, such as too few running servers. */
@@ -182,14 +182,14 @@ export interface ClusterProgressAnalysis {
   /** The fewest actions, such as restarts, that let a command commit (possibly zero). `null` if the search failed. */
   readonly recoveryPlan: CommitRecoveryPlan | null
   /** How many futures were simulated. */
-  readonly tried: number
+  readonly futureCount: number
 }
 
 /** Tests whether a new command would commit. If not, searches for actions, such as restarts, that let it. */
 export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgressAnalysis {
   const cluster = summarizeCluster(fork.state)
-  const { scriptDone: performedActionCount } = fork.state
-  const pastScript = fork.setup.script.slice(0, performedActionCount)
+  const { interventionCount } = fork.state
+  const pastScript = fork.setup.script.slice(0, interventionCount)
   const isDisconnected = cluster.servers.every((server) => !canServerReachQuorum(cluster, server))
   // If no server can reach a quorum, nothing can be committed. That is certain only if no action so far could change
   // the voters, because a membership change in progress might still shrink the quorum.
@@ -206,11 +206,11 @@ export function analyzeClusterProgress(fork: SimulationForkPoint): ClusterProgre
   return {
     kind: 'progress',
     haltsUnaided,
-    isRuledOut: isClusterStuckWithoutLeader(cluster) || (hasFixedMembers && isDisconnected),
+    isProvenStuck: isClusterStuckWithoutLeader(cluster) || (hasFixedMembers && isDisconnected),
     obstacles: findCommitObstacles(cluster),
     leader: currentLeader(cluster.servers)?.id ?? null,
     recoveryPlan,
-    tried: fork.forkCount,
+    futureCount: fork.forkCount,
   }
 }
 

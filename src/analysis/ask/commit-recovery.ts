@@ -22,8 +22,8 @@ export type CommitRecoveryAction =
  */
 export interface CommitRecoveryPlan {
   /** The actions to take. Empty if waiting is enough. */
-  readonly steps: readonly CommitRecoveryAction[]
-  /** Other sets of actions, of the same size as `steps`, that also lead to a commit. */
+  readonly actions: readonly CommitRecoveryAction[]
+  /** Other sets of actions, of the same size as `actions`, that also lead to a commit. */
   readonly alternatives: readonly (readonly CommitRecoveryAction[])[]
   readonly future: ForkedSimulationScript
   /** How long it takes to commit an entry with this plan, in simulated time. */
@@ -103,7 +103,7 @@ function buildPlan(
 ): CommitRecoveryPlan {
   const script = future.toScript()
   return {
-    steps: actions,
+    actions,
     future: script,
     timeToCommit: (script.until - fork.at) as Micros,
     alternatives: [],
@@ -111,7 +111,7 @@ function buildPlan(
 }
 
 const canAddAlternative = (plan: CommitRecoveryPlan, actions: readonly CommitRecoveryAction[]): boolean =>
-  actions.length === plan.steps.length && plan.alternatives.length < MAX_ALTERNATIVES
+  actions.length === plan.actions.length && plan.alternatives.length < MAX_ALTERNATIVES
 
 const addAlternative = (
   plan: CommitRecoveryPlan,

@@ -136,7 +136,9 @@ function compareWithPresent(
   const awaitsEntries = (voter: ServerId) =>
     network.inFlight
       .all()
-      .some(({ message, lost }) => lost === null && message.to === voter && carriesEntries(message))
+      .some(
+        ({ message, lossReason }) => lossReason === null && message.to === voter && carriesEntries(message),
+      )
   const comparesLogs = !isBugEffectActive(settings, 'votesForOutdatedLog')
   return {
     futureReasons: [...new Set(futureRefusals.map(({ why }) => why.kind))],
@@ -174,7 +176,7 @@ function runElectionTrial(
   id: ServerId,
   { timesOutNow }: { readonly timesOutNow: boolean },
 ): ElectionTrial {
-  const script = setup.script.slice(0, present.scriptDone)
+  const script = setup.script.slice(0, present.interventionCount)
   if (timesOutNow) script.push({ ...getWorldPosition(present), act: { kind: 'TimeOut', server: id } })
   const world = new World({ ...setup, script })
   world.restore(present)

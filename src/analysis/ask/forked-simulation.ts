@@ -62,9 +62,9 @@ export class ForkedSimulation {
   constructor(fork: SimulationForkPoint) {
     const { setup, state } = fork
     this.fork = fork
-    this.pastScriptLength = state.scriptDone
+    this.pastScriptLength = state.interventionCount
     this.eventCountAtFork = state.eventCount
-    this.script = setup.script.slice(0, state.scriptDone)
+    this.script = setup.script.slice(0, state.interventionCount)
     // The world reads its script lazily, so items can be appended while it runs.
     this.world = new World({ ...setup, script: this.script })
     this.world.restore(state)
@@ -77,7 +77,7 @@ export class ForkedSimulation {
     // Round later interventions up to whole milliseconds to keep the script readable.
     const at = isImmediate ? this.fork.at : nextWholeMillisecond(world.now)
     script.push({ ...getWorldPosition(world, at), act: intervention })
-    while (world.scriptDone < script.length && world.advance());
+    while (world.interventionCount < script.length && world.advance());
   }
 
   /**

@@ -41,17 +41,21 @@ export interface EntryStatus {
   /** The servers that hold a different command with this index and term, which violates Log Matching. */
   readonly conflicts: readonly CommandConflict[]
   /** The total number of servers, including non-members. */
-  readonly servers: number
+  readonly serverCount: number
 }
 
 /** Returns the status of an entry in the saved state. */
 export const getEntryStatus = ({ setup, state }: SimulationForkPoint, entry: LogEntryRef): EntryStatus => ({
   entry,
   outcome: getEntryCommitOutcome(state, entry),
-  rulesIntact: !hasBrokenRaftAssumptions({ setup, scriptDone: state.scriptDone, hosts: state.hosts }),
+  rulesIntact: !hasBrokenRaftAssumptions({
+    setup,
+    interventionCount: state.interventionCount,
+    hosts: state.hosts,
+  }),
   mayBeOtherCommand: isCommittedCommandUnknown(state.hosts, entry),
   conflicts: listCommandConflicts(state.hosts, entry),
-  servers: state.hosts.length,
+  serverCount: state.hosts.length,
 })
 
 /** The answer to "Can this entry still be lost?" An entry is lost when another is committed at its index. */
@@ -80,7 +84,7 @@ export interface EntryLossAnalysis extends EntryStatus {
     readonly needsPowerCut: boolean
   } | null
   /** How many futures were simulated. */
-  readonly tried: number
+  readonly futureCount: number
 }
 
 /**
@@ -99,17 +103,17 @@ export function analyzeEntryLoss(fork: SimulationForkPoint, entry: LogEntryRef):
     kind: 'loss',
     ...status,
     holders,
-    isCompacted: hosts.some(({ server }) => server.log.base >= entry.index),
+    isCompacted: hosts.some(({ server }) => server.log.lastCompactedIndex >= entry.index),
     isStoredOnAllServers: holders.length === hosts.length && !isOverwritePending(state, entry),
     lossExample,
-    tried: fork.forkCount,
+    futureCount: fork.forkCount,
   }
 }
 
 /** Whether an undelivered AppendEntries or an unfinished disk write could still erase `entry` (§5.3). */
 function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef): boolean {
-  const isWritingLogWithoutEntry = ({ writing: { content: unfinishedWrite } }: Host) =>
-    unfinishedWrite !== null && !logHasEntry(unfinishedWrite.disk.log, entry)
+  const isWritingLogWithoutEntry = ({ writing: { currentWrite } }: Host) =>
+    currentWrite !== null && !logHasEntry(currentWrite.disk.log, entry)
   if (hosts.some(isWritingLogWithoutEntry)) return true
   // A message can be on the network, in its recipient's inbox, or held back until its sender's disk write finishes.
   const undelivered = [
@@ -133,8 +137,10 @@ function isOverwritePending({ hosts, network }: WorldState, entry: LogEntryRef):
 function findLoss(fork: SimulationForkPoint, entry: LogEntryRef): EntryLossAnalysis['lossExample'] {
   const arriving = fork.state.network.inFlight
     .all()
-    .filter(({ message, lost }) => lost === null && isServer(message.from) && isServer(message.to))
-    .map(({ name }) => name)
+    .filter(
+      ({ message, lossReason }) => lossReason === null && isServer(message.from) && isServer(message.to),
+    )
+    .map(({ id }) => id)
   const loss = tryEachWinner(fork, entry, [])
   if (loss !== null || arriving.length === 0) return loss
   return tryEachWinner(fork, entry, arriving)
@@ -150,7 +156,7 @@ function tryEachWinner(
   const lacking = hosts.filter(({ server }) => !logHasEntry(server.log, entry)).sort(runningFirst)
   // These servers would lack the entry after a power cut, because they have not yet synced it to disk.
   const unsynced = hosts.filter(
-    ({ writing: { cache: unsyncedLog }, disk }) => unsyncedLog !== null && !logHasEntry(disk.log, entry),
+    ({ writing: { cache }, disk }) => cache !== null && !logHasEntry(disk.log, entry),
   )
   const attempts = [
     ...lacking.map((candidate) => ({ candidate, needsPowerCut: false })),

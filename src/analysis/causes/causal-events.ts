@@ -30,8 +30,8 @@ export interface CausalEvent extends ExactPosition {
 export type CausalSubject =
   /** All of the event's facts. */
   | { readonly kind: 'facts'; readonly facts: readonly Fact[] }
-  /** The event's most important facts. `what` is its trigger, such as a message or a timer. */
-  | ({ readonly kind: 'summary' } & Pick<ExecutedEvent, 'facts' | 'what'>)
+  /** The event's most important facts. */
+  | ({ readonly kind: 'summary' } & Pick<ExecutedEvent, 'facts' | 'trigger'>)
   /** A state that a later event depends on, such as a cut link. */
   | { readonly kind: 'state'; readonly cause: StateCause }
   /** One reason why a timer of `server` ran out. */
@@ -92,14 +92,14 @@ export function replayEvent(history: SimulationHistory<unknown>, event: number):
 /** Returns the link for the event that the history has just replayed. */
 function toCausalEvent(
   { world }: SimulationHistory<unknown>,
-  { event, at, facts, what }: ExecutedEvent,
+  { event, at, facts, trigger }: ExecutedEvent,
 ): CausalEvent {
-  const { eventCountNow: eventsRunAtThisTime } = world
-  const isIntervention = what.kind === 'Act'
+  const { eventCountAtTime } = world
+  const isIntervention = trigger.kind === 'Act'
   return {
     event,
     at,
-    skip: eventsRunAtThisTime,
+    skip: eventCountAtTime,
     subject: { kind: 'facts', facts },
     isMilestone: isIntervention,
   }

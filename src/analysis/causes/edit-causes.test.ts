@@ -26,7 +26,7 @@ import { findViolationCause, NO_HARMLESS_FAULTS } from './violation-causes.ts'
 function record(setup: SimulationConfig, at = millis(200)) {
   const history = createSafetyCheckedHistory(setup)
   history.goTo({ kind: 'time', at })
-  return { history, facts: [...history.recording.facts], notes: [...history.notes] }
+  return { history, facts: [...history.recording.facts], notes: [...history.findings] }
 }
 
 it.for<[SimulationConfig, FactKind, FactKind]>([

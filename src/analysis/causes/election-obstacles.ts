@@ -42,9 +42,9 @@ export interface ElectionObstacle {
 /** An obstacle that persists and causes one election after another, such as a link that is too slow. */
 export interface StandingCause extends ElectionObstacle {
   /** The settings in effect on the link from `from` to `to`. */
-  readonly link: NetworkLinkSettings
+  readonly linkSettings: NetworkLinkSettings
   /** The winners of the last few elections, in order. */
-  readonly winners: readonly ServerId[]
+  readonly recentWinners: readonly ServerId[]
 }
 
 /** Why there have been elections lately. */
@@ -114,7 +114,11 @@ export class ElectionDiagnoser {
     const clusterAfterReplays = summarizeCluster(world)
     if (isOvercome(obstacle, heardByQuorum, clusterAfterReplays)) return null
     const winners = facts.flatMap(({ fact }) => (fact.kind === 'BecameLeader' ? fact.server : []))
-    return { ...obstacle, link: getLink(world, obstacle), winners: winners.slice(-PATTERN_ELECTIONS) }
+    return {
+      ...obstacle,
+      linkSettings: getLink(world, obstacle),
+      recentWinners: winners.slice(-PATTERN_ELECTIONS),
+    }
   }
 
   /** Lists the facts since the conditions last changed, as they do in a crash or a partition. */

@@ -84,7 +84,7 @@ function appendCauses(
 }
 
 /** Returns the node at which a message arrived in this event, or `null` if the event had another trigger. */
-const getArrivalRecipient = ({ what: trigger }: ExecutedEvent): NodeId | null =>
+const getArrivalRecipient = ({ trigger }: ExecutedEvent): NodeId | null =>
   'flight' in trigger ? trigger.flight.message.to : null
 
 /** Appends the links that lead to each contributing fault, unless the chain already has that fault. */
@@ -111,8 +111,8 @@ export function findCheckedEventCauses(
   // A fault is harmless, and is not blamed, if the violation still occurs in a replay without it.
   const failure = { at: violation.at, event: violation.event, violation }
   const harmless = findHarmlessFaults(history.world.setup, failure)
-  const { notes: checkerFindings } = history
-  const cause = findViolationCause(facts, violation, checkerFindings, harmless)
+  const { findings } = history
+  const cause = findViolationCause(facts, violation, findings, harmless)
   if (cause?.kind !== 'UnsafeEdit' || chain.some((link) => link.event === cause.record.event)) return chain
   const edit = replayEvent(history, cause.record.event)
   return edit === null ? chain : [...chain, linkToEvent(history, edit)]
@@ -174,7 +174,7 @@ function linksToStateCause(history: SimulationHistory<unknown>, cause: StateCaus
  * heartbeat is sent because the server is leader, not because it sent the previous heartbeat.
  */
 function findDirectCause(history: SimulationHistory<unknown>, executed: ExecutedEvent): number {
-  const { what: trigger, facts, event, cause } = executed
+  const { trigger, facts, event, cause } = executed
   if (trigger.kind !== 'Timer' || !facts.some(({ kind }) => kind === 'HeartbeatsSent')) return cause
   const term = history.world.hostOf(trigger.server)?.server.currentTerm
   const elected = history.findEventThatMadeTrue(event, (hosts) => {
@@ -236,7 +236,7 @@ function appendTimeoutCause(
   return NO_EVENT
 }
 
-const isIntervention = ({ what: trigger }: ExecutedEvent): boolean => trigger.kind === 'Act'
+const isIntervention = ({ trigger }: ExecutedEvent): boolean => trigger.kind === 'Act'
 
 /**
  * One event can send requests to several servers, but the chain came through only one. Drops the facts about requests
@@ -255,13 +255,13 @@ function omitRequestsToOthers(executed: ExecutedEvent, recipient: NodeId | null)
 /** Returns the link for the event that the history has just replayed. */
 function linkToEvent(
   { world }: SimulationHistory<unknown>,
-  { event, at, facts, what }: ExecutedEvent,
+  { event, at, facts, trigger }: ExecutedEvent,
 ): CausalEvent {
-  const link = { event, at, skip: world.eventCountNow, isMilestone: true }
+  const link = { event, at, skip: world.eventCountAtTime, isMilestone: true }
   return {
     ...link,
-    subject: { kind: 'summary', facts, what },
-    ...(what.kind === 'Act' && { origin: 'intervention' }),
+    subject: { kind: 'summary', facts, trigger },
+    ...(trigger.kind === 'Act' && { origin: 'intervention' }),
   }
 }
 
@@ -275,6 +275,6 @@ function linkToReason(
   subject: CausalSubject,
 ): CausalEvent {
   seekAfter(history, event)
-  const { now: at, eventCountNow: skip } = history.world
+  const { now: at, eventCountAtTime: skip } = history.world
   return { event, at, skip, subject, isMilestone: true }
 }

@@ -86,10 +86,9 @@ function listSuspects(setup: SimulationConfig): Suspect[] {
     DRIFT_FREE_HOST_CLOCK.rate,
     ...setup.script.flatMap(({ act }) => (act.kind === 'SetClock' ? act.rate : [])),
   ]
-  const settingKeys = listSettingsSoFar({ setup, scriptDone: setup.script.length }).flatMap((settings) => [
-    ...BUG_IDS.filter((bug) => settings[bug]),
-    ...findUnsafeSettingKeys(settings, clockRates),
-  ])
+  const settingKeys = listSettingsSoFar({ setup, interventionCount: setup.script.length }).flatMap(
+    (settings) => [...BUG_IDS.filter((bug) => settings[bug]), ...findUnsafeSettingKeys(settings, clockRates)],
+  )
   const scriptIndexes = setup.script.flatMap(({ act }, index) => (isSuspectAction(act) ? [index] : []))
   return [...new Set(settingKeys), ...scriptIndexes]
 }
@@ -190,12 +189,12 @@ class Replay implements SimulationObserver {
       world.nextAt() <= time &&
       world.advance()
     ) {
-      const { now: at, event, halted, scriptDone: performedActionCount } = world
-      const wasIntervention = performedActionCount > this.interventionEvents.length
+      const { now: at, event, halted, interventionCount } = world
+      const wasIntervention = interventionCount > this.interventionEvents.length
       if (wasIntervention) this.interventionEvents.push(event)
       const fatal = checker.afterEvent(world)
-      // The checker returns a violation that ends the run, and puts any others in its `notes`.
-      for (const violation of listViolations(checker.notes)) this.failures.push({ at, event, violation })
+      // The checker returns a violation that ends the run, and puts any others in its `findings`.
+      for (const violation of listViolations(checker.findings)) this.failures.push({ at, event, violation })
       if (fatal !== null) this.failures.push({ at, event, violation: fatal })
       const hasFailedInvariant = halted?.fact.kind === 'Impossible'
       if (hasFailedInvariant) this.failures.push({ at, event, violation: null })

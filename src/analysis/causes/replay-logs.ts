@@ -192,8 +192,8 @@ export class MessageObserver implements ReplayObserver {
   listFaults(world: World): MessageFault[] {
     const inFlight = world.network.inFlight.all().toSorted((a, b) => a.serial - b.serial)
     const stillInFlight = inFlight.flatMap(
-      ({ message: { kind, from, to }, cause: event, sentAt, lost }): MessageFault[] =>
-        isServer(from) && isServer(to) && lost === null
+      ({ message: { kind, from, to }, sentIn: event, sentAt, lossReason }): MessageFault[] =>
+        isServer(from) && isServer(to) && lossReason === null
           ? [{ problem: 'InFlight', kind, from, to, event, duration: world.nextAt() - sentAt }]
           : [],
     )

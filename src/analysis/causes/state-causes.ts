@@ -51,7 +51,7 @@ export function findStateCauses(
   recipient: NodeId | null = null,
 ): StateExplanation {
   // An intervention has no cause within the run.
-  const isOutsideAction = executed.what.kind === 'Act'
+  const isOutsideAction = executed.trigger.kind === 'Act'
   if (isOutsideAction) return { causes: [], isDecisive: false, next: NO_EVENT }
 
   // Contributing faults are reported in any case, but do not explain the outcome by themselves.
@@ -181,7 +181,7 @@ function explainVoteRefusal(
   { server, candidate, why }: FactOfKind<'VoteRefused' | 'PreVoteRefused'>,
 ): StateCause[] {
   if (why.kind !== 'LogBehind') return []
-  const { theirs: candidateLast, mine: voterLast } = why
+  const { candidateLast, voterLast } = why
   // Trace the first entry beyond the candidate's log or, if that log is not shorter, the voter's last entry.
   const missingIndex = logIndex(Math.min(candidateLast.index + 1, voterLast.index))
   return explainMissingEntry(history, event, candidate, missingIndex, server)
@@ -242,11 +242,11 @@ function findTermOrigin(history: History, event: number, fact: Fact): number {
     fact.kind === 'VoteRefused' ||
     fact.kind === 'PreVoteRefused'
   if (!isRefusal || fact.why.kind !== 'StaleTerm') return NO_EVENT
-  const { mine: higherTerm } = fact.why
+  const { ownTerm } = fact.why
   // The server already had that term, so search back from just before the refusal.
   return history.findEventThatMadeTrue(
     eventCountAfter(event - 1),
-    (hosts) => hosts[fact.server - 1]?.server.currentTerm === higherTerm,
+    (hosts) => hosts[fact.server - 1]?.server.currentTerm === ownTerm,
   )
 }
 
@@ -256,8 +256,8 @@ function explainStaleRead(
   { cause: answerEvent }: ExecutedEvent,
   { server, command }: FactOfKind<'ClientAnswered'>,
 ): StateCause[] {
-  const { acked: lastAcknowledgedIndexByKey, hosts } = worldAfter(history, answerEvent)
-  const index = isKeyValueCommand(command) ? lastAcknowledgedIndexByKey.get(command.key) : undefined
+  const { ackedIndexByKey, hosts } = worldAfter(history, answerEvent)
+  const index = isKeyValueCommand(command) ? ackedIndexByKey.get(command.key) : undefined
   if (index === undefined) return []
   // Assume that the server with the highest commitIndex has the write.
   const holder = hosts.reduce((best, host) =>
@@ -289,7 +289,7 @@ function findRepeatedWrite(
   const world = worldAfter(history, answerEvent)
   const { log, lastApplied } = hostOf(world, server).server
   // A server that has yet to apply the last acknowledged write returns an old value even without a second copy.
-  const lastAcknowledgedIndex = world.acked.get(command.key) ?? 0
+  const lastAcknowledgedIndex = world.ackedIndexByKey.get(command.key) ?? 0
   if (lastApplied < lastAcknowledgedIndex) return null
   const writesOfValue = entriesBetween(log, firstIndex(log), lastApplied).filter(
     ({ command: write }) =>
@@ -307,7 +307,7 @@ function findRepeatedWrite(
   )
   if (first === undefined || first === last) return null
   const hasSecondCopy = (log: Log) =>
-    index <= log.base || (index <= log.length && termAt(log, index) === term)
+    index <= log.lastCompactedIndex || (index <= log.length && termAt(log, index) === term)
   const appendEvent = history.findEventThatMadeTrue(eventCountAfter(answerEvent), (hosts) =>
     hosts.some((host) => hasSecondCopy(host.server.log)),
   )

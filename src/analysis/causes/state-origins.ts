@@ -192,10 +192,10 @@ export function findCuts(
 }
 
 /** Finds the interventions that delayed or edited the message that arrives in this event, or made it as a copy. */
-export function findMessageFaults(history: History, { what: trigger, event }: ExecutedEvent): StateCause[] {
+export function findMessageFaults(history: History, { trigger, event }: ExecutedEvent): StateCause[] {
   if (trigger.kind !== 'Arrival') return []
   // A message is named by its link, its sequence number on that link, and its copy number, which is 0 for the original.
-  const { from, to, n: sequenceNumber, copy } = trigger.flight.name
+  const { from, to, n: sequenceNumber, copy } = trigger.flight.id
   const { script } = history.world.setup
   return [...history.interventionEvents].flatMap((origin, scriptIndex): StateCause[] => {
     const intervention = script[scriptIndex]?.act

@@ -43,7 +43,7 @@ export function explainTimeout(
   history: SimulationHistory<unknown>,
   timeout: ExecutedEvent,
 ): TimeoutExplanation | null {
-  const { what: trigger, facts } = timeout
+  const { trigger, facts } = timeout
   if (trigger.kind !== 'Timer' || wasTimerSetByUser(history, timeout)) return null
   const { server } = trigger
   for (const fact of facts) {
@@ -90,7 +90,7 @@ function explainElectionTimeout(
   seekAfter(history, timeout.cause)
   const { lastEvent: reset, world } = history
   const duration = timeout.at - world.now
-  const arrived = reset?.what.kind === 'Arrival' ? reset.what.flight : null
+  const arrived = reset?.trigger.kind === 'Arrival' ? reset.trigger.flight : null
   const vote = reset?.facts.find((fact) => fact.kind === 'VoteGranted')
   const { role } = hostOf(world, id).server
   // The candidate whose victory the server was waiting for: the one that it voted for, or itself.
@@ -99,7 +99,7 @@ function explainElectionTimeout(
   // If a heartbeat or a vote request reset the timer, replay from its sending, because its sender may have failed while
   // the message was in flight.
   const wasResetByMessage = arrived !== null && (vote !== undefined || isHeartbeat(arrived.message.kind))
-  const firstEvent = wasResetByMessage ? arrived.cause : timeout.cause
+  const firstEvent = wasResetByMessage ? arrived.sentIn : timeout.cause
   // The two observers collect the evidence as `replay` shows them each event.
   const leadership = new LeadershipObserver(id)
   const messages = new MessageObserver()
@@ -193,15 +193,15 @@ function explainMissedHeartbeats(
   periods: readonly LeadershipPeriod[],
   messages: MessageObserver,
 ): WeightedCause[] {
-  const { heartbeatInterval: interval } = world.settings
+  const { heartbeatInterval } = world.settings
   const faults = messages
     .listFaults(world)
     .filter(({ kind, to }) => to === wait.follower && isHeartbeat(kind))
   const leaderCauses = periods.flatMap((period) => {
     const linkFaults = faults.filter(({ from }) => from === period.leader)
     return [
-      ...weighMessageFaults(linkFaults, 'heartbeat', interval),
-      ...weighInterruptions(period, interval),
+      ...weighMessageFaults(linkFaults, 'heartbeat', heartbeatInterval),
+      ...weighInterruptions(period, heartbeatInterval),
       ...weighLeaderState(world, wait, period, linkFaults),
       ...weighRareHeartbeats(world, wait, period),
     ]
@@ -236,10 +236,10 @@ function weighLeaderState(
   { leader, electionEvent, skippedHeartbeatEvents, end }: LeadershipPeriod,
   linkFaults: readonly MessageFault[],
 ): WeightedCause[] {
-  const { heartbeatInterval: interval } = world.settings
-  if (end !== null) return [{ cause: end.reason, weight: end.leaderlessDuration / interval }]
+  const { heartbeatInterval } = world.settings
+  if (end !== null) return [{ cause: end.reason, weight: end.leaderlessDuration / heartbeatInterval }]
   if (findPeer(hostOf(world, leader).server, follower) === undefined)
-    return [{ cause: { kind: 'Removed', leader, follower, event }, weight: duration / interval }]
+    return [{ cause: { kind: 'Removed', leader, follower, event }, weight: duration / heartbeatInterval }]
   // A period has an `electionEvent` only if the election was among the replayed events.
   const wasElectedDuringWait = electionEvent !== NO_EVENT
   const isHeartbeatInFlight =
@@ -249,7 +249,7 @@ function weighLeaderState(
   const speed = getClockSpeed(world, leader)
   const timeLost = (1 - speed) * duration
   return speed < 1
-    ? [{ cause: { kind: 'SlowClock', server: leader, event }, weight: timeLost / interval }]
+    ? [{ cause: { kind: 'SlowClock', server: leader, event }, weight: timeLost / heartbeatInterval }]
     : []
 }
 

@@ -40,11 +40,11 @@ const atMs = (ms: number): RunPosition => ({ kind: 'time', at: millis(ms) })
 function listCauses(setup: SimulationConfig, position = atMs(2500)) {
   const history = createSafetyCheckedHistory(setup)
   history.goTo(position)
-  const { notes } = summarizeSafetyChecks(history)
-  return listViolations(notes).map((violation) => {
+  const { findings } = summarizeSafetyChecks(history)
+  return listViolations(findings).map((violation) => {
     const facts = history.recording.facts.filter(({ event }) => event <= violation.event)
     const harmless = findHarmlessFaults(setup, { ...violation, violation })
-    return { violation, cause: findViolationCause(facts, violation, notes, harmless) }
+    return { violation, cause: findViolationCause(facts, violation, findings, harmless) }
   })
 }
 

@@ -76,8 +76,8 @@ export function findViolationCause(
 ): ViolationCause | null {
   // A command without a client session may be applied twice. No fault is needed, and the violation's own text says so.
   if (violation?.kind === 'ExactlyOnce') {
-    const { promised: hadSession } = violation
-    if (!hadSession) return null
+    const { isGuaranteed } = violation
+    if (!isGuaranteed) return null
   }
   if (violation?.kind === 'Linearizability')
     return findCauseOfWrongReply(facts, violation, checkerFindings, harmless)
@@ -156,8 +156,8 @@ function blameReadHandling(
   read: ReadRecord,
   harmless: HarmlessFaults,
 ): Breach | undefined {
-  const { server, way: readMethod } = read.fact
-  const leader = readMethod.kind === 'follower' ? readMethod.leader : server
+  const { server, method } = read.fact
+  const leader = method.kind === 'follower' ? method.leader : server
   const listReadBugs = (id: ServerId) =>
     breaches.filter(({ record }) => isBugThatCanViolate(record.fact, 'Linearizability', id))
   return (
@@ -169,9 +169,9 @@ function blameReadHandling(
 
 /** Blames the setting that let a leader (`local`) or a follower (`stale`) answer a read from its own state alone. */
 function blameUnconfirmedRead(read: ReadRecord, harmless: HarmlessFaults): Breach | undefined {
-  const { way: readMethod } = read.fact
-  if (readMethod.kind !== 'local' && readMethod.kind !== 'stale') return undefined
-  const setting = readMethod.kind === 'local' ? 'reads' : 'followerReads'
+  const { method } = read.fact
+  if (method.kind !== 'local' && method.kind !== 'stale') return undefined
+  const setting = method.kind === 'local' ? 'reads' : 'followerReads'
   return harmless.settings.includes(setting) ? undefined : { kind: 'UnconfirmedRead', record: read }
 }
 
@@ -210,12 +210,12 @@ function blameLease(facts: Records, breaches: readonly Breach[], read: ReadRecor
 
 /** Finds where a leader relied on its lease for a read: in answering it, or in granting a follower's read index. */
 function findLeaseUse(facts: Records, read: ReadRecord): FactRecord | undefined {
-  const { way: readMethod } = read.fact
-  if (readMethod.kind === 'lease') return read
-  if (readMethod.kind !== 'follower') return undefined
+  const { method } = read.fact
+  if (method.kind === 'lease') return read
+  if (method.kind !== 'follower') return undefined
   const grant = facts.findLast(
     ({ event, fact }) =>
-      event <= read.event && fact.kind === 'ReadIndexGranted' && fact.server === readMethod.leader,
+      event <= read.event && fact.kind === 'ReadIndexGranted' && fact.server === method.leader,
   )
   return grant?.fact.kind === 'ReadIndexGranted' && grant.fact.byLease ? grant : undefined
 }
@@ -298,7 +298,11 @@ function listBreaches(facts: Records, harmless: HarmlessFaults): Breach[] {
  */
 function classifyBreach(fact: Fact, leadersWithoutCommit: ReadonlySet<ServerId>): BreachKind | null {
   if (fact.kind === 'ConfigurationAppended')
-    return classifyConfigurationChange(fact.was, fact.configuration, !leadersWithoutCommit.has(fact.server))
+    return classifyConfigurationChange(
+      fact.oldConfiguration,
+      fact.configuration,
+      !leadersWithoutCommit.has(fact.server),
+    )
   return listViolableByBug(fact).length > 0 ? 'Bug' : findBrokenAssumption(fact)
 }
 
@@ -347,10 +351,10 @@ function isDirectCause({ kind, record: { fact } }: Breach, violation: SafetyViol
       )
     }
     case 'CommittedStays': {
-      const { index, outside: wasLostByDisk } = violation
+      const { index, isDataLoss } = violation
       if (losesEntry(fact, index)) return true
       // If a disk lost the entry, only that loss is a direct cause.
-      return !wasLostByDisk && (changesVoters || isMatchingBug)
+      return !isDataLoss && (changesVoters || isMatchingBug)
     }
     case 'LeaderCompleteness':
     case 'StateMachineSafety':

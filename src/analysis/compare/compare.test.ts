@@ -29,7 +29,7 @@ function stateAt(setup: SimulationConfig, ms: number): ComparedClusterState {
   while (world.nextAt() <= millis(ms) && world.advance());
   const { hosts, network } = world
   return {
-    links: listNetworkLinkOverrides(world),
+    linkOverrides: listNetworkLinkOverrides(world),
     topology: network.topology,
     inFlightMessages: network.inFlight.all(),
     cuts: world.ids().flatMap((from) =>
@@ -44,7 +44,7 @@ function stateAt(setup: SimulationConfig, ms: number): ComparedClusterState {
       diskLatency: writing.latency,
       stalledUntil: writing.stall?.until ?? null,
       cache: writing.cache && { syncedIndex: lastIndex(disk.log) },
-      snapshot: server.snapshot && { ...server.snapshot, lastCompactedIndex: server.log.base },
+      snapshot: server.snapshot && { ...server.snapshot, lastCompactedIndex: server.log.lastCompactedIndex },
       state: up ? 'up' : 'down',
       members: { voters: listVoters(currentConfiguration(server)), next: null },
       lastIndex: lastIndex(server.log),
@@ -68,7 +68,7 @@ describe('comparing two runs at the same time', () => {
 
   test('reports only the crashed server right after a crash', () => {
     const [original, variant] = [stateAt(DEFAULT_SCENARIO, 500), stateAt(withScript(crash(1, 500)), 500)]
-    expect(diffClusterStates(original, variant).servers).toEqual([{ server: 1, in: ['state'] }])
+    expect(diffClusterStates(original, variant).servers).toEqual([{ server: 1, fields: ['state'] }])
     expect(diffClusterStates(original, variant).entries).toEqual([])
   })
 
@@ -195,12 +195,12 @@ test('measures leaderless time and the intervals in which leadership differs', (
     condition(350, 2, 'leader', 'up', 2),
   ]
   expect(summarizeLeadership(conditions, millis(200), millis(500))).toEqual({
-    first: { server: 1, term: 1 },
-    last: { server: 2, term: 2 },
+    firstLeader: { server: 1, term: 1 },
+    lastLeader: { server: 2, term: 2 },
     leaderlessMicros: 150_000,
   })
   expect(summarizeLeadership(conditions, millis(120), millis(300))).toMatchObject({
-    last: null,
+    lastLeader: null,
     leaderlessMicros: 100_000,
   })
   expect(summarizeLeadership(conditions, millis(400), millis(450))).toMatchObject({ leaderlessMicros: 0 })

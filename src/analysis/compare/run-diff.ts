@@ -99,7 +99,7 @@ class MetricChangeRecorder {
   private readonly lastEntries = new Map<RunComparisonMetric, { index: number; term: number }>()
 
   /** Records any changed metrics of `servers`. Call it at the start of the run and after every event. */
-  observe({ now, hosts, committed }: World, servers: ReadonlySet<ServerId>): void {
+  observe({ now, hosts, highestCommitIndex }: World, servers: ReadonlySet<ServerId>): void {
     for (const host of hosts) {
       const { id, log, currentTerm, commitIndex } = host.server
       if (!servers.has(id)) continue
@@ -107,19 +107,19 @@ class MetricChangeRecorder {
       this.record(`leads ${id}`, now, isLeaderHost(host) ? String(currentTerm) : 'no')
       this.recordEntries(`log ${id}`, now, log, logIndex(log.length))
       // The committed entries can be read from any server that knows the cluster's highest commit index.
-      if (commitIndex === committed && committed <= log.length)
-        this.recordEntries('committed', now, log, committed)
+      if (commitIndex === highestCommitIndex && highestCommitIndex <= log.length)
+        this.recordEntries('committed', now, log, highestCommitIndex)
     }
   }
 
   /** Records each new log entry as a separate change, so that batching does not affect the comparison. */
   private recordEntries(measure: RunComparisonMetric, at: Micros, log: Log, last: LogIndex): void {
-    if (last <= log.base) return
+    if (last <= log.lastCompactedIndex) return
     const previous = this.lastEntries.get(measure) ?? { index: 0, term: 0 }
     const current = { index: last, term: entryAt(log, last).term }
     if (previous.index === current.index && previous.term === current.term) return
     this.lastEntries.set(measure, current)
-    const firstUnrecorded = Math.max(previous.index, log.base) + 1
+    const firstUnrecorded = Math.max(previous.index, log.lastCompactedIndex) + 1
     // If the log was truncated or overwritten without growing, its last entry still counts as a change.
     for (let index = Math.min(firstUnrecorded, last); index <= last; index++) {
       const { term, command } = entryAt(log, logIndex(index))

@@ -65,14 +65,14 @@ export interface ComparedClusterState {
   /** Directed links that are cut. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
   /** The links that have settings of their own. */
-  readonly links: readonly object[]
+  readonly linkOverrides: readonly object[]
   readonly topology: Topology
 }
 
 /** The servers, log entries, messages and links that differ between two runs at one point in time. */
 export interface ClusterStateDiff {
-  /** The servers that differ, each with the fields `in` which it does. */
-  readonly servers: readonly { readonly server: ServerId; readonly in: readonly ServerDiffField[] }[]
+  /** The servers that differ, each with the fields `fields` which it does. */
+  readonly servers: readonly { readonly server: ServerId; readonly fields: readonly ServerDiffField[] }[]
   /** Log positions at which the runs have different entries, or only one run has an entry. */
   readonly entries: readonly { readonly server: ServerId; readonly index: LogIndex }[]
   /** For each run, the in-flight messages that have no equal in the other run. */
@@ -97,7 +97,9 @@ export function diffClusterStates(a: ComparedClusterState, b: ComparedClusterSta
     return findSiteName(a, id) === findSiteName(b, id) ? fields : [...fields, 'site']
   }
   return {
-    servers: ids.map((server) => ({ server, in: diffFields(server) })).filter((diff) => diff.in.length > 0),
+    servers: ids
+      .map((server) => ({ server, fields: diffFields(server) }))
+      .filter((diff) => diff.fields.length > 0),
     entries: ids.flatMap((server) => diffEntries(findServer(a, server), findServer(b, server))),
     messages: [
       subtractMessages(a.inFlightMessages, b.inFlightMessages),
@@ -111,8 +113,8 @@ export function diffClusterStates(a: ComparedClusterState, b: ComparedClusterSta
 const findSiteName = ({ topology }: ComparedClusterState, id: ServerId): string | undefined =>
   topology.sites.find(({ servers }) => servers.includes(id))?.name
 
-const networkKey = ({ links, topology }: ComparedClusterState): string =>
-  JSON.stringify([links, topology.latencies, topology.clients])
+const networkKey = ({ linkOverrides, topology }: ComparedClusterState): string =>
+  JSON.stringify([linkOverrides, topology.latencies, topology.clients])
 
 function diffServers(
   a: ComparedServer | undefined,
@@ -172,12 +174,12 @@ function subtractMessages(
   return messages.flatMap((inFlight) => {
     const key = messageKey(inFlight)
     const count = unmatchedCounts.get(key) ?? 0
-    if (count === 0) return [inFlight.name]
+    if (count === 0) return [inFlight.id]
     unmatchedCounts.set(key, count - 1)
     return []
   })
 }
 
 /** Returns an equality key for a message's content and timing. Omits `rpcId`, which is only a counter. */
-const messageKey = ({ sentAt, at, lost, message }: InFlightMessage): string =>
-  JSON.stringify([sentAt, at, lost !== null, { ...message, rpcId: 0 }])
+const messageKey = ({ sentAt, endsAt, lossReason, message }: InFlightMessage): string =>
+  JSON.stringify([sentAt, endsAt, lossReason !== null, { ...message, rpcId: 0 }])

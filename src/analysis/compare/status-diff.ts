@@ -10,9 +10,9 @@ interface LeaderAndTerm {
 /** Who led a run at the start and end of a time interval, and how long it had no leader. */
 export interface LeadershipSummary {
   /** The leader at the start of the interval (the one with the highest term), or `null` if there was none. */
-  readonly first: LeaderAndTerm | null
+  readonly firstLeader: LeaderAndTerm | null
   /** The same at the end of the interval. */
-  readonly last: LeaderAndTerm | null
+  readonly lastLeader: LeaderAndTerm | null
   readonly leaderlessMicros: number
 }
 
@@ -31,8 +31,8 @@ export function summarizeLeadership(
     if (end > start) leaderlessMicros += end - start
   }
   return {
-    first: leaderChanges.findLast(({ at }) => at < from)?.leader ?? null,
-    last: leaderChanges.at(-1)?.leader ?? null,
+    firstLeader: leaderChanges.findLast(({ at }) => at < from)?.leader ?? null,
+    lastLeader: leaderChanges.at(-1)?.leader ?? null,
     leaderlessMicros,
   }
 }

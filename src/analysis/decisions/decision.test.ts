@@ -32,11 +32,13 @@ function answerByPaper({ kind, server, message }: Decision): readonly [answer: n
     }
     case 'AppendEntries': {
       const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message
-      if (isOld || (prevLogIndex >= log.base && termOf(prevLogIndex) !== prevLogTerm))
+      if (isOld || (prevLogIndex >= log.lastCompactedIndex && termOf(prevLogIndex) !== prevLogTerm))
         return [kind === 'commit' ? commitIndex : APPEND_ANSWERS.reject, isOld ? 'old term' : 'mismatch']
       if (kind === 'commit')
         return [Math.max(commitIndex, Math.min(leaderCommit, prevLogIndex + entries.length)), 'follower']
-      const conflict = entries.find(({ index, term }) => index > log.base && (termOf(index) ?? term) !== term)
+      const conflict = entries.find(
+        ({ index, term }) => index > log.lastCompactedIndex && (termOf(index) ?? term) !== term,
+      )
       return conflict ? [acceptAndErase(conflict.index), 'erase'] : [APPEND_ANSWERS.accept, 'accept']
     }
     case 'InstallSnapshot':
@@ -78,9 +80,9 @@ test.for([
   ['commit', 1, 'leader advances'],
 ] as const)('the %s of practice question %i has the paper’s answer: %s', ([kind, seed, situation, bug]) => {
   const decision = generatePracticeQuestion(kind, seed).decision ?? expect.unreachable()
-  expect([decision.answer, situation]).toEqual(answerByPaper(decision))
-  expect([isDecidedByBug(decision), findBug(decision, decision.answer)]).toEqual([false, null])
-  if (bug !== undefined) expect(findBug(decision, 1 - decision.answer)).toBe(bug)
+  expect([decision.rightAnswer, situation]).toEqual(answerByPaper(decision))
+  expect([isDecidedByBug(decision), findBug(decision, decision.rightAnswer)]).toEqual([false, null])
+  if (bug !== undefined) expect(findBug(decision, 1 - decision.rightAnswer)).toBe(bug)
 })
 
 describe('in random runs', () => {
@@ -90,7 +92,7 @@ describe('in random runs', () => {
   })
 
   test('the right answer is the one that the paper gives', { tags: 'slow' }, () => {
-    expect(decisions.find((decision) => decision.answer !== answerByPaper(decision)[0])).toBeUndefined()
+    expect(decisions.find((decision) => decision.rightAnswer !== answerByPaper(decision)[0])).toBeUndefined()
     const listSituations = (kind: string) =>
       [...new Set(decisions.flatMap((one) => (one.kind === kind ? answerByPaper(one)[1] : [])))].sort()
     expect(DECISION_KINDS.map(listSituations)).toEqual([
@@ -104,7 +106,7 @@ describe('in random runs', () => {
 
   test('no bug is blamed', { tags: 'slow' }, () => {
     expect(decisions.find(isDecidedByBug)).toBeUndefined()
-    expect(decisions.find((decision) => findBug(decision, decision.answer) !== null)).toBeUndefined()
+    expect(decisions.find((decision) => findBug(decision, decision.rightAnswer) !== null)).toBeUndefined()
   })
 
   test('a vote that is wrongly granted is traced to the rule that forbids it, and a wrong refusal to none', {
@@ -117,14 +119,14 @@ describe('in random runs', () => {
       grant: ['compareLengthOnly', null],
     }
     for (const decision of decisions.filter(({ kind }) => kind === 'vote'))
-      expect(expected[answerByPaper(decision)[1]]).toContain(findBug(decision, 1 - decision.answer))
+      expect(expected[answerByPaper(decision)[1]]).toContain(findBug(decision, 1 - decision.rightAnswer))
   })
 })
 
 /** A log's buffer is shared with its copies, and can hold entries that they have appended. */
 const withOwnEntries = ({ log, ...server }: Server) => ({
   ...server,
-  entries: log.buffer.slice(0, log.length - log.base),
+  entries: log.buffer.slice(0, log.length - log.lastCompactedIndex),
 })
 
 test('a step stops where the server is as the decision found it, and finds the same decision from there', {
@@ -141,9 +143,9 @@ test('a step stops where the server is as the decision found it, and finds the s
       const world = new World(setup)
       advanceWorldTo(world, next.before.at, next.before.skip ?? undefined)
       expect(withOwnEntries(world.hosts[0]?.server as Server)).toEqual(withOwnEntries(next.server))
-      expect(world.network.inFlight.all().map(({ name }) => name)).toContainEqual(next.messageId)
+      expect(world.network.inFlight.all().map(({ id }) => id)).toContainEqual(next.messageId)
       advanceWorldTo(world, next.until.at, next.until.skip ?? undefined)
-      expect(world.network.inFlight.all().map(({ name }) => name)).not.toContainEqual(next.messageId)
+      expect(world.network.inFlight.all().map(({ id }) => id)).not.toContainEqual(next.messageId)
       expect(findNextDecision(setup, next.before, { ...query, sender: next.message.from })).toEqual(next)
     }
   }

@@ -44,7 +44,7 @@ export interface Delivery {
 export interface Decision extends Delivery {
   readonly kind: DecisionKind
   /** The right answer. */
-  readonly answer: DecisionAnswer
+  readonly rightAnswer: DecisionAnswer
   /** The receiver, after it has handled the message. */
   readonly after: Server
   /** The rules that the core evaluated, in order. */
@@ -61,7 +61,7 @@ export function decide(kind: DecisionKind, delivery: Delivery): Decision | null 
   const { canBeAsked, readAnswer } = DECISIONS[kind]
   if (outcome === null || !canBeAsked(delivery, outcome)) return null
   const { after, evaluations } = outcome
-  return { ...delivery, kind, answer: readAnswer(outcome), after, evaluations }
+  return { ...delivery, kind, rightAnswer: readAnswer(outcome), after, evaluations }
 }
 
 /**
@@ -69,7 +69,7 @@ export function decide(kind: DecisionKind, delivery: Delivery): Decision | null 
  * answer is right.
  */
 export function findBug(decision: Decision, answer: DecisionAnswer): BugId | null {
-  if (answer === decision.answer) return null
+  if (answer === decision.rightAnswer) return null
   const { bugs, readAnswer } = DECISIONS[decision.kind]
   const givesAnswer = (bug: BugId) => {
     const outcome = handleMessage(decision, { ...NO_BUGS, [bug]: true })
@@ -84,7 +84,7 @@ const KEEP_SCENARIO_BUGS: Partial<BugSettings> = {}
 /** Whether the bugs that the scenario has switched on make its server give a different answer than correct Raft. */
 export function isDecidedByBug(decision: Decision): boolean {
   const outcome = handleMessage(decision, KEEP_SCENARIO_BUGS)
-  return outcome === null || DECISIONS[decision.kind].readAnswer(outcome) !== decision.answer
+  return outcome === null || DECISIONS[decision.kind].readAnswer(outcome) !== decision.rightAnswer
 }
 
 /** Returns the first evaluation of a rule, if it was evaluated. */

@@ -81,7 +81,7 @@ export function findNextDecision(
       const decision = flight && decideOnArrival(world, flight, query)
       if (decision && isWanted(decision, query, world.now)) {
         const before = choosePausePosition(flight, earliestPause, position())
-        result = { ...decision, messageId: flight.name, before, until: position() }
+        result = { ...decision, messageId: flight.id, before, until: position() }
       }
       earliestPause = position()
       return IGNORE_RULES

@@ -64,16 +64,16 @@ function observe(setup: SimulationConfig, limit: { eventCount?: number; ms?: num
         (server.commitIndex > was.commitIndex ||
           server.log.length !== was.log.length ||
           hasErased(was, server) ||
-          server.log.base > was.log.base)
+          server.log.lastCompactedIndex > was.log.lastCompactedIndex)
       )
         seen.refills.set(event, id)
     }
-    const what = history.lastEvent?.what
+    const what = history.lastEvent?.trigger
     if (what?.kind === 'Arrival') observeArrival(seen, { event, flight: what.flight, before, after })
     if (what?.kind === 'Act' && what.item.act.kind === 'Deliver') {
       // What a hurried message leads to begins with the intervention.
       const flight = before.network.find(what.item.act.message)
-      if (flight) observeArrival(seen, { event, flight: { ...flight, cause: event }, before, after })
+      if (flight) observeArrival(seen, { event, flight: { ...flight, sentIn: event }, before, after })
     }
     for (const client of after.clients) observeOutcomes(seen, client, event)
     before = after
@@ -83,10 +83,10 @@ function observe(setup: SimulationConfig, limit: { eventCount?: number; ms?: num
 
 function observeOutcomes(
   { outcomes }: Observations,
-  { id, open, done }: WorldState['clients'][number],
+  { id, pending, done }: WorldState['clients'][number],
   event: number,
 ): void {
-  for (const { serial, command, attempt, state, lostIn } of [...open, ...done]) {
+  for (const { serial, command, attempt, state, lostIn } of [...pending, ...done]) {
     const fate = lostIn === undefined ? state : 'lost'
     const key = `${id} ${serial}`
     const isNew = ['answered', 'lost', 'given up'].includes(fate) && outcomes.get(key)?.fate !== fate
@@ -103,7 +103,7 @@ function observeArrival(
     after,
   }: { event: number; flight: InFlightMessage; before: WorldState; after: WorldState },
 ): void {
-  const { message, cause: sentIn } = flight
+  const { message, sentIn } = flight
   const [host, is] = [before.hosts[message.to - 1], after.hosts[message.to - 1]?.server]
   if (host === undefined || is === undefined || !host.up || host.paused) return
   const { id: follower, server: was } = host
@@ -117,14 +117,14 @@ function observeArrival(
   const { prevLogIndex, prevLogTerm } = message
   const failsCheck =
     prevLogIndex > was.log.length ||
-    (prevLogIndex > was.log.base && termAt(was.log, prevLogIndex) !== prevLogTerm)
+    (prevLogIndex > was.log.lastCompactedIndex && termAt(was.log, prevLogIndex) !== prevLogTerm)
   if (failsCheck || hasErased(was, is))
     seen.mismatches.push({ follower, leader: message.from, event, sentIn })
 }
 
 function hasErased({ log: old }: Server, { log }: Server): boolean {
   const last = logIndex(old.length)
-  return log.length < last || (last > log.base && termAt(log, last) !== termAt(old, last))
+  return log.length < last || (last > log.lastCompactedIndex && termAt(log, last) !== termAt(old, last))
 }
 
 const covers = ({ start, end }: Episode, event: number) => start.event <= event && event <= end.event

@@ -22,7 +22,7 @@ export function listResends(event: number, messages: readonly MessageRecord[]): 
   return messages.slice(start, end).flatMap(({ from, to, entries, sentAt, copy }) => {
     const request = earlier.findLast((other) => other.from === from && other.to === to && other.entries)
     if (!entries || !request?.entries || copy > 0) return []
-    const loss = request.lost
+    const loss = request.lossReason
       ? request
       : earlier.findLast(
           (other) =>
@@ -30,6 +30,8 @@ export function listResends(event: number, messages: readonly MessageRecord[]): 
         )
     const first = Math.max(entries.first, request.entries.first)
     const last = Math.min(entries.last, request.entries.last)
-    return loss?.lost === 'Loss' && loss.endsAt < sentAt && first <= last ? { to, first, last, loss } : []
+    return loss?.lossReason === 'Loss' && loss.endsAt < sentAt && first <= last
+      ? { to, first, last, loss }
+      : []
   })
 }

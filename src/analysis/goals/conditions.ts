@@ -209,7 +209,7 @@ const CONDITIONS: {
   terms: byServerOrHighest(({ currentTerm }) => currentTerm),
   lastIndexes: byServerOrHighest(({ log }) => log.length),
   snapshots: byServerOrHighest(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0),
-  committed: comparing(({ world }) => world.committed),
+  committed: comparing(({ world }) => world.highestCommitIndex),
   logs: byServer(formatLogTerms),
   stored: comparing((run, { index, term }) => ({
     index,

@@ -20,7 +20,7 @@ const listRunningLeaders = (world: World): Server[] =>
 
 /** Returns the term of a server's entry, or `null` if its log lacks the index or has compacted it. */
 export const findTermAt = (server: Server | undefined, index: number): number | null =>
-  server !== undefined && index > server.log.base && index <= server.log.length
+  server !== undefined && index > server.log.lastCompactedIndex && index <= server.log.length
     ? termAt(server.log, logIndex(index))
     : null
 
@@ -35,8 +35,8 @@ export const formatLogTerms = ({ log }: Server): string =>
  * returned (`null` if the key is absent), the kind of any other result, or `waiting`.
  */
 export function listReplies(world: World): readonly (string | null)[] {
-  const { open, done } = world.client(MANUAL_CLIENT_ID)
-  return [...done, ...open]
+  const { pending, done } = world.client(MANUAL_CLIENT_ID)
+  return [...done, ...pending]
     .sort((a, b) => a.serial - b.serial)
     .map(({ result }) => {
       if (result?.kind === 'Found') return result.value
@@ -69,8 +69,8 @@ const hasVoteMessageInFlight = ({ network }: World): boolean =>
   network.inFlight
     .all()
     .some(
-      ({ message: { kind }, lost }) =>
-        lost === null && (kind === 'RequestVote' || kind === 'RequestVoteReply'),
+      ({ message: { kind }, lossReason }) =>
+        lossReason === null && (kind === 'RequestVote' || kind === 'RequestVoteReply'),
     )
 
 /**
@@ -106,7 +106,7 @@ export function doLogsConflict({ hosts }: World): boolean {
  * the Log Matching Property, it is enough to check the first uncommitted index.
  */
 export function hasOldEntryOnMajority(world: World): boolean {
-  const index = world.committed + 1
+  const index = world.highestCommitIndex + 1
   return listRunningLeaders(world).some((leader) => {
     const term = findTermAt(leader, index)
     const latest = leader.configurations.at(-1)
@@ -136,16 +136,18 @@ export function isAcknowledgedWriteLost({ world, acknowledgedWrites }: WatchedRu
   if (leader === undefined) return false
   return acknowledgedWrites.some(
     ({ index, entryTerm, term }) =>
-      term <= leader.currentTerm && index > leader.log.base && findTermAt(leader, index) !== entryTerm,
+      term <= leader.currentTerm &&
+      index > leader.log.lastCompactedIndex &&
+      findTermAt(leader, index) !== entryTerm,
   )
 }
 
 /** Whether every command of every client has its reply. */
 export const areAllAnswered = ({ clients }: World): boolean =>
-  clients.every(({ open, done }) => [...open, ...done].every(({ state }) => state === 'answered'))
+  clients.every(({ pending, done }) => [...pending, ...done].every(({ state }) => state === 'answered'))
 
 /** Returns how long the oldest command without a reply has waited, in µs, or `null` if there is none. */
 export function findLongestWait({ clients, now }: World): number | null {
-  const waits = clients.flatMap(({ open }) => open.map(({ issuedAt }) => now - issuedAt))
+  const waits = clients.flatMap(({ pending }) => pending.map(({ issuedAt }) => now - issuedAt))
   return waits.length === 0 ? null : Math.max(...waits)
 }

@@ -69,7 +69,7 @@ function listInterventions(world: World, moveIndex: number, flipCoin: () => bool
       .filter((to) => to !== server)
       .map((to) => ({ kind: world.network.isCut(server, to) ? 'Mend' : 'Cut', from: server, to }) as const),
   ])
-  const onMessages = world.network.inFlight.all().flatMap<Intervention>(({ name: message }) => [
+  const onMessages = world.network.inFlight.all().flatMap<Intervention>(({ id: message }) => [
     { kind: 'Drop', message },
     { kind: 'Delay', message, by: millis(50) },
     { kind: 'Duplicate', message },

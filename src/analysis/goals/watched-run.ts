@@ -75,7 +75,7 @@ export class WatchedRun {
     if (!this.world.advance()) return false
     const fatal = this.checker.afterEvent(this.world)
     if (fatal !== null) this.violations.add(fatal.kind)
-    const nonFatalViolations = listViolations(this.checker.notes)
+    const nonFatalViolations = listViolations(this.checker.findings)
     for (const { kind } of nonFatalViolations) this.violations.add(kind)
     if (fatal !== null || this.world.halted !== null) this.hasEnded = true
     this.noteLeaders()
@@ -100,11 +100,11 @@ export class WatchedRun {
   }
 
   private onSent(flight: InFlightMessage): void {
-    const { sentAt, at } = flight
+    const { sentAt, endsAt } = flight
     // `recordMessage` only builds a summary. Its `significantTransitTime` is absent for routine heartbeats.
     const summary = recordMessage(flight, this.world)
     const isSignificant = summary.significantTransitTime !== undefined
-    if (isSignificant) this.significantMessages.push({ sentAt, dueAt: at })
+    if (isSignificant) this.significantMessages.push({ sentAt, dueAt: endsAt })
     this.noteWriteReply(flight)
   }
 
@@ -114,8 +114,8 @@ export class WatchedRun {
     const server = this.world.hostOf(message.from)?.server
     // `upTo` is the index that the server had applied or committed when it answered.
     const index = message.upTo
-    // The entry's term cannot be read if the index is compacted (before `base`) or past the end of the log.
-    if (server === undefined || index < server.log.base || index > server.log.length) return
+    // The entry's term cannot be read if the index is compacted or past the end of the log.
+    if (server === undefined || index < server.log.lastCompactedIndex || index > server.log.length) return
     this.writesByReply.set(serial, { index, entryTerm: termAt(server.log, index), term: server.currentTerm })
   }
 

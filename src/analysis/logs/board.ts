@@ -43,7 +43,10 @@ export interface LogBoardCell {
   readonly index: number
 }
 
-/** The limit on `LogBoardNumbering.hidden`. It keeps replays short, since they have to write every hidden entry. */
+/**
+ * The limit on `LogBoardNumbering.placeholderCount`. It keeps replays short, since they have to write every hidden
+ * entry.
+ */
 const MAX_HIDDEN_ENTRIES = 100
 
 /**
@@ -57,7 +60,7 @@ export interface LogBoardNumbering {
   /** The user's index of the first entry that is shown. */
   readonly firstIndex: number
   /** The number of placeholder entries at the start of every log. They all have term 1. */
-  readonly hidden: number
+  readonly placeholderCount: number
   /** What to add to an index to get the user's: -1 if they count from 0, and otherwise a multiple of 100. */
   readonly shift: number
 }
@@ -65,8 +68,8 @@ export interface LogBoardNumbering {
 /** Returns the numbering of logs that the user starts at `firstIndex`. */
 export function numberLogsFrom(firstIndex: number): LogBoardNumbering {
   const omittedCount = firstIndex - 1
-  const hidden = countPlaceholders(omittedCount)
-  return { firstIndex, hidden, shift: omittedCount - hidden }
+  const placeholderCount = countPlaceholders(omittedCount)
+  return { firstIndex, placeholderCount, shift: omittedCount - placeholderCount }
 }
 
 function countPlaceholders(omittedCount: number): number {

@@ -75,7 +75,7 @@ export class ScriptedCluster {
   intervene(intervention: Intervention): void {
     const at = millis(Math.floor(this.now / 1000) + 1)
     this.script.push({ ...beforeEventsAt(at), act: intervention })
-    this.runUntil(() => this.world.scriptDone === this.script.length)
+    this.runUntil(() => this.world.interventionCount === this.script.length)
   }
 
   /**
@@ -135,12 +135,10 @@ export class ScriptedCluster {
 
   /** Keeps the latest message between two servers in flight until `release` is called. */
   delay(from: ServerId, to: ServerId): void {
-    const inFlight = this.world.network.inFlight
-      .all()
-      .findLast(({ name }) => name.from === from && name.to === to)
+    const inFlight = this.world.network.inFlight.all().findLast(({ id }) => id.from === from && id.to === to)
     if (inFlight === undefined) throw new ScriptDivergedError()
-    this.intervene({ kind: 'Delay', message: inFlight.name, by: HOLD_DELAY_MICROS })
-    this.held.push(inFlight.name)
+    this.intervene({ kind: 'Delay', message: inFlight.id, by: HOLD_DELAY_MICROS })
+    this.held.push(inFlight.id)
   }
 
   /** Like `delay`, but then runs until only held messages remain in flight. */

@@ -50,7 +50,7 @@ export interface ElectedCluster {
   readonly start: PracticeCluster
   readonly leader: ServerId
   /** The length of the leader's log when it was elected. */
-  readonly electedLength: number
+  readonly lengthAtElection: number
 }
 
 /** Elects a random eligible server in the next term, and has it append `newEntryCount` entries. */
@@ -75,5 +75,5 @@ export function electLeader(
     isLeader: true,
     log: [...log, ...createEntries(currentTerm, newEntryCount)],
   })
-  return { start, leader, electedLength: log.length }
+  return { start, leader, lengthAtElection: log.length }
 }

@@ -49,7 +49,7 @@ export function generatePracticeQuestion(kind: PracticeKind, seed: number): Prac
   const practiceCase = drawCase(kind, seed)
   const { situation, cluster } = practiceCase
   const replay = replayPracticeCase(practiceCase)
-  const solution = replay.decision === null ? listWinners(cluster) : [replay.decision.answer]
+  const solution = replay.decision === null ? listWinners(cluster) : [replay.decision.rightAnswer]
   return { kind, situation, cluster, ...replay, solution }
 }
 

@@ -66,7 +66,9 @@ function waitForMessage(
   const find = () =>
     run.world.network.inFlight
       .all()
-      .find(({ name, message, lost }) => name.from === from && name.to === to && !lost && matches(message))
+      .find(
+        ({ id, message, lossReason }) => id.from === from && id.to === to && !lossReason && matches(message),
+      )
   run.runUntil(() => find() !== undefined)
   return find() as InFlightMessage
 }
@@ -83,7 +85,7 @@ function deliver(run: ScriptedCluster, flight: InFlightMessage, kind: DecisionKi
   })
   assert(decision !== null, 'the message of a practice question calls for a decision')
   run.runUntil(() => !world.network.inFlight.all().some(({ serial }) => serial === flight.serial))
-  const until = { at: arrivesAt, skip: world.eventCountNow }
+  const until = { at: arrivesAt, skip: world.eventCountAtTime }
   return { setup, at: micros(arrivesAt - PAUSE_BEFORE_ARRIVAL_MICROS), decision: { ...decision, until } }
 }
 
@@ -101,7 +103,7 @@ function replayVoteCase({ cluster, candidate, voter, situation }: VoteCase): Pra
   if (isRepeated) run.connect([candidate, voter])
   run.intervene({ kind: 'TimeOut', server: candidate })
   if (isRepeated) {
-    run.intervene({ kind: 'Drop', message: waitForMessage(run, voter, candidate).name })
+    run.intervene({ kind: 'Drop', message: waitForMessage(run, voter, candidate).id })
     run.intervene({ kind: 'Retry', server: candidate, peer: voter })
   }
   return deliver(run, waitForMessage(run, candidate, voter), 'vote')
@@ -115,14 +117,14 @@ function replayAppendCase(question: AppendCase): PracticeReplay {
   run.connectNow([leader, follower])
   const isQuestionRequest = (message: Message) =>
     message.kind === 'AppendEntries' && message.prevLogIndex === prevLogIndex
-  const { name } = waitForMessage(run, leader, follower, isQuestionRequest)
+  const { id } = waitForMessage(run, leader, follower, isQuestionRequest)
   // Timing out puts the follower in a later term than the request that is in flight.
   if (situation === 'olderTerm') run.intervene({ kind: 'TimeOut', server: follower })
   if (situation === 'staleDuplicate') {
     // Delay a copy of the request until the follower has received the whole log.
     const roundTrips = Math.ceil((run.server(leader).log.length - prevLogIndex) / maxEntries)
-    run.intervene({ kind: 'Duplicate', message: name })
-    run.intervene({ kind: 'Delay', message: { ...name, copy: 1 }, by: millis(roundTrips * ROUND_TRIP_MS) })
+    run.intervene({ kind: 'Duplicate', message: id })
+    run.intervene({ kind: 'Delay', message: { ...id, copy: 1 }, by: millis(roundTrips * ROUND_TRIP_MS) })
     run.runUntil(() => run.isEqualUpTo(run.server(leader).log.length, leader, follower))
   }
   return deliver(run, waitForMessage(run, leader, follower, isQuestionRequest), 'append')

@@ -47,13 +47,13 @@ export function tryAppendCase(
   situation: AppendSituation,
 ): AppendCase | null {
   const newEntryCount = situation === 'heartbeat' ? 0 : random.between(1, 2)
-  const { start, leader, electedLength: logLengthAtElection } = electLeader(random, leaderless, newEntryCount)
+  const { start, leader, lengthAtElection } = electLeader(random, leaderless, newEntryCount)
   const follower = random.pick(listServerIds(start, leader))
   const { log, currentTerm } = getPracticeServer(start, leader)
   const followerLog = getPracticeServer(start, follower).log
   const matchingLength = commonPrefixLength(log, followerLog)
   // The leader probes backward from the end of the log it was elected with, until the logs match.
-  const prevLogIndex = random.between(matchingLength, logLengthAtElection)
+  const prevLogIndex = random.between(matchingLength, lengthAtElection)
   const entries = log.slice(prevLogIndex, prevLogIndex + random.between(1, 3))
   const lastSentIndex = prevLogIndex + entries.length
   const isConsistent = prevLogIndex === matchingLength
@@ -155,7 +155,7 @@ function classifyReply(
     wholeLog: commitsEntries && newCommitIndex === lastIndex,
     partOfLog: commitsEntries && newCommitIndex < lastIndex,
     // The commit includes entries that the leader already had when it was elected.
-    withOlderEntries: commitsEntries && oldCommitIndex < election.electedLength,
+    withOlderEntries: commitsEntries && oldCommitIndex < election.lengthAtElection,
   }
 }
 

@@ -15,7 +15,7 @@ import type { ClusterSummary } from './cluster.ts'
  */
 export function isWriteStranded(
   write: ClientOperation,
-  { servers, clients, inFlightMessages, settings, at }: ClusterWithClients,
+  { servers, clients, inFlightMessages, settings, lastEventAt }: ClusterWithClients,
 ): boolean {
   const { state, server, serial, command, once, sentAt } = write
   if (state !== 'waiting' || command.kind === 'Get') return false
@@ -23,10 +23,10 @@ export function isWriteStranded(
   // A paused server keeps the request, and replies when it resumes, if only with a redirect.
   const canAnswer = target?.state === 'paused' || (target?.state === 'up' && target.role === 'leader')
   // Only a write that is sent just once can be overdue. The client resends any other write when its timeout ends.
-  const isOverdue = once === true && at - sentAt >= settings.clientTimeout
+  const isOverdue = once === true && lastEventAt - sentAt >= settings.clientTimeout
   if (canAnswer && !isOverdue) return false
   // Each client numbers its own requests, so another client's message can have the same serial number.
-  const client = clients.find(({ open }) => open.some((operation) => dequal(operation, write)))?.id
+  const client = clients.find(({ pending }) => pending.some((operation) => dequal(operation, write)))?.id
   const isRequestOrReply = ({ message }: InFlightMessage) =>
     (message.kind === 'ClientRequest' && message.from === client && message.serial === serial) ||
     (message.kind === 'ClientReply' && message.to === client && message.serial === serial)
@@ -35,16 +35,16 @@ export function isWriteStranded(
 
 interface ClusterWithClients extends ClusterSummary {
   /** The time of the cluster's latest event. */
-  readonly at: Micros
-  readonly clients: readonly { readonly id: ClientId; readonly open: readonly ClientOperation[] }[]
+  readonly lastEventAt: Micros
+  readonly clients: readonly { readonly id: ClientId; readonly pending: readonly ClientOperation[] }[]
 }
 
 /** Each client's unfinished and finished operations. The user's client is first. An imported trace has no clients. */
-type Clients = readonly Readonly<Record<'open' | 'done', readonly ClientOperation[]>>[]
+type Clients = readonly Readonly<Record<'pending' | 'done', readonly ClientOperation[]>>[]
 
 /** Lists the user's open and recently finished requests, oldest first. */
 export const listUserOperations = ([client]: Clients): ClientOperation[] =>
-  [...(client?.done ?? []), ...(client?.open ?? [])].sort((a, b) => a.serial - b.serial)
+  [...(client?.done ?? []), ...(client?.pending ?? [])].sort((a, b) => a.serial - b.serial)
 
 /**
  * Lists the latest operation for each of the user's key-value commands that has no reply, oldest first. A failed
@@ -69,8 +69,8 @@ export function listUnansweredCommands(clients: Clients): ClientOperation[] {
 
 /** Returns the index of the event in which the command was lost or the client gave up, or else `null`. */
 function findFailureEventIndex(operation: ClientOperation): number | null {
-  const { state, lostIn: lossEventIndex, cause: stateChangeEventIndex } = operation
-  return lossEventIndex ?? (state === 'given up' ? stateChangeEventIndex : null)
+  const { state, lostIn, cause: stateChangeEventIndex } = operation
+  return lostIn ?? (state === 'given up' ? stateChangeEventIndex : null)
 }
 
 /** Whether the first operation sends the same command as `earlier`, at a later time. */

@@ -27,7 +27,7 @@ import { isWriteStranded } from './clients.ts'
 import { clusterConfiguration } from './cluster.ts'
 import { summarizeCluster } from './world.ts'
 
-function open(name: string, ms: number, ...more: ScriptItem[]): SimulationForkPoint {
+function pending(name: string, ms: number, ...more: ScriptItem[]): SimulationForkPoint {
   const file = parseScenarioFile(
     readFileSync(new URL(`testing/scenarios/${name}.json`, import.meta.url), 'utf8'),
   )
@@ -44,7 +44,7 @@ const askCommit = (fork: SimulationForkPoint, index: number) =>
   text(explainHowEntryCanCommit(analyzeEntryCommit(fork, { index: logIndex(index), term: term(1) })))
 
 test('a deposed leader cannot win', () => {
-  const { setup, state } = open('deposed-leader', 1000)
+  const { setup, state } = pending('deposed-leader', 1000)
   const electionForecasts = forecastElections(setup, state)
   expect(describeElectionWinners(electionForecasts)).toBe('S2 and S3 can win.')
   expect(electionForecasts.map(describeElectionForecast)[0]).toContain(
@@ -58,18 +58,18 @@ test('a deposed leader’s entry is still lost after the others have compacted i
     server: serverId(1),
     command: { kind: 'Put', key: 'x', value: '1' },
   })
-  const fork = open(
+  const fork = pending(
     'deposed-leader',
     3000,
     put,
     scriptItemAtMs(900, { kind: 'Change', settings: { snapshotAt: 2, clientRate: 20 } }),
   )
-  expect(fork.state.hosts[1]?.server.log.base).toBeGreaterThan(2)
+  expect(fork.state.hosts[1]?.server.log.lastCompactedIndex).toBeGreaterThan(2)
   expect(askCommit(fork, 2)).toMatch(/^It can never be committed/)
 })
 
 test('the members are not read from a removed server', () => {
-  const cluster = summarizeCluster(open('rolling-replacement', 5000).state)
+  const cluster = summarizeCluster(pending('rolling-replacement', 5000).state)
   expect(clusterConfiguration(cluster.servers).voters).toEqual([3, 4, 5])
   expect(findNoQuorumWarning(cluster)).toBeNull()
   const outage = [
@@ -78,7 +78,7 @@ test('the members are not read from a removed server', () => {
     crashServer(5),
     { kind: 'Restart', server: serverId(1) } as const,
   ]
-  const { state } = open('rolling-replacement', 6000, ...outage.map((act) => scriptItemAtMs(5000, act)))
+  const { state } = pending('rolling-replacement', 6000, ...outage.map((act) => scriptItemAtMs(5000, act)))
   expect(findNoQuorumWarning(summarizeCluster(state))).toMatchObject({
     id: 'noLeaderPossible',
     values: { shortage: { count: 0, size: 3, needed: 2 } },
@@ -86,7 +86,7 @@ test('the members are not read from a removed server', () => {
 })
 
 test('a stall comes with its cause, and with remedies as examples', () => {
-  const answer = askProgress(open('hub-with-prevote', 3000))
+  const answer = askProgress(pending('hub-with-prevote', 3000))
   expect(answer).toMatch(
     /S3, cannot exchange messages with a majority\. S1 can reach a majority, .*heal the network.*crash S3/,
   )
@@ -94,22 +94,22 @@ test('a stall comes with its cause, and with remedies as examples', () => {
 })
 
 test('an entry can be committed without any running server knowing it', () => {
-  expect(askCommit(open('commit-unknown', 1000), 1)).toMatch(
+  expect(askCommit(pending('commit-unknown', 1000), 1)).toMatch(
     /^It is committed, but no running server knows that/,
   )
 })
 
 test('a wiped follower stays behind until the next election', () => {
-  const answer = askProgress(open('wiped-follower', 2000))
+  const answer = askProgress(pending('wiped-follower', 2000))
   expect(answer).toMatch(/^Yes/)
   expect(answer).toContain(sourceText('matchCountsLostEntries', { leader: 'S1', follower: 'S3' }))
-  expect(askProgress(open('wiped-follower', 2000, scriptItemAtMs(1000, crashServer(2))))).toMatch(
+  expect(askProgress(pending('wiped-follower', 2000, scriptItemAtMs(1000, crashServer(2))))).toMatch(
     /stalled.*matchIndex.*crash and restart S1/,
   )
 })
 
 test('an entry that waits for the leader’s disk is neither stored nor sent', () => {
-  expect(askCommit(open('slow-leader-disk', 426), 2)).toMatch(
+  expect(askCommit(pending('slow-leader-disk', 426), 2)).toMatch(
     /0 of 3 servers have it on disk.*S1 are waiting for a disk write/,
   )
 })
@@ -121,11 +121,11 @@ test.each(['ClientRequest', 'ClientReply'] as const)(
     const server = serverId(1)
     const write = { state: 'waiting', server, serial: 1, command } as ClientOperation
     const clients = [
-      { id: MANUAL_CLIENT_ID, open: [write] },
-      { id: WORKLOAD_CLIENT_ID, open: [] },
+      { id: MANUAL_CLIENT_ID, pending: [write] },
+      { id: WORKLOAD_CLIENT_ID, pending: [] },
     ]
     // No server leads yet, so only a message in flight keeps the write from being stranded.
-    const cluster = { ...summarizeCluster(new World(DEFAULT_SCENARIO)), at: millis(0), clients }
+    const cluster = { ...summarizeCluster(new World(DEFAULT_SCENARIO)), lastEventAt: millis(0), clients }
     const isStrandedByMessageOwner = clients.map(({ id }) => {
       const ends = kind === 'ClientRequest' ? { from: id, to: server } : { from: server, to: id }
       const inFlight = { message: { kind, serial: 1, ...ends } } as InFlightMessage

@@ -41,8 +41,11 @@ export interface ServerSummary extends ServerLogSummary {
   readonly commitIndex: LogIndex
   readonly leaderId: ServerId | null
   readonly peers: readonly Pick<RaftPeerState, 'id' | 'vote' | 'matchIndex'>[]
-  /** The disk write in progress, or `null` if there is none. `held` counts the outgoing messages that wait for it. */
-  readonly writing: { readonly held: number } | null
+  /**
+   * The disk write in progress, or `null` if there is none. `heldMessageCount` counts the outgoing messages that wait
+   * for it.
+   */
+  readonly writing: { readonly heldMessageCount: number } | null
   /** When the server's disk recovers from a stall, or `null` if it is not stalled. */
   readonly stalledUntil: number | null
 }
@@ -52,11 +55,11 @@ export interface ClusterSummary {
   /** All servers, including non-members, ordered by id starting at S1. */
   readonly servers: readonly ServerSummary[]
   /** The highest commitIndex that any server has ever had. */
-  readonly committed: LogIndex
+  readonly highestCommitIndex: LogIndex
   /** Directed links that are cut, as `[from, to]`. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[]
   /** The directed links that override the cluster-wide network settings. */
-  readonly links: readonly {
+  readonly linkOverrides: readonly {
     readonly from: ServerId
     readonly to: ServerId
     readonly settings: NetworkLinkSettings
@@ -123,11 +126,11 @@ export const clusterLearners = (servers: readonly ServerLogSummary[]): readonly 
 
 /** Returns whether the entry at `index` is committed, and which running servers know that it is. */
 export function getCommitStateAtIndex(
-  { servers, committed }: Pick<ClusterSummary, 'servers' | 'committed'>,
+  { servers, highestCommitIndex }: Pick<ClusterSummary, 'servers' | 'highestCommitIndex'>,
   index: LogIndex,
 ): { readonly isCommitted: boolean; readonly knownBy: readonly ServerId[] } {
   const knowing = servers.filter(({ state, commitIndex }) => state === 'up' && commitIndex >= index)
-  return { isCommitted: index <= committed, knownBy: knowing.map(({ id }) => id) }
+  return { isCommitted: index <= highestCommitIndex, knownBy: knowing.map(({ id }) => id) }
 }
 
 /** How many voters meet some condition, out of how many, and how many a quorum needs. */
@@ -175,7 +178,7 @@ const isRunning = ({ servers }: ClusterSummary, id: ServerId): boolean => server
 export function canSendMessage(cluster: ClusterSummary, from: ServerId, to: ServerId): boolean {
   if (!isRunning(cluster, from) || !isRunning(cluster, to)) return false
   if (from === to) return true
-  const override = cluster.links.find((link) => link.from === from && link.to === to)
+  const override = cluster.linkOverrides.find((link) => link.from === from && link.to === to)
   const { loss } = override?.settings ?? cluster.settings
   return loss < TOTAL_LOSS_PPM && !cluster.cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
 }
@@ -289,11 +292,11 @@ function mayVoteInOngoingElection(
   return mayStillReply && canSendMessage(cluster, voter.id, candidate.id)
 }
 
-const willArrive = ({ lost }: InFlightMessage): boolean => lost === null
+const willArrive = ({ lossReason }: InFlightMessage): boolean => lossReason === null
 
 /** Whether a server is running and has outgoing messages that are waiting for a disk write. */
 const hasHeldMessages = ({ state, writing }: ServerSummary): boolean =>
-  state === 'up' && writing !== null && writing.held > 0
+  state === 'up' && writing !== null && writing.heldMessageCount > 0
 
 /** Whether a message between servers can add to its recipient's log. */
 export const carriesEntries = (message: Message): boolean =>

@@ -24,7 +24,7 @@ const crash = (server: number): Intervention => ({ kind: 'Crash', server: server
 function worldAfter(servers: number, acts: readonly Intervention[]): World {
   const script = acts.map((act, i) => ({ at: millis(1 + i), skip: 0, act }))
   const world = new World({ ...DEFAULT_SCENARIO, servers, script })
-  while (world.scriptDone < script.length) world.advance()
+  while (world.interventionCount < script.length) world.advance()
   return world
 }
 
@@ -33,8 +33,8 @@ const clusterAfter = (servers: number, ...acts: Intervention[]) =>
 
 const describeSides = (cluster: ClusterSummary): string[] =>
   listPartitionSides(cluster).map(
-    ({ servers, share, voters }) =>
-      `${servers.join('')} ${share}${voters ? ` ${voters.running}/${voters.total}` : ''}`,
+    ({ servers, majorityStatus, voters }) =>
+      `${servers.join('')} ${majorityStatus}${voters ? ` ${voters.running}/${voters.total}` : ''}`,
   )
 
 test.for([
@@ -130,8 +130,8 @@ test('in simulation, a side elects a leader exactly if it is labeled a majority,
       while (world.nextAt() < millis(3000) && world.advance())
         for (const { id, server } of world.hosts) if (server.role === 'leader') leaders.add(id)
       for (const side of sides) {
-        shares.add(side.share)
-        expect(side.servers.some((id) => leaders.has(id))).toBe(side.share === 'majority')
+        shares.add(side.majorityStatus)
+        expect(side.servers.some((id) => leaders.has(id))).toBe(side.majorityStatus === 'majority')
         for (const outsider of world.ids().filter((id) => !side.servers.includes(id)))
           expect(
             side.servers.every(

@@ -13,7 +13,7 @@ export interface PartitionSide {
    * exactly half, and during joint consensus (§6) if the old and new configurations disagree. It is `disputed` if
    * the answer depends on which of its servers' configurations is used.
    */
-  readonly share: 'majority' | 'minority' | 'neither' | 'disputed'
+  readonly majorityStatus: 'majority' | 'minority' | 'neither' | 'disputed'
   /**
    * The number of running voters on this side, out of all voters. `null` during joint consensus, or if the
    * configurations of this side's servers give different numbers.
@@ -50,22 +50,25 @@ export function listPartitionSides({ servers, cuts }: Cluster): readonly Partiti
     const running = side.filter(({ state }) => state === 'up')
     const runningIds = running.map(({ id }) => id)
     const members = findServerWithCurrentMembership(side)?.members ?? clusterConfiguration(servers)
-    const { share, voters } = countVoters(runningIds, members)
+    const { majorityStatus, voters } = countVoters(runningIds, members)
 
     const voterIds = runningIds.filter((id) => members.voters.includes(id) || members.next?.includes(id))
-    if (share === 'majority' && voterIds.some((from) => voterIds.some((to) => isCut(cuts, from, to))))
+    if (
+      majorityStatus === 'majority' &&
+      voterIds.some((from) => voterIds.some((to) => isCut(cuts, from, to)))
+    )
       return []
 
     // During a membership change, the servers of one side can have different configurations. Count with each one.
     const countsByServer = running
       .filter((server) => server.members.voters.length > 0)
       .map((server) => countVoters(runningIds, server.members))
-    const isDisputed = countsByServer.some((count) => count.share !== share)
-    if (isDisputed) return [{ servers: ids, share: 'disputed', voters: null }]
+    const isDisputed = countsByServer.some((count) => count.majorityStatus !== majorityStatus)
+    if (isDisputed) return [{ servers: ids, majorityStatus: 'disputed', voters: null }]
     const isSameCount = countsByServer.every(
       (count) => count.voters?.running === voters?.running && count.voters?.total === voters?.total,
     )
-    return [{ servers: ids, share, voters: isSameCount ? voters : null }]
+    return [{ servers: ids, majorityStatus, voters: isSameCount ? voters : null }]
   })
 }
 
@@ -78,8 +81,8 @@ function countVoters(
   const voterSets = next === null ? [voters] : [voters, next]
   const counts = next === null ? { running: countRunning(voters), total: voters.length } : null
   if (voterSets.every((set) => countRunning(set) > set.length / 2))
-    return { share: 'majority', voters: counts }
+    return { majorityStatus: 'majority', voters: counts }
   if (voterSets.every((set) => countRunning(set) < set.length / 2))
-    return { share: 'minority', voters: counts }
-  return { share: 'neither', voters: counts }
+    return { majorityStatus: 'minority', voters: counts }
+  return { majorityStatus: 'neither', voters: counts }
 }

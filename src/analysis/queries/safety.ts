@@ -16,7 +16,7 @@ export interface SafetyCheckSummary {
   /** How many of the five safety properties in Figure 3 of the Raft paper have not been violated. */
   readonly heldPropertyCount: number
   /** The violations and inconclusive checks so far, in event order. */
-  readonly notes: readonly NonFatalCheckerFinding[]
+  readonly findings: readonly NonFatalCheckerFinding[]
   /** The safety properties that were violated although Raft guarantees them under the cluster's settings. */
   readonly violatedProperties: readonly SafetyPropertyId[]
   /** The indexes of the events after which playback pauses: violations, and breakpoints in the user's own code. */
@@ -35,16 +35,13 @@ export interface SafetyCheckSummary {
  * Summarizes the safety checks up to the history's current position. The page and the command line both use this
  * summary, so they always agree.
  */
-export function summarizeSafetyChecks({
-  notes,
-  end,
-  world,
-}: SafetyCheckedSimulationHistory): SafetyCheckSummary {
+export function summarizeSafetyChecks(history: SafetyCheckedSimulationHistory): SafetyCheckSummary {
+  const { end, world } = history
   const hasHappened = ({ event }: { readonly event: number }) => event < world.eventCount
-  const pastNotes = notes.filter(hasHappened)
+  const pastFindings = history.findings.filter(hasHappened)
   const fatalViolation = end !== null && hasHappened(end) ? end.verdict : null
   const findings: readonly NonFatalCheckerFinding[] =
-    fatalViolation === null ? pastNotes : [...pastNotes, fatalViolation]
+    fatalViolation === null ? pastFindings : [...pastFindings, fatalViolation]
   const violations = listViolations(findings).filter(violatesRaftGuarantee)
   const violatedProperties = [...new Set(violations.map(({ kind }) => kind))]
   const pauseEvents = violations.map(({ event }) => event)
@@ -54,7 +51,7 @@ export function summarizeSafetyChecks({
     .map(({ id }) => id)
   return {
     heldPropertyCount,
-    notes: findings,
+    findings,
     violatedProperties,
     pauseEvents,
     serversWithDataLoss,
@@ -70,10 +67,10 @@ export const listViolations = (notes: readonly NonFatalCheckerFinding[]): Safety
 
 /** Returns the most serious violation detected at event index `event`, or `null` if there is none. */
 export function findViolationAtEvent(
-  { notes, end }: SafetyCheckedSimulationHistory,
+  { findings, end }: SafetyCheckedSimulationHistory,
   event: number,
 ): SafetyViolation | null {
   if (end !== null && end.event === event && end.verdict !== null) return end.verdict
-  const violations = listViolations(notes).filter((note) => note.event === event)
+  const violations = listViolations(findings).filter((note) => note.event === event)
   return violations.find(violatesRaftGuarantee) ?? violations[0] ?? null
 }

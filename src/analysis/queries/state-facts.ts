@@ -101,7 +101,7 @@ function termFacts({
   if (role === null || oldTerm === null || term === null || term <= oldTerm) return []
   if (received?.term !== term) return []
   const { from, kind: message } = received
-  return [{ kind: 'TermAdopted', rule: '§5.1', server, was: oldTerm, term, role, from, message }]
+  return [{ kind: 'TermAdopted', rule: '§5.1', server, oldTerm, term, role, from, message }]
 }
 
 /** Facts about elections and role changes (Raft §5.2). */
@@ -121,7 +121,7 @@ function roleFacts({
   if (!hasNewRoleOrTerm && !isTimeout) return []
   const isRepeatedCampaign = before.role === role
   // `waited` is how long the election timer ran, which cannot be seen from outside.
-  const campaign = { server, term, again: isRepeatedCampaign, waited: null }
+  const campaign = { server, term, isRepeat: isRepeatedCampaign, waited: null }
   if (role === 'candidate') return [{ ...campaign, kind: 'BecameCandidate', rule: '§5.2', why: 'TimedOut' }]
   if (role === 'pre-candidate')
     return [
@@ -141,14 +141,18 @@ function logFacts(transition: ObservedTransition): RaftFact[] {
   const oldLog = before.log
   const newLog = after.log
   if (oldLog === null || newLog === null || oldLog === newLog) return []
-  if (newLog.base !== oldLog.base) return snapshotFacts(transition, oldLog, newLog)
+  if (newLog.lastCompactedIndex !== oldLog.lastCompactedIndex)
+    return snapshotFacts(transition, oldLog, newLog)
   const lastKept = findLastCommonIndex(oldLog, newLog)
   const first = logIndex(lastKept + 1)
   const last = logIndex(newLog.length)
   const hasNewEntries = first <= last
 
   if (after.role === 'leader') {
-    const newEntries = newLog.buffer.slice(lastKept - newLog.base, last - newLog.base)
+    const newEntries = newLog.buffer.slice(
+      lastKept - newLog.lastCompactedIndex,
+      last - newLog.lastCompactedIndex,
+    )
     return newEntries.map(({ index, term, command }) => {
       // A `Recorded` command comes with its text. Any other entry is reported without one.
       const text = command.kind === 'Recorded' ? command.text : ''
@@ -168,8 +172,8 @@ function logFacts(transition: ObservedTransition): RaftFact[] {
       first,
       last: logIndex(oldLog.length),
       // The terms of the follower's erased entry and of the leader's entry that replaces it.
-      mine: termAt(oldLog, first),
-      theirs: hasNewEntries ? termAt(newLog, first) : null,
+      ownTerm: termAt(oldLog, first),
+      leaderTerm: hasNewEntries ? termAt(newLog, first) : null,
       removed: sampleEntriesFrom(oldLog, first),
     })
   if (hasNewEntries) facts.push({ kind: 'EntriesAppended', rule: '§5.3', server, leader, first, last })
@@ -178,9 +182,9 @@ function logFacts(transition: ObservedTransition): RaftFact[] {
 
 /** Facts about installing a snapshot (Raft §7). */
 function snapshotFacts({ received, server }: ObservedTransition, oldLog: Log, newLog: Log): RaftFact[] {
-  const { base: lastIncludedIndex, baseTerm: lastIncludedTerm } = newLog
-  if (received?.kind !== 'InstallSnapshot' || newLog.base < oldLog.base) return []
-  const entriesAfterSnapshot = newLog.length - newLog.base
+  const { lastCompactedIndex: lastIncludedIndex, lastCompactedTerm: lastIncludedTerm } = newLog
+  if (received?.kind !== 'InstallSnapshot' || newLog.lastCompactedIndex < oldLog.lastCompactedIndex) return []
+  const entriesAfterSnapshot = newLog.length - newLog.lastCompactedIndex
   // If the snapshot reaches beyond the old log, the log's last index rises, and no entry counts as dropped.
   const entriesDroppedFromEnd = Math.max(0, oldLog.length - newLog.length)
   const counts = { kept: entriesAfterSnapshot, dropped: entriesDroppedFromEnd }
@@ -210,7 +214,7 @@ function commitFacts({ before, after, server, findLeader, listHolders }: Observe
       first,
       last,
       storedOn: listHolders(log, last),
-      earlier: olderTermCount,
+      oldTermEntryCount: olderTermCount,
     },
   ]
 }
@@ -218,7 +222,7 @@ function commitFacts({ before, after, server, findLeader, listHolders }: Observe
 /** Counts the entries from `first` to `last` that are from terms before `term`. Compacted entries do not count. */
 function countEntriesBeforeTerm(log: Log, first: LogIndex, last: LogIndex, term: Term): number {
   let count = 0
-  for (let index = Math.max(first, log.base + 1); index <= last; index++)
+  for (let index = Math.max(first, log.lastCompactedIndex + 1); index <= last; index++)
     if (termAt(log, logIndex(index)) < term) count++
   return count
 }
@@ -228,6 +232,6 @@ function findLastCommonIndex(oldLog: Log, newLog: Log): number {
   let index = logIndex(Math.min(oldLog.length, newLog.length))
   // An entry whose term was not observed has term 0, which is no evidence of a conflict.
   const conflicts = (oldTerm: Term, newTerm: Term) => oldTerm !== newTerm && oldTerm > 0 && newTerm > 0
-  while (index > oldLog.base && conflicts(termAt(oldLog, index), termAt(newLog, index))) index--
+  while (index > oldLog.lastCompactedIndex && conflicts(termAt(oldLog, index), termAt(newLog, index))) index--
   return index
 }

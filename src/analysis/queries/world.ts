@@ -18,17 +18,17 @@ import {
 
 /** Summarizes a `World` or its snapshot. The result shares mutable state, so use it before the next event. */
 export function summarizeCluster(world: WorldState): ClusterSummary {
-  const { hosts, committed, settings, network } = world
+  const { hosts, highestCommitIndex, settings, network } = world
   const inFlightMessages = network.inFlight.all()
   const servers = hosts.map(summaryOf)
   return {
     servers,
-    committed,
+    highestCommitIndex,
     settings,
     inFlightMessages,
     inFlightCount: inFlightMessages.length,
     cuts: listCutLinks(world),
-    links: listNetworkLinkOverrides(world),
+    linkOverrides: listNetworkLinkOverrides(world),
   }
 }
 
@@ -41,8 +41,8 @@ export function listCutLinks({ hosts, network }: WorldState): ClusterSummary['cu
 }
 
 /** Returns the directed links that override the cluster-wide network settings. */
-export function listNetworkLinkOverrides({ hosts, network }: WorldState): ClusterSummary['links'] {
-  const links: ClusterSummary['links'][number][] = []
+export function listNetworkLinkOverrides({ hosts, network }: WorldState): ClusterSummary['linkOverrides'] {
+  const links: ClusterSummary['linkOverrides'][number][] = []
   for (const { id: from } of hosts)
     for (const { id: to } of hosts) {
       const settings = network.settingsOf(from, to)
@@ -77,8 +77,8 @@ function summaryOf(host: Host): ServerSummary {
   const { index, configuration } = configurations.at(-1) as ConfigurationWithLogIndex
   // Copy the fields one by one. `...statusOf(host)` makes short simulations almost twice as slow in Node.js 20.
   const { id, state, role, currentTerm } = statusOf(host)
-  const { stall, content, heldMessages: messagesAwaitingDisk } = host.writing
-  const isWritingToDisk = content !== null
+  const { stall, currentWrite, heldMessages } = host.writing
+  const isWritingToDisk = currentWrite !== null
   return {
     id,
     state,
@@ -91,7 +91,7 @@ function summaryOf(host: Host): ServerSummary {
     leaderId,
     peers,
     stalledUntil: stall?.until ?? null,
-    writing: isWritingToDisk ? { held: messagesAwaitingDisk.length } : null,
+    writing: isWritingToDisk ? { heldMessageCount: heldMessages.length } : null,
   }
 }
 
@@ -112,11 +112,12 @@ export function getEntryCommitOutcome(
   entry: LogEntryRef,
 ): 'committed' | 'replaced' | 'open' {
   const { index, term } = entry
-  if (world.committed < index) return 'open'
+  if (world.highestCommitIndex < index) return 'open'
   // Ask the servers that have committed this index and still know its term. Their logs can usually compare the command
   // as well. If there is no such server, fall back on the simulator's record of committed terms.
   const committers = world.hosts.filter(
-    ({ server: { log, commitIndex } }) => log.base <= index && index <= Math.min(commitIndex, log.length),
+    ({ server: { log, commitIndex } }) =>
+      log.lastCompactedIndex <= index && index <= Math.min(commitIndex, log.length),
   )
   const isCommitted =
     committers.length > 0
@@ -134,22 +135,28 @@ export function isCommittedCommandUnknown(hosts: readonly Host[], { index }: Log
     (host) => host.wasConfigurationForced || host.diskFailureCount > 0 || host.unsafeEditCount > 0,
   )
   const showsCommittedCommand = ({ server: { log, commitIndex } }: Host) =>
-    log.base < index && index <= Math.min(commitIndex, log.length)
+    log.lastCompactedIndex < index && index <= Math.min(commitIndex, log.length)
   return mayHaveHadTwoLeaders && !hosts.some(showsCommittedCommand)
 }
 
 /** Whether a log lacks the last committed entry. In correct Raft, such a server cannot be elected (§5.4.1). */
-export function lacksCommittedEntry({ committed, committedTerms }: WorldState, log: Log): boolean {
-  // `committedTerms` has one item for each term with committed entries, so its last is the term at index `committed`.
+export function lacksCommittedEntry({ highestCommitIndex, committedTerms }: WorldState, log: Log): boolean {
+  // `committedTerms` has one item for each term with committed entries, so its last is the term at index
+  // `highestCommitIndex`.
   const lastCommittedTerm = committedTerms.at(-1)?.term
-  return lastCommittedTerm !== undefined && !logHasEntry(log, { index: committed, term: lastCommittedTerm })
+  return (
+    lastCommittedTerm !== undefined &&
+    !logHasEntry(log, { index: highestCommitIndex, term: lastCommittedTerm })
+  )
 }
 
 /** Whether a log contains the entry. A compacted index was committed, so it is assumed to match. */
 export function logHasEntry(log: Log, entry: LogEntryRef): boolean {
   const { index, term } = entry
   if (index > log.length) return false
-  return index < log.base || (termAt(log, index) === term && findOtherCommand(log, entry) === null)
+  return (
+    index < log.lastCompactedIndex || (termAt(log, index) === term && findOtherCommand(log, entry) === null)
+  )
 }
 
 /** A server that has another command with the index and term of some entry, against Log Matching (§5.3). */
@@ -167,7 +174,7 @@ export const listCommandConflicts = (hosts: readonly Host[], entry: LogEntryRef)
 
 /** Returns the command that `log` has with the entry's index and term if it differs from the entry's, or `null`. */
 function findOtherCommand(log: Log, { index, term, command }: LogEntryRef): EntryPayload | null {
-  if (command === undefined || index <= log.base || index > log.length) return null
+  if (command === undefined || index <= log.lastCompactedIndex || index > log.length) return null
   const stored = entryAt(log, index)
   return stored.term === term && !isSamePayload(stored.command, command) ? stored.command : null
 }

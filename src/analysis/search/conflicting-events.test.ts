@@ -31,13 +31,16 @@ function relatedEvents(
   ).sort()
 }
 
-function relatedEventsOfHalt(facts: readonly PartialFact[], what: Unbranded<InvariantViolation>): number[] {
+function relatedEventsOfHalt(
+  facts: readonly PartialFact[],
+  invariant: Unbranded<InvariantViolation>,
+): number[] {
   const event = facts.length
-  const records = recordsOf([...facts, { kind: 'Impossible', server: 1, what }])
+  const records = recordsOf([...facts, { kind: 'Impossible', server: 1, invariant }])
   const common = { at: micros(event), event, servers: [serverId(1)] }
   return findEventsExplainingViolation(records, {
     ...common,
-    kind: what.kind,
+    kind: invariant.kind,
     violation: null,
   } as FoundViolation).sort()
 }
@@ -125,35 +128,35 @@ const VIOLATIONS: readonly (readonly [
     'the first vote',
     [voted(1, 3, 1), voted(1, 3, 2)],
     [1],
-    { kind: 'OneVote', term: 2, was: 3, votedFor: 2 },
+    { kind: 'OneVote', term: 2, oldVote: 3, votedFor: 2 },
     [1],
   ],
   [
     'its own vote',
     [campaigned(1, 2), voted(1, 3, 1)],
     [1],
-    { kind: 'OneVote', term: 2, was: 1, votedFor: 2 },
+    { kind: 'OneVote', term: 2, oldVote: 1, votedFor: 2 },
     [0],
   ],
   [
     'the adoption of the higher term',
     [{ kind: 'TermAdopted', server: 1, term: 3 }, campaigned(2, 3), campaigned(1, 4)],
     [1],
-    { kind: 'TermsRise', was: 3, term: 0 },
+    { kind: 'TermsRise', oldTerm: 3, term: 0 },
     [0],
   ],
   [
     'the earlier, higher commit',
     [learned(1, 1, 4), learned(2, 5)],
     [1],
-    { kind: 'CommitRises', was: 4, index: 2 },
+    { kind: 'CommitRises', oldIndex: 4, index: 2 },
     [0],
   ],
   [
     'a snapshot that committed it',
     [{ kind: 'SnapshotInstalled', server: 1, lastIncludedIndex: 5 }],
     [1],
-    { kind: 'CommitRises', was: 5, index: 2 },
+    { kind: 'CommitRises', oldIndex: 5, index: 2 },
     [0],
   ],
   [
@@ -202,14 +205,14 @@ const VIOLATIONS: readonly (readonly [
     'the latest commit of the other',
     [noOp(2, 3), learned(2, 1, 3), learned(1, 3)],
     [1, 2],
-    { kind: 'StateMachineSafety', index: 3, mine: 1, theirs: 2 },
+    { kind: 'StateMachineSafety', index: 3, ownTerm: 1, otherTerm: 2 },
     [1],
   ],
   [
     'the append on the other server if it has no commit',
     [noOp(2, 3), noOp(1, 3)],
     [1, 2],
-    { kind: 'StateMachineSafety', index: 3, mine: 1, theirs: 2 },
+    { kind: 'StateMachineSafety', index: 3, ownTerm: 1, otherTerm: 2 },
     [0],
   ],
   [
@@ -280,8 +283,8 @@ test.each(VIOLATIONS)('for a violation, finds %s', (_, facts, servers, details, 
 
 test.each(IMPOSSIBLE)(
   'finds the conflicting events in %j for the failed invariant %j',
-  (facts, what, events) => {
-    expect(relatedEventsOfHalt(facts, what)).toEqual(events)
+  (facts, invariant, events) => {
+    expect(relatedEventsOfHalt(facts, invariant)).toEqual(events)
   },
 )
 
@@ -303,7 +306,10 @@ test('includes the snapshot whose last entry was ignored', () => {
 })
 
 test('the cases above cover every kind of finding', () => {
-  const kinds = [...VIOLATIONS.map(([, , , details]) => details), ...IMPOSSIBLE.map(([, what]) => what)]
+  const kinds = [
+    ...VIOLATIONS.map(([, , , details]) => details),
+    ...IMPOSSIBLE.map(([, invariant]) => invariant),
+  ]
   const names = kinds.map((variant) => (variant as { kind: string }).kind)
   expect([...new Set(names)].sort()).toEqual([...SEARCHABLE_VIOLATION_KINDS].sort())
 })

@@ -34,7 +34,7 @@ function eventsForFinding(records: Records, { servers, violation }: FoundViolati
   const halt = records.findLast(({ fact }) => fact.kind === 'Impossible')?.fact
   const [server] = servers
   if (halt?.kind !== 'Impossible' || server === undefined) return []
-  return eventsForHalt(records, server, halt.what)
+  return eventsForHalt(records, server, halt.invariant)
 }
 
 /** Returns the earlier events that conflict with a violation that the safety checker reported. */
@@ -52,11 +52,11 @@ function eventsForViolation(records: Records, violation: SafetyViolation): numbe
         ...bothVotes(records, server, other, violation.term),
       ]
     case 'OneVote':
-      return latest(castsVote(server, violation.was, violation.term))
+      return latest(castsVote(server, violation.oldVote, violation.term))
     case 'TermsRise':
-      return latest(entersTerm(server, violation.was))
+      return latest(entersTerm(server, violation.oldTerm))
     case 'CommitRises':
-      return latest(commitsEntry(server, violation.was))
+      return latest(commitsEntry(server, violation.oldIndex))
     case 'IndexOrder': {
       const { lastApplied, commitIndex, lastLogIndex } = violation
       // Either the server applied an uncommitted entry, or its log ends before its commitIndex.

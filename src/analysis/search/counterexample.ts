@@ -124,7 +124,7 @@ export class SafetyCheckedSimulation {
       this.isOver = true
     }
     if (world.halted !== null) this.recordHalt(world.halted)
-    if (checker.notes.length > 0) this.recordNotes(checker.notes)
+    if (checker.findings.length > 0) this.recordFindings(checker.findings)
   }
 
   /** Keeps a violation as the run's finding if the filter accepts it and it is the first to be accepted. */
@@ -134,10 +134,10 @@ export class SafetyCheckedSimulation {
     if (isWanted) this.finding ??= { kind, at, event, servers, violation }
   }
 
-  /** Handles the checker's notes: findings that do not stop a run by themselves, such as a second vote. */
-  private recordNotes(notes: readonly NonFatalCheckerFinding[]): void {
+  /** Handles the checker's findings that do not stop a run by themselves, such as a second vote. */
+  private recordFindings(findings: readonly NonFatalCheckerFinding[]): void {
     const { kinds, continueAfterDuplicate } = this.filter
-    for (const note of notes) {
+    for (const note of findings) {
       // The checker gave up on a key's linearizability, which is not a violation.
       if (note.kind === 'UndecidedKey') continue
       // Without sessions, Raft may apply a command twice (§8). That counts only if the filter asks for it by kind.
@@ -150,8 +150,8 @@ export class SafetyCheckedSimulation {
   /** Records a violation if the simulation halted because a server's invariant failed. Ignores other halts. */
   private recordHalt({ at, event, fact }: RunHalt): void {
     if (fact.kind !== 'Impossible') return
-    const { server, what: failedInvariant } = fact
-    this.record({ kind: failedInvariant.kind, at, event, servers: [server], violation: null })
+    const { server, invariant } = fact
+    this.record({ kind: invariant.kind, at, event, servers: [server], violation: null })
   }
 }
 
@@ -166,6 +166,6 @@ export function reproduceViolation(
   const { finding, world } = run
   if (finding === null) return null
   // Drop the interventions that come after the violation.
-  const script = setup.script.slice(0, world.scriptDone)
+  const script = setup.script.slice(0, world.interventionCount)
   return { setup: { ...setup, script }, finding, filter }
 }

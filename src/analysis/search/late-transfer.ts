@@ -32,7 +32,7 @@ export function transferLate(
     .find(({ message, sentAt }) => message.kind === 'TimeoutNow' && sentAt === world.now)
   if (timeoutNow === undefined) return true
 
-  const { name: message } = timeoutNow
+  const { id: message } = timeoutNow
   const { to: target } = transfer
   const delay = micros(world.settings.electionTimeoutMax * random.pick(DELAYS_IN_TIMEOUTS))
   const otherHosts = world.hosts.filter(({ id }) => id !== target)

@@ -29,7 +29,7 @@ export interface CounterexampleSearchRunPlan {
   /** The maximum number of simulation events between two injected actions. */
   readonly maxEventsBetweenActions: number
   /** The number of simulation events after which the run injects no more actions and ends. */
-  readonly eventCount: number
+  readonly maxEvents: number
 }
 
 /** How many times longer a run with optional faults is. They take time: a new learner, for example, has to catch up. */
@@ -55,7 +55,7 @@ export function addOptionalFaults(
   return {
     ...plan,
     actions: [...plan.actions, ...addedActions],
-    eventCount: plan.eventCount * OPTIONAL_FAULTS_LENGTH_FACTOR,
+    maxEvents: plan.maxEvents * OPTIONAL_FAULTS_LENGTH_FACTOR,
   }
 }
 
@@ -102,7 +102,7 @@ export function planCounterexampleSearchRun(
     settings: randomizeSettings(random, settings, preferred, strategy),
     actions: chooseActions(random, strategy, extraFaults),
     maxEventsBetweenActions: random.pick(MAX_EVENTS_BETWEEN_ACTIONS),
-    eventCount: halfMaxEventCount + random.below(halfMaxEventCount),
+    maxEvents: halfMaxEventCount + random.below(halfMaxEventCount),
   }
 }
 

@@ -227,7 +227,7 @@ function createClientInterventions(
       return [{ kind: 'Command', server, command }]
     }
     case 'ClientTimeOut': {
-      const { open: pending } = world.client(MANUAL_CLIENT_ID)
+      const { pending } = world.client(MANUAL_CLIENT_ID)
       // Draw a number even if no request is pending. Skipping the draw would change all later ones.
       const operation = pending[random.below(Math.max(1, pending.length))]
       return operation === undefined
@@ -270,7 +270,7 @@ function createMessageInterventions(
 ): readonly Intervention[] {
   const flights = network.inFlight.all()
   if (flights.length === 0) return NO_INTERVENTIONS
-  const { name: message, copies } = pickMessage(flights, random)
+  const { id: message, copies } = pickMessage(flights, random)
   if (kind === 'Delay') return [{ kind, message, by: random.pick(DELAYS) }]
   if (kind !== 'Duplicate') return [{ kind, message }]
 

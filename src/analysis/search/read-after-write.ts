@@ -44,7 +44,7 @@ export function readAfterWrite(
   // Write the request's serial number, which is unique, so that a read identifies the write that it saw.
   const value = `${client.lastSerial + 1}`
   const isWritePending = () =>
-    client.open.some(({ command }) => command.kind === 'Put' && command.value === value)
+    client.pending.some(({ command }) => command.kind === 'Put' && command.value === value)
   return (
     intervene({ kind: 'Command', server: writer.id, command: { kind: 'Put', key: KEY, value } }) &&
     waitUntil(() => !isWritePending()) &&

@@ -205,7 +205,7 @@ export function toRecoveryCounterexample(
  * or shut down a removed one, which could otherwise disrupt the cluster by starting elections (Thesis §4.2.3).
  */
 function findMembershipUpkeep(
-  { hosts, committed: highestCommittedIndex }: World,
+  { hosts, highestCommitIndex }: World,
   leftDown: readonly ServerId[],
 ): Intervention | null {
   const leader = findLeaderHost(hosts)?.server
@@ -216,7 +216,7 @@ function findMembershipUpkeep(
   const { commitIndex, configurations } = leader
   // Stop a removed server only once the leader knows that every configuration in its log is committed.
   const isSettled =
-    commitIndex === highestCommittedIndex &&
+    commitIndex === highestCommitIndex &&
     hasCommittedInCurrentTerm(leader) &&
     configurations.every(({ index }) => index <= commitIndex)
   return removed !== undefined && isSettled ? { kind: 'Crash', server: removed.id } : null
@@ -250,7 +250,7 @@ class RecoveryRunner {
   }
 
   finishScript(): boolean {
-    while (this.world.scriptDone < this.script.length) if (!this.advance()) return false
+    while (this.world.interventionCount < this.script.length) if (!this.advance()) return false
     return true
   }
 
@@ -313,8 +313,8 @@ class RecoveryProgress {
    * (§5.4.2). Sending the command again provides that entry.
    */
   needsAnotherCommand(): boolean {
-    const { open } = this.world.client(MANUAL_CLIENT_ID)
-    const isPending = open.some(
+    const { pending } = this.world.client(MANUAL_CLIENT_ID)
+    const isPending = pending.some(
       ({ command }) => command.kind === 'Put' && command.key === RECOVERY_COMMAND_KEY,
     )
     const { hosts } = this.world

@@ -62,7 +62,7 @@ function replay({ setup, finding }: Counterexample): { kind: string; event: numb
   const checker = new RunChecker(world)
   while (world.eventCount <= finding.event && world.advance()) {
     const violation = checker.afterEvent(world)
-    for (const { kind, event } of violation === null ? checker.notes : [violation, ...checker.notes])
+    for (const { kind, event } of violation === null ? checker.findings : [violation, ...checker.findings])
       if (kind === finding.kind) return { kind, event }
     if (violation !== null) return null
   }

@@ -199,8 +199,8 @@ function listTargets(options: CounterexampleSearchOptions): CounterexampleSearch
   const bugs = suspectedBugs(options)
   if (bugs.length > 0)
     return bugs.map((bug) => {
-      const { focus, preferredSettings, extraActions: helpfulActions } = getSearchHints(bug)
-      return { focus, preferredSettings, extraFaults: [...extraFaults, ...helpfulActions] }
+      const { focus, preferredSettings, extraActions } = getSearchHints(bug)
+      return { focus, preferredSettings, extraFaults: [...extraFaults, ...extraActions] }
     })
   const focuses =
     wanted === null
@@ -244,7 +244,7 @@ export function executeSearchPlan<Run extends SteppedSimulation>(
   random: RandomSequence,
   start: StartRun<Run>,
 ): Run {
-  const { seed, servers, settings, actions, maxEventsBetweenActions, eventCount: maxEvents } = plan
+  const { seed, servers, settings, actions, maxEventsBetweenActions, maxEvents } = plan
   const script: ScriptItem[] = []
   const run = start({ seed, servers, settings, initial: null, script })
   const { world } = run

@@ -41,12 +41,12 @@ export function* shrinkCounterexampleStepwise(
   counterexample: Counterexample,
   options: ShrinkOptions,
 ): Generator<Counterexample, Counterexample> {
-  const { setup, filter: violationFilter, finding } = counterexample
+  const { setup, filter, finding } = counterexample
   // Begin by replaying to one event past the violation, which drops the interventions that come after it.
   const eventsThroughViolation = finding.event + 1
-  const start = reproduceViolation(setup, violationFilter, eventsThroughViolation + 1) ?? counterexample
+  const start = reproduceViolation(setup, filter, eventsThroughViolation + 1) ?? counterexample
   return yield* shrinkStepwise(start, options, (candidate, best) =>
-    reproduceViolation(candidate, violationFilter, best.finding.event + EXTRA_EVENTS),
+    reproduceViolation(candidate, filter, best.finding.event + EXTRA_EVENTS),
   )
 }
 

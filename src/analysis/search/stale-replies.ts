@@ -35,7 +35,7 @@ export function pursueStaleReply(world: World): readonly Intervention[] {
   return acknowledgments
     .filter(({ arrivesAt, sentAt }) => arrivesAt - sentAt < HOLD_DURATION)
     .filter(({ message }) => isOnMinority(world, message))
-    .map(({ name: message }) => ({ kind: 'Delay', message, by: HOLD_DURATION }))
+    .map(({ id: message }) => ({ kind: 'Delay', message, by: HOLD_DURATION }))
 }
 
 const getServer = (world: World, id: ServerId): Server => (world.hostOf(id) as Host).server
@@ -49,17 +49,21 @@ const isOnMinority = ({ hosts }: World, { lastNewEntryIndex }: AppendEntriesRepl
 
 /** Whether the server's log lacks the acknowledged index, or has a later term's uncommitted entry there. */
 function hasLostAcknowledgedEntry({ log, commitIndex }: Server, reply: AppendEntriesReply): boolean {
-  const { lastNewEntryIndex: index, requestTerm } = reply
-  if (index > log.length) return true
-  const isCommittedOrCompacted = index <= commitIndex || index <= log.base
-  return !isCommittedOrCompacted && termAt(log, index) > requestTerm
+  const { lastNewEntryIndex, requestTerm } = reply
+  if (lastNewEntryIndex > log.length) return true
+  const isCommittedOrCompacted =
+    lastNewEntryIndex <= commitIndex || lastNewEntryIndex <= log.lastCompactedIndex
+  return !isCommittedOrCompacted && termAt(log, lastNewEntryIndex) > requestTerm
 }
 
 /**
  * Returns whichever is due next for the recipient of an outdated acknowledgment: starting an election, appending
  * entries up to the acknowledged index, or receiving the acknowledgment.
  */
-function deliverAfterReelection(world: World, { name, message }: Acknowledgment): readonly Intervention[] {
+function deliverAfterReelection(
+  world: World,
+  { id: name, message }: Acknowledgment,
+): readonly Intervention[] {
   const { id, role, log } = getServer(world, message.to)
   if (role === 'follower') return [{ kind: 'TimeOut', server: id }]
   if (role !== 'leader') return []

@@ -171,7 +171,7 @@ function predictDecidingRule({ before, after, input }: ObservedStep): RuleId | n
     if (term < before.currentTerm) return 'appendEntries.term'
     if (after.logVersion > before.logVersion) return 'appendEntries.truncate'
     if (before.role !== 'follower') return null
-    if (prevLogIndex >= before.log.base && termOf(before, prevLogIndex) !== prevLogTerm)
+    if (prevLogIndex >= before.log.lastCompactedIndex && termOf(before, prevLogIndex) !== prevLogTerm)
       return 'appendEntries.prevLog'
     if (entries.some(({ command }) => command.kind === 'Configuration')) return null
     if (after.log.length > before.log.length) return 'appendEntries.append'

@@ -56,11 +56,11 @@ function withoutDuplicates(targets: readonly HighlightTarget[]): HighlightTarget
  * Returns an event's text for a step, in Markdown: its beginner-friendly summary or, without one, its technical
  * sentence. A citation of the paper follows, if there is one.
  */
-function formatStepText({ summary: [headline, reason = ''], parts, rule: citation }: EventSentence): string {
+function formatStepText({ summary: [headline, reason = ''], parts, rule }: EventSentence): string {
   const technical = parts.map(({ text, strong }) => (strong === true ? `**${text}**` : text)).join('')
   const sentences = headline === undefined ? [technical] : [`**${headline}**`, reason]
   // The citation stays in English, so that it becomes a link in every language.
-  return joinSentences(...sentences, citation ?? '')
+  return joinSentences(...sentences, rule ?? '')
 }
 
 /** Joins `sentences`, dropping them from the end until the text fits in `MAX_STEP_TEXT_LENGTH`. */

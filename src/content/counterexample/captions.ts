@@ -49,7 +49,7 @@ function describeSubject(subject: CausalSubject): EventSentence[] {
       const sentences = describeFacts(subject.facts)
       const notable = sentences.filter(({ importance }) => importance === 'notable')
       if (notable.length > 0) return notable.slice(0, MAX_SUMMARY_SENTENCES)
-      return [sentences[0] ?? describeEventWithoutFacts(subject.what)]
+      return [sentences[0] ?? describeEventWithoutFacts(subject.trigger)]
     }
     case 'state':
       return toSentences(describeStateCause(subject.cause))

@@ -34,8 +34,7 @@ export function buildCounterexampleScenario(
   const [offender] = finding.servers
   const view = {
     at: finding.at,
-    // Several events can share a time. `eventCountNow` counts only those at the current time, up to the violation.
-    skip: replayToViolation(counterexample).eventCountNow,
+    skip: replayToViolation(counterexample).eventCountAtTime,
     selection: offender === undefined ? null : ({ kind: 'server', server: offender } as const),
   }
   // Each bug is switched on by a setting. If the violation also occurs without one of them, the title would blame a

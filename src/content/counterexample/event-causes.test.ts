@@ -214,7 +214,7 @@ test('in random runs, every election timeout has a cause, and each cause agrees 
                 ({ message }) => message.to === timeoutCause.to,
               )
             case 'RecipientDown':
-              return host(timeoutCause.to)?.up === false || history.lastEvent?.what.kind === 'Act'
+              return host(timeoutCause.to)?.up === false || history.lastEvent?.trigger.kind === 'Act'
             case 'RecipientPaused':
               return host(timeoutCause.to)?.paused
             case 'Paused':
@@ -233,7 +233,7 @@ test('in random runs, every election timeout has a cause, and each cause agrees 
               history.seek(event)
               return history.world.network.inFlight
                 .all()
-                .some(({ name }) => name.from === timeoutCause.from && name.to === timeoutCause.to)
+                .some(({ id }) => id.from === timeoutCause.from && id.to === timeoutCause.to)
             default:
               return true
           }

@@ -98,7 +98,7 @@ function captionInterventions({ run, stoppedAfterEvents }: RecoveryFailure): Cap
       const executed = replayEvent(history, event)
       if (executed === null) return []
       const subject = { kind: 'facts', facts: executed.facts } as const
-      return [{ event, at: executed.at, skip: history.world.eventCountNow, subject, isMilestone: true }]
+      return [{ event, at: executed.at, skip: history.world.eventCountAtTime, subject, isMilestone: true }]
     }),
   )
 }

@@ -233,7 +233,7 @@ test('in random runs, each state is traced to an earlier intervention of the rig
         ({ kind }) => kind !== 'Acknowledged' && kind !== 'RepeatedWrite',
       )) {
         seen.add(kind)
-        const what = replayEvent(history, origin)?.what
+        const what = replayEvent(history, origin)?.trigger
         expect(origin).toBeLessThan(event)
         expect(what?.kind === 'Act' ? what.item.act.kind : '', `${kind}, seed ${plan.seed}`).toMatch(
           ORIGINS[kind] as RegExp,

@@ -34,7 +34,7 @@ export function buildDecisionQuestion(
       'This scenario breaks the rule that {server} needs here, so its decision would not be Raft’s.',
       values,
     )
-  const { until, answer: right, message } = upcoming
+  const { until, rightAnswer: right, message } = upcoming
   return { kind: 'decide', text, server, sender: message.from, decision, right, until, reply }
 }
 

@@ -64,7 +64,7 @@ function findCommittedConflict(scenario: Scenario, { message, until }: DecisionI
   const sender = world.hostOf(message.from)?.server
   if (receiver === undefined || sender === undefined) return null
   const index = logIndex(Math.min(receiver.commitIndex, sender.commitIndex))
-  if (index <= Math.max(receiver.log.base, sender.log.base)) return null
+  if (index <= Math.max(receiver.log.lastCompactedIndex, sender.log.lastCompactedIndex)) return null
   const ownCommand = formatEntryPayload(entryAt(receiver.log, index).command)
   const command = formatEntryPayload(entryAt(sender.log, index).command)
   return ownCommand === command ? null : { index, ownCommand, command }

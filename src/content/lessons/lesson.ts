@@ -171,7 +171,7 @@ export interface StepDetails {
   /** The title of the section of a long lesson that the step is in, or an empty string. */
   readonly section: string
   /** What the author asserts about the run at this step. The Markdown calls this field `expect`. */
-  readonly claims: LessonStepAssertions
+  readonly assertions: LessonStepAssertions
   /** The rules that the step teaches. The Algorithm panel is shown beside the step with these marked. */
   readonly rules: readonly RuleId[]
   /** The properties of Figure 3 and other named concepts that the step teaches, such as `Log Matching`, in English. */
@@ -219,7 +219,7 @@ export const BLANK_STEP: LessonStep = {
   shows: [],
   question: null,
   notes: '',
-  claims: {},
+  assertions: {},
   rules: [],
   teaches: [],
   isPrediction: false,

@@ -70,7 +70,7 @@ function playChecked(scenario: Scenario, until: number) {
   let violation = checker.initialViolation
   while (violation === null && world.nextAt() <= until && world.eventCount < 20_000 && world.advance()) {
     violation = checker.afterEvent(world)
-    notes.push(...checker.notes)
+    notes.push(...checker.findings)
   }
   return { world, violation, notes, facts }
 }
@@ -289,7 +289,7 @@ describe('figure-8', () => {
 
   it('(e): an entry of term 4 on a majority commits both', () => {
     expect(factsAfterOpening('figure-8', 310, 'Committed')).toMatchObject([
-      { server: 1, first: 1, last: 3, storedOn: [1, 2, 3], earlier: 2 },
+      { server: 1, first: 1, last: 3, storedOn: [1, 2, 3], oldTermEntryCount: 2 },
     ])
     expect(logs(play(get('figure-8'), 420).world)).toEqual(['124', '124', '124', '1', '13'])
     const { world } = play(get('figure-8'), 700)
@@ -301,8 +301,8 @@ describe('figure-8-overwritten', () => {
   it('(d): the entry of term 2 was on a majority, and S5 erases it', () => {
     expect(logs(play(get('figure-8-overwritten'), 379).world)).toEqual(['124', '12', '12', '1', '13'])
     expect(factsAfterOpening('figure-8-overwritten', 395, 'EntriesErased')).toMatchObject([
-      { server: 3, leader: 5, first: 2, last: 2, mine: 2, theirs: 3 },
-      { server: 2, leader: 5, first: 2, last: 2, mine: 2, theirs: 3 },
+      { server: 3, leader: 5, first: 2, last: 2, ownTerm: 2, leaderTerm: 3 },
+      { server: 2, leader: 5, first: 2, last: 2, ownTerm: 2, leaderTerm: 3 },
     ])
     const { world } = play(get('figure-8-overwritten'), 555)
     expect([logs(world), commits(world)]).toEqual([Array(5).fill('13'), Array(5).fill(0)])

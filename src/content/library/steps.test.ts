@@ -51,7 +51,7 @@ function missingTargets(
 ): readonly HighlightTarget[] {
   const hasEntry = (id: number, index: number) => {
     const log = hosts[id - 1]?.server.log
-    return log !== undefined && index > log.base && index <= log.length
+    return log !== undefined && index > log.lastCompactedIndex && index <= log.length
   }
   return targets.filter((target) => {
     if (target.kind === 'server' || 'name' in target) return false
@@ -59,9 +59,7 @@ function missingTargets(
       const on = target.server === null ? hosts.map(({ server }) => server.id) : [target.server]
       return !on.some((id) => hasEntry(id, target.index))
     }
-    return (
-      target.kind !== 'message' || !network.inFlight.all().some(({ name }) => isSame(name, target.message))
-    )
+    return target.kind !== 'message' || !network.inFlight.all().some(({ id }) => isSame(id, target.message))
   })
 }
 

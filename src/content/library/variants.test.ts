@@ -60,7 +60,11 @@ describe('no-op (§8)', () => {
     const before = play('old-tail', 1090)
     expect(before.first('CommitHeld')).toMatchObject({ server: 2, index: 1, entryTerm: 1, term: 2 })
     expect(before.world.hosts.map(({ server }) => server.commitIndex)).toEqual([0, 0, 0, 0, 0])
-    expect(play('old-tail', 1300).first('Committed', 1000)).toMatchObject({ first: 1, last: 2, earlier: 1 })
+    expect(play('old-tail', 1300).first('Committed', 1000)).toMatchObject({
+      first: 1,
+      last: 2,
+      oldTermEntryCount: 1,
+    })
   })
 
   it('on: it is committed at once', () => {
@@ -68,7 +72,7 @@ describe('no-op (§8)', () => {
     const elected = run.first('BecameLeader', 280)
     expect(run.first('NoOpAppended', 280).at).toBe(elected.at)
     const committed = run.first('Committed', 280)
-    expect(committed).toMatchObject({ server: 2, last: 3, earlier: 1 })
+    expect(committed).toMatchObject({ server: 2, last: 3, oldTermEntryCount: 1 })
     expect(committed.at - elected.at).toBeLessThan(millis(50))
   })
 })
@@ -159,7 +163,7 @@ describe('log compaction (§7)', () => {
     const installed = run.facts('SnapshotInstalled')
     expect(installed).toMatchObject([{ server: 3, lastIncludedIndex: 10 }])
     expect(run.first('EntriesSent', 1120)).toMatchObject({ to: 3, first: 11, why: 'AfterSnapshot' })
-    expect(run.server(3).log.base).toBe(10)
+    expect(run.server(3).log.lastCompactedIndex).toBe(10)
     expect([...run.server(3).store]).toEqual([...run.server(1).store])
     expect(run.server(3).lastApplied).toBe(run.server(1).lastApplied)
   })
@@ -180,7 +184,7 @@ describe('membership (§6, Thesis ch. 4)', () => {
       run.facts('ClientAnswered').find(({ command }) => command.kind === 'Put')?.took ?? NaN
     expect(putOf(off)).toBeGreaterThan(millis(400))
     expect(putOf(on)).toBeLessThan(millis(80))
-    expect(on.facts('CatchUpRoundDone').map(({ fast }) => fast)).toEqual([false, true])
+    expect(on.facts('CatchUpRoundDone').map(({ isCaughtUp }) => isCaughtUp)).toEqual([false, true])
     for (const run of [off, on])
       expect(run.server(4).configurations.at(-1)?.configuration.voters).toEqual([1, 2, 3, 4])
   })
@@ -220,7 +224,7 @@ describe('membership (§6, Thesis ch. 4)', () => {
     expect(run.facts('Committed', 200).every(({ server }) => server !== 1)).toBe(true)
     expect(run.first('ConfigurationRolledBack')).toMatchObject({
       server: 1,
-      was: { next: [1, 4, 5] },
+      oldConfiguration: { next: [1, 4, 5] },
       configuration: { voters: [1, 2, 3], next: null },
     })
     expect(latenciesMs(run, 700)[0]).toBeLessThan(120)
@@ -317,7 +321,7 @@ describe('reads (§8, Thesis §6.4)', () => {
     ['stale-read-slow-clock', 'lease'],
   ])('%s: the deposed leader answers by %s', (id, way) => {
     expect(answer(id)).toMatchObject([{ server: 1, result: { value: '1' }, stale: true }])
-    expect(play(id, 1500).first('ReadAnswered')).toMatchObject({ server: 1, way: { kind: way } })
+    expect(play(id, 1500).first('ReadAnswered')).toMatchObject({ server: 1, method: { kind: way } })
   })
 
   it.each([

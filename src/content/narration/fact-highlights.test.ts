@@ -4,20 +4,34 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import { findHighlightTargetsForFact, findMostImportantFact } from './fact-highlights.ts'
 
 const base = { server: 3, rule: '§5.2', term: 4 } as const
-const became = { ...base, kind: 'BecameCandidate', again: false, waited: 150_000, why: 'TimedOut' } as const
+const became = {
+  ...base,
+  kind: 'BecameCandidate',
+  isRepeat: false,
+  waited: 150_000,
+  why: 'TimedOut',
+} as const
 const elected = { ...base, kind: 'BecameLeader', voters: [3], servers: 1 } as const
 const noOp = { ...base, kind: 'NoOpAppended', index: 1 } as const
-const voted = { ...base, kind: 'VoteGranted', candidate: 5, again: false } as const
+const voted = { ...base, kind: 'VoteGranted', candidate: 5, isRepeat: false } as const
 const applied = { ...base, kind: 'Applied', first: 1, last: 1 } as const
 const deposed = {
   ...base,
   kind: 'TermAdopted',
   role: 'leader',
-  was: 3,
+  oldTerm: 3,
   from: 5,
   message: 'AppendEntries',
 } as const
-const erased = { ...base, kind: 'EntriesErased', leader: 5, first: 2, last: 3, mine: 1, theirs: 4 } as const
+const erased = {
+  ...base,
+  kind: 'EntriesErased',
+  leader: 5,
+  first: 2,
+  last: 3,
+  ownTerm: 1,
+  leaderTerm: 4,
+} as const
 const broke = { ...base, kind: 'BugTriggered', bug: 'countMinority' } as const
 
 test.for<[string, readonly Unbranded<Fact>[], string | undefined]>([

@@ -11,11 +11,11 @@ import {
 } from './what-if.ts'
 
 const [S1, S2] = [serverId(1), serverId(2)]
-const none = { added: [], left: [], settings: {} }
+const none = { added: [], omitted: [], settings: {} }
 const stable: ComparedRunOutcome = {
   hasDiverged: true,
-  first: { server: S1, term: 1 },
-  last: { server: S1, term: 1 },
+  firstLeader: { server: S1, term: 1 },
+  lastLeader: { server: S1, term: 1 },
   leaderlessMicros: 0,
   leaderLossCause: null,
   isOldLeaderUnaware: false,
@@ -32,7 +32,7 @@ const newer: Fact = {
   kind: 'TermAdopted',
   server: S1,
   rule: '§5.1',
-  was: term(1),
+  oldTerm: term(1),
   term: term(5),
   role: 'leader',
   from: S2,
@@ -61,25 +61,28 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
   ['S1 remains leader. Only 1 entry is committed.', { committed: [1, 2] }],
   [
     'S1 sees term 5 from S2 and steps down. The cluster has had no leader for 190 ms.',
-    { last: null, leaderLossCause: newer, leaderlessMicros: 190_000 },
+    { lastLeader: null, leaderLossCause: newer, leaderlessMicros: 190_000 },
   ],
   [
     'S1 crashes. S2 becomes leader in term 2. The cluster had no leader for 182 ms.',
-    { last: { server: S2, term: 2 }, leaderLossCause: crashed, leaderlessMicros: 182_400 },
+    { lastLeader: { server: S2, term: 2 }, leaderLossCause: crashed, leaderlessMicros: 182_400 },
   ],
   [
     'S2 is leader in term 2, but S1 does not know it yet.',
-    { last: { server: S2, term: 2 }, isOldLeaderUnaware: true },
+    { lastLeader: { server: S2, term: 2 }, isOldLeaderUnaware: true },
   ],
   [
     'S2 wins the election in term 5, so S1 steps down.',
-    { last: { server: S2, term: 5 }, leaderLossCause: newer },
+    { lastLeader: { server: S2, term: 5 }, leaderLossCause: newer },
   ],
   [
     'S1 is reelected in term 6. The cluster had no leader for 20 ms.',
-    { last: { server: S1, term: 6 }, leaderlessMicros: 20_000 },
+    { lastLeader: { server: S1, term: 6 }, leaderlessMicros: 20_000 },
   ],
-  ['Only 1 entry is committed. There is no leader now.', { first: null, last: null, committed: [1, 2] }],
+  [
+    'Only 1 entry is committed. There is no leader now.',
+    { firstLeader: null, lastLeader: null, committed: [1, 2] },
+  ],
   ['Election Safety is violated. S1 remains leader.', { violations: ['Election Safety'] }],
 ])('%s', ([text, outcome]) => {
   expect(
@@ -92,7 +95,7 @@ test.for<readonly [string, Partial<ComparedRunOutcome>]>([
 test('falls back to the most significant minor difference', () => {
   const same: ClusterStateDiff = { servers: [], entries: [], messages: [[], []], links: [], network: false }
   expect(describeMinorRunDifference(same)).toBe('Both runs are now the same.')
-  expect(describeMinorRunDifference({ ...same, servers: [{ server: S1, in: ['timer', 'vote'] }] })).toBe(
+  expect(describeMinorRunDifference({ ...same, servers: [{ server: S1, fields: ['timer', 'vote'] }] })).toBe(
     'Only details differ, such as votes.',
   )
   expect(describeMinorRunDifference({ ...same, links: [[S1, S2]] })).toBe(

@@ -13,14 +13,14 @@ import { describeSettingsChange } from './settings.ts'
 /**
  * What has happened in one run of a what-if comparison since it diverged from the other run. It inherits two leaders,
  * each `null` if there was none:
- * - `first`: who led at the last time that both runs agreed on the leader.
- * - `last`: this run's leader now.
+ * - `firstLeader`: who led at the last time that both runs agreed on the leader.
+ * - `lastLeader`: this run's leader now.
  */
 export interface ComparedRunOutcome extends LeadershipSummary {
   readonly hasDiverged: boolean
-  /** The recorded reason that the `first` leader stopped leading, such as a crash; `null` if there is none. */
+  /** The recorded reason that `firstLeader` stopped leading, such as a crash; `null` if there is none. */
   readonly leaderLossCause: Fact | null
-  /** Whether the `first` leader has been replaced, but still believes that it is the leader. */
+  /** Whether `firstLeader` has been replaced, but still believes that it is the leader. */
   readonly isOldLeaderUnaware: boolean
   /** The number of committed entries in this run and in the other run. */
   readonly committed: readonly [inThisRun: number, inOtherRun: number]
@@ -62,7 +62,7 @@ const MIN_LEADERLESS_MICROS = 1000
 
 /** Summarizes one run of a what-if comparison as a headline and a second sentence, which may be empty. */
 export function describeComparedRunOutcome(outcome: ComparedRunOutcome): OutcomeSummary {
-  const { hasDiverged, violations, first: firstLeader, last: lastLeader, leaderlessMicros, lag } = outcome
+  const { hasDiverged, violations, firstLeader, lastLeader, leaderlessMicros, lag } = outcome
   if (!hasDiverged) return [t('No difference yet.'), '']
   const leadership = describeLeadership(outcome)
   const [violated] = violations
@@ -87,7 +87,7 @@ export function describeComparedRunOutcome(outcome: ComparedRunOutcome): Outcome
 function summarizeLag(
   lag: NonNullable<ComparedRunOutcome['lag']>,
   leadership: string,
-  currentLeader: ComparedRunOutcome['last'],
+  currentLeader: ComparedRunOutcome['lastLeader'],
 ): OutcomeSummary {
   if (lag.delay === null) return [leadership, t('So far, only the timing differs.')]
   const timing = describeDelay(lag.delay)
@@ -154,7 +154,7 @@ export function describeMinorRunDifference({
   network,
 }: ClusterStateDiff): string {
   if (entries.length > 0) return t('The logs differ.')
-  const aspects = new Set<string>(servers.flatMap(({ in: differingFields }) => differingFields))
+  const aspects = new Set<string>(servers.flatMap(({ fields }) => fields))
   if (links.length > 0) aspects.add('links')
   if (network) aspects.add('network')
   if (messages.flat().length > 0) aspects.add('messages')
@@ -186,23 +186,25 @@ const MINOR_DIFFERENCES: readonly (readonly [
   ['messages', t('messages in flight')],
 ]
 
-/** Says how the leadership changed between the `first` leader and the `last` one. */
+/** Says how the leadership changed between the `firstLeader` leader and the `lastLeader` one. */
 function describeLeadership({
-  first,
-  last,
+  firstLeader,
+  lastLeader,
   leaderLossCause,
   isOldLeaderUnaware,
 }: ComparedRunOutcome): string {
-  if (last === null)
-    return first === null ? t('There is no leader now.') : describeLeaderLoss(first.server, leaderLossCause)
-  const values = { leader: formatNodeName(last.server), term: last.term }
+  if (lastLeader === null)
+    return firstLeader === null
+      ? t('There is no leader now.')
+      : describeLeaderLoss(firstLeader.server, leaderLossCause)
+  const values = { leader: formatNodeName(lastLeader.server), term: lastLeader.term }
   const elected = t(/* id: becomesLeader */ '{leader} becomes leader in term {term}.', values)
-  if (first === null) return elected
-  if (first.server === last.server)
-    return first.term === last.term
+  if (firstLeader === null) return elected
+  if (firstLeader.server === lastLeader.server)
+    return firstLeader.term === lastLeader.term
       ? t(/* id: remainsLeader */ '{leader} remains leader.', values)
       : t('{leader} is reelected in term {term}.', values)
-  const oldLeader = formatNodeName(first.server)
+  const oldLeader = formatNodeName(firstLeader.server)
   if (isOldLeaderUnaware)
     return t('{leader} is leader in term {term}, but {oldLeader} does not know it yet.', {
       ...values,
@@ -210,14 +212,14 @@ function describeLeadership({
     })
   const wasDeposedByNewLeader =
     leaderLossCause?.kind === 'TermAdopted' &&
-    leaderLossCause.from === last.server &&
-    leaderLossCause.term === last.term
+    leaderLossCause.from === lastLeader.server &&
+    leaderLossCause.term === lastLeader.term
   if (wasDeposedByNewLeader)
     return t('{leader} wins the election in term {term}, so {oldLeader} steps down.', {
       ...values,
       oldLeader,
     })
-  return joinSentences(describeLeaderLoss(first.server, leaderLossCause), elected)
+  return joinSentences(describeLeaderLoss(firstLeader.server, leaderLossCause), elected)
 }
 
 /** Explains why a server stopped leading, as in `S1 sees term 5 from S2 and steps down.` */
@@ -269,7 +271,7 @@ export const describeServerDifferences = (aspects: readonly ServerDiffField[]): 
 export interface WhatIfChangeSet {
   readonly added: readonly ScriptItem[]
   /** The original's interventions that the what-if scenario leaves out. */
-  readonly left: readonly ScriptItem[]
+  readonly omitted: readonly ScriptItem[]
   readonly settings: Partial<Settings>
 }
 
@@ -304,11 +306,11 @@ export const describeSettingsBeforeWhatIf = (original: Partial<Settings>): strin
   Object.keys(original).length === 0 ? '' : describeSettingsChange(original)
 
 /** Lists the changes, as in `At 300.0 ms: S1 crashes`. A longer list is replaced by a count: `3 changes`. */
-export function describeWhatIfChanges({ added, left: removed, settings }: WhatIfChangeSet): string {
+export function describeWhatIfChanges({ added, omitted, settings }: WhatIfChangeSet): string {
   const changes: string[] = []
   if (Object.keys(settings).length > 0)
     changes.push(t('From the start: {settings}', { settings: describeSettingsChange(settings) }))
-  changes.push(...added.map(describeAddedIntervention), ...removed.map(describeRemovedIntervention))
+  changes.push(...added.map(describeAddedIntervention), ...omitted.map(describeRemovedIntervention))
   return changes.length > MAX_LISTED_CHANGES
     ? t('{count} changes', { count: changes.length })
     : changes.join(' · ')

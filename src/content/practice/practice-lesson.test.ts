@@ -45,8 +45,8 @@ test.each(['vote', 'append', 'commit'] as const)(
       const { scenario, step } = open(question)
       if (step.question?.kind !== 'decide') expect.unreachable()
       const found = findNextDecision(scenario, step, step.question) ?? expect.unreachable()
-      const { message, answer, until, evaluations } = found
-      expect(question.decision).toMatchObject({ message, answer, until, evaluations })
+      const { message, rightAnswer, until, evaluations } = found
+      expect(question.decision).toMatchObject({ message, rightAnswer, until, evaluations })
       expect(explainDecision(found)).not.toMatch(/undefined|NaN/)
     }
   },
@@ -58,7 +58,7 @@ test('the core gives the answer that each situation was drawn for', { tags: 'siz
     matches: (answer: number, commitIndex: number) => boolean,
   ) => {
     const passes = ({ decision }: PracticeQuestion) =>
-      decision && matches(decision.answer, decision.server.commitIndex)
+      decision && matches(decision.rightAnswer, decision.server.commitIndex)
     const found = new Set(questions.filter(passes).map(({ situation }) => situation))
     expect(questions.filter(({ situation }) => found.has(situation)).every(passes)).toBe(true)
     return [...found].sort().join(' ')

@@ -28,7 +28,7 @@ export function buildPracticeLesson(question: PracticeQuestion): Lesson {
   const scenario = { ...setup, engine: ENGINE_VERSION, name: '', view, steps: [] }
   const details = {
     id: kind,
-    claims: decision === null ? { winners: solution } : {},
+    assertions: decision === null ? { winners: solution } : {},
     rules: decision === null ? (['requestVote.upToDate'] as const) : findDecidingRules(decision),
   }
   return {
@@ -48,7 +48,7 @@ function buildQuestion({ decision }: PracticeQuestion): Pick<ScenarioStep, 'text
       ),
       question: { kind: 'winners', text: t('Who can win the next election?'), reply: '' },
     }
-  const { kind, message, answer: right, until } = decision
+  const { kind, message, rightAnswer: right, until } = decision
   const { to: server, from: sender } = message
   const [text, title] = describeDecision(decision)
   return {

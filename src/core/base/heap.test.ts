@@ -4,11 +4,11 @@ import { RandomPurpose, randomIntBetween } from './random.ts'
 
 const some = (count: number, seed: number): ScheduledHeapItem[] =>
   Array.from({ length: count }, (_, seq) => ({
-    at: randomIntBetween(seed, RandomPurpose.Latency, 1, seq, 0, count / 3),
+    endsAt: randomIntBetween(seed, RandomPurpose.Latency, 1, seq, 0, count / 3),
     seq,
   }))
 
-const byTime = (a: ScheduledHeapItem, b: ScheduledHeapItem) => a.at - b.at || a.seq - b.seq
+const byTime = (a: ScheduledHeapItem, b: ScheduledHeapItem) => a.endsAt - b.endsAt || a.seq - b.seq
 
 function drain(heap: MinHeap<ScheduledHeapItem>): ScheduledHeapItem[] {
   const out: ScheduledHeapItem[] = []
@@ -41,7 +41,7 @@ describe('MinHeap', () => {
   it('stays ordered after rewrite changes and removes items', () => {
     const heap = new MinHeap<ScheduledHeapItem>()
     for (const item of some(100, 3)) heap.push(item)
-    heap.rewrite((item) => (item.seq % 2 === 0 ? { ...item, at: 100 - item.at } : null))
+    heap.rewrite((item) => (item.seq % 2 === 0 ? { ...item, endsAt: 100 - item.endsAt } : null))
     const all = drain(heap)
     expect(all).toHaveLength(50)
     expect(all).toEqual([...all].sort(byTime))

@@ -1,6 +1,6 @@
-/** An item scheduled for time `at`. The sequence number `seq` breaks ties, so the order is deterministic. */
+/** An item that is due at `endsAt`. The sequence number `seq` breaks ties, so the order is deterministic. */
 export interface ScheduledHeapItem {
-  readonly at: number
+  readonly endsAt: number
   readonly seq: number
 }
 
@@ -97,5 +97,5 @@ export class MinHeap<T extends ScheduledHeapItem> {
 }
 
 function isEarlier(a: ScheduledHeapItem, b: ScheduledHeapItem): boolean {
-  return a.at < b.at || (a.at === b.at && a.seq < b.seq)
+  return a.endsAt < b.endsAt || (a.endsAt === b.endsAt && a.seq < b.seq)
 }

@@ -41,19 +41,19 @@ describe('facts stay accurate with a bug', () => {
       ['ignoreSnapshotBoundary'],
     ],
   ]
-  it.each(votes)('%s', (_, settings, start, broke) => {
+  it.each(votes)('%s', (_, settings, start, bugs) => {
     const ask = { from: 3, term: 2, log: '1' }
     for (const kind of ['VoteGranted', 'PreVoteGranted'] as const) {
       const bench = createFollowerBench({ term: 2, settings, ...start })
       bench.receive(kind === 'VoteGranted' ? buildRequestVote(ask) : buildPreVote(ask))
-      expect(bench.factsOfKind('BugTriggered').map(({ bug }) => bug)).toEqual(broke)
-      expect(bench.factsOfKind(kind)).toMatchObject([{ broke }])
+      expect(bench.factsOfKind('BugTriggered').map(({ bug }) => bug)).toEqual(bugs)
+      expect(bench.factsOfKind(kind)).toMatchObject([{ bugs }])
     }
   })
 
   it('a correct vote has no broke field', () => {
     const bench = createFollowerBench({ term: 2 }).receive(buildRequestVote({ term: 2 }))
-    expect(Object.keys(bench.factsOfKind('VoteGranted')[0] ?? {})).not.toContain('broke')
+    expect(Object.keys(bench.factsOfKind('VoteGranted')[0] ?? {})).not.toContain('bugs')
   })
 
   it('EntriesKnown reports that later entries were erased (§5.3)', () => {

@@ -42,9 +42,9 @@ interface Amendments {
   }
   /** `role` is the role that the server gave up, or `null` if a leader adopted the term and went on leading. */
   TermAdopted: { role: Role | null }
-  /** `broke` lists the bugs that the vote depended on. */
-  VoteGranted: { broke?: readonly VotingBugId[] }
-  PreVoteGranted: { broke?: readonly VotingBugId[] }
+  /** The bugs that the vote depended on. */
+  VoteGranted: { bugs?: readonly VotingBugId[] }
+  PreVoteGranted: { bugs?: readonly VotingBugId[] }
   VoteRefused: { why: AmendedRefusalReason }
   PreVoteRefused: { why: AmendedRefusalReason }
   /**
@@ -64,7 +64,7 @@ interface Amendments {
   SnapshotReplyIgnored: { laterTerm?: true }
   /** `Minority`: the leader will accept a minority's confirmation that it still leads. */
   ReadStarted: { askedOf?: 'Majorities' | 'Minority' }
-  ReadAnswered: { way: ReadMethod | UnsafeReadMethod }
+  ReadAnswered: { method: ReadMethod | UnsafeReadMethod }
   /** The leader skipped the confirmation of its leadership. */
   ReadIndexGranted: { unconfirmed?: true }
 }
@@ -92,10 +92,10 @@ export function afterBug<Kind extends keyof Amendments>(
   return (fact, isBugTriggered) => (isBugTriggered && fact.kind === kind ? { ...fact, ...changes } : fact)
 }
 
-/** Returns an amender that adds `bug` to the `broke` list of a vote or pre-vote that the bug let through. */
+/** Returns an amender that adds `bug` to the `bugs` of a vote or pre-vote that the bug let through. */
 export const blameGrantOn =
   (bug: VotingBugId): FactAmender =>
   (fact, isBugTriggered) => {
     const isGrant = fact.kind === 'VoteGranted' || fact.kind === 'PreVoteGranted'
-    return isBugTriggered && isGrant ? { ...fact, broke: [bug, ...(fact.broke ?? [])] } : fact
+    return isBugTriggered && isGrant ? { ...fact, bugs: [bug, ...(fact.bugs ?? [])] } : fact
   }

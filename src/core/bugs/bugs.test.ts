@@ -209,7 +209,7 @@ const cases: readonly Case[] = [
     name: 'a leader reads under a lease from two of five (Thesis §6.4.1)',
     play: (settings) =>
       readUnderLease(createLeaderBench({ servers: 5, term: 2, settings: { ...lease, ...settings } }), 2),
-    observe: (bench) => bench.factsOfKind('ReadAnswered').map(({ way }) => way.kind),
+    observe: (bench) => bench.factsOfKind('ReadAnswered').map(({ method }) => method.kind),
     expected: [[], ['lease']],
   },
   {

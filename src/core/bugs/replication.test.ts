@@ -38,7 +38,7 @@ describe('a follower with a longer run of old entries than its leader (Figure 2,
     const { run: broken, violations } = run({ commitPastLastNewEntry: true })
     expect(broken.factsOfKind('Applied').at(-1)).toMatchObject({ server: 1, last: 4 })
     expect(violations).toMatchObject([
-      { kind: 'StateMachineSafety', servers: [1, 2], index: 3, mine: 1, theirs: 3 },
+      { kind: 'StateMachineSafety', servers: [1, 2], index: 3, ownTerm: 1, otherTerm: 3 },
     ])
   })
 })
@@ -175,6 +175,6 @@ it('lowerCommitIndex lets a new leader lower commitIndex, which does not count a
   const settings = { lowerCommitIndex: true }
   const { violations } = runChecked(shortRun({ settings }, ELECT_S1, [40, put()], [75, timeOut(2)]), 150)
   expect(violations).toMatchObject([
-    { kind: 'CommitRises', variable: 'commitIndex', servers: [1], was: 1, index: 0 },
+    { kind: 'CommitRises', variable: 'commitIndex', servers: [1], oldIndex: 1, index: 0 },
   ])
 })

@@ -150,12 +150,14 @@ export const REPLICATION_BUGS = {
     violates: LOST_ENTRY,
     override: (correct, report) => ({
       findReasonToIgnoreAppendReply(server, reply, context) {
-        const { success, term, requestTerm, lastNewEntryIndex: index } = reply
+        const { success, term, requestTerm, lastNewEntryIndex } = reply
         const peer = findPeer(server, reply.from)
         const isLateSuccess = success && requestTerm < server.currentTerm && term <= server.currentTerm
         // An index past the end of the leader's log is still ignored, because matchIndex must refer to an entry.
         const raisesMatchIndex =
-          peer !== undefined && index > peer.matchIndex && index <= lastIndex(server.log)
+          peer !== undefined &&
+          lastNewEntryIndex > peer.matchIndex &&
+          lastNewEntryIndex <= lastIndex(server.log)
         if (server.role !== 'leader' || !isLateSuccess || !raisesMatchIndex)
           return correct.findReasonToIgnoreAppendReply(server, reply, context)
         reportStaleReply(server, reply, context)
@@ -384,7 +386,8 @@ export const REPLICATION_BUGS = {
 /** Whether the server's log or snapshot already has every entry of a request. */
 function hasAllEntries({ log }: Server, { entries }: AppendEntries): boolean {
   return entries.every(
-    ({ index, term }) => index < log.base || (index <= lastIndex(log) && termAt(log, index) === term),
+    ({ index, term }) =>
+      index < log.lastCompactedIndex || (index <= lastIndex(log) && termAt(log, index) === term),
   )
 }
 

@@ -19,7 +19,7 @@ export const SNAPSHOT_BUGS = {
     override: (correct, report) => ({
       isLogUpToDate: (server, request, context) =>
         correct.isLogUpToDate(server, request, context) ||
-        (lastIndex(server.log) === server.log.base && report.breaksLast(context)),
+        (lastIndex(server.log) === server.log.lastCompactedIndex && report.breaksLast(context)),
     }),
     amendFact: blameGrantOn('ignoreSnapshotBoundary'),
   },
@@ -100,7 +100,7 @@ export const SNAPSHOT_BUGS = {
         // Simulate a truncated file: keep the keys that fit in the bytes received, and none of the sessions.
         const sessions = new Map<LogIndex, ClientSession>()
         const pairs = [...request.snapshot.store]
-        const receivedBytes = server.incoming?.received ?? 0
+        const receivedBytes = server.incomingSnapshot?.received ?? 0
         while (pairs.length > 0 && snapshotBytes(new Map(pairs), sessions) > receivedBytes) pairs.pop()
         installSnapshot(server, request, { ...request.snapshot, store: new Map(pairs), sessions }, context)
       },
@@ -133,14 +133,15 @@ export const SNAPSHOT_BUGS = {
     needs: 'snapshots',
     override: (correct, report) => ({
       discardLog(server, snapshot, context) {
-        const { lastIncludedIndex: index, lastIncludedTerm: term } = snapshot
+        const { lastIncludedIndex, lastIncludedTerm } = snapshot
         const { log } = server
-        const termInLog = findTermAt(log, index)
-        const hasConflictingTail = index < lastIndex(log) && termInLog !== null && termInLog !== term
+        const termInLog = findTermAt(log, lastIncludedIndex)
+        const hasConflictingTail =
+          lastIncludedIndex < lastIndex(log) && termInLog !== null && termInLog !== lastIncludedTerm
         if (!hasConflictingTail) return correct.discardLog(server, snapshot, context)
         discardingLog(server, context)
         report.breaksLast(context)
-        compactLogTo(log, index, term)
+        compactLogTo(log, lastIncludedIndex, lastIncludedTerm)
       },
     }),
   },

@@ -22,7 +22,7 @@ function allViolations(
   const found: SafetyViolation[] = []
   while (world.nextAt() <= until * 1000 && world.advance()) {
     const violation = checker.afterEvent(world)
-    found.push(...checker.notes)
+    found.push(...checker.findings)
     if (violation !== null) return [...found, violation]
   }
   return found
@@ -38,7 +38,7 @@ function firstViolation(
   const checker = new SafetyChecker(world)
   while (world.nextAt() <= until * 1000 && world.advance()) {
     const violation = checker.afterEvent(world)
-    const noted = checker.notes.find(({ kind }) => kind !== 'CommittedStays')
+    const noted = checker.findings.find(({ kind }) => kind !== 'CommittedStays')
     if (violation !== null || noted !== undefined) return violation ?? noted ?? null
   }
   return null
@@ -62,7 +62,11 @@ describe('state that a server forgets on restart', () => {
 
   it('reports a forgotten term (§5.1)', () => {
     const script = [...ELECT_S1_SCRIPT, scriptItemAt(60, clientPutIntervention('a')), ...restart(3)]
-    expect(firstViolation({ forgetTerm: true }, script)).toMatchObject({ kind: 'TermsRise', was: 1, term: 0 })
+    expect(firstViolation({ forgetTerm: true }, script)).toMatchObject({
+      kind: 'TermsRise',
+      oldTerm: 1,
+      term: 0,
+    })
     expect(firstViolation({ forgetTerm: false }, script)).toBeNull()
   })
 
@@ -121,7 +125,7 @@ describe('an entry applied before it is committed', () => {
     const script = [...deposed, scriptItemAt(210, clientPutIntervention('b', 2))]
     const found = allViolations({ applyUncommitted: true }, script, 600)
     expect(found.map(({ kind }) => kind)).toEqual(['IndexOrder', 'StateMachineSafety'])
-    expect(found.at(-1)).toMatchObject({ servers: [2, 1], index: 1, mine: 2, theirs: 1 })
+    expect(found.at(-1)).toMatchObject({ servers: [2, 1], index: 1, ownTerm: 2, otherTerm: 1 })
   })
 
   it('need not be on a majority of disks until it is committed', () => {
@@ -153,8 +157,8 @@ describe('a server that reenters a term', () => {
       timeOut(80, 3),
     ]
     expect(allViolations({ forgetTerm: true }, script, 150)).toMatchObject([
-      { kind: 'TermsRise', servers: [2], was: 1, term: 0 },
-      { kind: 'OneVote', servers: [2], term: 1, was: 1, votedFor: 3 },
+      { kind: 'TermsRise', servers: [2], oldTerm: 1, term: 0 },
+      { kind: 'OneVote', servers: [2], term: 1, oldVote: 1, votedFor: 3 },
       { kind: 'ElectionSafety', servers: [3, 1], term: 1 },
     ])
     // A vote lost to a disk failure is not reported against the server.
@@ -199,7 +203,7 @@ describe('a committed entry on too few disks', () => {
   it('is not blamed on an unrelated earlier disk failure', () => {
     const script = [timeOut(10, 1), ...loseDisk(60, 2), isolate(390, 2), isolate(390, 3)]
     expect(few([...script, minority, scriptItemAt(410, clientPutIntervention('a'))])).toMatchObject([
-      { index: 1, outside: false },
+      { index: 1, isDataLoss: false },
     ])
   })
 
@@ -216,8 +220,8 @@ describe('a committed entry on too few disks', () => {
       scriptItemAt(220, { kind: 'Crash', server: 3 }),
     )
     expect(few([...script, minority, scriptItemAt(410, clientPutIntervention('b'))])).toMatchObject([
-      { index: 1, outside: true },
-      { index: 2, outside: false, servers: [1] },
+      { index: 1, isDataLoss: true },
+      { index: 2, isDataLoss: false, servers: [1] },
     ])
   })
 })

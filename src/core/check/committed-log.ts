@@ -23,10 +23,10 @@ export interface CommittedEntryRecord {
   /** The index of the simulation event in which that server did so. */
   readonly event: number
   /** Which server committed the entry and in which term, or `null` if it was applied without being committed. */
-  committed: CommitRecord | null
+  commitRecord: CommitRecord | null
 }
 
-/** An undo record: the value that `record.committed` had before it was replaced. */
+/** An undo record: the value that `record.commitRecord` had before it was replaced. */
 interface CommitChange {
   readonly record: CommittedEntryRecord
   readonly previous: CommitRecord | null
@@ -55,7 +55,7 @@ export class CommittedLog {
   private readonly changes: CommitChange[] = []
 
   /** The highest index that any server has committed. */
-  get committed(): number {
+  get highestCommitIndex(): number {
     return this.lastCommitted
   }
 
@@ -71,7 +71,7 @@ export class CommittedLog {
   add(record: CommittedEntryRecord): LogIndex | null {
     const { entry } = record
     this.records[entry.index - 1] = record
-    if (record.committed !== null) this.lastCommitted = Math.max(this.lastCommitted, entry.index)
+    if (record.commitRecord !== null) this.lastCommitted = Math.max(this.lastCommitted, entry.index)
     if (entry.command.kind === 'Configuration') this.configurationIndexes.push(entry.index)
     const isExecuted = this.store.apply(entry)
     return isExecuted ? this.appliedCommands.add(entry) : null
@@ -102,15 +102,15 @@ export class CommittedLog {
 
   /** Records which server committed an entry and in which term, replacing any previous record. */
   commit(record: CommittedEntryRecord, commitment: CommitRecord): void {
-    this.changes.push({ record, previous: record.committed })
-    record.committed = commitment
+    this.changes.push({ record, previous: record.commitRecord })
+    record.commitRecord = commitment
     this.lastCommitted = Math.max(this.lastCommitted, record.entry.index)
   }
 
   /** Returns the highest log index committed before the given term, or 0 if there is none. */
   lastCommittedBefore(term: Term): number {
     let index = this.lastCommitted
-    while (index > 0 && !isCommittedBeforeTerm(this.at(index)?.committed ?? null, term)) index--
+    while (index > 0 && !isCommittedBeforeTerm(this.at(index)?.commitRecord ?? null, term)) index--
     return index
   }
 
@@ -124,7 +124,7 @@ export class CommittedLog {
 
   restore(checkpoint: CommittedLogCheckpoint): void {
     const undoneChanges = this.changes.splice(checkpoint.changeCount)
-    for (const { record, previous } of undoneChanges.reverse()) record.committed = previous
+    for (const { record, previous } of undoneChanges.reverse()) record.commitRecord = previous
     this.lastCommitted = checkpoint.lastCommitted
     while (this.records.length > checkpoint.recordCount) {
       const entry = this.records.pop()?.entry

@@ -47,9 +47,9 @@ export class CommitDurabilityChecker {
     hosts: readonly Host[],
   ): void {
     const last = Math.min(log.length, commitIndex)
-    const previousHighestCommit = this.committedLog.committed
+    const previousHighestCommit = this.committedLog.highestCommitIndex
     if (last <= previousHighestCommit) return
-    if (last <= log.base) {
+    if (last <= log.lastCompactedIndex) {
       // The newly committed entries are already compacted, so there is no entry to look for. Use the snapshot's voters.
       this.lastCommitVoters = this.votersOfConfiguration(log, last)
       return
@@ -85,16 +85,16 @@ export class CommitDurabilityChecker {
     // that has the same array and has not shrunk still has all of its entries.
     const keepsAllEntries = log.length >= previousLog.length && log.buffer === previousLog.buffer
     if (keepsAllEntries && !hasDiskFailed) return
-    const { committed: lastCommitted } = this.committedLog
+    const { highestCommitIndex } = this.committedLog
     const unchangedCount = countUnchangedLogEntries(log, previousLog)
-    const last = Math.min(previousLog.length, lastCommitted)
+    const last = Math.min(previousLog.length, highestCommitIndex)
     // Start at the last committed membership change. By Log Matching, a disk that has that entry also has every entry
     // before it.
-    const from = Math.max(unchangedCount + 1, this.committedLog.lastConfigurationUpTo(lastCommitted))
+    const from = Math.max(unchangedCount + 1, this.committedLog.lastConfigurationUpTo(highestCommitIndex))
     for (let index = from; index <= last; index++) {
       const record = this.committedLog.at(index)
       if (record === undefined) continue
-      const { entry, committed: commitRecord } = record
+      const { entry, commitRecord } = record
       // A configuration entry needs a majority of its own voters, and any other entry of the voters that committed it.
       const members = voterSetsOfEntry(entry) ?? commitRecord?.members ?? this.initialMembers
       const lacking = findSetLackingMajority(members, entry, hosts)
@@ -107,9 +107,10 @@ export class CommitDurabilityChecker {
    * as of the log's snapshot, or the initial ones if they had not changed by then.
    */
   private votersOfConfiguration(log: Log, index: number): VoterSets {
-    const entryInLog = index > log.base ? log.buffer[index - 1 - log.base] : undefined
+    const entryInLog =
+      index > log.lastCompactedIndex ? log.buffer[index - 1 - log.lastCompactedIndex] : undefined
     // The server no longer has a compacted entry, so look it up in the checker's own record.
-    const committedIndex = this.committedLog.lastConfigurationUpTo(Math.max(index, log.base))
+    const committedIndex = this.committedLog.lastConfigurationUpTo(Math.max(index, log.lastCompactedIndex))
     const entry = entryInLog ?? this.committedLog.at(committedIndex)?.entry
     if (entry === undefined) return this.initialMembers
     return voterSetsOfEntry(entry) ?? this.initialMembers
@@ -138,7 +139,7 @@ export class CommitDurabilityChecker {
       term,
       voters,
       holders,
-      outside: isOutsideFailureModel,
+      isDataLoss: isOutsideFailureModel,
       ...(isAmbiguous && { command: entry.command }),
     })
   }

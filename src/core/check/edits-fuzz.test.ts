@@ -42,8 +42,8 @@ test('after any edits, time goes on, no assertion fails, and a snapshot replays 
       copy.restore(world.snapshot())
       const until = world.now + millis(400)
       for (let left = 2 * MAX_SIMULTANEOUS_EVENTS; left > 0 && world.nextAt() < until; left--) run.run(1)
-      expect(world.eventCountNow).toBeLessThan(MAX_SIMULTANEOUS_EVENTS)
-      expect(world.halted?.fact ?? {}).not.toMatchObject({ what: { kind: 'Contradiction' } })
+      expect(world.eventCountAtTime).toBeLessThan(MAX_SIMULTANEOUS_EVENTS)
+      expect(world.halted?.fact ?? {}).not.toMatchObject({ invariant: { kind: 'Contradiction' } })
       expect(world.halted?.fact.kind).not.toBe('TooLong')
       while (copy.eventCount < world.eventCount && copy.advance());
       expect(hashWorldState(copy)).toBe(hashWorldState(world))

@@ -29,7 +29,7 @@ function play(setup: SimulationConfig, ms = 600) {
   const notes: NonFatalCheckerFinding[] = []
   while (world.nextAt() <= millis(ms) && world.advance()) {
     expect(checker.afterEvent(world)).toBeNull()
-    notes.push(...checker.notes)
+    notes.push(...checker.findings)
   }
   expect(world.halted).toBeNull()
   const violations = notes.map(({ kind }) => kind)

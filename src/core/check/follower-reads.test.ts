@@ -147,7 +147,9 @@ describe('ReadIndex at a follower (Thesis §6.4)', () => {
       })
     const count = (matches: (seen: Fact) => boolean) => facts.filter(matches).length
     expect(count((seen) => seen.kind === 'ClientAnswered' && seen.stale)).toBe(0)
-    expect(count((seen) => seen.kind === 'ReadAnswered' && seen.way.kind === 'follower')).toBeGreaterThan(100)
+    expect(count((seen) => seen.kind === 'ReadAnswered' && seen.method.kind === 'follower')).toBeGreaterThan(
+      100,
+    )
     expect(count(({ kind }) => kind === 'FollowerReadWaiting')).toBeGreaterThan(5)
     expect(count(({ kind }) => kind === 'FollowerReadFailed')).toBeGreaterThan(5)
   })

@@ -113,7 +113,7 @@ class CommitOracle implements SimulationObserver {
     if (lost !== null || message.kind !== 'ClientReply' || message.result?.kind !== 'Done') return
     const command = this.world
       .client(message.to)
-      .open.find(({ serial }) => serial === message.serial)?.command
+      .pending.find(({ serial }) => serial === message.serial)?.command
     if (command !== undefined && 'key' in command)
       this.acknowledged.set(command.key, Math.max(message.upTo, this.acknowledged.get(command.key) ?? 0))
   }
@@ -133,7 +133,10 @@ it('in random runs, the reported loss is exact, and the simulator never throws',
       server: { log },
     } of world.hosts) {
       const missing = [...oracle.committed.values()]
-        .filter(({ index, term }) => index > log.base && entriesBetween(log, index, index)[0]?.term !== term)
+        .filter(
+          ({ index, term }) =>
+            index > log.lastCompactedIndex && entriesBetween(log, index, index)[0]?.term !== term,
+        )
         .map(({ index }) => index)
         .sort((a, b) => a - b)
       const { lost } = previewForcedConfiguration(world, [id])

@@ -50,7 +50,13 @@ export class LeaderChecker {
       this.report([id, earlierLeader.server], { kind: 'ElectionSafety', term })
       return
     }
-    const leader: ElectedLeader = { term, server: id, buffer: log.buffer, length: log.length, base: log.base }
+    const leader: ElectedLeader = {
+      term,
+      server: id,
+      buffer: log.buffer,
+      length: log.length,
+      lastCompactedIndex: log.lastCompactedIndex,
+    }
     this.history.add(leader)
     this.checkNewLeader(leader)
   }
@@ -64,7 +70,7 @@ export class LeaderChecker {
     for (let index = 1; index <= last; index++) {
       const required = this.committedLog.at(index)
       if (required !== undefined && isMissing(leader, required))
-        return this.reportIncomplete(leader, required.entry, required.committed)
+        return this.reportIncomplete(leader, required.entry, required.commitRecord)
     }
   }
 
@@ -104,9 +110,9 @@ export class LeaderChecker {
       // counts as matching, because snapshots are checked separately.
       if (!logSliceHasEntry(log, record.entry)) continue
       // Keep the earliest term in which the entry was committed, since every leader after that term must have it.
-      if (record.committed === null || currentTerm < record.committed.term) {
+      if (record.commitRecord === null || currentTerm < record.commitRecord.term) {
         // `voters` belongs to the most recent commit, so it must not replace the voters that first committed the entry.
-        const members = record.committed?.members ?? voters
+        const members = record.commitRecord?.members ?? voters
         this.committedLog.commit(record, { server: id, term: currentTerm, members })
       }
       // A server can commit an entry after the leader of a later term has been elected.
@@ -116,7 +122,7 @@ export class LeaderChecker {
 
   private checkLaterLeaders(record: CommittedEntryRecord): void {
     for (const leader of this.history.all())
-      if (isMissing(leader, record)) this.reportIncomplete(leader, record.entry, record.committed)
+      if (isMissing(leader, record)) this.reportIncomplete(leader, record.entry, record.commitRecord)
   }
 }
 
@@ -124,8 +130,8 @@ export class LeaderChecker {
 const isMissing = (
   leader: ElectedLeader,
   record: CommittedEntryRecord,
-): record is CommittedEntryRecord & { committed: CommitRecord } =>
-  isCommittedBeforeTerm(record.committed, leader.term) && !logSliceHasEntry(leader, record.entry)
+): record is CommittedEntryRecord & { commitRecord: CommitRecord } =>
+  isCommittedBeforeTerm(record.commitRecord, leader.term) && !logSliceHasEntry(leader, record.entry)
 
 /** A leader and an immutable view of its log at the time of its election. */
 interface ElectedLeader extends LogSlice {

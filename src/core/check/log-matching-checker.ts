@@ -26,7 +26,11 @@ export class LogMatchingChecker {
    */
   check(server: Server, unchangedCount: number, configurations: number[], hosts: readonly Host[]): void {
     const { id, log, currentTerm } = server
-    for (let position = Math.max(unchangedCount, log.base) + 1; position <= log.length; position++) {
+    for (
+      let position = Math.max(unchangedCount, log.lastCompactedIndex) + 1;
+      position <= log.length;
+      position++
+    ) {
       const entry = findEntryIn(log, position) as LogEntry
       const { index } = entry
       assert(index === position, 'an entry lies at its index')
@@ -106,7 +110,7 @@ const doTermsDiffer = (a: Term, b: Term): boolean => a !== b && a !== NO_TERM &&
 
 /** Returns the term of the entry before `index`, or `NO_TERM` if there is none. */
 const termBefore = (log: Log, index: number): Term =>
-  index === 1 ? NO_TERM : (findEntryIn(log, index - 1)?.term ?? log.baseTerm)
+  index === 1 ? NO_TERM : (findEntryIn(log, index - 1)?.term ?? log.lastCompactedTerm)
 
 /** An entry that has appeared in some server's log. */
 interface KnownEntry {

@@ -10,18 +10,18 @@ import type { PersistentState, Role } from '../raft/model/server.ts'
 import { getStoredLog, type Host } from '../simulation/cluster/host.ts'
 
 /**
- * A read-only view of a log. `buffer` holds the entries after the snapshot, `base` is the number of entries
- * in the snapshot, and `length` is the total.
+ * A read-only view of a log. `buffer` holds the entries after the snapshot, `lastCompactedIndex` is the number of
+ * entries in the snapshot, and `length` is the total.
  */
 export interface LogSlice {
   readonly buffer: readonly LogEntry[]
-  readonly base: number
+  readonly lastCompactedIndex: number
   readonly length: number
 }
 
 /**
  * The checker's copy of a server's state as of the previous event, used to detect what has changed. Its `buffer`,
- * `base` and `length` are a `LogSlice` of the server's log in memory.
+ * `lastCompactedIndex` and `length` are a `LogSlice` of the server's log in memory.
  */
 export interface ObservedServerState {
   /** Whether the host was running, rather than crashed. */
@@ -32,13 +32,13 @@ export interface ObservedServerState {
   /** The log's entries after the snapshot. The array is shared with the server, and not copied. */
   buffer: readonly LogEntry[]
   /** The number of entries compacted into the snapshot. */
-  base: number
+  lastCompactedIndex: number
   /** The index of the log's last entry. */
   length: number
   /** The indexes of the configuration entries in the log. `updateObservedServerState` leaves these to its caller. */
   configurations: number[]
   /** The stored log: the one in the page cache if there is one, or else the one on disk. */
-  storedLog: { buffer: readonly LogEntry[]; base: number; length: number }
+  storedLog: { buffer: readonly LogEntry[]; lastCompactedIndex: number; length: number }
   /** The number of disk failures so far. */
   diskFailureCount: number
   /** The number of the user's edits to this server, or to a message to it, that Raft does not tolerate. */
@@ -59,10 +59,10 @@ export const createObservedServerState = (): ObservedServerState => ({
   currentTerm: term(0),
   votedFor: null,
   buffer: [],
-  base: 0,
+  lastCompactedIndex: 0,
   length: 0,
   configurations: [],
-  storedLog: { buffer: [], base: 0, length: 0 },
+  storedLog: { buffer: [], lastCompactedIndex: 0, length: 0 },
   diskFailureCount: 0,
   unsafeEditCount: 0,
   disk: null,
@@ -97,7 +97,7 @@ export function isHostUnchangedSinceLastCheck(
  * relies on all of its persistent state being stored. During a write, only what is already on the disk must survive.
  */
 export function getDurableState({ server, disk, writing }: Host): PersistentState {
-  const isDiskIdle = writing.content === null
+  const isDiskIdle = writing.currentWrite === null
   return isDiskIdle ? server : disk
 }
 
@@ -111,10 +111,10 @@ export function updateObservedServerState(observed: ObservedServerState, host: H
   observed.currentTerm = server.currentTerm
   observed.votedFor = server.votedFor
   observed.buffer = server.log.buffer
-  observed.base = server.log.base
+  observed.lastCompactedIndex = server.log.lastCompactedIndex
   observed.length = server.log.length
   observed.storedLog.buffer = stored.buffer
-  observed.storedLog.base = stored.base
+  observed.storedLog.lastCompactedIndex = stored.lastCompactedIndex
   observed.storedLog.length = stored.length
   observed.diskFailureCount = diskFailureCount
   observed.unsafeEditCount = host.unsafeEditCount
@@ -129,15 +129,18 @@ export function updateObservedServerState(observed: ObservedServerState, host: H
  * Counts the entries at the start of a log that have not changed since the last check. Compacted entries
  * count as unchanged, since snapshots are checked separately.
  */
-export function countUnchangedLogEntries({ buffer, base, length }: Log, observed: LogSlice): number {
+export function countUnchangedLogEntries(
+  { buffer, lastCompactedIndex, length }: Log,
+  observed: LogSlice,
+): number {
   const commonLength = Math.min(length, observed.length)
   // A log gets a new buffer whenever an entry is overwritten.
-  if (buffer === observed.buffer && base === observed.base) return commonLength
-  const compactedCount = Math.max(base, observed.base)
+  if (buffer === observed.buffer && lastCompactedIndex === observed.lastCompactedIndex) return commonLength
+  const compactedCount = Math.max(lastCompactedIndex, observed.lastCompactedIndex)
   let count = Math.min(length, compactedCount)
   while (count < commonLength) {
-    const entry = buffer[count - base] as LogEntry
-    const observedEntry = observed.buffer[count - observed.base] as LogEntry
+    const entry = buffer[count - lastCompactedIndex] as LogEntry
+    const observedEntry = observed.buffer[count - observed.lastCompactedIndex] as LogEntry
     if (!areEntriesEqual(entry, observedEntry)) break
     count++
   }
@@ -151,14 +154,19 @@ export function areEntriesEqual(a: LogEntry, b: LogEntry): boolean {
 }
 
 /** Whether a log contains the entry. Compacted indexes count as present, since snapshots are checked separately. */
-export function logSliceHasEntry({ buffer, base, length }: LogSlice, entry: LogEntry): boolean {
+export function logSliceHasEntry({ buffer, lastCompactedIndex, length }: LogSlice, entry: LogEntry): boolean {
   const { index } = entry
-  return index <= base || (index <= length && areEntriesEqual(buffer[index - 1 - base] as LogEntry, entry))
+  return (
+    index <= lastCompactedIndex ||
+    (index <= length && areEntriesEqual(buffer[index - 1 - lastCompactedIndex] as LogEntry, entry))
+  )
 }
 
 /** Returns a log's entry at `index`, or `undefined` if it is compacted or past the end. */
-export const findEntryIn = ({ buffer, base, length }: LogSlice, index: number): LogEntry | undefined =>
-  index <= length ? buffer[index - 1 - base] : undefined
+export const findEntryIn = (
+  { buffer, lastCompactedIndex, length }: LogSlice,
+  index: number,
+): LogEntry | undefined => (index <= length ? buffer[index - 1 - lastCompactedIndex] : undefined)
 
 /**
  * If two conflicting entries have the same term, only their commands tell them apart. Returns `{ commands }` in that

@@ -136,7 +136,7 @@ it.each(['log', 'readIndex', 'lease'] as const)(
       at(760, clientRequest(1, buildGetCommand('x'))),
     ])
     expect(run.server(4).log.length).toBeGreaterThan(3)
-    expect(run.world.committed).toBe(3)
+    expect(run.world.highestCommitIndex).toBe(3)
     expect(run.factsOfKind('ReadAnswered')).toEqual([])
     expect(run.factsOfKind('SteppedDown')).toMatchObject([{ server: 1, why: { kind: 'NoQuorum' } }])
     expect(run.leaders()).toEqual([])

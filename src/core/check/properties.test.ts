@@ -53,7 +53,7 @@ function isCommitted(trial: FuzzRun): boolean {
   const client = trial.world.client(MANUAL_CLIENT_ID)
   const isIt = ({ command }: ClientOperation) => command.kind === 'Put' && command.value === 'healed'
   if (client.done.some((done) => isIt(done) && done.state === 'answered')) return true
-  if (!client.open.some(isIt)) trial.intervene({ kind: 'Command', server: null, command: HEALED })
+  if (!client.pending.some(isIt)) trial.intervene({ kind: 'Command', server: null, command: HEALED })
   return false
 }
 const HEALED: KeyValueCommand = { kind: 'Put', key: 'x', value: 'healed' }
@@ -172,15 +172,15 @@ class UnsafeBehaviorObserver implements SimulationObserver {
     if (fact.kind === 'StorageLost') return fact.what === 'vote' ? 'a lost vote' : 'a lost disk'
     if (fact.kind === 'LogTailLost') return 'a lost log tail'
     if (fact.kind === 'ServerCrashed') return fact.unsynced ? 'a lost page cache' : null
-    if (fact.kind === 'ReadAnswered') return fact.way.kind === 'local' ? 'a local read' : null
+    if (fact.kind === 'ReadAnswered') return fact.method.kind === 'local' ? 'a local read' : null
     if (fact.kind !== 'ConfigurationAppended') return null
-    const { was, configuration: now } = fact
+    const { oldConfiguration, configuration: now } = fact
     const server = this.world.hostOf(fact.server)?.server
     if (server !== undefined && !hasCommittedInCurrentTerm(server)) return 'a change before an own entry'
-    const changed = [...was.voters, ...now.voters].filter(
-      (id) => was.voters.includes(id) !== now.voters.includes(id),
+    const changed = [...oldConfiguration.voters, ...now.voters].filter(
+      (id) => oldConfiguration.voters.includes(id) !== now.voters.includes(id),
     )
-    return was.next === null && now.next === null && changed.length > 1 ? 'a jump' : null
+    return oldConfiguration.next === null && now.next === null && changed.length > 1 ? 'a jump' : null
   }
 }
 

@@ -70,31 +70,31 @@ export type SafetyViolationDetails =
       readonly commands?: ConflictingCommands
     }
   /**
-   * Two servers committed or applied different entries at the same index. `mine` is the term of the offender's
-   * entry, and `theirs` the term of the other server's.
+   * Two servers committed or applied different entries at the same index. `ownTerm` is the term of the offender's
+   * entry, and `otherTerm` the term of the other server's.
    */
   | {
       readonly kind: 'StateMachineSafety'
       readonly index: LogIndex
-      readonly mine: Term
-      readonly theirs: Term
+      readonly ownTerm: Term
+      readonly otherTerm: Term
       /** Set if the terms do not tell the entries apart. */
       readonly commands?: ConflictingCommands
     }
-  /** A server's currentTerm fell from `was` to `term`. */
-  | { readonly kind: 'TermsRise'; readonly was: Term; readonly term: Term }
-  /** A server that had voted for `was` in `term` changed its vote to `votedFor`, or cleared it (`null`). */
+  /** A server's currentTerm fell from `oldTerm` to `term`. */
+  | { readonly kind: 'TermsRise'; readonly oldTerm: Term; readonly term: Term }
+  /** A server that had voted for `oldVote` in `term` changed its vote to `votedFor`, or cleared it (`null`). */
   | {
       readonly kind: 'OneVote'
       readonly term: Term
-      readonly was: ServerId
+      readonly oldVote: ServerId
       readonly votedFor: ServerId | null
     }
-  /** A running server's commitIndex or lastApplied fell from `was` to `index`. */
+  /** A running server's commitIndex or lastApplied fell from `oldIndex` to `index`. */
   | {
       readonly kind: 'CommitRises'
       readonly variable: 'commitIndex' | 'lastApplied'
-      readonly was: LogIndex
+      readonly oldIndex: LogIndex
       readonly index: LogIndex
     }
   /** A server broke the invariant lastApplied ≤ commitIndex ≤ lastLogIndex. */
@@ -124,7 +124,7 @@ export type SafetyViolationDetails =
       readonly found: string | null
     }
   /**
-   * A committed entry is not on a majority of disks. Of the `voters`, only the `holders` have it. `outside` is true
+   * A committed entry is not on a majority of disks. Of the `voters`, only the `holders` have it. `isDataLoss` is true
    * if a disk lost the entry, which is outside Raft's failure model.
    */
   | {
@@ -133,17 +133,17 @@ export type SafetyViolationDetails =
       readonly term: Term
       readonly voters: readonly ServerId[]
       readonly holders: readonly ServerId[]
-      readonly outside: boolean
+      readonly isDataLoss: boolean
       /** The entry's command. Set if a voter has another entry with the same index and term. */
       readonly command?: EntryPayload
     }
   /**
-   * A client's command was applied twice, at `first` and again at `index`. `promised` is true if a client session
+   * A client's command was applied twice, at `first` and again at `index`. `isGuaranteed` is true if a client session
    * should have prevented this (Thesis §6.3).
    */
   | {
       readonly kind: 'ExactlyOnce'
-      readonly promised: boolean
+      readonly isGuaranteed: boolean
       readonly client: ClientId
       readonly command: KeyValueCommand
       readonly first: LogIndex
@@ -177,7 +177,7 @@ export type ViolationReporter = (servers: readonly ServerId[], details: SafetyVi
 
 /** Whether a violation breaks a guarantee of Raft. All do, except a command applied twice without a session (§8). */
 export const violatesRaftGuarantee = (details: SafetyViolationDetails): boolean =>
-  details.kind !== 'ExactlyOnce' || details.promised
+  details.kind !== 'ExactlyOnce' || details.isGuaranteed
 
 /** Reports that the checker gave up on a key's linearizability: the key was incremented, or took too much work. */
 interface UndecidedKeyNote {

@@ -48,7 +48,7 @@ function checkRun(
   let end: SafetyViolation | null = null
   while (end === null && world.nextAt() <= until && world.advance()) {
     end = checker.afterEvent(world)
-    notes.push(...checker.notes)
+    notes.push(...checker.findings)
   }
   return { notes, end, world }
 }
@@ -71,7 +71,7 @@ describe('exactly-once application (§8)', () => {
     expect(notes).toMatchObject([
       {
         kind: 'ExactlyOnce',
-        promised: false,
+        isGuaranteed: false,
         client: 11,
         command: put('1'),
         first: 1,
@@ -87,7 +87,7 @@ describe('exactly-once application (§8)', () => {
       (a, b) => a.at - b.at,
     )
     expect(checkRun(setupOf(script)).notes).toMatchObject([
-      { kind: 'ExactlyOnce', promised: false, first: 1 },
+      { kind: 'ExactlyOnce', isGuaranteed: false, first: 1 },
     ])
   })
 
@@ -102,10 +102,10 @@ describe('exactly-once application (§8)', () => {
       // Make S1 treat the retried first put as a new command.
       if (server.lastApplied === 4 && last?.request?.serial === 1) server.store.set('x', '1')
       end = checker.afterEvent(world)
-      notes.push(...checker.notes)
+      notes.push(...checker.findings)
     }
     expect(end).toMatchObject({ kind: 'StoreFollowsLog', key: 'x', expected: '2', found: '1' })
-    expect(notes).toMatchObject([{ kind: 'ExactlyOnce', promised: true, first: 2, index: 4 }])
+    expect(notes).toMatchObject([{ kind: 'ExactlyOnce', isGuaranteed: true, first: 2, index: 4 }])
   })
 
   test('with sessions, a retried command is applied once', () => {
@@ -182,7 +182,7 @@ describe('committed entries are on a majority of disks (§5.3)', () => {
     const script = [...settled, at(290, isolate(2)), at(295, isolate(3)), ...lose(2, 300), ...lose(3, 310)]
     const { notes: both } = checkRun(setupOf(script), millis(330))
     expect(both).toMatchObject([
-      { kind: 'CommittedStays', index: 1, voters: [1, 2, 3], holders: [1], outside: true, servers: [3] },
+      { kind: 'CommittedStays', index: 1, voters: [1, 2, 3], holders: [1], isDataLoss: true, servers: [3] },
     ])
   })
 
@@ -190,7 +190,7 @@ describe('committed entries are on a majority of disks (§5.3)', () => {
     const away = [3, 4, 5].map((id) => at(90, isolate(id)))
     const script = [at(10, timeOut(1)), ...away, at(100, send(1, put('1')))]
     const { notes } = checkRun(setupOf(script, { countMinority: true }, 5))
-    expect(notes[0]).toMatchObject({ kind: 'CommittedStays', index: 1, outside: false, servers: [1] })
+    expect(notes[0]).toMatchObject({ kind: 'CommittedStays', index: 1, isDataLoss: false, servers: [1] })
     const [note] = notes
     if (note?.kind === 'CommittedStays') expect(note.holders).toHaveLength(2)
   })
@@ -228,7 +228,7 @@ describe('RunChecker', () => {
     const all: NonFatalCheckerFinding[] = []
     while (world.eventCount < 2000 && world.advance()) {
       expect(checker.afterEvent(world)).toBeNull()
-      all.push(...checker.notes)
+      all.push(...checker.findings)
       if (world.eventCount % 100 === 0)
         checkpoints.push({ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })
     }
@@ -240,7 +240,7 @@ describe('RunChecker', () => {
       const again: NonFatalCheckerFinding[] = []
       while (world.eventCount < 2000 && world.advance()) {
         expect(checker.afterEvent(world)).toBeNull()
-        again.push(...checker.notes)
+        again.push(...checker.findings)
       }
       expect(again).toEqual(all.slice(from))
     }
@@ -279,7 +279,7 @@ function checkWithRestores(seed: number): Set<string> {
     const all: string[] = []
     while (world.eventCount < 4000 && world.advance()) {
       const violation = checker.afterEvent(world)
-      for (const finding of violation === null ? checker.notes : [violation, ...checker.notes])
+      for (const finding of violation === null ? checker.findings : [violation, ...checker.findings])
         all.push(JSON.stringify(finding))
       if (isFirst && world.eventCount % 100 === 0)
         checkpoints.push({ checkpoint: checker.checkpoint(), snapshot: world.snapshot(), from: all.length })

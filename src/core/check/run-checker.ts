@@ -21,7 +21,7 @@ export class RunChecker {
   /** A violation in the initial state, or `null`. */
   readonly initialViolation: SafetyViolation | null
   /** The findings of the last event that do not stop the run, such as a double vote. */
-  notes: readonly NonFatalCheckerFinding[] = []
+  findings: readonly NonFatalCheckerFinding[] = []
   private readonly servers: SafetyChecker
   private readonly clients: ClientChecker
 
@@ -31,12 +31,12 @@ export class RunChecker {
     this.initialViolation = this.servers.initialViolation
   }
 
-  /** Checks the event just executed. Returns the first fatal violation, or `null`. Other findings go in `notes`. */
+  /** Checks the event just executed. Returns the first fatal violation, or `null`. The others go in `findings`. */
   afterEvent(world: World): SafetyViolation | null {
     const violation = this.servers.afterEvent(world)
-    const { notes } = this.servers
+    const { findings } = this.servers
     const clientFindings = this.clients.afterEvent(world)
-    this.notes = clientFindings.length === 0 ? notes : [...notes, ...clientFindings]
+    this.findings = clientFindings.length === 0 ? findings : [...findings, ...clientFindings]
     return violation
   }
 
@@ -47,7 +47,7 @@ export class RunChecker {
 
   /** Rolls back to a checkpoint. `world` must already be restored to the same position. */
   restore({ servers, clients }: RunCheckerCheckpoint, world: World): void {
-    this.notes = []
+    this.findings = []
     this.servers.restore(servers, world)
     this.clients.restore(clients, world)
   }
@@ -124,7 +124,7 @@ class ClientChecker {
   }
 
   private recordInvocations(client: Client, observed: ObservedClient, { event, now }: World): void {
-    for (const { serial, command } of client.open)
+    for (const { serial, command } of client.pending)
       if (serial > observed.lastSerial && isKeyValueCommand(command))
         this.checker.invoke(client.id, serial, command, event, now)
     observed.lastSerial = client.lastSerial

@@ -36,7 +36,7 @@ const serverOf = (world: World, role: 'leader' | 'follower', nth = 0): Server =>
 
 /** Replaces a server's log. */
 const setLog = (server: Server, buffer: LogEntry[]): void => {
-  server.log = { buffer, length: buffer.length, base: logIndex(0), baseTerm: term(0) }
+  server.log = { buffer, length: buffer.length, lastCompactedIndex: logIndex(0), lastCompactedTerm: term(0) }
 }
 const entriesOf = (server: Server): LogEntry[] => server.log.buffer.slice(0, server.log.length)
 
@@ -52,7 +52,7 @@ const entry = (index: number, inTerm: number, value: string): LogEntry => ({
 function verdictOn(change: (world: World) => void): SafetyViolation | null {
   const { world, checker } = startCluster()
   change(world)
-  return checker.afterEvent(world) ?? checker.notes[0] ?? null
+  return checker.afterEvent(world) ?? checker.findings[0] ?? null
 }
 
 describe('Election Safety (Fig. 3)', () => {
@@ -239,8 +239,8 @@ describe('State Machine Safety (Fig. 3)', () => {
       kind: 'StateMachineSafety',
       servers: [b.id, a.id],
       index: next,
-      mine: 4,
-      theirs: 3,
+      ownTerm: 4,
+      otherTerm: 3,
     })
   })
 
@@ -252,16 +252,16 @@ describe('State Machine Safety (Fig. 3)', () => {
       return { world, checker, server, snapshot: server.snapshot }
     }
     const wrong = compacting()
-    wrong.server.log.baseTerm = term(9)
+    wrong.server.log.lastCompactedTerm = term(9)
     expect(wrong.checker.afterEvent(wrong.world)).toBeNull()
     const other = compacting()
     other.server.snapshot = { ...other.snapshot, lastIncludedTerm: term(9) }
-    other.server.log.length = other.server.log.base
+    other.server.log.length = other.server.log.lastCompactedIndex
     expect(other.checker.afterEvent(other.world)).toMatchObject({
       kind: 'StateMachineSafety',
       index: other.snapshot.lastIncludedIndex,
-      mine: 9,
-      theirs: 1,
+      ownTerm: 9,
+      otherTerm: 1,
     })
   })
 
@@ -273,7 +273,7 @@ describe('State Machine Safety (Fig. 3)', () => {
       const last = log.pop()
       if (last !== undefined) setLog(follower, [...log, entry(last.index, 2, 'other')])
     })
-    expect(verdict).toMatchObject({ kind: 'StateMachineSafety', mine: 2, theirs: 1 })
+    expect(verdict).toMatchObject({ kind: 'StateMachineSafety', ownTerm: 2, otherTerm: 1 })
   })
 })
 

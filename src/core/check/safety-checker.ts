@@ -65,7 +65,7 @@ export class SafetyChecker {
   /** The first fatal violation of the current event. */
   private fatalViolation: SafetyViolation | null = null
   /** The non-fatal violations of the last event. Each kind is reported only once per run. */
-  notes: readonly SafetyViolation[] = NO_VIOLATIONS
+  findings: readonly SafetyViolation[] = NO_VIOLATIONS
   /** For each kind of non-fatal violation, the index of the event in which it first occurred. */
   private readonly firstViolatedAt = new Map<string, number>()
 
@@ -82,7 +82,7 @@ export class SafetyChecker {
     this.initialViolation = this.checkAllHosts(world)
   }
 
-  /** Checks the event just executed. Returns the first fatal violation, or `null`. Non-fatal ones go in `notes`. */
+  /** Checks the event just executed. Returns the first fatal violation, or `null`. Non-fatal ones go in `findings`. */
   afterEvent(world: SafetyCheckerInput): SafetyViolation | null {
     const violation = this.checkAllHosts(world)
     if (this.initialViolation !== null && world.eventCount === this.initialEventCount + 1)
@@ -112,7 +112,7 @@ export class SafetyChecker {
     this.leaders.history.restore(checkpoint.leaderCount)
     this.durability.losses.restore(checkpoint.lossCount)
     this.committedLog.restore(checkpoint.committedLog)
-    this.notes = NO_VIOLATIONS
+    this.findings = NO_VIOLATIONS
     for (const [key, event] of this.firstViolatedAt)
       if (event >= checkpoint.eventCount) this.firstViolatedAt.delete(key)
     this.observed = world.hosts.map((host) => {
@@ -126,7 +126,7 @@ export class SafetyChecker {
   private checkAllHosts(world: SafetyCheckerInput): SafetyViolation | null {
     this.world = world
     this.fatalViolation = null
-    this.notes = NO_VIOLATIONS
+    this.findings = NO_VIOLATIONS
     const { hosts } = world
     for (let i = 0; i < hosts.length; i++) {
       const host = hosts[i] as Host
@@ -206,7 +206,7 @@ export class SafetyChecker {
     const key = deduplicationKey(details)
     if (!this.firstViolatedAt.has(key)) {
       this.firstViolatedAt.set(key, event)
-      this.notes = [...this.notes, { at: now, event, servers, ...details }]
+      this.findings = [...this.findings, { at: now, event, servers, ...details }]
     }
   }
 
@@ -233,7 +233,7 @@ export class SafetyChecker {
     const previousTerm = hasJustCrashed ? observed.durableTerm : observed.currentTerm
     const previousVote = hasJustCrashed ? observed.durableVote : observed.votedFor
     if (currentTerm < previousTerm)
-      this.report([id], { kind: 'TermsRise', was: previousTerm, term: currentTerm })
+      this.report([id], { kind: 'TermsRise', oldTerm: previousTerm, term: currentTerm })
 
     // The previous state may not show the vote that the server has cast in this term: it may be reentering a term in
     // which it has already voted, or an edit may have cleared its vote. In those cases, look the vote up.
@@ -241,7 +241,7 @@ export class SafetyChecker {
     const needsLookup = currentTerm !== previousTerm || isVotingAfterEdit
     const earlierVote = needsLookup ? this.votes.of(host, currentTerm) : previousVote
     if (earlierVote !== null && votedFor !== earlierVote)
-      this.report([id], { kind: 'OneVote', term: currentTerm, was: earlierVote, votedFor })
+      this.report([id], { kind: 'OneVote', term: currentTerm, oldVote: earlierVote, votedFor })
 
     // Record a vote once it has become durable.
     const { currentTerm: term, votedFor: vote } = getDurableState(host)
@@ -257,14 +257,14 @@ export class SafetyChecker {
       this.report([id], {
         kind: 'CommitRises',
         variable: 'commitIndex',
-        was: observed.commitIndex,
+        oldIndex: observed.commitIndex,
         index: commitIndex,
       })
     if (host.up && lastApplied < observed.lastApplied)
       this.report([id], {
         kind: 'CommitRises',
         variable: 'lastApplied',
-        was: observed.lastApplied,
+        oldIndex: observed.lastApplied,
         index: lastApplied,
       })
     // An edit or a decrease of commitIndex can leave lastApplied ahead, although nothing was applied early. That is
@@ -298,26 +298,30 @@ export class SafetyChecker {
     // An entry that the event replaced must be checked again.
     const lastCheckedIndex = Math.min(lastUnchangedIndex, checkedBeforeEvent)
     this.checkSnapshotBoundary(server)
-    for (let index = Math.max(lastCheckedIndex, log.base) + 1; index <= lastIndexToCheck; index++) {
-      const entry = log.buffer[index - 1 - log.base] as LogEntry
+    for (
+      let index = Math.max(lastCheckedIndex, log.lastCompactedIndex) + 1;
+      index <= lastIndexToCheck;
+      index++
+    ) {
+      const entry = log.buffer[index - 1 - log.lastCompactedIndex] as LogEntry
       const record = this.committedLog.at(index)
       if (record === undefined) {
         const members = this.durability.lastCommitVoters
-        const committed = index <= commitIndex ? { server: id, term: currentTerm, members } : null
+        const commitRecord = index <= commitIndex ? { server: id, term: currentTerm, members } : null
         // If this entry repeats a client's write, `add` returns the index at which that write was first applied.
         const duplicateOfIndex = this.committedLog.add({
           entry,
           server: id,
           event: this.world.event,
-          committed,
+          commitRecord,
         })
         if (duplicateOfIndex !== null) this.stores.reportDuplicate(id, entry, duplicateOfIndex)
       } else if (!areEntriesEqual(record.entry, entry) && (!isEdited || index <= lastApplied)) {
         this.report([id, record.server], {
           kind: 'StateMachineSafety',
           index: logIndex(index),
-          mine: entry.term,
-          theirs: record.entry.term,
+          ownTerm: entry.term,
+          otherTerm: record.entry.term,
           ...commandsFieldIfSameTerm(entry, record.entry),
         })
       }
@@ -330,19 +334,24 @@ export class SafetyChecker {
    */
   private checkSnapshotBoundary({ id, snapshot, log, currentTerm }: Server): void {
     if (snapshot === null) return
-    const next = log.length > log.base ? log.buffer[0] : undefined
-    if (next !== undefined && next.term < log.baseTerm)
+    const next = log.length > log.lastCompactedIndex ? log.buffer[0] : undefined
+    if (next !== undefined && next.term < log.lastCompactedTerm)
       this.report([id], {
         kind: 'LogTermsRise',
         index: next.index,
         term: next.term,
-        before: log.baseTerm,
+        before: log.lastCompactedTerm,
         currentTerm,
       })
-    const { lastIncludedIndex: index, lastIncludedTerm: mine } = snapshot
+    const { lastIncludedIndex: index, lastIncludedTerm } = snapshot
     const record = this.committedLog.at(index)
-    if (record === undefined || record.entry.term === mine) return
-    this.report([id, record.server], { kind: 'StateMachineSafety', index, mine, theirs: record.entry.term })
+    if (record === undefined || record.entry.term === lastIncludedTerm) return
+    this.report([id, record.server], {
+      kind: 'StateMachineSafety',
+      index,
+      ownTerm: lastIncludedTerm,
+      otherTerm: record.entry.term,
+    })
   }
 }
 
@@ -351,8 +360,8 @@ const NO_VIOLATIONS: readonly SafetyViolation[] = []
 /** Returns the indexes of the configuration entries in a server's log. */
 function configurationsIn({ log }: Server): number[] {
   const indexes: number[] = []
-  for (let i = 0; i < log.length - log.base; i++)
-    if (log.buffer[i]?.command.kind === 'Configuration') indexes.push(log.base + i + 1)
+  for (let i = 0; i < log.length - log.lastCompactedIndex; i++)
+    if (log.buffer[i]?.command.kind === 'Configuration') indexes.push(log.lastCompactedIndex + i + 1)
   return indexes
 }
 
@@ -363,9 +372,9 @@ function configurationsIn({ log }: Server): number[] {
 function deduplicationKey(details: SafetyViolationDetails): string {
   switch (details.kind) {
     case 'ExactlyOnce':
-      return `${details.kind} ${details.promised}`
+      return `${details.kind} ${details.isGuaranteed}`
     case 'CommittedStays':
-      return `${details.kind} ${details.outside}`
+      return `${details.kind} ${details.isDataLoss}`
     default:
       return details.kind
   }

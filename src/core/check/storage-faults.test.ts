@@ -22,7 +22,7 @@ function play(settings: Settings, script: readonly ScriptItem[], end: number) {
   const findings: string[] = []
   while (run.world.nextAt() <= millis(end) && run.world.advance()) {
     expect(checker.afterEvent(run.world)).toBeNull()
-    findings.push(...checker.notes.map(({ kind }) => kind))
+    findings.push(...checker.findings.map(({ kind }) => kind))
   }
   return { run, findings, results: run.factsOfKind('ClientAnswered').map(({ result }) => result) }
 }
@@ -162,6 +162,6 @@ describe('entries retained behind a snapshot', () => {
   it('survive a restart', () => {
     const { run } = play({ ...settings, retainedEntries: 8 }, onEach(1000, 'Crash'), 1000)
     const { log, snapshot } = run.server(1)
-    expect(snapshot?.lastIncludedIndex).toBe(log.base + 8)
+    expect(snapshot?.lastIncludedIndex).toBe(log.lastCompactedIndex + 8)
   })
 })

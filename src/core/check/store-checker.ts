@@ -26,10 +26,10 @@ export class KeyValueStoreChecker {
   check(server: Server, previousLastApplied: LogIndex): void {
     const { id, log, lastApplied, store } = server
     const last = logIndex(Math.min(lastApplied, log.length))
-    const hasLoadedSnapshot = previousLastApplied < log.base
+    const hasLoadedSnapshot = previousLastApplied < log.lastCompactedIndex
     if (hasLoadedSnapshot) for (const key of store.keys()) this.checkKey(server, key, last)
-    for (let index = Math.max(previousLastApplied, log.base) + 1; index <= last; index++) {
-      const entry = log.buffer[index - 1 - log.base] as LogEntry
+    for (let index = Math.max(previousLastApplied, log.lastCompactedIndex) + 1; index <= last; index++) {
+      const entry = log.buffer[index - 1 - log.lastCompactedIndex] as LogEntry
       const { command } = entry
       if (!isKeyValueCommand(command)) continue
       const isValueCorrect = this.checkKey(server, command.key, last)
@@ -45,7 +45,14 @@ export class KeyValueStoreChecker {
     if (request === null || !isKeyValueCommand(command)) return
     const { client, session } = request
     // Raft promises to apply a command only once if the client has a session.
-    this.report([server], { kind: 'ExactlyOnce', promised: session !== null, client, command, first, index })
+    this.report([server], {
+      kind: 'ExactlyOnce',
+      isGuaranteed: session !== null,
+      client,
+      command,
+      first,
+      index,
+    })
   }
 
   /** Returns whether the server's store has the expected value for `key` at `index`, and reports a violation if not. */

@@ -22,18 +22,18 @@ function impossible(act: () => void): InvariantViolationError {
 describe('invariant violations throw (Figure 3)', () => {
   it('two leaders of one term: Election Safety', () => {
     const bench = createLeaderBench({ term: 4 })
-    const { what, server } = impossible(() => bench.receive(buildAppendEntries({ from: 3, term: 4 })))
-    expect(what).toEqual({ kind: 'TwoLeaders', term: 4, other: 3 })
+    const { invariant, server } = impossible(() => bench.receive(buildAppendEntries({ from: 3, term: 4 })))
+    expect(invariant).toEqual({ kind: 'TwoLeaders', term: 4, other: 3 })
     expect(server.id).toBe(1)
   })
 
   it('a committed entry that would be erased: Leader Completeness', () => {
     const bench = createFollowerBench({ term: 4, log: '1122' })
     bench.receive(buildAppendEntries({ term: 4, log: '1122', prev: 4, leaderCommit: 3 }))
-    const { what } = impossible(() =>
+    const { invariant } = impossible(() =>
       bench.receive(buildAppendEntries({ from: 3, term: 5, log: '113', prev: 2 })),
     )
-    expect(what).toEqual({ kind: 'ErasesCommitted', index: 3, commitIndex: 3, leader: 3 })
+    expect(invariant).toEqual({ kind: 'ErasesCommitted', index: 3, commitIndex: 3, leader: 3 })
     expect(bench.log).toBe('1122')
   })
 
@@ -41,8 +41,8 @@ describe('invariant violations throw (Figure 3)', () => {
     const bench = createLeaderBench({ term: 4, log: '11' })
     const request = buildAppendEntries({ from: 1, term: 4, log: '111', prev: 2 })
     const answer = { ...buildAppendEntriesReply(request), from: serverId(2) }
-    const { what } = impossible(() => bench.receive(answer))
-    expect(what).toEqual({ kind: 'AcknowledgedPastLog', follower: 2, acknowledged: 3, lastIndex: 2 })
+    const { invariant } = impossible(() => bench.receive(answer))
+    expect(invariant).toEqual({ kind: 'AcknowledgedPastLog', follower: 2, acknowledged: 3, lastIndex: 2 })
   })
 
   it('erasing the first uncommitted entry is allowed', () => {
@@ -58,8 +58,8 @@ describe('guards that are unreachable in a correct server', () => {
   it('a decreasing commitIndex', () => {
     const bench = createFollowerBench({ term: 4, log: '1122' })
     setCommitIndex(bench.server, logIndex(3))
-    const { what } = impossible(() => setCommitIndex(bench.server, logIndex(2)))
-    expect(what).toEqual({ kind: 'CommitMovesBack', from: 3, to: 2 })
+    const { invariant } = impossible(() => setCommitIndex(bench.server, logIndex(2)))
+    expect(invariant).toEqual({ kind: 'CommitMovesBack', from: 3, to: 2 })
     expect(bench.server.commitIndex).toBe(3)
   })
 })

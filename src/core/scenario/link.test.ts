@@ -105,7 +105,7 @@ function arbitraryIntervention(
           peer: order.at(-1) as ServerId,
           currentTerm: rest.serial,
           lastIndex: rest.entryCount,
-          flight: { name: rest.message },
+          flight: { id: rest.message },
           choice: rest.stallDuration,
         }),
       server: () => left.pop(),

@@ -68,7 +68,7 @@ function recordFacts(setup: SimulationConfig, until: Micros): FactLine[] {
   const fact = (recorded: Fact) => {
     if (factImportance(recorded) === 'quiet') return
     const text = `${(world.now / 1000).toFixed(3)} ${formatFactAsData(recorded)}`
-    factLines.push({ interventionCount: world.scriptDone, text })
+    factLines.push({ interventionCount: world.interventionCount, text })
   }
   world.observer = {
     fact,

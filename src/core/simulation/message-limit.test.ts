@@ -37,7 +37,7 @@ const createChecker = () => ({
   checkpoint: () => null,
   restore: () => undefined,
 })
-const fact = { kind: 'TooManyMessages', most: 20_000 }
+const fact = { kind: 'TooManyMessages', limit: 20_000 }
 
 describe('a run with too many in-flight messages', () => {
   it.each([
@@ -58,11 +58,11 @@ describe('a run with too many in-flight messages', () => {
   it('halts at the same event after seeking back', () => {
     const history = new SimulationHistory(flood, createChecker)
     history.goTo(FAR)
-    const { count, end } = history
-    for (const eventCount of [count - 1, Math.floor(count / 2), 0]) {
+    const { simulatedCount, end } = history
+    for (const eventCount of [simulatedCount - 1, Math.floor(simulatedCount / 2), 0]) {
       expect(history.seek(eventCount)).toBe(eventCount)
       expect(history.world.halted).toBeNull()
-      expect(history.seek(count + 1)).toBe(count)
+      expect(history.seek(simulatedCount + 1)).toBe(simulatedCount)
       expect(history.end).toEqual(end)
     }
   })
@@ -86,6 +86,6 @@ describe('a run with too many in-flight messages', () => {
     expect(keyframes.length).toBeGreaterThan(5)
     let held = 0
     for (const { state } of keyframes) held += state.network.inFlight.size
-    expect(held).toBeLessThan(17 * history.count)
+    expect(held).toBeLessThan(17 * history.simulatedCount)
   })
 })

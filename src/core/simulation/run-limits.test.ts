@@ -14,16 +14,16 @@ test.each<[keyof RunLimits, number, typeof busy]>([
   ['entries', 70, busy],
   ['commands', 90, busy],
   ['terms', 20, leaderless],
-])('a run halts at its limit on %s', (what, most, setup) => {
-  const longest = { ...DEFAULT_RUN_LIMITS, [what]: most }
+])('a run halts at its limit on %s', (what, limit, setup) => {
+  const longest = { ...DEFAULT_RUN_LIMITS, [what]: limit }
   const world = new World(setup, longest)
   while (world.advance());
-  const fact = { kind: 'TooLong', what, most }
+  const fact = { kind: 'TooLong', what, limit }
   expect(world.halted).toMatchObject({ event: world.eventCount - 1, fact })
   const { entryCount, termCount, eventCount, clients } = world
   const commandCount = clients.reduce((sum, { lastSerial }) => sum + lastSerial, 0)
   const counts = { entries: entryCount, terms: termCount, events: eventCount, commands: commandCount }
-  expect(counts[what]).toBe(most)
+  expect(counts[what]).toBe(limit)
 })
 
 test('the run’s counters are unaffected by seeking back and forth', () => {

@@ -75,7 +75,7 @@ export class SimulatedRaftContext implements ContextWithBugs {
 
   /** Draws the current server's next random election timeout (§5.2). */
   electionTimeout(): Micros {
-    const { electionTimeoutMin: low, electionTimeoutMax: high } = this.settings
+    const { electionTimeoutMin, electionTimeoutMax } = this.settings
     const host = this.host as Host
     const drawNumber = host.timeoutDrawCount++
     const { seed } = this.world
@@ -84,8 +84,8 @@ export class SimulatedRaftContext implements ContextWithBugs {
       RandomPurpose.ElectionTimeout,
       host.id,
       drawNumber,
-      low,
-      Math.max(low, high),
+      electionTimeoutMin,
+      Math.max(electionTimeoutMin, electionTimeoutMax),
     ) as Micros
   }
 }
@@ -127,7 +127,7 @@ function listRecipientsAwaitingDisk(
   { writing, server }: Host,
   { settings }: SimulationEventContext,
 ): readonly ServerId[] {
-  const isDiskIdle = writing.content === null
+  const isDiskIdle = writing.currentWrite === null
   if (isDiskIdle) return NOBODY
   switch (fact.kind) {
     case 'BecameCandidate':
@@ -337,14 +337,16 @@ function noteMiscount(
 function lacksEntry({ log }: Server, leader: Server, index: LogIndex): boolean {
   if (index > lastIndex(log) || index > lastIndex(leader.log)) return true
   // A log still knows the term of its last compacted entry, so the terms can be compared there.
-  if (index < Math.max(log.base, leader.log.base)) return false
+  if (index < Math.max(log.lastCompactedIndex, leader.log.lastCompactedIndex)) return false
   return termAt(log, index) !== termAt(leader.log, index) || hasOtherCommand(log, leader.log, index)
 }
 
 /** Whether two logs violate Log Matching (§5.3) at `index`: the entries have the same term but different commands. */
 function hasOtherCommand(a: Log, b: Log, index: LogIndex): boolean {
-  // Unlike its term, the command of the entry at `base` is gone.
-  const isInBothLogs = index > Math.max(a.base, b.base) && index <= Math.min(lastIndex(a), lastIndex(b))
+  // Unlike its term, the command of the last compacted entry is gone.
+  const isInBothLogs =
+    index > Math.max(a.lastCompactedIndex, b.lastCompactedIndex) &&
+    index <= Math.min(lastIndex(a), lastIndex(b))
   if (!isInBothLogs) return false
   const entryOfA = entryAt(a, index)
   const entryOfB = entryAt(b, index)

@@ -109,11 +109,11 @@ describe('an invariant violation', () => {
 
   it('stops the run at its event, with the server and the reason', () => {
     const { world, facts } = twoLeaders()
-    const what = { kind: 'TwoLeaders', term: 1 }
+    const invariant = { kind: 'TwoLeaders', term: 1 }
     expect(world.halted).toMatchObject({
       at: world.now,
       event: world.event,
-      fact: { kind: 'Impossible', what },
+      fact: { kind: 'Impossible', invariant },
     })
     expect(facts.at(-1)?.fact).toBe(world.halted?.fact)
   })
@@ -139,17 +139,17 @@ it('the world’s commit index does not decrease when a server loses its own', (
   const { world } = new RecordingTestSimulation({
     script: [...ELECT_S1_SCRIPT, scriptItemAt(60, clientPutIntervention('1', 1))],
   }).until(60)
-  const knows = () => world.hosts.filter(({ server }) => server.commitIndex === world.committed)
-  while (world.committed === 0) world.advance()
+  const knows = () => world.hosts.filter(({ server }) => server.commitIndex === world.highestCommitIndex)
+  while (world.highestCommitIndex === 0) world.advance()
   expect(knows()).toHaveLength(1)
   const before = world.snapshot()
   for (const { server } of knows()) server.commitIndex = logIndex(0)
   world.advance()
-  expect(world.committed).toBe(1)
+  expect(world.highestCommitIndex).toBe(1)
   world.restore(new World(world.setup).snapshot())
-  expect(world.committed).toBe(0)
+  expect(world.highestCommitIndex).toBe(0)
   world.restore(before)
-  expect(world.committed).toBe(1)
+  expect(world.highestCommitIndex).toBe(1)
 })
 
 describe('the same config produces the same run', () => {
@@ -237,8 +237,14 @@ describe('a script edit affects only causally related events', () => {
         script: [...ELECT_S1_SCRIPT, ...script],
       })
         .until(1000)
-        .flights.filter(({ name }) => name.from !== 5 && name.to !== 5)
-        .map(({ name, sentAt, at: ends, arrivesAt, lost }) => ({ ...name, sentAt, ends, arrivesAt, lost }))
+        .flights.filter(({ id }) => id.from !== 5 && id.to !== 5)
+        .map(({ id, sentAt, endsAt, arrivesAt, lossReason }) => ({
+          ...id,
+          sentAt,
+          endsAt,
+          arrivesAt,
+          lossReason,
+        }))
     const [withCrash, without] = [flights([crash]), flights([])]
     expect(without.length).toBeGreaterThan(100)
     expect(withCrash).toEqual(without)
@@ -317,7 +323,7 @@ describe('causes', () => {
     expect(events.length).toBeGreaterThan(500)
     events.forEach(({ cause, what }, index) => {
       expect(cause).toBeLessThan(index)
-      if (what.kind === 'Arrival' || what.kind === 'Loss') expect(what.flight.cause).toBe(cause)
+      if (what.kind === 'Arrival' || what.kind === 'Loss') expect(what.flight.sentIn).toBe(cause)
     })
   })
 
@@ -326,7 +332,7 @@ describe('causes', () => {
       servers: 3,
       script: [...ELECT_S1_SCRIPT, scriptItemAt(200, { kind: 'Crash', server: 1 })],
     }).until(600)
-    const election = run.events.find(({ at: when, what }) => when > millis(200) && what.kind === 'Timer')
+    const election = run.events.find(({ at, what }) => at > millis(200) && what.kind === 'Timer')
     const cause = run.events[election?.cause ?? -1]
     expect(cause?.what).toMatchObject({
       kind: 'Arrival',

@@ -90,7 +90,7 @@ export class World {
   /** The number of events started so far. Event indexes start at 0. */
   eventCount = 0
   /** The number of events that have started at the current simulated time, which several events can share. */
-  eventCountNow = 0
+  eventCountAtTime = 0
   settings: Settings
   hosts: Host[]
   clients: Client[]
@@ -98,14 +98,14 @@ export class World {
   /** When and why the run stopped permanently, or `null` if it can continue. */
   halted: RunHalt | null = null
   /** For each key, the log index of the last write acknowledged to a client. */
-  acked = new Map<string, LogIndex>()
+  ackedIndexByKey = new Map<string, LogIndex>()
   staleReads: StaleReadDetector
   /** The highest commitIndex that any server has ever had. Only the loss of committed entries lowers it. */
-  committed = logIndex(0)
+  highestCommitIndex = logIndex(0)
   /** The first committed entry of each term. Shared with snapshots of the world, so never mutated. */
   committedTerms: WorldState['committedTerms'] = []
   /** The number of script items executed so far. */
-  scriptDone = 0
+  interventionCount = 0
   /** The number of log entries that leaders have appended in this run. */
   entryCount = 0
   /** The number of terms that have begun in this run. */
@@ -154,7 +154,8 @@ export class World {
       staleReads: this.staleReads,
       send: (request) => this.send(request),
       fact: (fact) => this.fact(fact),
-      acknowledge: (key, index) => this.acked.set(key, logIndex(Math.max(index, this.acked.get(key) ?? 0))),
+      acknowledge: (key, index) =>
+        this.ackedIndexByKey.set(key, logIndex(Math.max(index, this.ackedIndexByKey.get(key) ?? 0))),
     }
     for (const host of this.hosts) if (host.up) this.run(host, { kind: 'Started' })
     rescheduleClientWorkload(this.client(WORKLOAD_CLIENT_ID), this.forClient())
@@ -163,7 +164,7 @@ export class World {
   /** Returns the time of the next event, or `NEVER` if there is none. */
   nextAt(): Micros {
     if (this.halted !== null) return NEVER
-    const item = this.setup.script[this.scriptDone]
+    const item = this.setup.script[this.interventionCount]
     const due = this.nextUnscriptedEventTime()
     return item !== undefined && item.at < due ? (Math.max(item.at, this.now) as Micros) : due
   }
@@ -172,13 +173,13 @@ export class World {
   advance(): boolean {
     if (this.halted !== null) return false
     const due = this.nextUnscriptedEventTime()
-    const item = this.setup.script[this.scriptDone]
+    const item = this.setup.script[this.interventionCount]
     if (item !== undefined && this.isInterventionDue(item, due)) this.intervene(item)
     else if (due === NEVER) return false
     else this.runUnscriptedEvent(due)
     if (this.hasCommandsSentOnce) trackCommandsSentOnce(this)
     if (this.countUndeliveredMessages() > MAX_IN_FLIGHT_MESSAGES)
-      this.halt({ kind: 'TooManyMessages', most: MAX_IN_FLIGHT_MESSAGES })
+      this.halt({ kind: 'TooManyMessages', limit: MAX_IN_FLIGHT_MESSAGES })
     const excess = findExceededRunLimit(this, this.limits)
     if (excess !== null) this.halt(excess)
     return true
@@ -247,7 +248,7 @@ export class World {
 
   /** Updates the run's record of commits and reschedules the host, after an edit has changed its server. */
   afterEdit(host: Host): void {
-    if (host.server.commitIndex > this.committed) this.recordCommit(host.server)
+    if (host.server.commitIndex > this.highestCommitIndex) this.recordCommit(host.server)
     scheduleNextHostEvent(host, this.now)
   }
 
@@ -294,10 +295,10 @@ export class World {
       throw new InvariantViolationError(server, { kind: 'Contradiction', assumed: error.assumed })
     }
     // If the election timer was reset, this event will be the cause of its timeout.
-    if (server.electionDue !== electionDue) host.electionCause = this.event
+    if (server.electionDue !== electionDue) host.electionSetIn = this.event
     if (role !== server.role && server.role === 'leader') this.forgetLostCommits(server)
     if (server.votedFor !== votedFor || server.currentTerm !== currentTerm) this.reportSplitVote(server)
-    if (server.commitIndex > this.committed) {
+    if (server.commitIndex > this.highestCommitIndex) {
       this.reportDuplicates(server)
       this.recordCommit(server)
     }
@@ -331,16 +332,16 @@ export class World {
     const lastCommittedTerm = this.committedTerms.at(-1)?.term ?? 0
     if (lastCommittedTerm >= currentTerm) return
     const lastKept = lastCommittedIndexIn(log, this)
-    this.committed = lastKept
+    this.highestCommitIndex = lastKept
     this.committedTerms = this.committedTerms.filter(({ index }) => index <= lastKept)
   }
 
-  /** Raises `committed` to a server's commitIndex, and notes the first committed entry of each new term. */
+  /** Raises `highestCommitIndex` to a server's commitIndex, and notes the first committed entry of each new term. */
   private recordCommit({ log, commitIndex }: Server): void {
-    for (const { index, term } of entriesBetween(log, logIndex(this.committed + 1), commitIndex))
+    for (const { index, term } of entriesBetween(log, logIndex(this.highestCommitIndex + 1), commitIndex))
       if (term !== this.committedTerms.at(-1)?.term)
         this.committedTerms = [...this.committedTerms, { index, term }]
-    this.committed = commitIndex
+    this.highestCommitIndex = commitIndex
   }
 
   /** Delivers a message. It is lost if the recipient is down, and queued if the recipient is paused. */
@@ -406,7 +407,7 @@ export class World {
 
   /** Returns the time of the next event that is not an intervention. */
   private nextUnscriptedEventTime(): Micros {
-    let due = this.network.inFlight.peek()?.at ?? NEVER
+    let due = this.network.inFlight.peek()?.endsAt ?? NEVER
     for (const host of this.hosts) if (host.wakeAt < due) due = host.wakeAt
     for (const client of this.clients) {
       const at = nextClientDeadline(client)
@@ -420,20 +421,20 @@ export class World {
     if (item.at < due) return true
     if (item.at > due) return false
     // Both are at the same time.
-    const alreadyRunAtTime = this.now === due ? this.eventCountNow : 0
+    const alreadyRunAtTime = this.now === due ? this.eventCountAtTime : 0
     return alreadyRunAtTime >= item.skip
   }
 
   /** Moves the clock to a new event, and counts the event. */
   private beginEvent(at: Micros): void {
-    this.eventCountNow = at === this.now ? this.eventCountNow + 1 : 1
+    this.eventCountAtTime = at === this.now ? this.eventCountAtTime + 1 : 1
     this.now = at
     this.eventCount++
   }
 
   private intervene(item: ScriptItem): void {
     this.beginEvent(Math.max(item.at, this.now) as Micros)
-    this.scriptDone++
+    this.interventionCount++
     this.observer?.event?.(this.event, this.now, NO_EVENT, { kind: 'Act', item })
     this.haltOnViolation(() => executeIntervention(this, item.act))
   }
@@ -442,19 +443,19 @@ export class World {
   private runUnscriptedEvent(due: Micros): void {
     this.beginEvent(due)
     const flight = this.network.inFlight.peek()
-    if (flight !== undefined && flight.at === due) this.runMessageEvent(flight)
+    if (flight !== undefined && flight.endsAt === due) this.runMessageEvent(flight)
     else if (!this.tryRunHostEvent(due)) this.runClientEvent(due)
   }
 
   private runMessageEvent(flight: InFlightMessage): void {
     this.network.inFlight.pop()
-    const { cause } = flight
-    if (flight.lost !== null) {
-      this.observer?.event?.(this.event, this.now, cause, { kind: 'Loss', flight })
-      this.lose(flight, flight.lost)
+    const { sentIn } = flight
+    if (flight.lossReason !== null) {
+      this.observer?.event?.(this.event, this.now, sentIn, { kind: 'Loss', flight })
+      this.lose(flight, flight.lossReason)
       return
     }
-    this.observer?.event?.(this.event, this.now, cause, { kind: 'Arrival', flight })
+    this.observer?.event?.(this.event, this.now, sentIn, { kind: 'Arrival', flight })
     this.haltOnViolation(() => this.arrive(flight))
   }
 
@@ -478,13 +479,13 @@ export class World {
    * were waiting for it and tells the server what is now durable.
    */
   private runDiskEvent(host: Host): void {
-    const { stall, content: writeInProgress } = host.writing
+    const { stall, currentWrite } = host.writing
     this.observer?.event?.(this.event, this.now, findCauseOfNextDiskEvent(host), {
       kind: 'Disk',
       server: host.id,
     })
     if (stall !== null) return endDiskStall(this, host)
-    if (writeInProgress === null) return flushPageCache(this, host)
+    if (currentWrite === null) return flushPageCache(this, host)
     const { released, written } = finishDiskWrite(host, this.settings, this.now, this.event)
     if (released.length > 0) this.fact({ kind: 'MessagesReleased', server: host.id, count: released.length })
     for (const message of released) this.transmit(message)
@@ -494,7 +495,7 @@ export class World {
   private runClientEvent(due: Micros): void {
     for (const client of this.clients) {
       if (nextClientDeadline(client) !== due) continue
-      const cause = client.open.find((operation) => operation.dueAt === due)?.cause ?? NO_EVENT
+      const cause = client.pending.find((operation) => operation.dueAt === due)?.cause ?? NO_EVENT
       this.observer?.event?.(this.event, this.now, cause, { kind: 'Client', client: client.id })
       fireDueClientTimers(client, this.forClient())
       return
@@ -508,7 +509,12 @@ export class World {
     } catch (error) {
       if (!(error instanceof InvariantViolationError)) throw error
       const brokenAssumption = findAssumptionBrokenSoFar(this.hosts)
-      const fact = { kind: 'Impossible', server: error.server.id, rule: 'Fig. 3', what: error.what } as const
+      const fact = {
+        kind: 'Impossible',
+        server: error.server.id,
+        rule: 'Fig. 3',
+        invariant: error.invariant,
+      } as const
       this.halt(brokenAssumption === null ? fact : { ...fact, brokenAssumption })
     }
   }

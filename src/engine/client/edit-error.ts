@@ -18,7 +18,7 @@ export function findEditError(
   if (issue !== null) return issue.describe(nameInvalidField(edit, issue.path))
   const obstacle = findEditObstacle(edit, {
     servers,
-    findMessage: (name) => inFlightMessages.find((flight) => dequal(flight.name, name))?.message,
+    findMessage: (name) => inFlightMessages.find((flight) => dequal(flight.id, name))?.message,
   })
   return obstacle === null ? null : formatClaim(describeNoEffect(obstacle))
 }

@@ -24,8 +24,8 @@ type InternedIdsFor<Part> = Part extends readonly (infer Item)[]
 
 type EncodedServer = Partial<WithInternedIds<ServerViewModel, 'entries' | 'waiting'>>
 /** The fields of a `Frame` that rarely change, and so are sent only when they do. */
-interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'links' | 'topology' | 'changes'> {
-  readonly clients: readonly WithInternedIds<ClientViewModel, 'open' | 'done'>[]
+interface StableFields extends Pick<Frame, 'settings' | 'cuts' | 'linkOverrides' | 'topology' | 'changes'> {
+  readonly clients: readonly WithInternedIds<ClientViewModel, 'pending' | 'done'>[]
 }
 type EncodedFrame = Omit<WithInternedIds<Frame, 'inFlightMessages'>, 'servers' | keyof StableFields> &
   Partial<StableFields> & {
@@ -60,18 +60,26 @@ export class WorkerResponseEncoder {
     return { ...reply, response: isFrame(response) ? this.encodeFrame(response) : response }
   }
 
-  private encodeFrame({ settings, clients, cuts, links, topology, changes, ...frame }: Frame): EncodedFrame {
+  private encodeFrame({
+    settings,
+    clients,
+    cuts,
+    linkOverrides,
+    topology,
+    changes,
+    ...frame
+  }: Frame): EncodedFrame {
     const { intern } = this.interner
     const encodedClients = clients.map((client) => ({
       ...client,
-      open: client.open.map(intern),
+      pending: client.pending.map(intern),
       done: client.done.map(intern),
     }))
     this.sentServers = frame.servers.map((_, i) => this.sentServers[i] ?? {})
     return {
       ...frame,
       ...diffAndUpdate(
-        { settings, clients: encodedClients, cuts, links, topology, changes },
+        { settings, clients: encodedClients, cuts, linkOverrides, topology, changes },
         this.sentStableFields,
       ),
       inFlightMessages: frame.inFlightMessages.map(intern),
@@ -120,8 +128,11 @@ export class WorkerResponseDecoder {
       ...lastFrame,
       ...frame,
       clients:
-        clients?.map((client) => ({ ...client, open: client.open.map(get), done: client.done.map(get) })) ??
-        lastFrame?.clients,
+        clients?.map((client) => ({
+          ...client,
+          pending: client.pending.map(get),
+          done: client.done.map(get),
+        })) ?? lastFrame?.clients,
       inFlightMessages: frame.inFlightMessages.map(get),
       servers: frame.servers.map((changes, i) => this.decodeServer(lastFrame?.servers[i], changes)),
     } as Frame

@@ -53,7 +53,7 @@ export interface FrameSource {
    * @returns `eventCount`, the position just after the match (`null` if none), and how far the search looked.
    * `eventCount` is `'later'` if the worker ran out of time; repeat the request to continue.
    */
-  find(request: { what: SeekableEventKind | RuleId; from: number; direction: 1 | -1 }): {
+  find(request: { target: SeekableEventKind | RuleId; from: number; direction: 1 | -1 }): {
     eventCount: number | null | 'later'
     searchedTo: Micros
   }
@@ -64,9 +64,9 @@ export interface FrameSource {
   origin(request: { eventCount: number; server: ServerId; index: LogIndex }): { event: number }
   /**
    * Returns the events that explain something at `event`. Each of the `links` is one event in the chain of causes.
-   * @param request.of What to explain. It defaults to `'violation'`.
+   * @param request.topic What to explain. It defaults to `'violation'`.
    */
-  causes(request: { event: number; of?: CauseTopic }): { links: readonly CausalEvent[] }
+  causes(request: { event: number; topic?: CauseTopic }): { links: readonly CausalEvent[] }
 }
 
 /** The requests that the simulation worker answers. `load` must be sent first. */
@@ -88,9 +88,8 @@ export interface SimulationWorkerApi extends FrameSource {
   previewForce(request: { position: RunPosition; survivors: readonly ServerId[] }): ForcedConfigurationPreview
   /**
    * Simulates the loaded scenario and another one up to the time `until`, and returns the times at which they differ.
-   * @param request.from The other scenario, from which the loaded one differs.
    */
-  differences(request: { from: SimulationConfig; until: Micros }): RunDifferences
+  differences(request: { other: SimulationConfig; until: Micros }): RunDifferences
 }
 
 /** The further requests that a worker answers when a learner's program takes the place of the built-in Raft. */
@@ -163,22 +162,22 @@ export interface Frame {
   /** The number of events processed. */
   readonly eventCount: number
   /**
-   * The time that this frame shows. It lies between the last event (`at`) and the next (`until`). During a long seek,
+   * The time that this frame shows. It lies between the last event and the next. During a long seek,
    * it is earlier than the requested time.
    */
   readonly time: Micros
   /** Whether the seek has finished. If false, repeat the request so that the worker simulates further. */
-  readonly reached: boolean
+  readonly isSeekDone: boolean
   /** The time of the last event. */
-  readonly at: Micros
+  readonly lastEventAt: Micros
   /** The time of the next event, up to which this frame stays valid; Infinity if there is none. */
-  readonly until: Micros
+  readonly nextEventAt: Micros
   /** How many of the processed events have the same timestamp as the latest one. */
-  readonly eventCountNow: number
+  readonly eventCountAtTime: number
   /** The highest commitIndex that any server has had. */
-  readonly committed: LogIndex
+  readonly highestCommitIndex: LogIndex
   /** The number of scripted interventions applied so far. */
-  readonly scriptDone: number
+  readonly interventionCount: number
   readonly servers: readonly ServerViewModel[]
   /** In-flight messages, ordered by time of arrival or loss. Truncated if there are very many. */
   readonly inFlightMessages: readonly InFlightMessage[]
@@ -187,15 +186,15 @@ export interface Frame {
   /** The network links that are down, as [sender, receiver] pairs. */
   readonly cuts: ClusterSummary['cuts']
   /** The directed links with their own network settings. */
-  readonly links: ClusterSummary['links']
+  readonly linkOverrides: ClusterSummary['linkOverrides']
   /** The sites that the cluster is spread over, and where the clients are. */
   readonly topology: Topology
   readonly clients: readonly ClientViewModel[]
   readonly settings: Settings
   /** The first index of the requested `LogWindow`, with `'head'` resolved to a number. */
   readonly firstLogIndex: LogIndex
-  /** The last processed event, or `null` at the start. Recorded traces lack its trigger (`what`) and its `inputs`. */
-  readonly lastEvent: (Omit<ExecutedEvent, 'what' | 'inputs'> & Partial<ExecutedEvent>) | null
+  /** The last processed event, or `null` at the start. Recorded traces lack its `trigger` and its `inputs`. */
+  readonly lastEvent: (Omit<ExecutedEvent, 'trigger' | 'inputs'> & Partial<ExecutedEvent>) | null
   /** The rule whose breakpoint stopped this frame at `lastEvent`, if any. */
   readonly breakpoint?: RuleId | null
   /** The variables and store values that the last event changed. */
@@ -222,7 +221,7 @@ export interface Frame {
 export interface ServerViewModel {
   readonly id: ServerId
   /** The state that a recorded trace does not show. Its fields hold placeholders, which must not be displayed. */
-  readonly unknown?: readonly ('term' | 'vote' | 'role' | 'commit' | 'log')[]
+  readonly unrecorded?: readonly ('term' | 'vote' | 'role' | 'commit' | 'log')[]
   readonly state: 'up' | 'down' | 'paused'
   readonly role: Role
   readonly currentTerm: Term
@@ -246,7 +245,7 @@ export interface ServerViewModel {
   /** The entries in the requested `LogWindow`. */
   readonly entries: readonly LogEntry[]
   /** The terms of the last few entries, for the miniature log drawn under the server. */
-  readonly tail: readonly Term[]
+  readonly tailTerms: readonly Term[]
   /** The first entry that an in-flight AppendEntries will delete, if any. */
   readonly pendingTruncationIndex: LogIndex | null
   /** Messages queued while the server is paused. May be truncated; `waitingCount` is the total. */
@@ -255,7 +254,7 @@ export interface ServerViewModel {
   /** The snapshot that replaces the start of the log (§7). */
   readonly snapshot: SnapshotViewModel | null
   /** The progress of a snapshot being received, in bytes. */
-  readonly incoming: {
+  readonly incomingSnapshot: {
     readonly lastIncludedIndex: LogIndex
     readonly received: number
     readonly bytes: number
@@ -331,7 +330,7 @@ export interface DiskWriteViewModel {
   /** The votedFor on disk, which belongs to `durableTerm`. */
   readonly durableVote: ServerId | null
   /** The number of outgoing messages waiting for the write. */
-  readonly held: number
+  readonly heldMessageCount: number
 }
 
 /** A leader's state apart from replication: leadership transfer, membership change, pending reads and timers. */
@@ -361,7 +360,7 @@ export interface LeaderViewModel {
   /** When the leader will send the entries that it is batching (Thesis §10.2.2); Infinity if there are none. */
   readonly batchDue: Micros
   /** The index of the first entry that the leader is holding back to send in a batch. */
-  readonly batchFrom: LogIndex
+  readonly firstBatchIndex: LogIndex
 }
 
 /** What a candidate or leader tracks about another server: its vote, replication progress and timers. */
@@ -384,7 +383,7 @@ export interface PeerViewModel {
 
 /** The display state of one client: the server it believes is leader, and its pending and completed operations. */
 export type ClientViewModel = Readonly<
-  Pick<Client, 'id' | 'leader'> & Record<'open' | 'done', readonly ClientOperation[]>
+  Pick<Client, 'id' | 'leader'> & Record<'pending' | 'done', readonly ClientOperation[]>
 > & {
   /** How many requests it has sent to each server, starting at S1. This determines the `MessageId` of the next one. */
   readonly requestCounts: readonly number[]
@@ -401,16 +400,16 @@ export interface RunRecordsDelta {
    * The index of the first event that this update covers. Cached records from there on are replaced, so
    * `-Infinity` replaces them all.
    */
-  readonly from: number
+  readonly firstEvent: number
   /** The index of the first event that this update does not cover. */
-  readonly upTo: number
+  readonly endEvent: number
   readonly messages: readonly MessageRecord[]
   /** New versions of messages from earlier updates whose delivery outcome has since changed. */
   readonly changed: readonly MessageRecord[]
   readonly statusChanges: readonly ServerStatusChange[]
   readonly facts: readonly FactRecord[]
   /** The time up to which the run has been simulated. */
-  readonly knownTo: Micros
+  readonly simulatedTo: Micros
   /** Whether the worker has more records to send, which another frame request will fetch. */
   readonly unfinished: boolean
 }

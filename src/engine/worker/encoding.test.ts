@@ -18,7 +18,7 @@ describe('encoded frames', () => {
       window: { first: 'head', columns: 10 },
       lastDelta: 0,
     })
-    return response.reached ? { id: ms, kind: 'response', response } : frameAt(ms)
+    return response.isSeekDone ? { id: ms, kind: 'response', response } : frameAt(ms)
   }
 
   test('round-trip when seeking forward and backward', () => {
@@ -45,7 +45,7 @@ describe('encoded frames', () => {
       internedCount += added.length - dropped.length
       const { inFlightMessages, servers, clients } = (decoder.decode(sent) as { response: Frame }).response
       const entries = servers.flatMap((server) => server.entries)
-      const commands = clients.flatMap(({ open, done }) => [...open, ...done])
+      const commands = clients.flatMap(({ pending, done }) => [...pending, ...done])
       return { added: added.length, shown: new Set([...inFlightMessages, ...entries, ...commands]) }
     }
     const [before, after] = [transfer(400), transfer(405)]

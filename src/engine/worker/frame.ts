@@ -45,7 +45,7 @@ export function buildFrame(
   history: SafetyCheckedSimulationHistory,
   epoch: number,
   time: Micros,
-  reached: boolean,
+  isSeekDone: boolean,
   window: LogWindow,
   recordDelta: RunRecordsDelta,
 ): Frame {
@@ -61,24 +61,24 @@ export function buildFrame(
     epoch,
     eventCount: world.eventCount,
     time,
-    reached,
-    until: history.nextEventTime(),
-    eventCountNow: world.eventCountNow,
-    committed: world.committed,
-    at: world.now,
-    scriptDone: world.scriptDone,
+    isSeekDone,
+    nextEventAt: history.nextEventTime(),
+    eventCountAtTime: world.eventCountAtTime,
+    highestCommitIndex: world.highestCommitIndex,
+    lastEventAt: world.now,
+    interventionCount: world.interventionCount,
     servers: world.hosts.map((host) =>
       buildSimulatedServerViewModel(host, world, inFlightMessages, { first, columns: window.columns }),
     ),
     inFlightMessages,
     inFlightCount: world.network.inFlight.size,
     cuts: listCutLinks(world),
-    links: listNetworkLinkOverrides(world),
+    linkOverrides: listNetworkLinkOverrides(world),
     topology: world.network.topology,
-    clients: world.clients.map(({ id, leader, open, done }) => ({
+    clients: world.clients.map(({ id, leader, pending, done }) => ({
       id,
       leader,
-      open,
+      pending,
       done,
       requestCounts: world.hosts.map((host) => world.network.countSent(id, host.id)),
     })),
@@ -145,12 +145,12 @@ export function buildSimulatedServerViewModel(
     peers: server.role === 'follower' ? NONE : server.peers.map((peer) => buildPeer(host, peer)),
     store: [...server.store],
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
-    tail: getTermsOfLastLogEntries(log),
+    tailTerms: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,
     waiting: host.inbox.slice(0, MAX_INBOX_MESSAGES),
     waitingCount: host.inbox.length,
     snapshot: buildSnapshot(server),
-    incoming: buildIncomingSnapshot(server),
+    incomingSnapshot: buildIncomingSnapshot(server),
     members: buildMembership(server),
     sessions: server.sessions.size === 0 ? NONE : [...server.sessions].map(buildSession),
     heardAt: hostClockToSimulationTime(clock, server.heardAt),
@@ -192,7 +192,7 @@ function buildSnapshot({ snapshot, log }: Server): SnapshotViewModel | null {
   return {
     lastIncludedIndex,
     lastIncludedTerm,
-    lastCompactedIndex: log.base,
+    lastCompactedIndex: log.lastCompactedIndex,
     bytes,
     store: [...store],
     sessions: sessions.size,
@@ -200,9 +200,9 @@ function buildSnapshot({ snapshot, log }: Server): SnapshotViewModel | null {
   }
 }
 
-function buildIncomingSnapshot({ incoming }: Server): ServerViewModel['incoming'] {
-  if (incoming === null) return null
-  const { snapshot, received } = incoming
+function buildIncomingSnapshot({ incomingSnapshot }: Server): ServerViewModel['incomingSnapshot'] {
+  if (incomingSnapshot === null) return null
+  const { snapshot, received } = incomingSnapshot
   return { lastIncludedIndex: snapshot.lastIncludedIndex, received, bytes: snapshot.bytes }
 }
 
@@ -222,15 +222,21 @@ function buildPageCache({ writing: { cache }, server, disk }: Host): ServerViewM
 }
 
 function buildDiskWrite({ writing, server, disk, up, paused }: Host): DiskWriteViewModel | null {
-  const isDiskIdle = writing.content === null
+  const isDiskIdle = writing.currentWrite === null
   if (isDiskIdle) return null
   const { durableIndex, durableTerm } = server
   const until = up && !paused ? writing.doneAt : NEVER
-  return { until, durableIndex, durableTerm, durableVote: disk.votedFor, held: writing.heldMessages.length }
+  return {
+    until,
+    durableIndex,
+    durableTerm,
+    durableVote: disk.votedFor,
+    heldMessageCount: writing.heldMessages.length,
+  }
 }
 
 function buildLeaderState({ server, clock }: Host, settings: Settings, now: Micros): LeaderViewModel {
-  const { transfer, change, reads, quorumDue, batchDue, batchFrom } = server
+  const { transfer, change, reads, quorumDue, batchDue, firstBatchIndex } = server
   const leaseUntil = () =>
     hostClockToSimulationTime(
       clock,
@@ -246,13 +252,13 @@ function buildLeaderState({ server, clock }: Host, settings: Settings, now: Micr
     reads: reads.map((read) => ({
       ...read,
       // A peer confirms a read by acknowledging an RPC that was sent after the read started (Thesis §6.4).
-      confirmedBy: server.peers.filter(({ ackedRpc }) => ackedRpc > read.after).map(({ id }) => id),
+      confirmedBy: server.peers.filter(({ ackedRpc }) => ackedRpc > read.afterRpcId).map(({ id }) => id),
     })),
     hasCommittedInTerm: hasCommittedInCurrentTerm(server),
     leaseUntil: settings.reads === 'lease' ? leaseUntil() : null,
     quorumDue: hostClockToSimulationTime(clock, quorumDue),
     batchDue: hostClockToSimulationTime(clock, batchDue),
-    batchFrom,
+    firstBatchIndex,
   }
 }
 
@@ -266,7 +272,7 @@ function buildMembershipChange(
 /** Returns the terms of the last few entries of `log`, oldest first, for the miniature log under a server. */
 export function getTermsOfLastLogEntries(log: Log): Term[] {
   const tail: Term[] = []
-  const firstIndex = Math.max(log.base, log.length - LOG_TAIL_LENGTH) + 1
+  const firstIndex = Math.max(log.lastCompactedIndex, log.length - LOG_TAIL_LENGTH) + 1
   for (let i = firstIndex; i <= log.length; i++) tail.push(termAt(log, logIndex(i)))
   return tail
 }
@@ -274,12 +280,12 @@ export function getTermsOfLastLogEntries(log: Log): Term[] {
 /** Returns the index of the first entry that an in-flight AppendEntries will overwrite, or `null` (§5.3). */
 function findPendingTruncation(server: Server, flights: readonly InFlightMessage[]): LogIndex | null {
   const { log } = server
-  for (const { message, lost: lossReason } of flights) {
+  for (const { message, lossReason } of flights) {
     const willArrive = lossReason === null
     if (message.to !== server.id || message.kind !== 'AppendEntries' || !willArrive) continue
     if (!wouldAccept(server, message)) continue
     for (const entry of message.entries) {
-      if (entry.index <= log.base) continue
+      if (entry.index <= log.lastCompactedIndex) continue
       if (entry.index > log.length) break
       if (termAt(log, entry.index) !== entry.term) return entry.index
     }
@@ -293,5 +299,5 @@ function wouldAccept(
   { term, prevLogIndex, prevLogTerm }: AppendEntries,
 ): boolean {
   if (term < currentTerm || prevLogIndex > log.length) return false
-  return prevLogIndex < log.base || termAt(log, prevLogIndex) === prevLogTerm
+  return prevLogIndex < log.lastCompactedIndex || termAt(log, prevLogIndex) === prevLogTerm
 }

@@ -18,9 +18,9 @@ export function findViolationCauses(history: SafetyCheckedSimulationHistory, eve
   const { end } = history
   if (end?.event !== event || end.fact?.kind !== 'Impossible') return []
   const { at } = end
-  const { server, what } = end.fact
+  const { server, invariant } = end.fact
   return findEventsBehindViolation(history, {
-    kind: what.kind,
+    kind: invariant.kind,
     at,
     event,
     servers: [server],
@@ -41,10 +41,13 @@ export function findEventThatAddedLogEntry(
 ): number {
   history.seek(eventCount)
   const log = history.world.hostOf(server)?.server.log
-  if (log === undefined || index > log.length || index < log.base) return NO_EVENT
-  const isLastInSnapshot = index === log.base
+  if (log === undefined || index > log.length || index < log.lastCompactedIndex) return NO_EVENT
+  const isLastInSnapshot = index === log.lastCompactedIndex
   if (isLastInSnapshot)
-    return history.findEventThatMadeTrue(eventCount, (hosts) => hosts[server - 1]?.server.log.base === index)
+    return history.findEventThatMadeTrue(
+      eventCount,
+      (hosts) => hosts[server - 1]?.server.log.lastCompactedIndex === index,
+    )
   const entry = { index, term: termAt(log, index) }
   return history.findEventThatMadeTrue(eventCount, (hosts) =>
     hosts.some((host) => host.id === server && logHasEntry(host.server.log, entry)),

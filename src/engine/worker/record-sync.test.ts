@@ -29,7 +29,7 @@ function longRun() {
 test('a jump returns the frame first, and the surrounding records on the next request', () => {
   const { show } = longRun()
   const jump = show(1000)
-  expect([jump.eventCount, jump.reached, jump.recordDelta.unfinished]).toEqual([1000, true, true])
+  expect([jump.eventCount, jump.isSeekDone, jump.recordDelta.unfinished]).toEqual([1000, true, true])
   expect([jump.recordDelta.messages, jump.recordDelta.facts]).toEqual([[], []])
   const { facts, unfinished } = show(1000).recordDelta
   expect(unfinished).toBe(false)

@@ -1,7 +1,7 @@
 // Keeps the page's copy of a run's records in sync with the worker's.
 //
-// Each response carries one numbered batch, which covers the events from `from` up to but not including
-// `upTo`. The page's next request acknowledges that number. If it does not, the batches start over.
+// Each response carries one numbered batch, which covers the events from `firstEvent` up to but not including
+// `endEvent`. The page's next request acknowledges that number. If it does not, the batches start over.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { MessageRecord, RunRecords } from '#core/simulation/history/records.ts'
@@ -10,12 +10,12 @@ import type { RunRecordsDelta } from '../protocol/protocol.ts'
 /** The approximate maximum number of records of each type per response, to keep the UI responsive. */
 const RECORDS_PER_BATCH = 2000
 
-/** The `from` of a batch that starts over. It precedes every event, so the page discards all of its records. */
+/** The `firstEvent` of a batch that starts over. It precedes every event, so the page discards all of its records. */
 const BEFORE_ALL_EVENTS = -Infinity
 
 type RecordBatch = Pick<
   RunRecordsDelta,
-  'number' | 'from' | 'upTo' | 'messages' | 'changed' | 'facts' | 'statusChanges'
+  'number' | 'firstEvent' | 'endEvent' | 'messages' | 'changed' | 'facts' | 'statusChanges'
 >
 
 /** The messages, facts and server status changes that a worker has recorded and can send to the page. */
@@ -44,25 +44,25 @@ export class RunRecordsBatcher {
       acknowledged === this.lastBatchNumber &&
       recording === this.lastRecording &&
       this.firstUnsentEvent >= completeFromEvent
-    const from = isContinuation ? this.firstUnsentEvent : BEFORE_ALL_EVENTS
+    const firstEvent = isContinuation ? this.firstUnsentEvent : BEFORE_ALL_EVENTS
     // Two bounds override the size limit. The records before `completeFromEvent` have gaps, and a batch that ended
     // among them would fail the test above and start over. A continuation also has to advance by at least one event.
-    const minEnd = isContinuation ? Math.max(completeFromEvent, from + 1) : completeFromEvent
-    const upTo = Math.min(
+    const minEnd = isContinuation ? Math.max(completeFromEvent, firstEvent + 1) : completeFromEvent
+    const endEvent = Math.min(
       end,
-      ...[messages, facts, statusChanges].map((list) => findBatchEnd(list, from, minEnd)),
+      ...[messages, facts, statusChanges].map((list) => findBatchEnd(list, firstEvent, minEnd)),
     )
     const sliceBatch = <T extends EventRecord>(list: readonly T[]) =>
-      list.slice(countRecordsBefore(list, from), countRecordsBefore(list, upTo))
+      list.slice(countRecordsBefore(list, firstEvent), countRecordsBefore(list, endEvent))
     this.lastBatchNumber++
-    this.firstUnsentEvent = upTo
+    this.firstUnsentEvent = endEvent
     this.lastRecording = recording
     // A full resend already includes the changes.
     if (!isContinuation) recording.changed.clear()
     return {
       number: this.lastBatchNumber,
-      from,
-      upTo,
+      firstEvent,
+      endEvent,
       messages: sliceBatch(messages),
       changed: drainChangedMessages(recording),
       facts: sliceBatch(facts),

@@ -51,13 +51,13 @@ test('a frame truncates the in-flight messages but counts them all', () => {
     // Sorting is slow, so check only some frames.
     if (end === null && responses % 16 !== 1) continue
     while (all.eventCount < eventCount) all.advance()
-    const sorted = [...all.network.inFlight.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
+    const sorted = [...all.network.inFlight.all()].sort((a, b) => a.endsAt - b.endsAt || a.seq - b.seq)
     expect(inFlightCount).toBe(sorted.length)
     expect(inFlightMessages.map(({ serial }) => serial)).toEqual(
       sorted.slice(0, 600).map(({ serial }) => serial),
     )
     if (end === null) continue
-    expect(end.fact).toEqual({ kind: 'TooManyMessages', most: 20_000 })
+    expect(end.fact).toEqual({ kind: 'TooManyMessages', limit: 20_000 })
     expect(responses).toBeGreaterThan(10)
     return
   }
@@ -75,7 +75,7 @@ test('new and changed records arrive in bounded batches', () => {
       response.recordDelta.changed.length,
     )
   expect(maxBatchSize).toBe(2000)
-  const stopped = mirror.messages.filter(({ sentAt, lost }) => sentAt < at && lost)
+  const stopped = mirror.messages.filter(({ sentAt, lossReason }) => sentAt < at && lossReason)
   expect(stopped.length).toBeGreaterThan(2000)
 })
 

@@ -52,7 +52,7 @@ class FakeUi {
     for (;;) {
       const frame = this.pull(position)
       this.frame = frame
-      if (frame.reached && !frame.recordDelta.unfinished) return frame
+      if (frame.isSeekDone && !frame.recordDelta.unfinished) return frame
     }
   }
 
@@ -80,20 +80,20 @@ class FakeUi {
 
   /** The displayed position. */
   here(): RunPosition & { kind: 'time' } {
-    const { time, at: last, eventCountNow } = this.frame
-    return { kind: 'time', at: time, eventCountAtTime: last === time ? eventCountNow : 0 }
+    const { time, lastEventAt, eventCountAtTime } = this.frame
+    return { kind: 'time', at: time, eventCountAtTime: lastEventAt === time ? eventCountAtTime : 0 }
   }
 
   intervene(act: Intervention): void {
     const { scenario, frame } = this
     const here = this.here()
     const item = { at: here.at, skip: here.eventCountAtTime ?? 0, act }
-    const next = { ...scenario, script: [...scenario.script.slice(0, frame.scriptDone), item] }
+    const next = { ...scenario, script: [...scenario.script.slice(0, frame.interventionCount), item] }
     const after = { kind: 'events', eventCount: frame.eventCount + 1 } as const
     this.past.push({ before: [scenario, here], after: [next, after] })
     this.future = []
     this.load(next)
-    expect(this.show(after).lastEvent?.what).toEqual({ kind: 'Act', item })
+    expect(this.show(after).lastEvent?.trigger).toEqual({ kind: 'Act', item })
   }
 
   rename(): void {
@@ -126,8 +126,8 @@ class FakeUi {
     expect(reference.seek(frame.eventCount)).toBe(frame.eventCount)
     expect(this.hash({ kind: 'events', eventCount: frame.eventCount })).toBe(hashWorldState(reference.world))
     expect(frame.lastEvent).toEqual(reference.lastEvent)
-    expect(frame.until).toBe(reference.nextEventTime())
-    reference.seek(known.count)
+    expect(frame.nextEventAt).toBe(reference.nextEventTime())
+    reference.seek(known.simulatedCount)
     if (this.retainsAllRecords) {
       for (const column of ['messages', 'statusChanges', 'facts'] as const)
         expect([column, firstDifference(records[column], reference.recording[column])]).toEqual([
@@ -142,7 +142,7 @@ class FakeUi {
         reference.recording.messages.filter(isNear).map(sent),
       )
     }
-    expect(known.knownTo).toBe(reference.knownTo)
+    expect(known.simulatedTo).toBe(reference.simulatedTo)
     expect(known.interventionEvents).toEqual(reference.interventionEvents)
     expect(known.end).toEqual(reference.end)
     if (frame.end === null) this.checkPosition()
@@ -150,9 +150,9 @@ class FakeUi {
 
   /** Asserts that the displayed time and offset identify the displayed event. */
   private checkPosition(): void {
-    const { time, at: last, eventCountNow, eventCount } = this.frame
+    const { time, lastEventAt, eventCountAtTime, eventCount } = this.frame
     const world = new World(this.scenario)
-    advanceWorldTo(world, time, last === time ? eventCountNow : undefined)
+    advanceWorldTo(world, time, lastEventAt === time ? eventCountAtTime : undefined)
     expect(world.eventCount).toBe(eventCount)
   }
 }
@@ -213,8 +213,9 @@ const ACTIONS: readonly ((ui: FakeUi, random: SeededTestRandom) => void)[] = [
     ui.show({ kind: 'events', eventCount: Math.max(0, ui.frame.eventCount + random.below(5) - 2) }),
   (ui, random) => {
     const direction = random.pick([1, -1] as const)
-    const what = direction === 1 ? 'notable' : random.pick(['notable', 'election', 'commit', 'act'] as const)
-    const { eventCount } = ui.session.find({ what, from: ui.frame.eventCount, direction })
+    const target =
+      direction === 1 ? 'notable' : random.pick(['notable', 'election', 'commit', 'act'] as const)
+    const { eventCount } = ui.session.find({ target, from: ui.frame.eventCount, direction })
     // Sometimes ignore the result. Either branch syncs the records.
     if (typeof eventCount === 'number' && random.below(2) === 0) ui.show({ kind: 'events', eventCount })
     else ui.show(ui.here())
@@ -275,7 +276,7 @@ describe('regressions found by random testing', { tags: 'slow' }, () => {
     const ui = new FakeUi(steady)
     for (let ms = 1000; ms < 1100; ms++) {
       const { inFlightMessages } = ui.show({ kind: 'time', at: millis(ms) })
-      const message = inFlightMessages.find(({ name, lost }) => name.to === S2 && lost === null)
+      const message = inFlightMessages.find(({ id, lossReason }) => id.to === S2 && lossReason === null)
       if (message !== undefined) return { ui, message }
     }
     throw new Error('nobody writes to S2')
@@ -284,10 +285,10 @@ describe('regressions found by random testing', { tags: 'slow' }, () => {
   test('an edit preserves record changes that have not been sent yet', () => {
     const { ui, message } = withMessageToS2()
     ui.intervene({ kind: 'Crash', server: S2 })
-    expect(ui.records.messages[message.serial]?.lost).toBeNull()
+    expect(ui.records.messages[message.serial]?.lossReason).toBeNull()
     ui.hash({ kind: 'time', at: millis(6000) })
     ui.rename()
-    expect(ui.records.messages[message.serial]?.lost).toBe('ServerDown')
+    expect(ui.records.messages[message.serial]?.lossReason).toBe('ServerDown')
     ui.check()
   })
 
@@ -295,7 +296,7 @@ describe('regressions found by random testing', { tags: 'slow' }, () => {
     const { ui, message } = withMessageToS2()
     ui.intervene({ kind: 'Pause', server: S2 })
     const { time } = ui.frame
-    ui.intervene({ kind: 'Deliver', message: message.name })
+    ui.intervene({ kind: 'Deliver', message: message.id })
     ui.show({ kind: 'time', at: millis(6000) })
     expect(ui.records.messages[message.serial]?.endsAt).toBe(time)
     ui.rename()
@@ -313,7 +314,7 @@ test('a long seek responds quickly at first, then uses longer time slices', () =
   const far = { kind: 'time', at: millis(1e9) } as const
   const takes = [1, 2, 3].map(() => {
     const before = now
-    expect(session.frame({ position: far, window, lastDelta: 0 })).toMatchObject({ reached: false })
+    expect(session.frame({ position: far, window, lastDelta: 0 })).toMatchObject({ isSeekDone: false })
     return now - before
   })
   expect(takes[0]).toBeLessThan(20)

@@ -70,7 +70,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   load({ scenario, epoch }: WorkerRequestParams['load']): WorkerResponseMap['load'] {
     if (this.history !== null && this.scenario !== null && hasSameStart(this.scenario, scenario)) {
       this.history.replaceScript(scenario)
-      const keptEventCount = this.history.count
+      const keptEventCount = this.history.simulatedCount
       this.recordBatcher.invalidateFrom(keptEventCount)
     } else {
       this.history = this.createHistory(scenario)
@@ -101,26 +101,30 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   }: WorkerRequestParams['frame']): Frame {
     const history = this.requireHistory()
     const isOutOfTime = this.startTimer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
-    const { reached, breakpoint } = this.seek({ position, breakpoints }, isOutOfTime)
-    this.isSeeking = !reached
+    const { isSeekDone, breakpoint } = this.seek({ position, breakpoints }, isOutOfTime)
+    this.isSeeking = !isSeekDone
 
     const { eventCount } = history.world
-    const areRecordsMissing = reached && !this.recordAround(eventCount, isOutOfTime)
+    const areRecordsMissing = isSeekDone && !this.recordAround(eventCount, isOutOfTime)
     this.lastEventCount = eventCount
     // Recording replays events, which moves the history away from the position.
     if (history.world.eventCount !== eventCount) history.seek(eventCount)
-    const diagnosis = reached ? (this.diagnoser?.diagnose() ?? null) : null
+    const diagnosis = isSeekDone ? (this.diagnoser?.diagnose() ?? null) : null
     const recordDelta = this.takeRecordBatch({ acknowledgedBatch, areRecordsMissing })
 
     // A frame shows the requested time if the run got there, and otherwise the time of its last event.
-    const isAtRequestedPosition = reached && breakpoint === null && !history.hasEnded()
+    const isAtRequestedPosition = isSeekDone && breakpoint === null && !history.hasEnded()
     const time = isAtRequestedPosition && position.kind === 'time' ? position.at : history.world.now
-    return { ...buildFrame(history, this.epoch, time, reached, window, recordDelta), breakpoint, diagnosis }
+    return {
+      ...buildFrame(history, this.epoch, time, isSeekDone, window, recordDelta),
+      breakpoint,
+      diagnosis,
+    }
   }
 
   /**
    * Moves the history toward a position. If a breakpoint's rule took effect on the way, the history goes back to that
-   * event, and this counts as having `reached` the position.
+   * event, and this counts as having `isSeekDone` the position.
    */
   private seek(
     { position, breakpoints }: Pick<WorkerRequestParams['frame'], 'position' | 'breakpoints'>,
@@ -131,7 +135,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     const breakpoint = breakpoints
       ? history.rewindToFirstRuleEffect(breakpoints.rules, breakpoints.from)
       : null
-    return { reached: hasArrived || breakpoint !== null, breakpoint }
+    return { isSeekDone: hasArrived || breakpoint !== null, breakpoint }
   }
 
   /** Returns the next records for the page. They are marked `unfinished` if the page should ask for more. */
@@ -139,12 +143,12 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     acknowledgedBatch: number
     areRecordsMissing: boolean
   }): RunRecordsDelta {
-    const { recording, knownTo } = this.requireHistory()
+    const { recording, simulatedTo } = this.requireHistory()
     const batch = this.recordBatcher.next(recording, request.acknowledgedBatch)
-    const hasUnsentEvents = batch.upTo < recording.end
+    const hasUnsentEvents = batch.endEvent < recording.end
     const hasUnsentMessageUpdates = recording.changed.size > 0
     const unfinished = request.areRecordsMissing || hasUnsentEvents || hasUnsentMessageUpdates
-    return { ...batch, knownTo, unfinished }
+    return { ...batch, simulatedTo, unfinished }
   }
 
   /**
@@ -191,8 +195,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return { executed: isRunLongEnough ? history.lastEvent : null }
   }
 
-  causes({ event, of = 'violation' }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
-    return { links: CAUSE_FINDERS[of](this.requireHistory(), event) }
+  causes({ event, topic = 'violation' }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
+    return { links: CAUSE_FINDERS[topic](this.requireHistory(), event) }
   }
 
   winners({ position }: WorkerRequestParams['winners']): WorkerResponseMap['winners'] {
@@ -215,11 +219,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     return previewForcedConfiguration(this.snapshotAt(position).state, survivors)
   }
 
-  differences({
-    from: otherSetup,
-    until,
-  }: WorkerRequestParams['differences']): WorkerResponseMap['differences'] {
-    return findRunDifferences(otherSetup, this.requireHistory().world.setup, until)
+  differences({ other, until }: WorkerRequestParams['differences']): WorkerResponseMap['differences'] {
+    return findRunDifferences(other, this.requireHistory().world.setup, until)
   }
 
   private snapshotAt(position: RunPosition) {
@@ -236,13 +237,13 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
       : null
   }
 
-  find({ what, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
+  find({ target, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
     const history = this.requireHistory()
     const event =
       direction === -1
-        ? history.findPreviousEvent(what, from)
-        : history.findNextEvent(what, from, this.startTimer(SEEK_TIME_SLICE_MS))
-    const searchedTo = history.knownTo
+        ? history.findPreviousEvent(target, from)
+        : history.findNextEvent(target, from, this.startTimer(SEEK_TIME_SLICE_MS))
+    const searchedTo = history.simulatedTo
     if (event === 'later') return { eventCount: 'later', searchedTo }
     return { eventCount: event === NO_EVENT ? null : event + 1, searchedTo }
   }

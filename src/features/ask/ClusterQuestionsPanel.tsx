@@ -156,9 +156,12 @@ function listDistinctEntries({ servers }: Frame): readonly LogEntry[] {
 }
 
 /** Picks the first entry that is neither committed nor on every server, or else the last entry. */
-function pickDefaultEntry({ committed, servers }: Frame, entries: readonly LogEntry[]): LogEntry | null {
+function pickDefaultEntry(
+  { highestCommitIndex, servers }: Frame,
+  entries: readonly LogEntry[],
+): LogEntry | null {
   const isOnEveryServer = (entry: LogEntry) => servers.every((server) => includesEntry(server.entries, entry))
-  const firstAtRisk = entries.find((entry) => entry.index > committed && !isOnEveryServer(entry))
+  const firstAtRisk = entries.find((entry) => entry.index > highestCommitIndex && !isOnEveryServer(entry))
   return firstAtRisk ?? entries.at(-1) ?? null
 }
 
@@ -211,10 +214,10 @@ interface TextAnswerProps {
 /** An answer in prose, with the number of runs simulated and a button that plays an example, if one was found. */
 function TextAnswer({ description, answer }: TextAnswerProps) {
   const run = useRun()
-  const simulatedRunCount = answer.tried
+  const simulatedRunCount = answer.futureCount
   const example = answer.kind === 'loss' ? answer.lossExample : answer.recoveryPlan
   const { reasons, rule } = description
-  const isProgressImpossible = answer.kind === 'progress' && answer.isRuledOut
+  const isProgressImpossible = answer.kind === 'progress' && answer.isProvenStuck
   return (
     <div className="ask-panel-answer" ref={revealQuestion}>
       <p>

@@ -142,7 +142,7 @@ export function openWhatIfScriptComparison(
 ): void {
   const { scenario, frame } = run.state.getState()
   if (frame === null) return
-  const pastScript = scenario.script.slice(0, frame.scriptDone)
+  const pastScript = scenario.script.slice(0, frame.interventionCount)
   const future = { ...scenario, script: [...pastScript, ...script], steps: [] }
   startComparison({ scenario: future, title, until })
 }

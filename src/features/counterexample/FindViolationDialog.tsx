@@ -242,10 +242,10 @@ function SearchStatus({ hasBugs, listsProperties }: { hasBugs: boolean; listsPro
 }
 
 /** Shows which safety properties the search is trying to violate. */
-function TargetProperties({ kind: phase, targets: violationKinds }: ViolationSearchState) {
-  if (phase === 'idle' || violationKinds === null) return null
+function TargetProperties({ kind: phase, targets }: ViolationSearchState) {
+  if (phase === 'idle' || targets === null) return null
   // A kind is either a safety property or an invariant inside a server. An invariant is shown by its ID.
-  const names = violationKinds.map((id) =>
+  const names = targets.map((id) =>
     id in SAFETY_PROPERTY_TEXT ? SAFETY_PROPERTY_TEXT[id as SafetyPropertyId].name : id,
   )
   return (

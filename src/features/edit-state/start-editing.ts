@@ -35,12 +35,12 @@ export function startEditingMessage(run: Run): void {
   run.withSettledFrame(({ inFlightMessages }) => {
     const candidates = inFlightMessages.filter(({ message }) => 'term' in message)
     const { selection } = run.state.getState()
-    const flight = candidates.find(({ name }) => isMessageSelected(selection, name)) ?? candidates[0]
+    const flight = candidates.find(({ id }) => isMessageSelected(selection, id)) ?? candidates[0]
     if (flight === undefined)
       showToast(t('No message between servers is in flight. Step forward until one is sent.'))
     else {
       // A message is identified by its ends, its number `n` on that link, and which duplicate it is.
-      const { from, to, n, copy } = flight.name
+      const { from, to, n, copy } = flight.id
       openField(run, { kind: 'message', message: { from, to, n, copy } }, 'message')
     }
   })

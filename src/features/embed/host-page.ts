@@ -114,7 +114,7 @@ function postEvents({ records }: Run, frame: Frame, before: Frame | null, post: 
       section: sentence.rule,
     })
   }
-  for (const violation of listViolations(frame.safety.notes))
+  for (const violation of listViolations(frame.safety.findings))
     if (violation.event >= before.eventCount) post('violation', summarizeViolation(violation))
   if (frame.end !== null && before.end === null) post('ended', { ms: frame.end.at / 1000 })
 }
@@ -175,6 +175,6 @@ function summarizeState(run: Run) {
     entries: lastIndex,
     committed: commitIndex,
   }))
-  const violations = listViolations(frame?.safety.notes ?? []).map(summarizeViolation)
+  const violations = listViolations(frame?.safety.findings ?? []).map(summarizeViolation)
   return { ms: run.player.now / 1000, playing, servers, violations }
 }

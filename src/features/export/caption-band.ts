@@ -21,7 +21,7 @@ export function getVideoCaption(run: Run, moment: PlaybackMoment, schedule: Play
   if (subject === null) {
     const { servers } = moment.frame
     const opening = chooseOpening(servers.length, currentLeader(servers)?.id)
-    return { headline: run.isRecorded ? '' : formatOpening(opening), detail: '' }
+    return { headline: run.isTrace ? '' : formatOpening(opening), detail: '' }
   }
   const text = buildCaptionText(subject, moment, { ...getRunSource(run, subject), omitsAdvice: true })
   return { headline: text.headline, detail: text.idleDetail ?? text.detail }

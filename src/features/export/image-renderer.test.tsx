@@ -12,7 +12,7 @@ test.for(splitByTestSize([3, 5, 9], 3))(
     for (const sections of [['logs'], ['ring', 'logs']] as const) {
       const box = layOutExportImage(sections, moment.frame).boxes.at(-1)
       const { columns } = buildRunScene(run, moment, { ...box, minFontSize: 12 })
-      expect(columns).toMatchObject({ first: 1, last: 12, hasLabels: true })
+      expect(columns).toMatchObject({ firstVisibleIndex: 1, lastVisibleIndex: 12, hasLabels: true })
     }
   },
 )

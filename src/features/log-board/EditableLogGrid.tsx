@@ -110,13 +110,13 @@ function getNameButton(row: number, { board, onChange }: Props): LogButtonProps 
 function getEntryButton(entry: StaticEntry, row: number, props: Props): LogButtonProps | null {
   const { board, selected, onSelect, onChange } = props
   if (onSelect === undefined) return null
-  const { hidden: fillerCount, shift } = getLogBoardNumbering(board)
+  const { placeholderCount, shift } = getLogBoardNumbering(board)
   const cell = { server: serverId(row + 1), index: entry.index - shift }
   const exists = ({ server, index }: LogBoardCell) => board[server - 1]?.log[index - 1] !== undefined
   // The grid is one tab stop: the selected cell, or else the first cell. Arrow keys move between cells.
   const hasAppendCells = onChange !== undefined
-  const firstRow = board.findIndex(({ log }) => hasAppendCells || log.length > fillerCount)
-  const firstCell = { server: serverId(firstRow + 1), index: fillerCount + 1 }
+  const firstRow = board.findIndex(({ log }) => hasAppendCells || log.length > placeholderCount)
+  const firstCell = { server: serverId(firstRow + 1), index: placeholderCount + 1 }
   return {
     'aria-label': describeCell(entry, cell, props),
     'aria-pressed': isSameCell(cell, selected),

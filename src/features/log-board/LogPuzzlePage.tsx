@@ -145,7 +145,7 @@ function pickQuestionCell(analysis: AnalyzedLogs): LogBoardCell | null {
   if (instructiveCell !== null) return instructiveCell
   // Fall back to the first server's last entry, unless that server's log appears empty.
   const index = analysis.board[0]?.log.length ?? 0
-  const isShown = index > getLogBoardNumbering(analysis.board).hidden
+  const isShown = index > getLogBoardNumbering(analysis.board).placeholderCount
   return isShown ? { server: serverId(1), index } : null
 }
 

@@ -22,7 +22,7 @@ import type { AnalyzedLogs } from './worker/protocol.ts'
  */
 export function pickLogEntryToExplain({ board, losses }: AnalyzedLogs): LogBoardCell | null {
   // Skip the hidden entries.
-  const fillerCount = getLogBoardNumbering(board).hidden
+  const fillerCount = getLogBoardNumbering(board).placeholderCount
   const cells = board.flatMap(({ log }, s) =>
     log.map((_, i) => ({ server: serverId(s + 1), index: i + 1 }) satisfies LogBoardCell).slice(fillerCount),
   )

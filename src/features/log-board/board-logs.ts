@@ -40,7 +40,7 @@ export function listBoardLogs(
   analysis: BoardAnswers | null,
   selected: LogBoardCell | null = null,
 ): StaticLog[] {
-  const { firstIndex, hidden: fillerCount } = getLogBoardNumbering(board)
+  const { firstIndex, placeholderCount } = getLogBoardNumbering(board)
   const conflicts = listConflicts(board, analysis)
   // Entries are normally tinted (`stored`). Where commit statuses are shown, a tint means "not committed", so an entry
   // without a status is hollow (`unknown`) instead.
@@ -59,8 +59,8 @@ export function listBoardLogs(
       isDown: !up,
       notes: up ? [] : [t('down')],
       isInViolation: isConflicting(SERVER_NAME_INDEX),
-      entries: log.slice(fillerCount).map((term, i) => {
-        const cell = { server, index: fillerCount + i + 1 }
+      entries: log.slice(placeholderCount).map((term, i) => {
+        const cell = { server, index: placeholderCount + i + 1 }
         const status = findCommitStatus(analysis, cell, term)
         const command = findEntryCommand(board, cell.index, term)
         return {

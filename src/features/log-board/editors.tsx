@@ -47,9 +47,9 @@ const EXTRA_CURRENT_TERMS = 3
 export function LogEntryToolbar({ board, cell, onChange }: Props) {
   if (cell === null) return <p className="board-bar">{t('Select a cell to change it.')}</p>
   const entryTerm = board[cell.server - 1]?.log[cell.index - 1]
-  const { hidden: fillerCount, shift } = getLogBoardNumbering(board)
+  const { placeholderCount, shift } = getLogBoardNumbering(board)
   const entry = { server: getServerLabel(board, cell.server), index: cell.index + shift }
-  const firstVisibleIndex = fillerCount + 1
+  const firstVisibleIndex = placeholderCount + 1
   const cellAfterRemoval = { ...cell, index: Math.max(firstVisibleIndex, cell.index - 1) }
   return (
     <fieldset className="board-bar" aria-label={t('{server}’s entry at index {index}', entry)}>
@@ -99,11 +99,11 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
   // In the menu, a commit index of 0 means "unspecified".
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const longest = Math.max(commitIndex, ...board.map(({ log }) => log.length))
-  const { hidden: fillerCount, shift } = getLogBoardNumbering(board)
+  const { placeholderCount, shift } = getLogBoardNumbering(board)
   // Offer the visible entries and the current choice. Also offer the last hidden entry, so that the user can say that
   // no visible entry is committed.
   const commitChoices = Array.from({ length: longest }, (_, i) => i + 1).filter(
-    (index) => index >= fillerCount || index === commitIndex,
+    (index) => index >= placeholderCount || index === commitIndex,
   )
   return (
     <div className="board-tools board-claims">

@@ -30,7 +30,7 @@ export function withLogBoardEntryTerm(
   newTerm: number,
 ): LogBoardState {
   const length = board[server - 1]?.log.length ?? 0
-  const maxIndex = getLogBoardNumbering(board).hidden + MAX_LOG_BOARD_ENTRIES
+  const maxIndex = getLogBoardNumbering(board).placeholderCount + MAX_LOG_BOARD_ENTRIES
   if (newTerm < 1 || newTerm > MAX_LOG_BOARD_TERM) return board
   if (index > length + 1 || index > maxIndex) return board
   return withServer(board, server, (state) => {
@@ -46,7 +46,7 @@ export function withLogBoardEntryTerm(
  */
 export const withoutLogBoardEntry = (board: LogBoardState, { server, index }: LogBoardCell): LogBoardState =>
   withServer(board, server, (state) => {
-    const hasShownEntries = state.log.length > getLogBoardNumbering(board).hidden
+    const hasShownEntries = state.log.length > getLogBoardNumbering(board).placeholderCount
     if (!hasShownEntries) return state
     const removedIndex = Math.min(index, state.log.length)
     return { ...state, log: state.log.toSpliced(removedIndex - 1, 1) }
@@ -143,7 +143,7 @@ export function withLogBoardServerCount(board: LogBoardState, servers: number): 
     const votedForRemovedServer = typeof state.votedFor === 'number' && state.votedFor > servers
     return votedForRemovedServer ? { ...state, votedFor: null } : state
   })
-  const hiddenEntries = board[0]?.log.slice(0, getLogBoardNumbering(board).hidden) ?? []
+  const hiddenEntries = board[0]?.log.slice(0, getLogBoardNumbering(board).placeholderCount) ?? []
   return withAddedServers(
     remaining,
     Array.from({ length: servers - remaining.length }, () => hiddenEntries),
@@ -177,7 +177,7 @@ export function applyLogGridKeyPress(
     return { board: withLogBoardEntryTerm(board, cell, key === '+' ? term + 1 : term - 1), cell }
   }
   if (key === 'Backspace' || key === 'Delete') {
-    const movesLeft = key === 'Backspace' && index > getLogBoardNumbering(board).hidden + 1
+    const movesLeft = key === 'Backspace' && index > getLogBoardNumbering(board).placeholderCount + 1
     return { board: withoutLogBoardEntry(board, cell), cell: movesLeft ? { server, index: index - 1 } : cell }
   }
   const moved = cellAfterKey(key, board, cell, canAppend)
@@ -191,7 +191,7 @@ function cellAfterKey(
   { server, index }: LogBoardCell,
   canAppend: boolean,
 ): LogBoardCell | null {
-  const first = getLogBoardNumbering(board).hidden + 1
+  const first = getLogBoardNumbering(board).placeholderCount + 1
   const clampedCell = (row: number, column: number): LogBoardCell | null => {
     const log = board[row - 1]?.log
     if (log === undefined) return null

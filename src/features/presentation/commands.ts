@@ -15,7 +15,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
     keys: ['p'],
     group: 'page',
     order: 30,
-    enabled: (run) => !run.isRecorded,
+    enabled: (run) => !run.isTrace,
     run: togglePresenting,
   },
   {

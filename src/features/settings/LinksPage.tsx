@@ -26,7 +26,7 @@ const TABLE_TITLE = t('One-way latency of each link, in ms')
  */
 export function useLinksPage(): DialogPage {
   const run = useRun()
-  const isChanged = useRunState(({ frame }) => frame !== null && frame.links.length > 0)
+  const isChanged = useRunState(({ frame }) => frame !== null && frame.linkOverrides.length > 0)
   return {
     title: LINKS_PAGE_TITLE,
     content: <LinksPage />,
@@ -38,8 +38,10 @@ export function useLinksPage(): DialogPage {
 
 /** Removes the settings of every link that has its own. */
 function resetLinks(run: Run): void {
-  run.withSettledFrame(({ links }) => {
-    const resets = links.map(({ from, to }) => ({ kind: 'SetLink', from, to, settings: null }) as const)
+  run.withSettledFrame(({ linkOverrides }) => {
+    const resets = linkOverrides.map(
+      ({ from, to }) => ({ kind: 'SetLink', from, to, settings: null }) as const,
+    )
     if (resets.length > 0) addInterventions(run, resets)
   })
 }

@@ -8,7 +8,7 @@ import { formatLinkLatencies, listLatencyInterventions, parseLinkLatencies } fro
 const [S1, S2] = [serverId(1), serverId(2)]
 const DEFAULTS = { latencyMin: millis(10), latencyMax: millis(15), loss: 0, duplicate: 0, reorder: 0 }
 const PLAIN: LinkSource = {
-  links: [],
+  linkOverrides: [],
   settings: { ...DEFAULT_SCENARIO.settings, ...DEFAULTS },
   topology: FLAT_TOPOLOGY,
 }
@@ -17,13 +17,16 @@ const listInterventions = (source: LinkSource, text: string) =>
   listLatencyInterventions(source, [S1, S2], parseLinkLatencies(text) ?? expect.unreachable())
 
 function type(source: LinkSource, text: string): LinkSource {
-  let { links } = source
+  let { linkOverrides } = source
   for (const act of listInterventions(source, text)) {
     if (act.kind !== 'SetLink') expect.unreachable()
     const { from, to, settings } = act
-    links = [...links.filter((link) => link.from !== from), ...(settings ? [{ from, to, settings }] : [])]
+    linkOverrides = [
+      ...linkOverrides.filter((link) => link.from !== from),
+      ...(settings ? [{ from, to, settings }] : []),
+    ]
   }
-  return { ...source, links }
+  return { ...source, linkOverrides }
 }
 
 test.for([
@@ -39,11 +42,11 @@ test.for([
   expect(formatLinkLatencies(source, S1, S2)).toBe(shown)
   expect(formatLinkLatencies(type(PLAIN, shown), S1, S2)).toBe(shown)
   expect(listInterventions(source, typed)).toEqual([])
-  expect(type(source, '').links).toEqual([])
+  expect(type(source, '').linkOverrides).toEqual([])
 })
 
 test('the first of two values is the latency from the row’s server', () => {
-  expect(type(PLAIN, '25/40').links).toMatchObject([
+  expect(type(PLAIN, '25/40').linkOverrides).toMatchObject([
     { from: S1, to: S2, settings: { latencyMin: 25_000, latencyMax: 25_000 } },
     { from: S2, to: S1, settings: { latencyMin: 40_000, latencyMax: 40_000 } },
   ])
@@ -54,8 +57,8 @@ test.for(['0', '-5', '20-10', '1-2-3', '1/2/3', '5/x', '60001', 'fast'])('%j is 
 })
 
 test('setting and clearing a latency keeps a link’s own loss rate', () => {
-  const lossy = { ...PLAIN, links: [{ from: S1, to: S2, settings: { ...DEFAULTS, loss: 500_000 } }] }
+  const lossy = { ...PLAIN, linkOverrides: [{ from: S1, to: S2, settings: { ...DEFAULTS, loss: 500_000 } }] }
   expect(formatLinkLatencies(lossy, S1, S2)).toBe('')
-  expect(type(lossy, '25').links.map(({ settings }) => settings.loss)).toEqual([500_000, 0])
-  expect(type(type(lossy, '25'), '').links).toEqual(lossy.links)
+  expect(type(lossy, '25').linkOverrides.map(({ settings }) => settings.loss)).toEqual([500_000, 0])
+  expect(type(type(lossy, '25'), '').linkOverrides).toEqual(lossy.linkOverrides)
 })

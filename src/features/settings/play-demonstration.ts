@@ -23,13 +23,13 @@ export async function playDemonstration(run: Run, bug: Bug): Promise<void> {
     notifyChunkLoadError,
   )
   if (!module) return
-  const { edited } = run.state.getState()
+  const { isEdited } = run.state.getState()
   closeDialog()
   pausePlayback(run)
   const opened = openScenario(run, module.explainDemonstration(bug))
   const demonstrationId = getOpenScenarioId(run)
   // Offer a way back. If the previous scenario was edited, saving it shows a notice that already does so.
-  if (!edited)
+  if (!isEdited)
     showToast(t(/* id: demonstrationOpened */ 'This demonstration is a separate scenario.'), 'plain', {
       label: t('Go back'),
       run: () => history.back(),

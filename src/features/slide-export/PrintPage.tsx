@@ -77,9 +77,9 @@ export function PrintPage({ fragment }: { readonly fragment: string }) {
             {t('Include answers')}
           </label>
           <p>{t('For a PDF, select Print and choose “Save as PDF” as the printer.')}</p>
-          {deck?.page?.warning && <p className="notice">{deck.page.warning}</p>}
-          {deck?.page?.hasNotes && <SpeakerNotesWarning />}
-          {!deck?.page && <LocalLinkNotice message={NO_LINKS_MESSAGE} offersWebPage={false} />}
+          {deck?.hostedPage?.warning && <p className="notice">{deck.hostedPage.warning}</p>}
+          {deck?.hostedPage?.hasNotes && <SpeakerNotesWarning />}
+          {!deck?.hostedPage && <LocalLinkNotice message={NO_LINKS_MESSAGE} offersWebPage={false} />}
         </div>
         {state.kind === 'loading' && (
           <label className="print-status">

@@ -13,7 +13,7 @@ import './print.css'
  * sources, and has a QR code that opens the lesson.
  */
 export function PrintTitleSlide({ deck }: { readonly deck: Deck }) {
-  const { lesson, page: hostedPage } = deck
+  const { lesson, hostedPage } = deck
   // A QR code is useless if the lesson can be opened only on this computer.
   const isReachable = Boolean(hostedPage) || getLinkReach().kind !== 'local'
   return (

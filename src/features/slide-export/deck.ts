@@ -19,7 +19,7 @@ export interface Deck {
   /** The URL fragment that opens the lesson in any browser, or `null` if it has none. */
   readonly fragment: string | null
   /** The web page as which the lesson has been published, if any. The slides then link to that page. */
-  readonly page?: HostedPage | null
+  readonly hostedPage?: HostedPage | null
   /** How the lesson may differ from what the link's author saw, or an empty string. */
   readonly notice: string
 }
@@ -46,7 +46,7 @@ export async function loadDeck(fragment: string, mainRun: Run): Promise<Deck | s
   if (content.kind === 'scenario') return fromScenario(content.scenario, fragment, content.notice)
   const { lesson, notice } = content
   const lessonFragment = hasLink(lesson) ? lessonUrlFragment(lesson.id) : null
-  return { lesson, notice, fragment: lessonFragment, page: findHostedPage(lesson) }
+  return { lesson, notice, fragment: lessonFragment, hostedPage: findHostedPage(lesson) }
 }
 
 function fromScenario(scenario: Scenario, fragment: string | null, notice = ''): Deck | string {

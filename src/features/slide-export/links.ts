@@ -38,12 +38,14 @@ export const findDeckLink = (deck: Deck): SlideLink | null =>
   createLink(getLessonLinkLabel(deck), findDeckUrl(deck))
 
 /** Returns the URL of a deck's lesson, however long it is, or `null` if it has none that others can reach. */
-export const findDeckUrl = ({ page, fragment }: Deck): string | null =>
-  page ? buildPageUrl(page, null, URL_OPTIONS) : toUrl(fragment)
+export const findDeckUrl = ({ hostedPage, fragment }: Deck): string | null =>
+  hostedPage ? buildPageUrl(hostedPage, null, URL_OPTIONS) : toUrl(fragment)
 
 /** Returns the label of a link or QR code to a deck's lesson. A plain link cannot carry the lesson's images. */
-export const getLessonLinkLabel = ({ lesson, page }: Deck): string =>
-  !page && listImages(lesson).length > 0 ? t('See it run (no images)') : tInContext('link', 'See it run')
+export const getLessonLinkLabel = ({ lesson, hostedPage }: Deck): string =>
+  !hostedPage && listImages(lesson).length > 0
+    ? t('See it run (no images)')
+    : tInContext('link', 'See it run')
 
 /** The links open in the language of the slides. */
 const URL_OPTIONS = { keepsLanguage: true }
@@ -56,10 +58,10 @@ const toUrl = (fragment: string | null): string | null =>
   fragment === null || getLinkReach().kind === 'local' ? null : buildPublicUrl(fragment, URL_OPTIONS)
 
 /** Returns the URL of a step within its own lesson or scenario, or `null` if the step has none. */
-function findStepUrl({ lesson, fragment, page }: Deck, index: number): string | null {
-  if (page) {
-    const stepKey = findPageStep(page, lesson, index)
-    return stepKey === null ? null : buildPageUrl(page, stepKey, URL_OPTIONS)
+function findStepUrl({ lesson, fragment, hostedPage }: Deck, index: number): string | null {
+  if (hostedPage) {
+    const stepKey = findPageStep(hostedPage, lesson, index)
+    return stepKey === null ? null : buildPageUrl(hostedPage, stepKey, URL_OPTIONS)
   }
   const route = parseRoute(fragment ?? '')
   if (route.kind !== 'cluster') return toUrl(lessonUrlFragment(lesson.id, getStepAddress(lesson, index)))

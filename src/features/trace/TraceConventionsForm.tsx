@@ -135,7 +135,7 @@ function ChoiceField({ label, choices, value, onChange }: ChoiceFieldProps) {
 }
 
 function OpenMappingButton({ onOpen }: { onOpen: (mapping: TraceMapping) => void }) {
-  const { input, choose } = useFileInput((file) => void open(file), {
+  const { input, openFileDialog } = useFileInput((file) => void open(file), {
     accept: '.json',
     'aria-label': t('Mapping file'),
   })
@@ -152,7 +152,7 @@ function OpenMappingButton({ onOpen }: { onOpen: (mapping: TraceMapping) => void
   return (
     <>
       {input}
-      <Button small onClick={choose}>
+      <Button small onClick={openFileDialog}>
         {t('Open mapping')}
       </Button>
     </>

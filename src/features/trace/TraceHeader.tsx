@@ -15,7 +15,7 @@ import '#ui/workspace/header.css'
  */
 export function TraceHeader() {
   const { name, playback, result } = useTrace()
-  const { input: hiddenFileInput, choose: openFileDialog } = useTraceFilePicker()
+  const { input: hiddenFileInput, openFileDialog } = useTraceFilePicker()
   const { names, eventCount } = playback.metadata
   // The runs are counted once the check has finished.
   const runCount = result?.runStarts.length ?? 1

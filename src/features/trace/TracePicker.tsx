@@ -15,7 +15,7 @@ const EXAMPLE_TRACE_NAME = t('Example')
  * been opened, and makes the picker larger, with an introduction and the example.
  */
 export function TracePicker({ isFirstTrace }: { isFirstTrace: boolean }) {
-  const { input, choose } = useTraceFilePicker()
+  const { input, openFileDialog } = useTraceFilePicker()
   return (
     <section className="trace-open" data-first={isFirstTrace || undefined} aria-label={t('Open a trace')}>
       {isFirstTrace && (
@@ -27,7 +27,7 @@ export function TracePicker({ isFirstTrace }: { isFirstTrace: boolean }) {
       )}
       <div className="button-row">
         {input}
-        <Button variant={isFirstTrace ? 'primary' : 'plain'} onClick={choose}>
+        <Button variant={isFirstTrace ? 'primary' : 'plain'} onClick={openFileDialog}>
           <FolderOpen aria-hidden="true" /> {isFirstTrace ? t('Open a trace') : t('Open another trace')}
         </Button>
         <Button onClick={() => void checkClipboard()}>
@@ -47,7 +47,7 @@ export function TracePicker({ isFirstTrace }: { isFirstTrace: boolean }) {
 }
 
 /**
- * Returns a hidden file `input` for the caller to render, and `choose`, which opens the file dialog.
+ * Returns a hidden file `input` for the caller to render, and a function that opens its dialog.
  * The chosen files are loaded and checked as one trace.
  */
 export const useTraceFilePicker = () =>

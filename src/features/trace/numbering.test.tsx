@@ -60,8 +60,8 @@ function* replayAsTrace(scenario: Scenario): Generator<PlaybackMoment> {
     records.applyDelta(frame.recordDelta)
     schedule.extend(records)
     if (!frame.lastEvent?.facts.some(({ kind }) => kind !== 'HeartbeatAccepted')) continue
-    const viewingMs = schedule.viewingTimeOf({ at: frame.at, eventCount })
-    yield createPlaybackMoment({ frame, now: frame.at, viewingMs, records, schedule })
+    const viewingMs = schedule.viewingTimeOf({ at: frame.lastEventAt, eventCount })
+    yield createPlaybackMoment({ frame, now: frame.lastEventAt, viewingMs, records, schedule })
   }
 }
 

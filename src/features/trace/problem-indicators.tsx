@@ -128,7 +128,7 @@ function showInPanel(selector: string): void {
 
 /** A caption that states which Raft rule the current trace event violates, with the offending values. */
 function FindingCaption({ finding }: { finding: SeekableTraceProblem }) {
-  const at = useThrottledRunState(({ frame }) => frame?.at ?? 0)
+  const at = useThrottledRunState(({ frame }) => frame?.lastEventAt ?? 0)
   const { sentence, section, detail } = finding
   const values = { time: formatMillisWithoutUnit(at), finding: sentence }
   return (

@@ -31,7 +31,7 @@ export function RingDifferenceMarkers({ scene: { layout, messages }, side }: Pro
         <LinkMark key={`${from}-${to}`} from={from} to={to} layout={layout} />
       ))}
       {difference.servers.map((diff) => (
-        <ServerMark key={diff.server} id={diff.server} aspects={diff.in} layout={layout} />
+        <ServerMark key={diff.server} id={diff.server} aspects={diff.fields} layout={layout} />
       ))}
       {!isPlaying && (
         <MessageOutlines

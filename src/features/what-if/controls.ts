@@ -30,10 +30,10 @@ const canStartComparison = (): boolean => activeComparison() === null && current
 /** Returns the action that compares the run with a copy in which a message is dropped, if a comparison can start. */
 export function listWhatIfActionsForMessage(
   run: Run,
-  { name }: InFlightMessage,
+  { id }: InFlightMessage,
 ): readonly FeatureMessageAction[] {
   if (!canStartComparison()) return []
-  const onSelect = () => tryWhatIf(run, { kind: 'Drop', message: name })
+  const onSelect = () => tryWhatIf(run, { kind: 'Drop', message: id })
   return [{ label: t('What if it is lost?'), Icon: Split, onSelect }]
 }
 

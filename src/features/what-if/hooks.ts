@@ -72,7 +72,7 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
 export function useComparedRunOutcomeText(side: 0 | 1): readonly [string, string] {
   const { original, variant } = useRunComparison()
   const lags = useRunDifferences((differences) => differences.lags)
-  const divergedAt = useRunDifferences(({ times: differenceTimes }) => differenceTimes[0])
+  const divergedAt = useRunDifferences(({ times }) => times[0])
   const minorDifference = useRunDifferences(({ stateDiff }) => describeMinorRunDifference(stateDiff))
   return useComparedRunsSelector(() => {
     const outcomes = describeComparisonOutcomes(original, variant, divergedAt, lags)
@@ -105,9 +105,8 @@ export function useWhatIfChangeSummary(): ChangeSummary {
     const change = diffScenarios(originalScenario, variantScenario)
     // A variant that has its own name and omits some of the original's script is a scenario in itself, such as
     // another ending of Figure 8. No single question describes it, so its name is the title.
-    const { left: omittedInterventions } = change
-    const isSeparateScenario =
-      omittedInterventions.length > 0 && variantScenario.name !== originalScenario.name
+    const { omitted } = change
+    const isSeparateScenario = omitted.length > 0 && variantScenario.name !== originalScenario.name
     return {
       question: isSeparateScenario ? formatScenarioTitle(variantScenario.name) : formatWhatIfQuestion(change),
       text: describeWhatIfChanges(change),
@@ -121,7 +120,7 @@ export function useWhatIfChangeSummary(): ChangeSummary {
 interface ScenarioDiff {
   readonly added: readonly ScriptItem[]
   /** The original's interventions that the what-if scenario leaves out. */
-  readonly left: readonly ScriptItem[]
+  readonly omitted: readonly ScriptItem[]
   /** The initial settings that differ between the two scenarios, with their what-if values. */
   readonly settings: Partial<Settings>
   /** The initial settings that differ between the two scenarios, with their original values. */
@@ -131,7 +130,7 @@ interface ScenarioDiff {
 /** Returns the script items and initial settings in which two scenarios differ. */
 const diffScenarios = (original: Scenario, variant: Scenario): ScenarioDiff => ({
   added: findScriptItemsOnlyInFirstRun(variant, original),
-  left: findScriptItemsOnlyInFirstRun(original, variant),
+  omitted: findScriptItemsOnlyInFirstRun(original, variant),
   settings: diffSettings(original.settings, variant.settings),
   originalSettings: diffSettings(variant.settings, original.settings),
 })

@@ -66,7 +66,7 @@ test.each([1, 4, 64])(
     toggleBreakpoint(run, 'leader.commit')
     for (const eventCount of listEventsWith(['VoteGranted', 'Committed'], 7)) {
       const { frame, playing, ruleStop } = await play()
-      expect([frame?.eventCount, playing, run.player.now]).toEqual([eventCount, false, frame?.at])
+      expect([frame?.eventCount, playing, run.player.now]).toEqual([eventCount, false, frame?.lastEventAt])
       expect(ruleStop).toMatchObject({ event: eventCount - 1, isBreakpoint: true })
       expect(uiStore.getState().toast?.text).toMatch(/^Paused at a breakpoint/)
     }

@@ -78,7 +78,7 @@ describe('a membership change', () => {
     expect(whyCannotChangeMembers(ids(1, 2, 3, 5), ids(1, 2, 3), catchingUp)).toBeNull()
     expect(whyCannotChangeMembers(ids(1, 2), ids(1, 2, 3), catchingUp)).toBeNull()
     const command = { kind: 'ChangeMembers', add: ids(4, 5), remove: [] }
-    const asking = { ...frame, clients: [{ open: [{ command }] } as never] }
+    const asking = { ...frame, clients: [{ pending: [{ command }] } as never] }
     expect(whyCannotChangeMembers(ids(1, 2, 3, 4, 5), ids(1, 2, 3), asking)).toBe(
       'S4 and S5 are already being added.',
     )

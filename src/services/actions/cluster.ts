@@ -44,7 +44,7 @@ export function crashServers(run: Run, ids: readonly ServerId[]): void {
       ids.some((id) => id === message.from),
     )
     addInterventions(run, [
-      ...unsent.map(({ name }) => ({ kind: 'Drop', message: name }) as const),
+      ...unsent.map(({ id }) => ({ kind: 'Drop', message: id }) as const),
       ...ids.map((server) => ({ kind: 'Crash', server }) as const),
     ])
   })
@@ -62,7 +62,7 @@ function listUnsentMessages(run: Run, { inFlightMessages, eventCount }: Frame): 
   // A goal may forbid dropping messages, so a crash must drop none.
   if (getPlaybackStatus(run) === 'pausedByGoal') return []
   const lastEvent = eventCount - 1
-  return inFlightMessages.filter(({ cause: sendingEvent }) => sendingEvent === lastEvent)
+  return inFlightMessages.filter(({ sentIn }) => sentIn === lastEvent)
 }
 
 /**
@@ -75,7 +75,7 @@ export function crashServerAndDropMessages(run: Run, id: ServerId | 'leader'): v
     if (server == null) return showToast(t('There is no leader.'))
     const interventions: Intervention[] = inFlightMessages
       .filter(({ message }) => message.from === server.id)
-      .map(({ name }) => ({ kind: 'Drop', message: name }))
+      .map(({ id: name }) => ({ kind: 'Drop', message: name }))
     // The crash comes last, so that the caption describes the crash rather than a dropped message.
     if (server.state !== 'down') interventions.push({ kind: 'Crash', server: server.id })
     if (interventions.length > 0) addInterventions(run, interventions)
@@ -227,8 +227,8 @@ export function diffMembership(
 /** Lists the servers being added to the cluster: learners, and those in a pending membership request. */
 const listJoiningServers = ({ servers, clients }: Frame): readonly ServerId[] => [
   ...servers.flatMap(({ leaderState }) => leaderState?.change?.learners ?? []),
-  ...clients.flatMap(({ open }) =>
-    open.flatMap(({ command }) => (command.kind === 'ChangeMembers' ? command.add : [])),
+  ...clients.flatMap(({ pending }) =>
+    pending.flatMap(({ command }) => (command.kind === 'ChangeMembers' ? command.add : [])),
   ),
 ]
 
@@ -329,7 +329,7 @@ export function lacksEntryOfOwnTerm(frame: Frame): boolean {
   if (end !== null || settings.noOp || settings.clientRate > 0) return false
   const leader = currentLeader(servers)
   if (leader !== null && leader.lastTerm === leader.currentTerm) return false
-  const pendingOperations = clients.flatMap((client) => client.open)
+  const pendingOperations = clients.flatMap((client) => client.pending)
   const isWriteComing = pendingOperations.some(
     (operation) => operation.command.kind === 'Put' && willReachLeader(operation, frame),
   )

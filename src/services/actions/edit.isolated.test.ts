@@ -60,8 +60,8 @@ const shown = () => ({ ...frame(), epoch: null, recordDelta: null, now: run.play
 /** Asserts that the cached records match a simulation from scratch. */
 function expectTrueRecords(): void {
   const history = new SimulationHistory(run.state.getState().scenario, (world) => new SafetyChecker(world))
-  while (history.world.nextAt() <= run.records.knownTo && history.end === null)
-    history.seek(history.count + 1)
+  while (history.world.nextAt() <= run.records.simulatedTo && history.end === null)
+    history.seek(history.simulatedCount + 1)
   expect(run.records.messages).toEqual(history.recording.messages)
   expect(run.records.facts).toEqual(history.recording.facts)
   expect(run.records.statusChanges).toEqual(history.recording.statusChanges)
@@ -93,7 +93,7 @@ describe('editing with a frame request in flight', () => {
     runStubbedAnimationFrames(8)
     await port.respondToAll()
     expect(run.player.now).toBe(1_000_000)
-    expect(frame()).toMatchObject({ time: 1_000_000, scriptDone: 0 })
+    expect(frame()).toMatchObject({ time: 1_000_000, interventionCount: 0 })
     expect(script()).toEqual([])
     expectTrueRecords()
   })
@@ -114,12 +114,13 @@ describe('editing with a frame request in flight', () => {
   test('message updates in the outdated frame are kept', { tags: 'slow' }, async () => {
     await show(1000)
     await perform(crash(2))
-    const isDoomed = () => frame().inFlightMessages.some(({ name, lost }) => name.to === 2 && lost === null)
+    const isDoomed = () =>
+      frame().inFlightMessages.some(({ id, lossReason }) => id.to === 2 && lossReason === null)
     for (let ms = 1000; !isDoomed(); ms += 5) await show(ms)
     seekToTime(run, 9_000_000)
     renameScenario(run, 'Mine')
     await port.respondToAll()
-    expect(run.records.knownTo).toBeGreaterThan(8_000_000)
+    expect(run.records.simulatedTo).toBeGreaterThan(8_000_000)
     expectTrueRecords()
   })
 
@@ -148,7 +149,7 @@ describe('interventions made faster than frames arrive', () => {
     for (const server of [1, 2, 3]) addIntervention(run, crash(server))
     await port.respondToAll()
     expect(script()).toEqual([1, 2, 3].map((server, i) => ({ at: 1_000_000, skip: i, act: crash(server) })))
-    expect(frame()).toMatchObject({ at: 1_000_000, eventCountNow: 3, scriptDone: 3 })
+    expect(frame()).toMatchObject({ lastEventAt: 1_000_000, eventCountAtTime: 3, interventionCount: 3 })
     expectTrueRecords()
     for (const left of [2, 1, 0]) {
       undoEdit(run)
@@ -172,10 +173,10 @@ describe('interventions made faster than frames arrive', () => {
     addIntervention(run, crash(1))
     renameScenario(run, 'Mine')
     await port.respondToAll()
-    expect(frame()).toMatchObject({ eventCount: 11, scriptDone: 1 })
+    expect(frame()).toMatchObject({ eventCount: 11, interventionCount: 1 })
     undoEdit(run)
     await port.respondToAll()
-    expect(frame()).toMatchObject({ eventCount: 11, scriptDone: 1 })
+    expect(frame()).toMatchObject({ eventCount: 11, interventionCount: 1 })
     expect(run.state.getState().scenario).toMatchObject({
       name: DEFAULT_SCENARIO.name,
       script: [{ act: crash(1) }],
@@ -192,11 +193,11 @@ describe('interventions made faster than frames arrive', () => {
     await port.respondToAll()
     expect(run.state.getState()).toMatchObject({
       scenario: other,
-      edited: false,
+      isEdited: false,
       undoable: [],
       redoable: [],
     })
-    expect(frame()).toMatchObject({ time: 250_000, scriptDone: 0 })
+    expect(frame()).toMatchObject({ time: 250_000, interventionCount: 0 })
   })
 })
 
@@ -407,7 +408,7 @@ describe('undo and redo', () => {
     undoEdit(run)
     await port.respondToAll()
     expect(script()).toEqual(old)
-    expect(frame()).toMatchObject({ time: 800_000, scriptDone: 2 })
+    expect(frame()).toMatchObject({ time: 800_000, interventionCount: 2 })
     await show(2000)
     expect(frame().servers.map(({ state }) => state)).toEqual(['down', 'up', 'up', 'up', 'up'])
     expectTrueRecords()
@@ -429,7 +430,7 @@ test.for([
 })
 
 test('a recorded run ignores edits', () => {
-  const recorded = new Run(DEFAULT_SCENARIO, { isRecorded: true })
+  const recorded = new Run(DEFAULT_SCENARIO, { isTrace: true })
   recorded.state.setState({ frame: { ...frame(), epoch: 0 } })
   expect(recorded.isCurrentFrame({ ...frame(), epoch: 0 })).toBe(true)
   addIntervention(recorded, crash(1))

@@ -22,7 +22,7 @@ import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 
 /** Whether a run's scenario can be edited. False for a recorded trace, which is read-only. */
-export const canEditRun = (run: Run): boolean => !run.isRecorded
+export const canEditRun = (run: Run): boolean => !run.isTrace
 
 /**
  * Inserts an intervention at the displayed position, as an undoable edit. Discards later steps and,
@@ -41,13 +41,13 @@ export function addInterventions(run: Run, interventions: readonly Intervention[
 function insertInterventions(run: Run, frame: Frame, added: readonly Intervention[]): void {
   const { scenario } = run.state.getState()
   if (frame.end !== null) return
-  const pendingItems = scenario.script.slice(frame.scriptDone)
+  const pendingItems = scenario.script.slice(frame.interventionCount)
   // The edit may discard the pending items, except for settings changes at time 0. Those are already in effect
   // although they have not run, so they are inserted again, ahead of the added interventions.
   const initialChanges = pendingItems.filter(isInitialSettingsChange).map(({ act }) => act)
   const futureItems = pendingItems.filter((item) => !isInitialSettingsChange(item))
   const interventions = [...initialChanges, ...added]
-  if (frame.scriptDone + interventions.length > MAX_SCRIPT_LENGTH) {
+  if (frame.interventionCount + interventions.length > MAX_SCRIPT_LENGTH) {
     return showToast(
       t(
         'A script can hold at most {limit} interventions. Go back to an earlier moment and continue from there.',
@@ -59,7 +59,7 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
     )
   }
   // The simulation's clock is at the frame's last event, but the playhead may have moved on from there.
-  const simulationClock = { now: frame.at, eventCountNow: frame.eventCountNow }
+  const simulationClock = { now: frame.lastEventAt, eventCountAtTime: frame.eventCountAtTime }
   const playheadTime = Math.floor(run.player.now) as Micros
   const position = getWorldPosition(simulationClock, playheadTime)
   const { at, skip } = position
@@ -68,7 +68,7 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
     const { script } = draft
     const keptItems = run.keepsLaterInterventions ? shiftByEvents(futureItems, at, interventions.length) : []
     const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...keptItems]
-    script.splice(frame.scriptDone, script.length, ...(items as typeof script))
+    script.splice(frame.interventionCount, script.length, ...(items as typeof script))
     draft.steps = truncateSteps(scenario.steps, position) as typeof draft.steps
   })
   if (run.keepsLaterInterventions) return
@@ -187,5 +187,5 @@ function commitOperation(run: Run, operation: EditOperation, seekTarget?: RunPos
   // Load first, so that subscribers can tell that the displayed frame is outdated.
   void run.load(next.scenario, seekTarget ?? toRunPosition(next.positionAfterEdit))
   // Also clear any warning that the run may differ from what the scenario's author saw.
-  run.state.setState({ ...next, edited: true, replayMismatchWarning: null })
+  run.state.setState({ ...next, isEdited: true, replayMismatchWarning: null })
 }

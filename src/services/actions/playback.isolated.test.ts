@@ -132,7 +132,7 @@ describe('a jump ahead', () => {
       port.clockStepMs = 20
       await jumpFrom(DEFAULT_SCENARIO, 160, landmark)
       expect(frame().lastEvent?.facts.map((fact) => fact.kind)).toContain(kind)
-      if (landmark === 'commit') expect(frame().at / 1000).toBeCloseTo(210.8, 1)
+      if (landmark === 'commit') expect(frame().lastEventAt / 1000).toBeCloseTo(210.8, 1)
     },
   )
 
@@ -146,7 +146,7 @@ describe('a jump ahead', () => {
       ]
       await jumpFrom({ ...DEFAULT_SCENARIO, script }, 1000, landmark)
       expect(frame().eventCount).toBeGreaterThan(SEARCH_AHEAD_EVENTS)
-      expect(Math.floor(frame().at / 1_000_000)).toBe(200)
+      expect(Math.floor(frame().lastEventAt / 1_000_000)).toBe(200)
     },
   )
 
@@ -242,7 +242,7 @@ describe('a long seek', { tags: 'slow' }, () => {
     cancelSeekAndPause(run)
     await respondToAll()
     expect(frame().time).toBeLessThan(far.view.at)
-    expect(frame().reached).toBe(true)
+    expect(frame().isSeekDone).toBe(true)
     expect(run.records.lacksFactsUpTo(frame().eventCount)).toBe(false)
   })
 
@@ -310,9 +310,9 @@ describe('steps made faster than frames arrive', () => {
     await respondToAll()
     expect(frame().eventCount).toBe(0)
     stepPlaybackByEvent(run, 1)
-    pauseAtTime(run, run.records.knownTo)
+    pauseAtTime(run, run.records.simulatedTo)
     await respondToAll()
-    expect(run.player.now).toBe(run.records.knownTo)
+    expect(run.player.now).toBe(run.records.simulatedTo)
   })
 
   test('start from the paused position during playback', async () => {
@@ -389,10 +389,10 @@ describe('a violation during playback', () => {
       await respondToAll()
     }
     expect(run.state.getState().playing).toBe(true)
-    const { notes, violatedProperties, pauseEvents } = frame().safety
-    expect(notes).toMatchObject([{ kind: 'ExactlyOnce', promised: false }])
+    const { findings, violatedProperties, pauseEvents } = frame().safety
+    expect(findings).toMatchObject([{ kind: 'ExactlyOnce', isGuaranteed: false }])
     expect([violatedProperties, pauseEvents]).toEqual([[], []])
-    seekToEvent(run, (notes[0]?.event ?? 0) + 1)
+    seekToEvent(run, (findings[0]?.event ?? 0) + 1)
     await respondToAll()
     expect(frame().violation).toMatchObject({ kind: 'ExactlyOnce' })
   })

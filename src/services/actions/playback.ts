@@ -222,7 +222,7 @@ const NO_LATER_TARGET_TEXT: Readonly<Record<JumpTarget, (time: string) => string
 export function seekToAdjacentEventOfKind(run: Run, target: JumpTarget, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
   return enqueueMove(run, async (from, isCancelled) => {
-    const response = await findEvent(run, { what: target, from, direction }, isCancelled)
+    const response = await findEvent(run, { target, from, direction }, isCancelled)
     if (response === null) return
     const { eventCount, searchedTo } = response
     if (eventCount !== null) void run.player.seek({ kind: 'events', eventCount })
@@ -238,7 +238,7 @@ export function seekToAdjacentEventOfKind(run: Run, target: JumpTarget, directio
 export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Promise<void> {
   pausePlayback(run)
   return enqueueMove(run, async (from, isCancelled) => {
-    const response = await findEvent(run, { what: rule, from, direction }, isCancelled)
+    const response = await findEvent(run, { target: rule, from, direction }, isCancelled)
     if (response === null) return
     const { eventCount, searchedTo } = response
     if (eventCount !== null) {

@@ -127,7 +127,7 @@ async function playStory(session: Session, pausesMs: readonly number[], isMinori
   const offered = () => findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))
   await waitUntil(() => offered() !== 'under way')
   // The replay goes on until the last copy of the minority's write is erased.
-  const lostIn = frame().clients[0]?.open[0]?.lostIn ?? Infinity
+  const lostIn = frame().clients[0]?.pending[0]?.lostIn ?? Infinity
   expect(offered()).toMatchObject({ end: { event: expect.toSatisfy((event) => event >= lostIn) } })
   expect(findCommandToRetry(frame())).not.toBeNull()
 }
@@ -228,7 +228,7 @@ test.each([
 
     await click('send')
     await wait(300)
-    const operations = frame().clients.flatMap(({ open, done }) => [...open, ...done])
+    const operations = frame().clients.flatMap(({ pending, done }) => [...pending, ...done])
     expect(operations.find(({ serial }) => serial === 1)?.lostIn).toBeDefined()
     expect(findCommandToRetry(frame())).toEqual(stranded)
     expect(findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))).toHaveProperty(
@@ -251,10 +251,10 @@ describe('a split', () => {
     await click('split')
     await waitUntil(() => frame().cuts.length > 0)
     const sides = listPartitionSides(frame())
-    const minority = sides.find(({ share }) => share === 'minority')?.servers
+    const minority = sides.find(({ majorityStatus }) => majorityStatus === 'minority')?.servers
     expect(minority).toHaveLength(size)
     expect(minority).toContain(currentLeader(frame().servers)?.id)
-    expect(sides.map(({ share }) => share)).toContain('majority')
+    expect(sides.map(({ majorityStatus }) => majorityStatus)).toContain('majority')
   })
 
   test('of two servers offers no majority to write to, and heals at once', async () => {
@@ -540,7 +540,7 @@ describe('in a fresh cluster', () => {
     expect(frame().servers.map(({ lastIndex }) => lastIndex)).toEqual([0, 0, 0, 0, 0])
     await click('send')
     await wait(100)
-    expect(frame().committed).toBe(1)
+    expect(frame().highestCommitIndex).toBe(1)
     expect(frame().clients[0]?.done).toMatchObject([{ command: { kind: 'Put' }, state: 'answered' }])
   })
 
@@ -571,7 +571,7 @@ describe('in a fresh cluster', () => {
     await wait(50)
     await click('heal')
     expect(frame().cuts).toEqual([])
-    expect(frame().clients[0]?.open).toMatchObject([{ command: GET, server: 3 }])
+    expect(frame().clients[0]?.pending).toMatchObject([{ command: GET, server: 3 }])
   })
 
   test('a server can be added, after a command that lets the leader commit in its term', async () => {
@@ -579,7 +579,7 @@ describe('in a fresh cluster', () => {
     await wait(400)
     for (const id of [6, 7].map(serverId)) {
       await act(() => addServerToCluster(run))
-      await waitUntil(() => frame().clients[0]?.open.length === 0)
+      await waitUntil(() => frame().clients[0]?.pending.length === 0)
       expect(currentLeader(frame().servers)?.members.voters).toContain(id)
     }
     expect(script().map(({ kind }) => kind)).toEqual(['Command', 'ChangeMembers', 'ChangeMembers'])

@@ -219,7 +219,7 @@ function isWriteUnderWay(frame: Frame): boolean {
   const [client] = frame.clients
   if (client === undefined) return false
   const leader = findWorkingLeader(frame)
-  const isWithLeader = client.open.some(
+  const isWithLeader = client.pending.some(
     (write) => write.server === leader && write.command.kind !== 'Get' && !isWriteStranded(write, frame),
   )
   if (isWithLeader) return true

@@ -14,6 +14,6 @@ export async function requestCauses(
   event: number,
   topic: CauseTopic,
 ): Promise<CaptionedEvent[] | null> {
-  const response = await run.request({ kind: 'causes', event, of: topic })
+  const response = await run.request({ kind: 'causes', event, topic })
   return response && captionCausalEvents(response.links)
 }

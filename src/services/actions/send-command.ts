@@ -47,11 +47,11 @@ function listRequestsToDeliver(frame: Frame, server: ServerId): MessageId[] {
   const recipient = frame.servers[server - 1]
   if (client === undefined || recipient === undefined || !isRunningLeader(recipient)) return []
   const isCut = (a: NodeId, b: NodeId) => frame.cuts.some(([from, to]) => from === a && to === b)
-  const isAwaitingSession = client.open.some(({ command }) => command.kind === 'OpenSession')
+  const isAwaitingSession = client.pending.some(({ command }) => command.kind === 'OpenSession')
   if (isAwaitingSession || isClientLinkCut(frame.topology, client.id, server, isCut)) return []
   const earlier = frame.inFlightMessages
-    .filter(({ name, lost }) => name.from === client.id && name.to === server && lost === null)
-    .map(({ name }) => name)
+    .filter(({ id, lossReason }) => id.from === client.id && id.to === server && lossReason === null)
+    .map(({ id }) => id)
     .sort((a, b) => a.n - b.n)
   const sentCount = client.requestCounts[server - 1] ?? 0
   const nextRequest = { from: client.id, to: server, n: sentCount + 1, copy: 0 }

@@ -122,7 +122,7 @@ export function findRepairToReplay(
   { script }: Scenario,
   episodes: readonly Episode[],
 ): Span | 'under way' | null {
-  const done = script.slice(0, frame.scriptDone)
+  const done = script.slice(0, frame.interventionCount)
   const heal = done.findLast(({ act }) => act.kind === 'Heal')
   if (heal === undefined || frame.cuts.length > 0) return null
   // An episode has only the repairs that have begun, so check the logs as well.
@@ -134,7 +134,7 @@ export function findRepairToReplay(
   if (repair === undefined) return null
   const { start, end, isComplete } = repair
   // A repair that has been cut short never completes. A working leader would have gone on within an election timeout.
-  const isOver = isComplete || frame.at > end.at + frame.settings.electionTimeoutMax
+  const isOver = isComplete || frame.lastEventAt > end.at + frame.settings.electionTimeoutMax
   return isOver && hasHappened(end, frame) ? { start, end } : 'under way'
 }
 
@@ -171,13 +171,18 @@ type LogEnd = Pick<ServerViewModel, 'lastIndex' | 'lastTerm'>
 const isUndecided = (operation: ClientOperation): boolean => operation.result === null && !isLost(operation)
 
 /** Whether no server has a command's entry, and it can no longer be committed. */
-const isLost = ({ lostIn: lossEvent }: ClientOperation): boolean => lossEvent !== undefined
+const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined
 
 /** Returns the crashed server that went down last, or `null` if none is down. */
-export function findServerToRestart({ servers, scriptDone }: Frame, { script }: Scenario): ServerId | null {
+export function findServerToRestart(
+  { servers, interventionCount }: Frame,
+  { script }: Scenario,
+): ServerId | null {
   const down = servers.filter(({ state }) => state === 'down').map(({ id }) => id)
   if (down.length < 2) return down[0] ?? null
-  const crashed = script.slice(0, scriptDone).flatMap(({ act }) => (act.kind === 'Crash' ? [act.server] : []))
+  const crashed = script
+    .slice(0, interventionCount)
+    .flatMap(({ act }) => (act.kind === 'Crash' ? [act.server] : []))
   return crashed.findLast((id) => down.includes(id)) ?? down[0] ?? null
 }
 
@@ -208,7 +213,7 @@ export const findOfferedRetry = (frame: Frame): KeyValueCommand | null =>
  */
 export function findInterruptedCommand(frame: Frame, { script }: Scenario): KeyValueCommand | null {
   if (findCutOffLeader(frame) !== null) return null
-  const done = script.slice(0, frame.scriptDone)
+  const done = script.slice(0, frame.interventionCount)
   // Any intervention interrupts a write, except another command or a `Deliver`, which makes a message arrive at
   // once. Sending a command while paused adds a `Deliver` for the request.
   const interruptionIndex = done.findLastIndex(({ act }) => act.kind !== 'Command' && act.kind !== 'Deliver')

@@ -9,13 +9,13 @@ import { seekToTime } from './playback.ts'
 
 const selection = { kind: 'server', server: serverId(3) } as const
 
-const state = (frame: Pick<Frame, 'at' | 'eventCountNow'> | null) => ({
+const state = (frame: Pick<Frame, 'lastEventAt' | 'eventCountAtTime'> | null) => ({
   frame: frame as Frame | null,
   scenario: DEFAULT_SCENARIO,
   selection,
 })
-const frame = (at: number, eventCountNow: number) =>
-  ({ at, eventCountNow }) as Pick<Frame, 'at' | 'eventCountNow'>
+const frame = (lastEventAt: number, eventCountAtTime: number) =>
+  ({ lastEventAt, eventCountAtTime }) as Pick<Frame, 'lastEventAt' | 'eventCountAtTime'>
 
 test('a position between events has no event offset', () => {
   expect(getScenarioViewStateAtTime(1500.7, state(frame(1200, 2)))).toEqual({

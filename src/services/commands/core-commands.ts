@@ -95,7 +95,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       id: 'time.end',
       label: t('Go to the latest moment'),
       keys: ['End'],
-      run: (run) => pauseAtTime(run, run.records.knownTo),
+      run: (run) => pauseAtTime(run, run.records.simulatedTo),
     },
     {
       id: 'time.why',

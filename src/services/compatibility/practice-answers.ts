@@ -26,7 +26,7 @@ export function upgradePracticeAnswer(
   former: readonly number[],
 ): readonly number[] {
   if (decision?.kind !== 'append') return former
-  const { server, after, answer: rightAnswer } = decision
+  const { server, after, rightAnswer } = decision
   const rightReply = rightAnswer === APPEND_ANSWERS.reject ? FORMER_FAILURE : FORMER_SUCCESS
   if (dequal(former, [rightReply, ...listTerms(after.log)])) return [rightAnswer]
   const closest = findClosestDecision(former, server.log)

@@ -298,7 +298,7 @@ class GoalPlayer {
     const state = getLessonStore(this.run).getState()
     const step = getCurrentStep(state)
     if (!step?.scene || step.question?.kind !== 'goal') return null
-    return isLiveGoalStep(state) && !state.isAnimating
+    return isLiveGoalStep(state) && !state.isPlayingToStep
       ? { scene: step.scene, step, question: step.question }
       : null
   }

@@ -60,6 +60,6 @@ export function getSlideHeading(state: LessonState): string {
   // A step with a question gets no heading, because its title may give away the answer.
   if (!step?.scene || step.question) return ''
   // For an included step, what counts is the lesson it was written for.
-  const { isDeck: isWrittenAsSlides } = step.origin ?? state.lesson
-  return isWrittenAsSlides ? step.title : ''
+  const { isDeck } = step.origin ?? state.lesson
+  return isDeck ? step.title : ''
 }

@@ -48,7 +48,7 @@ export async function freezeRun(run: Run, step: LessonPosition | null): Promise<
   const { facts, messages, statusChanges } = records
   frozenRun.records.applyDelta({
     ...frame.recordDelta,
-    from: 0, // The update starts at the first event.
+    firstEvent: 0, // The update starts at the first event.
     changed: [], // There are no messages from earlier updates to correct.
     facts,
     messages,

@@ -95,7 +95,7 @@ beforeEach(async () => {
 
 describe('the steps of a scenario, as a lesson', () => {
   test('starts paused at the first step, titled with the scenario name', () => {
-    expect(getLessonStore(run).getState()).toMatchObject({ index: 0, isAnimating: false })
+    expect(getLessonStore(run).getState()).toMatchObject({ index: 0, isPlayingToStep: false })
     expect(getLesson().title).toBe('A story')
     expect(stepPosition()).toEqual({ index: 0, isAtStep: true, now: 100 })
   })
@@ -393,7 +393,7 @@ describe('a slide', () => {
     await Promise.all([startLesson(run, own), settle()])
     goToAdjacentStep(run, 1)
     const times: number[] = []
-    while (getLessonStore(run).getState().isAnimating) {
+    while (getLessonStore(run).getState().isPlayingToStep) {
       runStubbedAnimationFrames()
       await Promise.resolve()
       if (port.requests.length > 0) await port.respondToAll()

@@ -47,7 +47,7 @@ export interface LessonState {
   /** The index of the step that is shown or that playback is moving toward; −1 without a lesson. */
   readonly index: number
   /** Whether playback is still moving toward the current step. */
-  readonly isAnimating: boolean
+  readonly isPlayingToStep: boolean
   /** Whether the lesson has jumped to a step whose frame is not displayed yet. */
   readonly isSeeking: boolean
   /** Whether the step idles: its cluster keeps playing, with only heartbeats, while the step stays current. */
@@ -120,7 +120,7 @@ const NO_LESSON: LessonState = {
   lesson: BLANK_LESSON,
   opened: null,
   index: -1,
-  isAnimating: false,
+  isPlayingToStep: false,
   isSeeking: false,
   detourFrom: null,
   ...INITIAL_STEP_STATE,
@@ -144,7 +144,7 @@ export const getLessonStore = memoizePerRun((run) => {
 /** Whether a lesson is showing one of its steps, or playing to the next. */
 function isPacedByLesson(run: Run): boolean {
   const state = getLessonStore(run).getState()
-  return state.isAnimating || isAtStep(run, state)
+  return state.isPlayingToStep || isAtStep(run, state)
 }
 
 /** Decides what becomes of the lesson when its run's scenario is edited or replaced. */
@@ -177,12 +177,12 @@ export const acceptAsAttempt = (run: Run, scenario: Scenario): void =>
 /** Handles an edit that suspends the lesson. If the lesson had paused the run, it plays to show the edit's effect. */
 function onPresenterEdit(run: Run, scenarioBefore: Scenario): void {
   const store = getLessonStore(run)
-  const { index, isAnimating } = store.getState()
+  const { index, isPlayingToStep } = store.getState()
   if (isPausedByLesson(run, scenarioBefore)) setPlaying(run, true)
   // The edit has interrupted playback toward a step that the audience has not seen. Make the previous step
   // current again, so that the lesson resumes there.
-  if (isAnimating)
-    store.setState({ index: Math.max(0, index - 1), isAnimating: false, ...INITIAL_STEP_STATE })
+  if (isPlayingToStep)
+    store.setState({ index: Math.max(0, index - 1), isPlayingToStep: false, ...INITIAL_STEP_STATE })
 }
 
 /** Whether a paused run of `scenario` is at a goal, or where its slide stopped. Any other pause is the user's own. */
@@ -320,7 +320,7 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   if (isLessonSuspended(run, state)) return false
   const isPositionIrrelevant = state.attempt !== null || state.isIdling || step?.scene === null
   if (isPositionIrrelevant) return true
-  if (frame === null || state.isAnimating || step === undefined) return false
+  if (frame === null || state.isPlayingToStep || step === undefined) return false
 
   const { at, skip, question } = step
   // Revealing a `decide` question's answer plays the run from `at` to `until`, where the server has handled the
@@ -333,7 +333,7 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   if (hasRunEndedBeforeStep) return stepping === null
   if (now !== at) return false
   // Several events can share the step's time.
-  const displayed = getWorldPosition({ now: frame.at, eventCountNow: frame.eventCountNow }, at)
+  const displayed = getWorldPosition({ now: frame.lastEventAt, eventCountAtTime: frame.eventCountAtTime }, at)
   const eventCount = skip === null ? undefined : frame.eventCount - displayed.skip + skip
   const rest = step.stage && run.player.findStageRest({ at, eventCount }, step.stage)
   if (!rest) return stepping === null && (skip === null || displayed.skip === skip)
@@ -356,7 +356,7 @@ export function isAtOrSeekingStep(run: Run, state: LessonState): boolean {
  * last step before the playhead, or −1 if there is none.
  */
 export function getReachedStepIndex(run: Run, state: LessonState): number {
-  if (!getCurrentStep(state)?.scene || state.isAnimating) return state.index
+  if (!getCurrentStep(state)?.scene || state.isPlayingToStep) return state.index
   if (isLessonSuspended(run, state) || isAtOrSeekingStep(run, state)) return state.index
   return findLastPassedIndex(state, run.player.now)
 }
@@ -382,20 +382,20 @@ export function goToAdjacentStep(run: Run, by: 1 | -1): boolean {
 }
 
 function goForward(run: Run, state: LessonState): boolean {
-  const { lesson, isAnimating } = state
+  const { lesson, isPlayingToStep } = state
   const current = getReachedStepIndex(run, state)
   // Pressing Next during a transition skips to its end.
-  const index = isAnimating ? current : current + 1
+  const index = isPlayingToStep ? current : current + 1
   const step = lesson.steps[index]
   if (step === undefined) return endDetour(run)
-  if (!isAnimating && canPlayTo(run, step)) void animateToStep(run, index)
+  if (!isPlayingToStep && canPlayTo(run, step)) void animateToStep(run, index)
   else void jumpToStep(run, index)
   return true
 }
 
 function goBack(run: Run, state: LessonState): boolean {
   const current = getReachedStepIndex(run, state)
-  const isBetweenSteps = !state.isAnimating && !isAtOrSeekingStep(run, state)
+  const isBetweenSteps = !state.isPlayingToStep && !isAtOrSeekingStep(run, state)
   // If the user is past the current step, between two steps or after the last, going back returns to it.
   const isPastCurrentStep = isBetweenSteps || state.isFinished
   const index = isPastCurrentStep ? current : current - 1
@@ -426,12 +426,18 @@ export async function jumpToStep(run: Run, index: number, answer?: Partial<StepA
   const stateAfterJump = {
     ...store.getState(),
     index,
-    isAnimating: false,
+    isPlayingToStep: false,
     isIdling: false,
     isAnswerRevealed: false,
   }
   const isAlreadyShown = step.scene === null || (isSceneOpen(run, step) && isAtStep(run, stateAfterJump))
-  store.setState({ index, isAnimating: false, isSeeking: !isAlreadyShown, ...INITIAL_STEP_STATE, ...answer })
+  store.setState({
+    index,
+    isPlayingToStep: false,
+    isSeeking: !isAlreadyShown,
+    ...INITIAL_STEP_STATE,
+    ...answer,
+  })
   await showStep(run, step)
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isSeeking: false })
 }
@@ -459,13 +465,13 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   if (step === undefined) return
   // If the user has just reached a goal in this scene, skip the author's solution and continue from its end.
   const resumeAt = isSameScene(lesson.steps[index - 1]?.scene, step.scene) ? attempt?.resumeAt : null
-  store.setState({ index, isAnimating: true, isSeeking: false, ...INITIAL_STEP_STATE })
+  store.setState({ index, isPlayingToStep: true, isSeeking: false, ...INITIAL_STEP_STATE })
   if (resumeAt != null) await openScene(run, step, resumeAt < step.at ? afterEventsAt(resumeAt) : step)
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
   // Slides have tighter limits on playback.
   const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
   await run.player.playTo(toRunPosition(step), { ...getTransitionLimits(step, isSlide), stage: step.stage })
-  if (isStillAt(store.getState(), { lesson, index })) store.setState({ isAnimating: false })
+  if (isStillAt(store.getState(), { lesson, index })) store.setState({ isPlayingToStep: false })
 }
 
 const isStillAt = (state: LessonState, { lesson, index }: LessonPosition): boolean =>

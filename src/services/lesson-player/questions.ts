@@ -23,9 +23,9 @@ import {
  */
 export function chooseAnswer(run: Run, choice: number): void {
   const store = getLessonStore(run)
-  const { chosenAnswers, isAnswerRevealed, lesson, index, isAnimating } = store.getState()
+  const { chosenAnswers, isAnswerRevealed, lesson, index, isPlayingToStep } = store.getState()
   const question = lesson.steps[index]?.question
-  if (isAnswerRevealed || isAnimating || question == null) return
+  if (isAnswerRevealed || isPlayingToStep || question == null) return
   if (question.kind === 'what if' || question.kind === 'goal') return
   if (question.kind === 'majorities') {
     const count = countServers(run)
@@ -159,7 +159,7 @@ export function getOpenGoal({ lesson, index, attempt, isAnswerRevealed }: Lesson
 /** Whether the current step asks for an answer and the user has not entered one yet. */
 export const isAwaitingAnswer = (state: LessonState): boolean =>
   hasUnrevealedAnswer(state) &&
-  !state.isAnimating &&
+  !state.isPlayingToStep &&
   state.chosenAnswers.length === 0 &&
   getCurrentStep(state)?.question?.kind !== 'goal' &&
   getCurrentStep(state)?.question?.kind !== 'what if'
@@ -195,9 +195,9 @@ export function getCorrectAnswerServers({
  * Returns the step whose text is on screen. That is the current step, except that the previous step's text
  * stays while playback moves to a step without text.
  */
-export function getNarratedStep({ lesson, index, isAnimating }: LessonState): LessonStep | undefined {
+export function getNarratedStep({ lesson, index, isPlayingToStep }: LessonState): LessonStep | undefined {
   const current = lesson.steps[index]
   const previous = lesson.steps[index - 1]
-  const isMovingToStepWithoutText = isAnimating && current?.text === ''
+  const isMovingToStepWithoutText = isPlayingToStep && current?.text === ''
   return isMovingToStepWithoutText && previous?.scene ? previous : current
 }

@@ -35,7 +35,7 @@ test('an edit clears the remembered violation', () => {
 })
 
 test('a violation of an unguaranteed property is hidden until the last step that shows a run', () => {
-  const violation = { kind: 'ExactlyOnce', promised: false } as Frame['violation']
+  const violation = { kind: 'ExactlyOnce', isGuaranteed: false } as Frame['violation']
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), time: millis(6), eventCount: 7, violation }
   const stepsTo = (ms: number) => ({
     lesson: {

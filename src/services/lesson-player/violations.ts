@@ -40,14 +40,14 @@ export function findCauseOfFrameViolation(run: Run, frame: Frame): ViolationCaus
     end,
     eventCount,
     // The violations and inconclusive safety checks so far.
-    safety: { notes: checkerFindings },
+    safety: { findings },
     // The bugs and faults that are not to blame, because the violation also happens without them.
     harmlessFaults = NO_HARMLESS_FAULTS,
   } = frame
   const hasFailedInvariant = end?.fact?.kind === 'Impossible'
   if (violation === null && !hasFailedInvariant) return null
   const factsSoFar = run.records.facts.slice(0, run.records.factsUpTo(eventCount))
-  return findViolationCause(factsSoFar, violation, checkerFindings, harmlessFaults)
+  return findViolationCause(factsSoFar, violation, findings, harmlessFaults)
 }
 
 /**

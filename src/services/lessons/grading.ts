@@ -79,8 +79,8 @@ export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
   const ownScenes = listScenes({ steps: lesson.steps.filter(({ origin }) => origin === undefined) })
   const keys = new Set<string>()
   return lesson.steps.flatMap((step, stepIndex) => {
-    const { id, scene, origin, at, question, claims: authorAssertions, isPrediction } = step
-    const correct = question === null ? null : findCorrectAnswer(question, authorAssertions.winners)
+    const { id, scene, origin, at, question, assertions, isPrediction } = step
+    const correct = question === null ? null : findCorrectAnswer(question, assertions.winners)
     if (question === null || correct === null || isPrediction) return []
     const optionCount = question.kind === 'choice' ? question.options.length : 0
     const sceneNumber = scene === null ? null : ownScenes.indexOf(scene)

@@ -87,8 +87,8 @@ function restoreSpeakerNotes(linkText: string): LessonText {
 
 function describeMissingLesson(id: string): string {
   // The list of saved lessons is partial if reading it has timed out.
-  const { unreadable, isPartial: hasStorageTimedOut } = savedLessonStore.getState()
-  if (hasStorageTimedOut) return t('This browser’s storage is not responding. Reload the page to try again.')
+  const { unreadable, isPartial } = savedLessonStore.getState()
+  if (isPartial) return t('This browser’s storage is not responding. Reload the page to try again.')
   return unreadable.some((record) => record.id === id)
     ? t('The lesson is damaged or was saved by a newer version of Whitewater.')
     : t(

@@ -116,7 +116,7 @@ describe.each(SLIDES)('$id', (step) => {
   // Picking majorities involves no run.
   if (step.scene !== null && step.question?.kind !== 'majorities')
     test('its run bears it out', () => {
-      expect(step.claims).not.toEqual({})
+      expect(step.assertions).not.toEqual({})
       expect(findStepProblems(step)).toEqual([])
     })
 })

@@ -146,7 +146,7 @@ export function openSavedScenario(
  */
 export function saveOpenScenario(run: Run, isLeaving = false): void {
   const saveState = getSaveState(run)
-  const { scenario, operations, edited, replayMismatchWarning } = run.state.getState()
+  const { scenario, operations, isEdited, replayMismatchWarning } = run.state.getState()
   const { id, link, originalJson } = saveState
   saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
   const record: SavedScenario = {
@@ -165,11 +165,11 @@ export function saveOpenScenario(run: Run, isLeaving = false): void {
   }
   saveScenarioToSessionStorage({
     ...record,
-    edited,
+    edited: isEdited,
     playing: isPlayingOn(run), // Playing continuously, not just stepping.
     strayed: replayMismatchWarning,
   })
-  if (edited) saveToRepository(run, record)
+  if (isEdited) saveToRepository(run, record)
 }
 
 /** Saves an edited scenario permanently, and records whether the next visit should reopen it. */

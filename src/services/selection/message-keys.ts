@@ -20,7 +20,7 @@ export function selectNextMessage(run: Run): void {
   const next = messages[nextIndex] ?? messages[0]
   if (next === undefined) return showToast(t('No message is in flight right now.'))
   pauseUntilNextEdit(run)
-  selectTarget(run, { kind: 'message', message: next.name })
+  selectTarget(run, { kind: 'message', message: next.id })
 }
 
 /** Whether the selection is a message that is still in flight, in a run that can be changed. */
@@ -31,7 +31,7 @@ export const canDropSelectedMessage = (run: Run): boolean =>
 export function dropSelectedMessage(run: Run): void {
   const selected = findSelectedMessage(run)
   if (selected === undefined) return
-  addIntervention(run, { kind: 'Drop', message: selected.name })
+  addIntervention(run, { kind: 'Drop', message: selected.id })
   setSelection(run, null)
 }
 
@@ -41,5 +41,5 @@ const listMessagesInFlight = (run: Run) => run.state.getState().frame?.inFlightM
 function findSelectedMessage(run: Run) {
   const { selection } = run.state.getState()
   if (selection?.kind !== 'message') return undefined
-  return listMessagesInFlight(run).find(({ name }) => isSameMessageId(name, selection.message))
+  return listMessagesInFlight(run).find(({ id }) => isSameMessageId(id, selection.message))
 }

@@ -94,7 +94,7 @@ function isBeforeEnd({ player, state }: Run, { at, skip }: ScenarioViewState): b
   const { frame, stage } = state.getState()
   if (frame === null || player.now > at) return false
   const isInsideEvent = stage !== undefined
-  const hasEventsLeft = frame.until <= at && (countEventsShownAt(frame, at) ?? 0) < (skip ?? Infinity)
+  const hasEventsLeft = frame.nextEventAt <= at && (countEventsShownAt(frame, at) ?? 0) < (skip ?? Infinity)
   const canRunContinue = frame.end === null
   return isInsideEvent || (canRunContinue && (player.now < at || hasEventsLeft))
 }

@@ -74,11 +74,11 @@ export function readLibraryEntry(document: MarkdownDocument): { order: number; e
       : [...asLesson.steps, createOutcomeStep(firstStep, fields.until)]
   // A scenario stores only part of each step. The entry keeps the details that only a lesson's steps have.
   const scenario = { ...scene, steps: lessonSteps.map(pickScenarioStep) }
-  const stepDetails = lessonSteps.map(({ id, title, section, claims, rules, teaches, isPrediction }) => ({
+  const stepDetails = lessonSteps.map(({ id, title, section, assertions, rules, teaches, isPrediction }) => ({
     id,
     title,
     section,
-    claims,
+    assertions,
     rules,
     teaches,
     isPrediction,

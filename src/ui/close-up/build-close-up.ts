@@ -47,11 +47,11 @@ export function buildCloseUp(
 
 /** Returns what has happened to a message by a moment of playback, which may lie before the message is sent. */
 function getMessageStatus(flight: InFlightMessage, moment: PlaybackMoment): MessageStatus {
-  const sendingEventIndex = flight.cause
+  const sendingEventIndex = flight.sentIn
   const hasSendingEventRun = sendingEventIndex < moment.frame.eventCount
   if (!hasSendingEventRun) return 'unsent'
   const record = moment.messages.find(({ serial }) => serial === flight.serial)
-  const isLost = record !== undefined && record.lost !== null && record.endsAt <= moment.now
+  const isLost = record !== undefined && record.lossReason !== null && record.endsAt <= moment.now
   return isLost ? 'lost' : 'sent'
 }
 

@@ -56,7 +56,7 @@ export function replayToStep(scenario: Scenario, step: ScenarioStep): StepReplay
  */
 function createHighlightTest({ targets }: ScenarioStep): ((flight: InFlightMessage) => boolean) | null {
   const id = targets.find((target) => target.kind === 'message')?.message
-  if (id !== undefined) return ({ name }) => isSameMessageId(name, id)
+  if (id !== undefined) return ({ id: name }) => isSameMessageId(name, id)
   const link = targets.find((target) => target.kind === 'link')
-  return link === undefined ? null : ({ name }) => name.from === link.from && name.to === link.to
+  return link === undefined ? null : ({ id: name }) => name.from === link.from && name.to === link.to
 }

@@ -53,7 +53,7 @@ export function useCloseUp(): CloseUpPlacement {
     const needsRing = tool !== 'select' || hasFault
     if (!hasCustomLayout || needsRing) return false
     // The step's layout already applies while the run is loading or playback is moving to the step.
-    const isOnWayToStep = state.isAnimating || state.isSeeking
+    const isOnWayToStep = state.isPlayingToStep || state.isSeeking
     if (frame === null || isOnWayToStep) return true
     // The presenter's edits of the run suspend the lesson. Only the ring can show cut links.
     if (isLessonSuspended(run, state)) return frame.cuts.length === 0 && !isMomentary

@@ -119,7 +119,7 @@ test('the messages that a caption is about get their labels first', () => {
   const { moment, caption, subject } =
     [...stepToRests(libraryRun('split-vote').scenario, 3)].at(-1) ?? expect.unreachable()
   const [first] = buildRingScene(moment, { ...RING, subject, isAtRest: true }).messages
-  expect(first?.flight).toMatchObject({ cause: caption.record.event, message: { voteGranted: true } })
+  expect(first?.flight).toMatchObject({ sentIn: caption.record.event, message: { voteGranted: true } })
 })
 
 test('a caption about something else shows neither the votes that won nor an earlier erasure', () => {

@@ -141,7 +141,7 @@ function checkPartialFrame({ moment: { frame, position } }: SeenRest, events: re
   const { stage } = position
   if (stage === undefined) return
   const { before, after } = events[frame.eventCount - 1] as WatchedEvent
-  expect(frame.inFlightMessages.filter(({ cause }) => cause === frame.eventCount - 1)).toEqual([])
+  expect(frame.inFlightMessages.filter(({ sentIn }) => sentIn === frame.eventCount - 1)).toEqual([])
   for (const shown of frame.servers.filter(({ state }) => state !== 'down')) {
     const [old, now] = [before[shown.id - 1], after[shown.id - 1]] as [WatchedServer, WatchedServer]
     const kept = old.entries.filter(({ index, term }) => findEntry(now, index)?.term === term)

@@ -55,7 +55,7 @@ test('the only arrow into a follower is the request that it is handling, which s
     buildRingScene(moment, PANE),
   )
   for (const { request, messages } of rings) {
-    expect(request).toMatchObject({ flight: { name: { from: 8, to: 6 } }, box: rings[0]?.request?.box })
+    expect(request).toMatchObject({ flight: { id: { from: 8, to: 6 } }, box: rings[0]?.request?.box })
     expect(messages.filter(({ trail }) => trail !== null)).toEqual([])
   }
   expect(rings.map(({ decisions }) => decisions.map(({ server }) => server))).toEqual([[6], [], [], []])
@@ -73,11 +73,11 @@ test('a deposed leader keeps its crown and its term until it steps down', () => 
 
 test('a request that is delivered by hand is shown like any other', async () => {
   const scenario = await loadReportedRun('split-write-heal')
-  const { name, at } = watchRepairs(scenario)[0]?.moment.request ?? expect.unreachable()
-  const delivery = { at: micros(at - millis(5)), skip: 0, act: { kind: 'Deliver', message: name } } as const
+  const { id, endsAt } = watchRepairs(scenario)[0]?.moment.request ?? expect.unreachable()
+  const delivery = { at: micros(endsAt - millis(5)), skip: 0, act: { kind: 'Deliver', message: id } } as const
   expect(watchRepairs({ ...scenario, script: [...scenario.script, delivery] })[0]).toMatchObject({
     headline: { id: 'leaderSendsEntries' },
-    moment: { now: delivery.at, request: { name } },
+    moment: { now: delivery.at, request: { id } },
   })
 })
 

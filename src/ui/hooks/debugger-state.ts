@@ -34,7 +34,7 @@ export const getDebuggerStore = memoizePerRun((run) => {
 export function whyCannotShowDebugger(run: Run): string | null {
   const state = getLessonStore(run).getState()
   const isAsking =
-    hasUnrevealedAnswer(state) && (state.isAnimating || state.isSeeking || isAtStep(run, state))
+    hasUnrevealedAnswer(state) && (state.isPlayingToStep || state.isSeeking || isAtStep(run, state))
   return isAsking
     ? t(
         /* id: panelHidesAnswer */ 'This panel could give away the answer, so it stays closed until the answer is shown.',

@@ -38,7 +38,7 @@ export function useFrameAtLastIntervention(): Frame | null {
   const heldFrame = useRef<Frame | null>(null)
   return useRunState(({ frame }) => {
     const isOtherRevision = frame?.epoch !== heldFrame.current?.epoch
-    const hasCrossedIntervention = frame?.scriptDone !== heldFrame.current?.scriptDone
+    const hasCrossedIntervention = frame?.interventionCount !== heldFrame.current?.interventionCount
     if (isOtherRevision || hasCrossedIntervention) heldFrame.current = frame
     return heldFrame.current
   })

@@ -1,6 +1,6 @@
 import { type ComponentProps, useRef } from 'react'
 
-/** Returns a hidden file `input` for the caller to render, and `choose`, which opens its file picker. */
+/** Returns a hidden file `input` for the caller to render, and a function that opens its dialog. */
 export function useFileInput(
   onChoose: (file: File, ...others: File[]) => void,
   props?: Pick<ComponentProps<'input'>, 'accept' | 'multiple' | 'aria-label'>,
@@ -14,6 +14,6 @@ export function useFileInput(
   }
   return {
     input: <input {...props} ref={ref} type="file" hidden onChange={onChange} />,
-    choose: () => ref.current?.click(),
+    openFileDialog: () => ref.current?.click(),
   }
 }

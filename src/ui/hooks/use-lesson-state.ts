@@ -36,8 +36,8 @@ export const useIsAtStep = (): boolean => useLessonPlayback(isAtStep)
 
 /** Whether a step's text belongs on screen: the playhead is at the step or is playing toward it. */
 export function useShowsStep(): boolean {
-  const isAnimating = useLessonState((state) => state.isAnimating)
-  return useIsAtStep() || isAnimating
+  const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
+  return useIsAtStep() || isPlayingToStep
 }
 
 /**

@@ -130,7 +130,7 @@ export function LessonPage(props: Props) {
 
 /** Returns the 1-based step to start at: the requested one or, if homework still locks that, the last unlocked one. */
 function findFirstStep({ lesson, mode, answers, initialStep }: Props): number {
-  const { lastOpenIndex: lastUnlockedIndex } = getPermissions(mode, { lesson, index: 0 }, answers)
+  const { lastUnlockedIndex } = getPermissions(mode, { lesson, index: 0 }, answers)
   return Math.min(initialStep, lastUnlockedIndex + 1)
 }
 
@@ -186,7 +186,7 @@ function LessonView({
   onExplore,
   answers = {},
 }: LessonViewProps) {
-  const { canSkipQuestions, canUseTools, canCopy, lastOpenIndex } = permissions
+  const { canSkipQuestions, canUseTools, canCopy, lastUnlockedIndex } = permissions
   const isDetour = useIsDetour()
   // During a detour, this differs from `lesson`: it has the detour's title and steps.
   const shownLesson = useLessonState((state) => state.lesson)
@@ -203,7 +203,7 @@ function LessonView({
   const navigation: StepNavigationProps = {
     endAction,
     requiresAnswer: !canSkipQuestions,
-    lastOpenIndex,
+    lastUnlockedIndex,
     hasTitleSlide,
     hotkey: getShortcutHint('step.next'),
   }

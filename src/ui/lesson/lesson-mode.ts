@@ -51,12 +51,12 @@ export interface LessonPermissions {
   /** Share, export or edit the lesson, with its solutions. */
   readonly canCopy: boolean
   /** The index of the last step that can be jumped to. */
-  readonly lastOpenIndex: number
+  readonly lastUnlockedIndex: number
   /** The index of the last step that can be shown. Next may lead one step further than a jump. */
   readonly lastAllowedIndex: number
 }
 
-/** Says why a step after `lastOpenIndex` does not open. */
+/** Says why a step after `lastUnlockedIndex` does not open. */
 export const STEP_LOCKED_MESSAGE = t('Finish the earlier steps first.')
 
 const EVERYTHING: LessonPermissions = {
@@ -64,7 +64,7 @@ const EVERYTHING: LessonPermissions = {
   canPresent: true,
   canUseTools: true,
   canCopy: true,
-  lastOpenIndex: Number.POSITIVE_INFINITY,
+  lastUnlockedIndex: Number.POSITIVE_INFINITY,
   lastAllowedIndex: Number.POSITIVE_INFINITY,
 }
 
@@ -113,7 +113,7 @@ function getAssignedLessonPermissions(
   return {
     ...HOMEWORK,
     canUseTools: !unanswered.some((i) => mayRevealAnswer(sceneAt(index), sceneAt(i))),
-    lastOpenIndex: Math.min(lastSeenIndex, ...unanswered),
+    lastUnlockedIndex: Math.min(lastSeenIndex, ...unanswered),
     lastAllowedIndex: Math.min(lastSeenIndex + 1, ...unanswered),
   }
 }

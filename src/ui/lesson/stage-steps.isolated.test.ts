@@ -68,7 +68,7 @@ const isAtCurrentStep = (shown = run) => isAtStep(shown, getLessonStore(shown).g
 async function move(by: 1 | -1): Promise<void> {
   goToAdjacentStep(run, by)
   const store = getLessonStore(run)
-  while (store.getState().isAnimating || store.getState().isSeeking) {
+  while (store.getState().isPlayingToStep || store.getState().isSeeking) {
     runStubbedAnimationFrames()
     await new Promise(setImmediate)
   }
@@ -101,7 +101,7 @@ test('the end of an event never shows while a lesson opens or moves inside it', 
   const index = indexOf('delete')
   const shown = new Set<string | undefined>()
   run.state.subscribe(({ frame }) => {
-    if (frame?.at === steps[index]?.at) shown.add(run.player.getMoment()?.position.stage)
+    if (frame?.lastEventAt === steps[index]?.at) shown.add(run.player.getMoment()?.position.stage)
   })
   await startLesson(run, lesson, index)
   await move(-1)

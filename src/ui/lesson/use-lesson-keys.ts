@@ -60,7 +60,7 @@ const pictureControlOwnsKey = (event: KeyboardEvent): boolean =>
  * title slide and the summary, and refuse to skip a required answer or to jump to a locked step.
  */
 function listStepBindings(
-  { canSkipQuestions, lastOpenIndex }: LessonPermissions,
+  { canSkipQuestions, lastUnlockedIndex }: LessonPermissions,
   { hasTitleSlide, hasSummary }: LessonEnds,
 ): ViewCommandHandler[] {
   // `returnToTitleSlide` and `leaveTitleSlide` return whether they did anything.
@@ -79,7 +79,7 @@ function listStepBindings(
   }
   const goTo = (run: Run, digit?: string) => {
     const index = Number(digit) - 1
-    if (index > lastOpenIndex) showToast(STEP_LOCKED_MESSAGE)
+    if (index > lastUnlockedIndex) showToast(STEP_LOCKED_MESSAGE)
     else void jumpToStep(run, index)
   }
   return [

@@ -32,7 +32,7 @@ export function useEnforcedPermissions(
     if (!canUseTools) closeDialog()
   }, [canUseTools])
   useStepLimit(canSkipQuestions || isDetour ? null : lastAllowedIndex)
-  return isDetour ? { ...permissions, lastOpenIndex: Number.POSITIVE_INFINITY } : permissions
+  return isDetour ? { ...permissions, lastUnlockedIndex: Number.POSITIVE_INFINITY } : permissions
 }
 
 /**

@@ -60,7 +60,7 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
   const step = useCurrentStep()
   const { words, possibleWords } = useSlideText()
   const isAsking = useLessonState(hasUnrevealedAnswer)
-  const isSimulationPlaying = useLessonState(({ isAnimating: isPlayingToStep, attempt }) => {
+  const isSimulationPlaying = useLessonState(({ isPlayingToStep, attempt }) => {
     const isPlayingSolution = attempt?.phase === 'showing'
     return isPlayingToStep || isPlayingSolution
   })
@@ -131,14 +131,14 @@ function useSlideText(): { words: SlideText; possibleWords: readonly SlideText[]
         index: state.index,
         chosenAnswers: state.chosenAnswers,
         electionForecasts: state.electionForecasts,
-        isPlayingToStep: state.isAnimating,
+        isPlayingToStep: state.isPlayingToStep,
         showsExplanation: shouldShowExplanation(state),
       })),
     )
   const { whilePlaying, unanswered, answered } = useMemo(() => {
     const state = { lesson, index, chosenAnswers, electionForecasts }
     return {
-      whilePlaying: getSlideText({ ...state, isAnimating: true }),
+      whilePlaying: getSlideText({ ...state, isPlayingToStep: true }),
       unanswered: getSlideText(state),
       answered: getSlideText({ ...state, isAnswerRevealed: true }),
     }

@@ -63,7 +63,7 @@ There are three.
 
 test('on the way to a question, the slide is headed by its text, or else by the question', () => {
   const play = (text: string) =>
-    read({ ...writeStep(`## S3 wins\n> answer: [S3]\n\n${text}\n\n### Who?`), isAnimating: true })
+    read({ ...writeStep(`## S3 wins\n> answer: [S3]\n\n${text}\n\n### Who?`), isPlayingToStep: true })
   expect(play('An election starts. Watch the votes.')).toEqual(['An election starts', 'Watch the votes.'])
   expect(play('')).toEqual(['Who?', ''])
 })

@@ -50,7 +50,7 @@ export interface SlideOption {
 
 /** A step, and the state of its question. The answer to "who can win?" needs `electionForecasts`. */
 export type SlideState = LessonPosition &
-  Partial<Pick<LessonState, 'isAnimating' | 'isAnswerRevealed' | 'chosenAnswers' | 'electionForecasts'>>
+  Partial<Pick<LessonState, 'isPlayingToStep' | 'isAnswerRevealed' | 'chosenAnswers' | 'electionForecasts'>>
 
 const NO_TEXT: SlideText = { title: '', body: '', text: '', options: [], position: '' }
 
@@ -68,7 +68,7 @@ export function getSlideText(state: SlideState): SlideText {
     const [title, remainder] = step.title === '' ? splitOffTitle(text) : [step.title, text]
     return { title, body, text: remainder, options: [], position }
   }
-  if (state.isAnimating) {
+  if (state.isPlayingToStep) {
     // Show neither the question, which is about where playback will stop, nor the title, which may give away the
     // answer. The question is only a fallback, if the text yields no title.
     const [firstSentence, remainder] = splitOffTitle(text)

@@ -18,20 +18,20 @@ import './walkthrough-buttons.css'
 export function WalkthroughButtons() {
   const run = useRun()
   const isOffered = useRunState(() => findWalkthroughEnd(run) !== null)
-  const { isFollowing: isInProgress } = useStore(getWalkthroughStore(run))
+  const { isFollowing } = useStore(getWalkthroughStore(run))
   // Keep an empty row in place of the buttons. On a phone, the picture would otherwise grow into that space.
   if (!isOffered) return <div className="walkthrough-buttons" />
   return (
     <div className="walkthrough-buttons">
       <Button
-        variant={isInProgress ? 'plain' : 'primary'}
+        variant={isFollowing ? 'plain' : 'primary'}
         title={t('Play from the start to the shared moment')}
         onClick={() => playWalkthrough(run)}
       >
         <Play aria-hidden="true" /> {t('Play from the start')}
       </Button>
       <Button variant="quiet" onClick={() => advanceWalkthrough(run)}>
-        {isInProgress ? t('Next step') : t('Step through')}
+        {isFollowing ? t('Next step') : t('Step through')}
       </Button>
     </div>
   )

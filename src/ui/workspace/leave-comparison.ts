@@ -7,7 +7,7 @@ import { getActiveViewRun } from '../extensions/command-table.ts'
  */
 export function tryLeaveComparison(): boolean {
   // During a comparison, the run that the view controls is the variant.
-  if (activeComparison() !== null && getActiveViewRun()?.state.getState().edited) {
+  if (activeComparison() !== null && getActiveViewRun()?.state.getState().isEdited) {
     notifyComparisonOpen()
     return false
   }

@@ -107,10 +107,10 @@ describe.for(BUGS)('the demonstration of $name', (bug) => {
   it('has its violation blamed on the bug', () => {
     const history = createSafetyCheckedHistory(scenario)
     history.goTo({ kind: 'time', at: millis(outcome.atMs) })
-    const { notes } = summarizeSafetyChecks(history)
-    const violation = listViolations(notes).find(({ kind }) => kind === outcome.property) ?? null
+    const { findings } = summarizeSafetyChecks(history)
+    const violation = listViolations(findings).find(({ kind }) => kind === outcome.property) ?? null
     const facts = history.recording.facts.filter(({ event }) => event <= (violation?.event ?? -1))
-    expect(findViolationCause(facts, violation, notes, NO_HARMLESS_FAULTS)).toMatchObject({
+    expect(findViolationCause(facts, violation, findings, NO_HARMLESS_FAULTS)).toMatchObject({
       record: { fact: { bug: rule } },
     })
   })

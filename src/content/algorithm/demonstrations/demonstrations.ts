@@ -15,7 +15,7 @@ const DEFAULT_SERVER_COUNT = 3
  * broken rule is needed. It opens at time 0.
  */
 export function buildDemonstrationScenario({ label, unsafeSettings, demonstration }: Bug): Scenario {
-  const { initial, servers, settings, script: timedActions } = demonstration
+  const { initial, servers, settings, script } = demonstration
   return buildScenario({
     name: label,
     seed: 1,
@@ -27,8 +27,6 @@ export function buildDemonstrationScenario({ label, unsafeSettings, demonstratio
       ...unsafeSettings,
     },
     ...(initial && { initial }),
-    script: timedActions.flatMap(([atMs, ...actions]) =>
-      actions.map((action) => scriptItemAtMs(atMs, action)),
-    ),
+    script: script.flatMap(([atMs, ...actions]) => actions.map((action) => scriptItemAtMs(atMs, action))),
   })
 }

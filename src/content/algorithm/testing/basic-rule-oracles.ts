@@ -118,7 +118,9 @@ export const BASIC_RULE_ORACLES: RuleOracles<BasicRuleId> = {
     const { lastLogIndex, lastLogTerm, from } = received(step, 'RequestVote', 'PreVote')
     const isSkipped =
       settings.voteWithoutComparing ||
-      (settings.ignoreSnapshotBoundary && !settings.compareLengthOnly && own.index === before.log.base)
+      (settings.ignoreSnapshotBoundary &&
+        !settings.compareLengthOnly &&
+        own.index === before.log.lastCompactedIndex)
     const isBehind = (own.term - lastLogTerm || own.index - lastLogIndex) > 0
     const comparesLengths = settings.compareLengthOnly && !settings.voteWithoutComparing
     const isByLength = comparesLengths && isBehind !== lastLogIndex < own.index

@@ -24,7 +24,7 @@ import {
 export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
   'snapshot.take': ({ first, last, retained }, { before, after }, outcome) => [
     first === (before.snapshot?.lastIncludedIndex ?? 0) + 1,
-    last === before.lastApplied && last - retained === after.log.base,
+    last === before.lastApplied && last - retained === after.log.lastCompactedIndex,
     outcome === expected(true, after.snapshot?.sessions.size !== before.sessions.size),
   ],
   'snapshot.send': ({ peer, nextIndex, lastIncludedIndex, offset }, { after }, outcome) => {
@@ -33,7 +33,7 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
       nextIndex === actual,
       outcome === 'broken'
         ? sending === null &&
-          nextIndex <= after.log.base &&
+          nextIndex <= after.log.lastCompactedIndex &&
           lastIncludedIndex === after.snapshot?.lastIncludedIndex
         : sending?.offset === offset && sending.snapshot.lastIncludedIndex === lastIncludedIndex,
     ]
@@ -53,13 +53,13 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
   ],
   'installSnapshot.chunk': ({ offset, received: bytes, total }, step, outcome) => {
     const { snapshot } = received(step, 'InstallSnapshot')
-    const { snapshot: installed, incoming } = step.after
+    const { snapshot: installed, incomingSnapshot } = step.after
     const isCutShort = bytes < total && step.settings.installPartialSnapshot
     const isStored = isCutShort
       ? installed?.lastIncludedIndex === snapshot.lastIncludedIndex
       : bytes === total
         ? installed === snapshot
-        : incoming?.received === bytes
+        : incomingSnapshot?.received === bytes
     return [
       total === snapshot.bytes,
       outcome === expected(offset <= bytes, isCutShort),
@@ -75,18 +75,18 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
     const dropsTail = ownTerm === term && before.log.length > index && settings.discardLogOnSnapshot
     const keepsLog = conflicts ? settings.keepLogOnSnapshot : ownTerm === term && !dropsTail
     return [
-      ownTerm === (index > before.log.base ? termOf(before, index) : null),
+      ownTerm === (index > before.log.lastCompactedIndex ? termOf(before, index) : null),
       outcome === expected(ownTerm === term, dropsTail),
       after.log.length === (keepsLog ? before.log.length : index),
     ]
   },
   'installSnapshot.discardLog': ({ entryCount }, { before, after }, outcome) => [
-    entryCount === before.log.length - before.log.base,
-    after.log.length === (outcome === 'broken' ? before.log.length : after.log.base),
-    outcome === expected(true, after.log.length > after.log.base),
+    entryCount === before.log.length - before.log.lastCompactedIndex,
+    after.log.length === (outcome === 'broken' ? before.log.length : after.log.lastCompactedIndex),
+    outcome === expected(true, after.log.length > after.log.lastCompactedIndex),
   ],
   'installSnapshot.load': ({ lastIncludedIndex }, { before, after }, outcome) => [
-    after.commitIndex === lastIncludedIndex && after.log.base === lastIncludedIndex,
+    after.commitIndex === lastIncludedIndex && after.log.lastCompactedIndex === lastIncludedIndex,
     after.lastApplied > lastIncludedIndex ||
       same([...after.store], [...((outcome === 'broken' ? before : after.snapshot)?.store ?? [])]),
   ],
@@ -182,7 +182,7 @@ export const EXTENSION_RULE_ORACLES: RuleOracles<ExtensionRuleId> = {
     after.role !== 'leader' || after.batchDue === now + delay,
   ],
   'batch.send': ({ first, last }, { before, after }) => [
-    first === before.batchFrom && last === before.log.length,
+    first === before.firstBatchIndex && last === before.log.length,
     after.batchDue === Infinity,
   ],
   'pipeline.mode': ({ peer, mode }, { before }) => [

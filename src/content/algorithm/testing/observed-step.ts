@@ -32,12 +32,12 @@ export type RuleOracles<Ids extends RuleId> = { readonly [Id in Ids]: Oracle<Rul
 
 /** Returns the term of a log entry, or `null` if it is missing or compacted. */
 export const termOf = ({ log }: Server, index: number): number | null =>
-  index === log.base
-    ? log.baseTerm
+  index === log.lastCompactedIndex
+    ? log.lastCompactedTerm
     : index > log.length
       ? null
-      : (log.buffer[index - 1 - log.base]?.term ?? null)
-export const entryOf = ({ log }: Server, index: number) => log.buffer[index - 1 - log.base]
+      : (log.buffer[index - 1 - log.lastCompactedIndex]?.term ?? null)
+export const entryOf = ({ log }: Server, index: number) => log.buffer[index - 1 - log.lastCompactedIndex]
 export const peerOf = ({ peers }: Server, id: ServerId) => peers.find((peer) => peer.id === id)
 export const latestOf = ({ configurations }: Server) => configurations.at(-1)
 export const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b)
@@ -133,5 +133,5 @@ export const committedTerm = (
   entryTerm === termOf(before, commitIndex) &&
   currentTerm === before.currentTerm
 export const wasApplied = (index: number, { before, after }: ObservedStep) =>
-  index <= after.lastApplied && index > Math.min(before.lastApplied, after.log.base)
+  index <= after.lastApplied && index > Math.min(before.lastApplied, after.log.lastCompactedIndex)
 export const isUndecided = (outcome: RuleOutcome) => outcome === 'none'

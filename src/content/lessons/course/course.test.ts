@@ -32,7 +32,7 @@ function targetExists(target: HighlightTarget, world: World): boolean {
     case 'message':
       return world.network.inFlight
         .all()
-        .some(({ name }) => JSON.stringify(name) === JSON.stringify(target.message))
+        .some(({ id }) => JSON.stringify(id) === JSON.stringify(target.message))
     case 'field':
     case 'blank':
       return CLOSE_UP_FIELDS.some((name) => name === target.name)
@@ -103,7 +103,7 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
   })
 
   test.each(steps.map((step) => [step.text, step] as const))('%s', (_, step) => {
-    const { scene, claims } = step
+    const { scene, assertions } = step
 
     const world = new World(scene ?? expect.unreachable())
     advanceWorldTo(world, step.at, step.skip ?? undefined)
@@ -120,7 +120,8 @@ describe.each(COURSE_LESSONS.map((lesson) => [lesson.title, lesson] as const))('
       expect(question.right.every(exists)).toBe(true)
     }
     if (question?.kind === 'what if')
-      expect(claims.afterWhatIf, 'a what-if question needs claims').toBeDefined()
-    if (question?.kind === 'winners') expect(claims.winners, 'a winners question needs a claim').toBeDefined()
+      expect(assertions.afterWhatIf, 'a what-if question needs claims').toBeDefined()
+    if (question?.kind === 'winners')
+      expect(assertions.winners, 'a winners question needs a claim').toBeDefined()
   })
 })

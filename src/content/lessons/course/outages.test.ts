@@ -24,7 +24,8 @@ const SYMPTOMS: Readonly<Record<string, (world: World) => boolean>> = {
   'partial-connectivity': (world) => highestTerm(world) > 1,
   'leader-without-quorum': isClientWaiting,
   'stalled-leader-disk': isClientWaiting,
-  'snapshot-loop': ({ hosts, committed }) => hosts.some(({ server }) => server.log.length < committed - 1),
+  'snapshot-loop': ({ hosts, highestCommitIndex }) =>
+    hosts.some(({ server }) => server.log.length < highestCommitIndex - 1),
   'writes-lost-without-fsync': failsToReadItsWrite,
   'quorum-lost-adding-member': isClientWaiting,
   'stale-follower-read': failsToReadItsWrite,

@@ -29,7 +29,7 @@ export interface LessonProblem {
  * @param randomAttempts How many random attempts a goal that is marked as impossible must withstand.
  */
 export function findStepProblems(step: LessonStep, randomAttempts?: number): LessonProblem[] {
-  const { id: stepId, scene, claims: assertions, question } = step
+  const { id: stepId, scene, assertions, question } = step
   if (scene === null) return []
   const hasAssertions = Object.keys(assertions).length > 0
   const falseAssertions = [

@@ -248,7 +248,8 @@ const formatSceneCached = memoize(formatScene)
 
 /** Formats one of a lesson's own steps, without the fields that have default values. See `StepFields` for each. */
 const formatStep = memoize((step: LessonStep): string => {
-  const { id, title, claims, rules, teaches, isPrediction, omits, deadEnd, experiment, needsReview } = step
+  const { id, title, assertions, rules, teaches, isPrediction, omits, deadEnd, experiment, needsReview } =
+    step
   const { scene, at, skip, stage, text, targets, shows, question, notes, image = null } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
   const position = { at, skip }
@@ -265,7 +266,7 @@ const formatStep = memoize((step: LessonStep): string => {
     ...(isPrediction && { predict: true }),
     ...questionFields,
     ...(deadEnd && { deadEnd }),
-    ...(Object.keys(claims).length > 0 && { expect: claims }),
+    ...(Object.keys(assertions).length > 0 && { expect: assertions }),
     ...(needsReview && { review: true }),
   })
   return formatSection(

@@ -78,11 +78,11 @@ export function readOriginalText(parsed: ParsedLesson): OriginalText {
   }
 }
 
-const listParsedPieces = ({ lesson, document, lines: stepLineNumbers }: ParsedLesson): ParsedPiece[] =>
+const listParsedPieces = ({ lesson, document, stepLines }: ParsedLesson): ParsedPiece[] =>
   document.pieces.map((piece) => ({
     ...piece,
     content: document.sections.find(({ line }) => line === piece.line),
-    steps: lesson.steps.filter((_, i) => stepLineNumbers[i] === piece.line),
+    steps: lesson.steps.filter((_, i) => stepLines[i] === piece.line),
   }))
 
 /** Gives each `#` heading to the step or the recap below it. Trailing headings have neither below them. */
@@ -106,10 +106,9 @@ function attachHeadings(pieces: readonly ParsedPiece[]) {
 
 function listEmptyIncludes(
   pieces: readonly ParsedPiece[],
-  { lesson, lines: stepLineNumbers }: ParsedLesson,
+  { lesson, stepLines }: ParsedLesson,
 ): OriginalText['leftovers'] {
-  const findStepBelow = (line: number) =>
-    lesson.steps[stepLineNumbers.findIndex((stepLine) => stepLine > line)]
+  const findStepBelow = (line: number) => lesson.steps[stepLines.findIndex((stepLine) => stepLine > line)]
   return pieces
     .filter(({ kind, steps }) => kind === 'include' && steps.length === 0)
     .map(({ line, text }) => ({ stepId: findStepBelow(line)?.id, text }))

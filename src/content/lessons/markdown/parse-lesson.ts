@@ -38,7 +38,7 @@ export interface ParsedLesson {
   readonly lesson: Lesson
   readonly document: MarkdownDocument
   /** The 1-based line of each step's heading or `include` block, in the order of the steps. */
-  readonly lines: readonly number[]
+  readonly stepLines: readonly number[]
   /** The included lessons and steps that do not exist, each with an address such as `two-leaders/split`. */
   readonly missing: readonly { readonly line: number; readonly address: string }[]
 }
@@ -86,7 +86,7 @@ export function parseLesson(document: MarkdownDocument, find: FindIncludable): P
     ...(missing.length > 0 && { notice: describeMissingIncludes(missing) }),
   }
   rejectExcessImages(lesson)
-  return { lesson, document, lines: placed.map(({ line }) => line), missing }
+  return { lesson, document, stepLines: placed.map(({ line }) => line), missing }
 }
 
 /** Returns a lesson's own steps and its included ones in the order of the file, and what could not be included. */
@@ -194,13 +194,13 @@ function readSteps(sections: readonly Section[]): PlacedStep[] {
 
 /** Returns the fields that a lesson's step has in addition to those of a `ScenarioStep`, apart from its scene. */
 function readStepDetails({ id, title, group, image }: Section, fields: StepFields) {
-  const { expect: claims = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
+  const { expect: assertions = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
   const { stage, omit: omits, deadEnd, experiment, review } = fields
   return {
     id,
     title,
     section: group,
-    claims,
+    assertions,
     rules,
     teaches,
     isPrediction,

@@ -22,7 +22,7 @@ const SERVER_SIDE_FORMATTERS: FactFormatters<CommandHandlingFact['kind']> = {
     }
   },
   CommandRedirected: describeRedirect,
-  CommandAnswered: ({ client, index, command, result, skipped: skipReason }, server) => ({
+  CommandAnswered: ({ client, index, command, result, skipReason }, server) => ({
     statement: claim('answeredCommand', '{server} <b>replied to {client}’s {command}</b>: {result}.', {
       server,
       client,

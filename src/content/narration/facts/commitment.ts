@@ -30,14 +30,14 @@ export const COMMIT_FACT_FORMATTERS: FactFormatters<CommitFact['kind']> = {
  * have been committed already, without this leader knowing. Only the others are reported as newly committed.
  */
 function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDescription {
-  const { first, last, committedBefore: lastAlreadyCommitted, lostBy: serversLackingEntry } = fact
-  const isAllAlreadyCommitted = lastAlreadyCommitted === last
-  // `logsDiffer`: the command that was committed at `lastAlreadyCommitted` may not be the one in this leader's log.
+  const { first, last, committedBefore, lostBy } = fact
+  const isAllAlreadyCommitted = committedBefore === last
+  // `logsDiffer`: the command that was committed at `committedBefore` may not be the one in this leader's log.
   // After an edit, the new entries are reported anyway, because the sentences below then come with a warning.
   const needsCautiousWording = fact.logsDiffer && !fact.afterEdit
   if (isAllAlreadyCommitted || needsCautiousWording) return describeRepeatedCommit(fact, server)
 
-  const newEntries = { first: lastAlreadyCommitted === undefined ? first : lastAlreadyCommitted + 1, last }
+  const newEntries = { first: committedBefore === undefined ? first : committedBefore + 1, last }
   const values = { server, entries: newEntries }
   const statement = claim(
     'committed',
@@ -45,8 +45,8 @@ function describeCommit(fact: FactOfKind<'Committed'>, server: ServerId): FactDe
     values,
   )
   const headline = claim('committed', '{server} commits {entries}.', values)
-  if (serversLackingEntry !== undefined) {
-    const { simple, technical } = explainMissingReplicas(fact, serversLackingEntry)
+  if (lostBy !== undefined) {
+    const { simple, technical } = explainMissingReplicas(fact, lostBy)
     return { summary: [headline, simple], statement, explanation: [technical] }
   }
   if (fact.afterEdit)
@@ -69,7 +69,7 @@ interface EntryRange {
 }
 
 /** Returns the index of the commit's last entry from an earlier term than the leader's. Such entries come first. */
-function lastOldTermIndex({ first, earlier: oldTermEntryCount }: FactOfKind<'Committed'>): number {
+function lastOldTermIndex({ first, oldTermEntryCount }: FactOfKind<'Committed'>): number {
   return first + oldTermEntryCount - 1
 }
 
@@ -77,9 +77,9 @@ function lastOldTermIndex({ first, earlier: oldTermEntryCount }: FactOfKind<'Com
 const endsInCurrentTerm = (fact: FactOfKind<'Committed'>): boolean => lastOldTermIndex(fact) < fact.last
 
 /** Returns the values for a sentence about the servers whose replicas of the last entry the leader counted. */
-const getReplicaValues = ({ storedOn: countedServers, last }: FactOfKind<'Committed'>) => ({
-  servers: countedServers,
-  count: countedServers.length,
+const getReplicaValues = ({ storedOn, last }: FactOfKind<'Committed'>) => ({
+  servers: storedOn,
+  count: storedOn.length,
   index: last,
 })
 
@@ -158,16 +158,16 @@ function explainCommit(fact: FactOfKind<'Committed'>, newEntries: EntryRange): (
 
 /** Names the entries that had been committed without the leader knowing, or returns `null` if there are none. */
 function describeAlreadyCommittedEntries(
-  { first, committedBefore: lastAlreadyCommitted }: FactOfKind<'Committed'>,
+  { first, committedBefore }: FactOfKind<'Committed'>,
   server: ServerId,
 ): Claim | null {
-  if (lastAlreadyCommitted === undefined || lastAlreadyCommitted < first) return null
+  if (committedBefore === undefined || committedBefore < first) return null
   return claim(
     'learnedEarlierCommit',
     '{server} only now learns that {entries} had already been committed.',
     {
       server,
-      entries: { first, last: lastAlreadyCommitted },
+      entries: { first, last: committedBefore },
     },
   )
 }
@@ -202,7 +202,7 @@ function describeRepeatedCommit(
  * earlier term (§5.4.2). If `alreadyCommitted` is set, the entry is in fact committed, but this leader cannot tell.
  */
 function describeUncommittableOldEntry(fact: FactOfKind<'CommitHeld'>, server: ServerId): FactDescription {
-  const { index, entryTerm, term, storedBy: quorumKind, lostBy: serversLackingEntry, alreadyCommitted } = fact
+  const { index, entryTerm, term, storedBy, lostBy, alreadyCommitted } = fact
   if (fact.afterEdit)
     return {
       statement: claim('heldEntryOfOtherTerm', '{server} <b>did not mark entry {index} as committed</b>.', {
@@ -235,7 +235,7 @@ function describeUncommittableOldEntry(fact: FactOfKind<'CommitHeld'>, server: S
         ),
       ],
     }
-  const mayLackMajority = quorumKind === 'Minority' || serversLackingEntry !== undefined
+  const mayLackMajority = storedBy === 'Minority' || lostBy !== undefined
   return {
     summary: mayLackMajority
       ? [
@@ -263,15 +263,14 @@ function describeUncommittableOldEntry(fact: FactOfKind<'CommitHeld'>, server: S
 }
 
 /**
- * Says that enough servers have the entry, or only that the leader thinks so if some of them lack it. `quorumKind` is
+ * Says that enough servers have the entry, or only that the leader thinks so if some of them lack it. `storedBy` is
  * absent for an ordinary majority, `Majorities` during joint consensus (§6), and `Minority` if a bug shrank the quorum.
  */
 function describeOldEntryReplicas(fact: FactOfKind<'CommitHeld'>): Claim {
-  const { storedBy: quorumKind, lostBy: serversLackingEntry, isMiscounted } = fact
+  const { storedBy, lostBy, isMiscounted } = fact
   if (isMiscounted) return claim('oldEntryWasCounted', 'According to matchIndex, enough servers have it.')
-  if (serversLackingEntry !== undefined)
-    return claim('oldEntryWasAcknowledged', 'Enough servers acknowledged it.')
-  switch (quorumKind) {
+  if (lostBy !== undefined) return claim('oldEntryWasAcknowledged', 'Enough servers acknowledged it.')
+  switch (storedBy) {
     case undefined:
       return claim('majorityHadOldEntry', 'A majority has it.')
     case 'Majorities':
@@ -279,7 +278,7 @@ function describeOldEntryReplicas(fact: FactOfKind<'CommitHeld'>): Claim {
     case 'Minority':
       return claim('minorityHadOldEntry', 'Only a minority has it, but the leader treats that as a quorum.')
     default:
-      return unreachable(quorumKind)
+      return unreachable(storedBy)
   }
 }
 

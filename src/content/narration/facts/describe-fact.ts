@@ -95,7 +95,7 @@ function appendExplanation({ statement, explanation = [] }: FactDescription): re
  * Returns a sentence for a simulation event that recorded no facts, such as `S1 finished writing to disk.`
  * @param trigger What caused the event: a message, a timer, a disk, a client or an intervention (`Act`).
  */
-export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): EventSentence {
+export function describeEventWithoutFacts(trigger: ExecutedEvent['trigger']): EventSentence {
   const description = listClaimsWithoutFacts(trigger)
   const { server, client } = description.statement.values
   const subject = server ?? client
@@ -109,7 +109,7 @@ export function describeEventWithoutFacts(trigger: ExecutedEvent['what']): Event
 }
 
 /** Like `listFactClaims`, but for an event that recorded no facts. */
-export function listClaimsWithoutFacts(trigger: ExecutedEvent['what']): FactDescription {
+export function listClaimsWithoutFacts(trigger: ExecutedEvent['trigger']): FactDescription {
   switch (trigger.kind) {
     case 'Client': {
       // A client's event records no fact only if the client had too many unanswered commands to send another.

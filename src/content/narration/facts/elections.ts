@@ -66,17 +66,17 @@ export const ELECTION_FACT_FORMATTERS: FactFormatters<ElectionFact['kind'] | 'Vo
 const isPreVote = (rule: string): boolean => rule === PRE_VOTE_RULE
 
 function describeCandidacy(fact: FactOfKind<'BecameCandidate'>, server: ServerId): FactDescription {
-  const { term, again: wasCandidateBefore } = fact
+  const { term, isRepeat } = fact
   const isWaitingForDisk = fact.heldFor !== undefined
   const [simpleCause, technicalCause] = explainCandidacy(fact)
   return {
     summary: [
-      wasCandidateBefore
+      isRepeat
         ? claim('startsAnotherElection', '{server} starts another election.', { server })
         : claim('startsElection', '{server} starts an election.', { server }),
       simpleCause,
     ],
-    statement: wasCandidateBefore
+    statement: isRepeat
       ? claim('becameCandidateAgain', '{server} <b>became a candidate again</b> in term {term}.', {
           server,
           term,
@@ -237,10 +237,10 @@ function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'B
  * arise only from deliberate bugs.
  */
 function explainCandidacy(fact: FactOfKind<'BecameCandidate'>): Reason {
-  const { why, term, again: wasCandidateBefore, waited, keepsTerm } = fact
+  const { why, term, isRepeat, waited, keepsTerm } = fact
   switch (why) {
     case 'TimedOut': {
-      if (!wasCandidateBefore)
+      if (!isRepeat)
         return [
           claim('electionTimerExpired', 'It heard from no leader in time.'),
           explainElectionTimeout(waited),
@@ -314,7 +314,7 @@ const IGNORED_VOTE_REASONS: Readonly<Record<FactOfKind<'VoteReplyIgnored'>['why'
  * `null` if a bug let it remain the leader.
  */
 function describeTermChange(
-  { was: oldTerm, term, role: formerRole, from, message }: FactOfKind<'TermAdopted'>,
+  { oldTerm, term, role: formerRole, from, message }: FactOfKind<'TermAdopted'>,
   server: ServerId,
 ): FactDescription {
   const explanation = [
@@ -368,7 +368,7 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
       claim('asksForPreVotes', '{server} asks if it could be elected.', { server }),
       claim('keepsTerm', 'Its term stays the same.'),
     ],
-    statement: fact.again
+    statement: fact.isRepeat
       ? claim('startedAnotherPreVote', '{server} <b>started another pre-vote for term {term}</b>.', {
           server,
           term: fact.term,
@@ -379,7 +379,7 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
         }),
     explanation: [explainPreVote(fact)],
   }),
-  PreVoteGranted: ({ candidate, term, broke: bugsThatAllowedGrant }, server) => {
+  PreVoteGranted: ({ candidate, term, bugs }, server) => {
     const values = { server, candidate, term }
     return {
       statement: claim(
@@ -389,7 +389,7 @@ export const PRE_VOTE_AND_ELIGIBILITY_FACT_FORMATTERS: FactFormatters<
       ),
       explanation: [
         // Call the log up-to-date only if the pre-vote did not depend on a bug in the comparison.
-        passedLogCheck(bugsThatAllowedGrant)
+        passedLogCheck(bugs)
           ? claim(
               'heardNoLeaderAndIsUpToDate',
               'It has not heard from a leader recently, and {candidate}’s log is at least as up-to-date.',
@@ -443,13 +443,9 @@ const NO_ELECTION_REASONS: Readonly<Record<FactOfKind<'ElectionNotStarted'>['why
   ),
 }
 
-function explainPreVote({
-  again: followsFailedPreVote,
-  waited,
-  forced,
-}: FactOfKind<'PreVoteStarted'>): Claim {
+function explainPreVote({ isRepeat, waited, forced }: FactOfKind<'PreVoteStarted'>): Claim {
   if (forced) return claim('wasForcedToTimeOut', 'It was forced to time out.')
-  if (!followsFailedPreVote) return explainElectionTimeout(waited)
+  if (!isRepeat) return explainElectionTimeout(waited)
   return waited === null
     ? claim('lostPreVote', 'It did not get a majority of pre-votes.')
     : claim('lostPreVote', 'It did not get a majority of pre-votes within {duration}.', { duration: waited })

@@ -9,19 +9,19 @@ import type { FactDescription } from './fact-description.ts'
  * out (Figure 3), so it takes a deliberate bug or a broken assumption, such as a disk that loses data.
  */
 export function describeImpossibility(
-  { what: violation, brokenAssumption }: FactOfKind<'Impossible'>,
+  { invariant, brokenAssumption }: FactOfKind<'Impossible'>,
   server: ServerId,
 ): FactDescription {
   // If the run broke one of Raft's assumptions, blame that. Otherwise, cite the guarantee that correct Raft gives.
   const explainCause = (guarantee: Claim) =>
     brokenAssumption ? BROKEN_ASSUMPTION_CLAIMS[brokenAssumption] : guarantee
-  switch (violation.kind) {
+  switch (invariant.kind) {
     case 'TwoLeaders':
       return {
         statement: claim('twoLeaders', '{server} <b>heard from {other}, another leader of term {term}</b>.', {
           server,
-          term: violation.term,
-          other: violation.other,
+          term: invariant.term,
+          other: invariant.other,
         }),
         explanation: [
           explainCause(
@@ -36,8 +36,8 @@ export function describeImpossibility(
         statement: claim('commitMovesBack', '{server} <b>would undo a commit</b>.', { server }),
         explanation: [
           claim('commitMovesBack', 'Its commitIndex would go from {from} to {to}.', {
-            from: violation.from,
-            to: violation.to,
+            from: invariant.from,
+            to: invariant.to,
           }),
           explainCause(
             remark(
@@ -53,9 +53,9 @@ export function describeImpossibility(
           '{server} <b>learned that {follower} has replicated the log up to entry {index}</b>, but {server}’s own log ends at entry {lastIndex}.',
           {
             server,
-            follower: violation.follower,
-            index: violation.acknowledged,
-            lastIndex: violation.lastIndex,
+            follower: invariant.follower,
+            index: invariant.acknowledged,
+            lastIndex: invariant.lastIndex,
           },
         ),
         explanation: [
@@ -71,10 +71,10 @@ export function describeImpossibility(
         statement: claim(
           'erasesCommitted',
           '{server} <b>would delete its committed entry {index}</b>, which conflicts with {leader}’s entry.',
-          { server, index: violation.index, leader: violation.leader },
+          { server, index: invariant.index, leader: invariant.leader },
         ),
         explanation: [
-          claim('erasedCommitIndex', 'Its commitIndex is {index}.', { index: violation.commitIndex }),
+          claim('erasedCommitIndex', 'Its commitIndex is {index}.', { index: invariant.commitIndex }),
           explainCause(
             remark(
               'Correct Raft rules this out: a committed entry is in the log of every later leader (Leader Completeness).',
@@ -87,7 +87,7 @@ export function describeImpossibility(
         statement: claim(
           'contradiction',
           '{server} <b>could not continue</b>, because an assertion failed: “{assertion}”.',
-          { server, assertion: violation.assumed },
+          { server, assertion: invariant.assumed },
         ),
         explanation: [
           explainCause(
@@ -96,7 +96,7 @@ export function describeImpossibility(
         ],
       }
     default:
-      return unreachable(violation)
+      return unreachable(invariant)
   }
 }
 

@@ -172,7 +172,7 @@ function explainCandidacies(records: FactGroup['records'], servers: readonly Ser
   )
   const didAllTimeOut = timeouts.length === records.length
   if (!didAllTimeOut) return claim('groupStoodForElection', 'Each has voted for itself.')
-  const wereAllCandidatesBefore = timeouts.every(({ again }) => again)
+  const wereAllCandidatesBefore = timeouts.every(({ isRepeat }) => isRepeat)
   return wereAllCandidatesBefore
     ? claim('lostElection', 'They did not win the last election.', { servers })
     : claim('electionTimerExpired', 'They heard from no leader in time.', { servers })

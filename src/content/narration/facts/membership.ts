@@ -57,7 +57,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
       ],
     }
   },
-  CatchUpRoundDone: ({ learners, round, took, fast: wasFastEnough }, server) => {
+  CatchUpRoundDone: ({ learners, round, took, isCaughtUp }, server) => {
     const values = { server, learners, round, duration: took }
     return {
       statement: claim(
@@ -66,7 +66,7 @@ export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> 
         values,
       ),
       explanation: [
-        wasFastEnough
+        isCaughtUp
           ? claim('roundWasFast', 'Round {round} took {duration}, which is fast enough to proceed.', values)
           : claim('roundWasSlow', 'Round {round} took {duration}, which is too slow to proceed.', values),
       ],
@@ -104,10 +104,10 @@ function describeNewConfiguration(
 
 /** Names the learner that the change adds, if there is one. Otherwise, sums up the whole new configuration. */
 function summarizeNewConfiguration(
-  { was: previous, configuration }: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>,
+  { oldConfiguration, configuration }: FactOfKind<'ConfigurationAppended' | 'ConfigurationAdopted'>,
   server: ServerId,
 ): readonly Claim[] {
-  const newLearner = listLearners(configuration).find((learner) => !isLearner(previous, learner))
+  const newLearner = listLearners(configuration).find((learner) => !isLearner(oldConfiguration, learner))
   if (newLearner === undefined)
     return [
       summarizeMembers(configuration, server),

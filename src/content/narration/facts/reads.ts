@@ -39,7 +39,7 @@ export const CLIENT_READ_FACT_FORMATTERS: FactFormatters<ReadOnlyQueryFact['kind
       }),
     ],
   }),
-  ReadAnswered: ({ client, key, value, index, way: method }, server) => {
+  ReadAnswered: ({ client, key, value, index, method }, server) => {
     // `{result}` prints a command's result, so present the read as a `Get` command.
     const result = { command: { kind: 'Get', key }, result: { kind: 'Found', value } } as const
     const values = { server, client, result, index }
@@ -169,7 +169,7 @@ function explainReadIndexGrant({ byLease, unconfirmed }: FactOfKind<'ReadIndexGr
 }
 
 /** Explains why the server answered the read, first for beginners and then technically. */
-function explainRead(method: FactOfKind<'ReadAnswered'>['way']): Reason {
+function explainRead(method: FactOfKind<'ReadAnswered'>['method']): Reason {
   switch (method.kind) {
     case 'readIndex': {
       const servers = method.heard

@@ -112,11 +112,11 @@ function describeTraceEntry(
 }
 
 function describeHeartbeats(
-  { to: followers, behind: laggingFollowers, heldFor: followersAwaitingDisk }: FactOfKind<'HeartbeatsSent'>,
+  { to: followers, behind: laggingFollowers, heldFor }: FactOfKind<'HeartbeatsSent'>,
   server: ServerId,
 ): FactDescription {
   // A heartbeat that carries entries may have to wait until the leader has written them to disk.
-  if (followersAwaitingDisk === undefined) {
+  if (heldFor === undefined) {
     const values = { server, followers, laggingFollowers }
     return {
       statement:
@@ -129,11 +129,11 @@ function describeHeartbeats(
             ),
     }
   }
-  const sentTo = followers.filter((id) => !followersAwaitingDisk.includes(id))
+  const sentTo = followers.filter((id) => !heldFor.includes(id))
   return {
     statement: claim('queuedHeartbeats', '{server} queued heartbeats for {followers}.', {
       server,
-      followers: followersAwaitingDisk,
+      followers: heldFor,
     }),
     explanation: [
       claim('queuedHeartbeats', 'They carry entries, so they are waiting for a disk write.'),
@@ -204,7 +204,6 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
     const { summary, explanation } = explainStaleMatchIndex(fact, staleMatchIndex)
     return { summary, statement, explanation: [...explanation, diskWait] }
   }
-  // In `why`, `mine` is the follower's term or that of its entry, and `theirs` is the leader's.
   switch (why.kind) {
     case 'StaleTerm':
       return {
@@ -213,7 +212,7 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
           claim('requestTermIsOver', '{leader}’s term is over.', names),
         ],
         statement,
-        explanation: [explainStaleTerm(why.theirs, why.mine), diskWait],
+        explanation: [explainStaleTerm(why.leaderTerm, why.ownTerm), diskWait],
       }
     case 'LogTooShort':
       return {
@@ -243,8 +242,8 @@ function describeAppendRejection(fact: FactOfKind<'AppendRefused'>, server: Serv
         explanation: [
           claim('previousEntryDiffers', 'Its own entry {index} is from term {term}, not {leaderTerm}.', {
             index: why.index,
-            term: why.mine,
-            leaderTerm: why.theirs,
+            term: why.ownTerm,
+            leaderTerm: why.leaderTerm,
           }),
           diskWait,
         ],
@@ -305,7 +304,7 @@ function explainStaleMatchIndex(
  * `leaderTerm` is `null` if the leader sent no entry there. Only a bug makes a follower delete entries in that case.
  */
 function describeDeletedEntries(
-  { leader, first, last, mine: followerTerm, theirs: leaderTerm }: FactOfKind<'EntriesErased'>,
+  { leader, first, last, ownTerm, leaderTerm }: FactOfKind<'EntriesErased'>,
   server: ServerId,
 ): FactDescription {
   const values = { server, leader, entries: { first, last }, index: first }
@@ -322,7 +321,7 @@ function describeDeletedEntries(
       claim(
         'entryConflicted',
         'Its entry {index} was from term {term}, but leader {leader}’s is from term {leaderTerm}.',
-        { ...values, term: followerTerm, leaderTerm },
+        { ...values, term: ownTerm, leaderTerm },
       ),
     ],
   }

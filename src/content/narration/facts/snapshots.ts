@@ -209,8 +209,7 @@ function describeLogAfterInstall({ dropped, kept }: FactOfKind<'SnapshotInstalle
 function explainSnapshotRejection(reason: FactOfKind<'SnapshotRefused'>['why']): Claim {
   switch (reason.kind) {
     case 'StaleTerm':
-      // `theirs` is the leader's term, and `mine` is the follower's.
-      return explainStaleTerm(reason.theirs, reason.mine)
+      return explainStaleTerm(reason.leaderTerm, reason.ownTerm)
     case 'ChunkMissing':
       return claim(
         'chunkIsMissing',

@@ -1,7 +1,5 @@
 // The sentences that say why a server grants or refuses its vote (§5.2, §5.4.1). A deliberate bug can skip the one-vote
 // rule or the comparison of logs, and then no sentence may say that the condition was met.
-//
-// Where a fact compares terms or last log entries, `mine` is the voter's and `theirs` is the candidate's.
 
 import { unreachable } from '#core/base/assert.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -17,17 +15,17 @@ import {
   simpleReason,
 } from './fact-description.ts'
 
-/** Describes a vote, and the conditions that the candidate met. `fact.broke` lists any bugs that made it possible. */
+/** Describes a vote, and the conditions that the candidate met. */
 export function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: ServerId): FactDescription {
   const values = { server, candidate: fact.candidate, term: fact.term }
-  if (fact.again)
+  if (fact.isRepeat)
     return {
       statement: claim('repeatedVote', '{server} repeated its vote for {candidate} in term {term}.', values),
       explanation: [describeReplyWaitingForDisk(fact)],
     }
   const headline = claim('voted', /* id: votesFor */ '{server} votes for {candidate}.', values)
   return {
-    summary: ignoredEarlierVote(fact.broke) ? [headline] : [headline, summarizeVoteReason(fact)],
+    summary: ignoredEarlierVote(fact.bugs) ? [headline] : [headline, summarizeVoteReason(fact)],
     statement: claim(
       'voted',
       /* id: votedStatement */ '{server} <b>voted for {candidate} in term {term}</b>.',
@@ -38,8 +36,8 @@ export function describeVoteGrant(fact: FactOfKind<'VoteGranted'>, server: Serve
 }
 
 /** Gives beginners one reason for a vote: the comparison of logs if it shows anything, or else the one-vote rule. */
-function summarizeVoteReason({ candidate, logs, broke: bugs }: FactOfKind<'VoteGranted'>): Claim {
-  const candidateHasEntries = logs !== undefined && logs.theirs.index > 0
+function summarizeVoteReason({ candidate, logs, bugs }: FactOfKind<'VoteGranted'>): Claim {
+  const candidateHasEntries = logs !== undefined && logs.candidateLast.index > 0
   return candidateHasEntries && passedLogCheck(bugs)
     ? claim('candidateIsUpToDate', '{candidate}’s log is at least as up-to-date.', { candidate })
     : claim('votesOnce', 'Each server has one vote per term.')
@@ -49,7 +47,7 @@ function summarizeVoteReason({ candidate, logs, broke: bugs }: FactOfKind<'VoteG
  * Names the conditions for a vote that were met, or returns `null` if bugs bypassed both. If the server may have
  * forgotten an earlier vote (`mayHaveVoted`), the sentence says only that it had no record of one.
  */
-function explainVoteGrant({ candidate, mayHaveVoted, broke: bugs }: FactOfKind<'VoteGranted'>): Claim | null {
+function explainVoteGrant({ candidate, mayHaveVoted, bugs }: FactOfKind<'VoteGranted'>): Claim | null {
   const values = { candidate }
   if (ignoredEarlierVote(bugs))
     return passedLogCheck(bugs)
@@ -89,7 +87,10 @@ export function explainVoteRefusal({
 }: FactOfKind<'VoteRefused' | 'PreVoteRefused'>): Reason {
   switch (why.kind) {
     case 'StaleTerm':
-      return [claim('requestTermIsOver', 'Term {term} is over.', { term }), explainStaleTerm(term, why.mine)]
+      return [
+        claim('requestTermIsOver', 'Term {term} is over.', { term }),
+        explainStaleTerm(term, why.ownTerm),
+      ]
     case 'HearsLeader':
       if (why.leader === server) return simpleReason(claim('leadsTerm', 'It is the leader itself.'))
       // The leader is unknown (`null`) after a restart. With leases, a server that has just restarted must assume that
@@ -122,8 +123,8 @@ export function explainVoteRefusal({
         claim('hasLongerLog', 'Its log is longer.'),
         claim('hasLongerLog', '{server}’s log is longer ({length} entries vs. {candidateLength}).', {
           server,
-          length: why.mine.index,
-          candidateLength: why.theirs.index,
+          length: why.voterLast.index,
+          candidateLength: why.candidateLast.index,
         }),
       ]
     default:
@@ -133,7 +134,7 @@ export function explainVoteRefusal({
 
 /** Explains why the candidate's log is less up-to-date than the voter's: by last term, or else by length (§5.4.1). */
 function explainLogBehind(
-  { mine: voterLast, theirs: candidateLast }: VoteRefusalReason & { kind: 'LogBehind' },
+  { voterLast, candidateLast }: VoteRefusalReason & { kind: 'LogBehind' },
   server: ServerId,
   candidate: ServerId,
 ): Claim {

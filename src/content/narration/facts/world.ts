@@ -102,7 +102,7 @@ const FAULT_FORMATTERS: FactFormatters<FaultFact['kind']> = {
     statement: claim('noLinkIsCut', '<b>The network was healed</b>.'),
   }),
   NothingToDo: ({ why }) => ({ statement: describeNoEffect(why) }),
-  TooManyMessages: ({ most: limit }) => ({
+  TooManyMessages: ({ limit }) => ({
     summary: [
       claim('runStopped', 'The run stops here.'),
       claim('tooManyMessages', 'Too many messages are in flight.'),
@@ -112,7 +112,7 @@ const FAULT_FORMATTERS: FactFormatters<FaultFact['kind']> = {
     }),
     explanation: [remark('Try longer timers, lower latency or less message duplication.')],
   }),
-  TooLong: ({ what: quantity, most: limit }) => ({
+  TooLong: ({ what: quantity, limit }) => ({
     summary: [
       claim('runStopped', 'The run stops here.'),
       claim('runIsTooLong', 'The simulator’s size limit has been reached.'),
@@ -250,13 +250,13 @@ function describeCrash(fact: FactOfKind<'ServerCrashed'>, server: ServerId): Fac
     // How many entries were only in memory, or `null` in an imported trace, which does not say.
     unwritten: lostEntryCount,
     // The server had treated changes as durable without an fsync, and has lost them.
-    unsynced: lostUnsyncedChanges,
+    unsynced,
     // The disk may lack the latest term, vote or log.
-    diskIncomplete: mayDiskBeBehind,
+    diskIncomplete,
   } = fact
   const headline = claim('isDown', '{server} has crashed.', { server })
   const statement = claim('crashed', '{server} <b>crashed</b>.', { server })
-  if (lostUnsyncedChanges) {
+  if (unsynced) {
     const loss = lostEntryCount
       ? claim(
           'lostUnsyncedEntries',
@@ -279,7 +279,7 @@ function describeCrash(fact: FactOfKind<'ServerCrashed'>, server: ServerId): Fac
   }
   // If it is unclear what survived, report only the crash.
   if (lostEntryCount === null) return { summary: [headline], statement }
-  if (lostEntryCount === 0 && mayDiskBeBehind) return { summary: [headline], statement }
+  if (lostEntryCount === 0 && diskIncomplete) return { summary: [headline], statement }
   if (lostEntryCount === 0)
     return {
       summary: [
@@ -395,7 +395,7 @@ export function describeNoEffect(reason: InterventionNoEffectReason): Claim {
       return claim(
         'noEffectEnoughCopies',
         '<b>No effect</b>: that message from {sender} to {recipient} already has {count} copies.',
-        { ...nameLinkEnds(reason), count: reason.most },
+        { ...nameLinkEnds(reason), count: reason.limit },
       )
     default:
       return describeEditWithoutEffect(reason)

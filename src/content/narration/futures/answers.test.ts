@@ -32,10 +32,10 @@ const loss: EntryLossAnalysis = {
   holders: ids(1, 2, 3),
   conflicts: [],
   isCompacted: false,
-  servers: 5,
+  serverCount: 5,
   isStoredOnAllServers: false,
   lossExample: null,
-  tried: 2,
+  futureCount: 2,
 }
 
 test('calls a committed entry safe, but not one for which the search merely found nothing', () => {
@@ -72,10 +72,10 @@ const commit: EntryCommitAnalysis = {
   knownBy: [],
   stored: twoOfFive,
   obstacles: [],
-  servers: 5,
+  serverCount: 5,
   leader: { id: serverId(1), term: term(2), hasEntry: true },
-  recoveryPlan: { steps: [], alternatives: [], future, timeToCommit: after },
-  tried: 1,
+  recoveryPlan: { actions: [], alternatives: [], future, timeToCommit: after },
+  futureCount: 1,
 }
 
 test('states what must happen before explaining why', () => {
@@ -83,7 +83,7 @@ test('states what must happen before explaining why', () => {
     'It is waiting for 1 more server to store it. 2 of 5 servers have it on disk; a quorum requires 3. No intervention is needed: the entry will be committed after 48.2 ms. §5.3',
   )
   const healed = {
-    steps: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
+    actions: [{ kind: 'Heal' }, { kind: 'Elect', server: serverId(2) }],
     alternatives: [],
     future,
     timeToCommit: after,
@@ -100,7 +100,7 @@ test('states what must happen before explaining why', () => {
     text(
       explainHowEntryCanCommit({
         ...old,
-        recoveryPlan: { steps: [{ kind: 'Command' }], alternatives: [], future, timeToCommit: after },
+        recoveryPlan: { actions: [{ kind: 'Command' }], alternatives: [], future, timeToCommit: after },
       }),
     ),
   ).toBe(
@@ -113,12 +113,12 @@ const back = (id: number): CommitRecoveryAction => ({ kind: 'Restart', server: s
 test('counts the running and required servers when there is no majority', () => {
   const progress: ClusterProgressAnalysis = {
     kind: 'progress',
-    isRuledOut: true,
+    isProvenStuck: true,
     haltsUnaided: false,
     obstacles: [{ kind: 'TooFewRunning', running: twoOfFive, servers: 5 }],
     leader: null,
-    recoveryPlan: { steps: [back(1)], alternatives: [[back(2)], [back(3)]], future, timeToCommit: after },
-    tried: 2,
+    recoveryPlan: { actions: [back(1)], alternatives: [[back(2)], [back(3)]], future, timeToCommit: after },
+    futureCount: 2,
   }
   expect(text(explainWhetherClusterCanProgress(progress))).toBe(
     `Not now. ${sourceText('tooFewUp', { members: '2 of 5 servers', count: 2, total: 5, needed: 3 })} One way to recover: restart S1. A new command is then committed after 48.2 ms. Alternatively, restart S2, or restart S3. §5.2`,
@@ -139,15 +139,15 @@ test('names the server that the client cannot reach, which may not be the leader
   const script = [
     scriptItemAt(1, { kind: 'PlaceClient', client: MANUAL_CLIENT_ID, place: { kind: 'server', server: 2 } }),
   ]
-  const recoveryPlan = { steps: [], alternatives: [], future: { ...future, script }, timeToCommit: after }
+  const recoveryPlan = { actions: [], alternatives: [], future: { ...future, script }, timeToCommit: after }
   const progress = {
     kind: 'progress',
-    isRuledOut: false,
+    isProvenStuck: false,
     haltsUnaided: false,
     obstacles: [],
     leader: null,
     recoveryPlan,
-    tried: 1,
+    futureCount: 1,
   } as const
   expect(explainWhetherClusterCanProgress(progress).reasons).toContain(
     'C1 cannot reach S2 over the network, so this result assumes that C1 is next to it.',

@@ -58,7 +58,7 @@ const BUT_RULE_WAS_BROKEN = t(
 const REPLACED = t(/* id: replaced */ 'Another entry has been committed in its place.')
 
 function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, holders, servers: serverCount, lossExample } = loss
+  const { outcome, rulesIntact, holders, serverCount, lossExample } = loss
   if (outcome === 'replaced' && !rulesIntact) return REPLACED_UNDER_BUG
   if (outcome === 'replaced')
     return createAnswer(t(/* id: alreadyLost */ 'It has already been lost.'), [REPLACED], '§5.3')
@@ -93,7 +93,7 @@ function answerLoss(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
  * server stores the entry and Raft's rules are intact.
  */
 function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswerText {
-  const { outcome, rulesIntact, servers: serverCount, tried: simulatedFutureCount } = loss
+  const { outcome, rulesIntact, serverCount, futureCount } = loss
   // Every server has the entry on disk, and no pending message or disk write can overwrite it.
   const { isStoredOnAllServers } = loss
   // A snapshot does not show which entry it replaced. With Raft's rules broken, that may have been a different entry,
@@ -127,7 +127,7 @@ function answerWithoutLossExample(loss: EntryLossAnalysis): ClusterQuestionAnswe
     [
       // A future is simulated only for a server that lacks the entry. If there was none, the entry is in every log,
       // although it may not be safely on every disk.
-      simulatedFutureCount === 0
+      futureCount === 0
         ? t(/* id: inEveryLog */ 'Every server has the entry in its log.')
         : t(
             /* id: attemptsFailed */ 'In every attempt, the servers that lack the entry failed to overwrite it.',
@@ -220,7 +220,7 @@ function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerTex
       rule,
     )
   const duration = describeDuration(recoveryPlan.timeToCommit)
-  if (recoveryPlan.steps.length === 0)
+  if (recoveryPlan.actions.length === 0)
     return createAnswer(
       describeCommitWait(commit),
       [
@@ -233,7 +233,7 @@ function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerTex
       rule,
     )
   return createAnswer(
-    t(/* id: oneWayToCommit */ 'One way: {steps}.', { steps: describeRemedy(recoveryPlan.steps) }),
+    t(/* id: oneWayToCommit */ 'One way: {steps}.', { steps: describeRemedy(recoveryPlan.actions) }),
     [
       t(/* id: commitsAfterRemedy */ 'It is then committed after {duration}.', { duration }),
       ...describeAlternatives(recoveryPlan),
@@ -244,7 +244,7 @@ function answerOpenCommit(commit: EntryCommitAnalysis): ClusterQuestionAnswerTex
 }
 
 function listReasonsNotCommitted(commit: EntryCommitAnalysis): string[] {
-  const { stored, servers: serverCount, obstacles, leader } = commit
+  const { stored, serverCount, obstacles, leader } = commit
   const copies = {
     members: describeQuorumCount(stored, serverCount),
     count: stored.count,
@@ -284,7 +284,7 @@ function needsLaterEntry({ commitsOldTerms, entry, leader, recoveryPlan }: Entry
   if (commitsOldTerms) return false
   if (leader?.hasEntry) return entry.term < leader.term
   // No current leader has the entry, so decide by whether the plan for committing it needs a new command.
-  return recoveryPlan?.steps.some(({ kind }) => kind === 'Command') === true
+  return recoveryPlan?.actions.some(({ kind }) => kind === 'Command') === true
 }
 
 /** Says what an uncommitted entry is waiting for, assuming that it will commit without the user's help. */
@@ -311,15 +311,15 @@ function describeCommitWait({ entry, stored, leader, commitsOldTerms }: EntryCom
 
 /** Returns the text that answers "Can the cluster still make progress?" */
 export function explainWhetherClusterCanProgress({
-  isRuledOut: isProvenStuck,
-  haltsUnaided: reachesImpossibleState,
+  isProvenStuck,
+  haltsUnaided,
   obstacles,
   leader,
   recoveryPlan,
 }: ClusterProgressAnalysis): ClusterQuestionAnswerText {
   const causes = obstacles.map(describeObstacle)
   // A plan without actions means that a new command commits with no help from the user.
-  if (recoveryPlan?.steps.length === 0) {
+  if (recoveryPlan?.actions.length === 0) {
     const duration = describeDuration(recoveryPlan.timeToCommit)
     const outcome =
       leader === null
@@ -339,7 +339,7 @@ export function explainWhetherClusterCanProgress({
       ? [t(/* id: noRecoveryFound */ 'No way to recover was found.')]
       : [
           t(/* id: oneWayToRecover */ 'One way to recover: {steps}.', {
-            steps: describeRemedy(recoveryPlan.steps),
+            steps: describeRemedy(recoveryPlan.actions),
           }),
           t(/* id: progressAfterRemedy */ 'A new command is then committed after {duration}.', {
             duration: describeDuration(recoveryPlan.timeToCommit),
@@ -351,7 +351,7 @@ export function explainWhetherClusterCanProgress({
   if (isProvenStuck) return createAnswer(t(/* id: cannotProgress */ 'Not now.'), reasons, '§5.2')
   // Nothing is proven, so report only what happened in the simulation. The simulator halts if a server reaches a
   // state that is impossible in correct Raft.
-  const answer = reachesImpossibleState
+  const answer = haltsUnaided
     ? t(
         /* id: haltedInFuture */ 'In a simulated future with no intervention, the cluster reached a state that correct Raft rules out.',
       )

@@ -63,15 +63,15 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
     {
       ...sameEntry,
       kind: 'StateMachineSafety',
-      mine: term(3),
-      theirs: term(3),
+      ownTerm: term(3),
+      otherTerm: term(3),
       commands: [put('1'), put('1')],
     },
     'At index 5, S2 applied x←1, but S4 applied x←1 (from a different request).',
   ],
   [{ ...where, kind: 'ElectionSafety', term: term(3) }, 'S2 and S4 were both leaders in term 3.'],
   [
-    { ...where, kind: 'StateMachineSafety', index: logIndex(5), mine: term(3), theirs: term(4) },
+    { ...where, kind: 'StateMachineSafety', index: logIndex(5), ownTerm: term(3), otherTerm: term(4) },
     'At index 5, S2 applied an entry from term 3, but S4 applied one from term 4.',
   ],
   [
@@ -80,13 +80,13 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       servers: [serverId(2), serverId(2)],
       kind: 'StateMachineSafety',
       index: logIndex(5),
-      mine: term(4),
-      theirs: term(3),
+      ownTerm: term(4),
+      otherTerm: term(3),
     },
     'At index 5, S2 applied an entry from term 4, but had earlier applied one from term 3.',
   ],
   [
-    { ...where, kind: 'OneVote', term: term(2), was: serverId(1), votedFor: null },
+    { ...where, kind: 'OneVote', term: term(2), oldVote: serverId(1), votedFor: null },
     'S2 voted for S1 in term 2 and then forgot that vote.',
   ],
   [
@@ -101,7 +101,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       term: term(2),
       voters: [1, 2, 3].map(serverId),
       holders: [serverId(1)],
-      outside: true,
+      isDataLoss: true,
     },
     'Of S1, S2 and S3, only S1 stores committed entry 3 from term 2 on disk. That is not a majority.',
   ],
@@ -113,7 +113,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       term: term(2),
       voters: [1, 2, 3, 4, 5].map(serverId),
       holders: [1, 2].map(serverId),
-      outside: false,
+      isDataLoss: false,
     },
     'Of S1, S2, S3, S4 and S5, only S1 and S2 store committed entry 3 from term 2 on disk. That is not a majority.',
   ],
@@ -121,7 +121,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
     {
       ...where,
       kind: 'ExactlyOnce',
-      promised: false,
+      isGuaranteed: false,
       client: clientId(11),
       command: put('1'),
       first: logIndex(2),
@@ -137,7 +137,7 @@ const cases: readonly (readonly [SafetyViolation, string])[] = [
       term: term(2),
       voters: [serverId(1)],
       holders: [],
-      outside: true,
+      isDataLoss: true,
     },
     'S1, the only member, no longer stores committed entry 3 from term 2 on disk.',
   ],
@@ -176,26 +176,26 @@ test('describes a client operation on one line', () => {
 })
 
 test('derives each safety property’s status from the checker’s results', () => {
-  const nothing = { notes: [], serversWithDataLoss: [] }
+  const nothing = { findings: [], serversWithDataLoss: [] }
   expect(getSafetyPropertyStatus('Linearizability', nothing)).toEqual({ kind: 'holds', note: null })
-  const notes = [linearizability(['2'], later)]
-  expect(getSafetyPropertyStatus('Linearizability', { ...nothing, notes })).toMatchObject({
+  const findings = [linearizability(['2'], later)]
+  expect(getSafetyPropertyStatus('Linearizability', { ...nothing, findings })).toMatchObject({
     kind: 'broken',
     event: 1,
   })
-  expect(getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes })).toMatchObject({ kind: 'holds' })
+  expect(getSafetyPropertyStatus('ExactlyOnce', { ...nothing, findings })).toMatchObject({ kind: 'holds' })
   const untold = [{ kind: 'UndecidedKey' as const, at: where.at, event: 3, key: 'y' }]
-  expect(getSafetyPropertyStatus('Linearizability', { ...nothing, notes: untold })).toMatchObject({
+  expect(getSafetyPropertyStatus('Linearizability', { ...nothing, findings: untold })).toMatchObject({
     kind: 'unknown',
   })
   const once = { ...where, kind: 'ExactlyOnce' as const, client: clientId(11), command: put('1') }
-  const twice = (promised: boolean) => ({ ...once, promised, first: logIndex(2), index: logIndex(5) })
-  expect(getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes: [twice(false)] })).toMatchObject({
+  const twice = (isGuaranteed: boolean) => ({ ...once, isGuaranteed, first: logIndex(2), index: logIndex(5) })
+  expect(getSafetyPropertyStatus('ExactlyOnce', { ...nothing, findings: [twice(false)] })).toMatchObject({
     ...{ kind: 'broken', isGuaranteed: false },
     note: 'Client sessions are off, so a command that is sent again can be applied again.',
   })
   expect(
-    getSafetyPropertyStatus('ExactlyOnce', { ...nothing, notes: [twice(false), twice(true)] }),
+    getSafetyPropertyStatus('ExactlyOnce', { ...nothing, findings: [twice(false), twice(true)] }),
   ).toMatchObject({
     ...{ kind: 'broken', isGuaranteed: true, note: null },
   })

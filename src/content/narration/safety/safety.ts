@@ -151,7 +151,7 @@ export function describeSafetyViolation(violation: SafetyViolation): ViolationTe
       return [
         t('{server} went from term {oldTerm} back to term {term}.', {
           server,
-          oldTerm: violation.was,
+          oldTerm: violation.oldTerm,
           term: violation.term,
         }),
         t('A server that returns to an earlier term could vote in that term a second time.'),
@@ -163,7 +163,7 @@ export function describeSafetyViolation(violation: SafetyViolation): ViolationTe
         t('{server}’s {variable} decreased from {oldIndex} to {index}.', {
           server,
           variable: violation.variable,
-          oldIndex: violation.was,
+          oldIndex: violation.oldIndex,
           index: violation.index,
         }),
         t('A committed entry must stay committed, because a client may already have received the reply.'),
@@ -199,7 +199,7 @@ function describeIncompleteLeader(
   leader: string,
   committer: string,
 ): ViolationText {
-  const { term, index, entryTerm, committedIn, found: foundTerm, commands: conflictingCommands } = violation
+  const { term, index, entryTerm, committedIn, found: foundTerm, commands } = violation
   const values = { server: leader, term, index, entryTerm }
   // `foundTerm` is the term of the entry that the leader has at that index instead, if any. If the two terms are
   // equal, only the commands tell the entries apart.
@@ -217,11 +217,11 @@ function describeIncompleteLeader(
   // The commands are given only if the leader has an entry with the same index and term, but another command.
   // `{otherCommand}` is the committed one, and `{command}` is the leader's.
   const conflictSentence =
-    conflictingCommands === undefined
+    commands === undefined
       ? ''
       : t('It holds {otherCommand}, but {server}’s entry with that index and term held {command}.', {
           server: leader,
-          ...nameCommands(conflictingCommands),
+          ...nameCommands(commands),
         })
   return [
     joinSentences(missingEntrySentence, commitSentence, conflictSentence),
@@ -230,9 +230,9 @@ function describeIncompleteLeader(
 }
 
 function describeChangedVote(violation: ViolationOf<'OneVote'>, server: string): ViolationText {
-  const { term, was: firstVote, votedFor, servers } = violation
+  const { term, oldVote, votedFor, servers } = violation
   const [voter] = servers
-  const values = { server, term, first: formatNodeName(firstVote), isFirstSelf: firstVote === voter }
+  const values = { server, term, first: formatNodeName(oldVote), isFirstSelf: oldVote === voter }
   return [
     votedFor === null
       ? t(
@@ -285,9 +285,8 @@ function describeWrongStore(violation: ViolationOf<'StoreFollowsLog'>, server: s
 }
 
 function describeLostMajority(violation: ViolationOf<'CommittedStays'>): ViolationText {
-  // `outside` means that the cause lies outside the protocol: a disk lost data. `command` is given only if it is needed
-  // to tell the entry apart from another with the same index and term.
-  const { command, outside: wasDataLost } = violation
+  // `command` is given only if it is needed to tell the entry apart from another with the same index and term.
+  const { command, isDataLoss } = violation
   return [
     joinSentences(
       describeHolders(violation),
@@ -297,7 +296,7 @@ function describeLostMajority(violation: ViolationOf<'CommittedStays'>): Violati
             command: formatEntryPayload(command),
           }),
     ),
-    wasDataLost
+    isDataLoss
       ? t(
           'A disk lost data, which Raft assumes never happens. Now a server without the entry can be elected.',
         )
@@ -306,8 +305,8 @@ function describeLostMajority(violation: ViolationOf<'CommittedStays'>): Violati
 }
 
 function describeRepeatedCommand(violation: ViolationOf<'ExactlyOnce'>): ViolationText {
-  // Exactly-once semantics are `promised` only to a client that has a session (Thesis §6.3).
-  const { client, command, first, index, promised: hasSession } = violation
+  // Exactly-once semantics are promised only to a client that has a session (Thesis §6.3).
+  const { client, command, first, index, isGuaranteed } = violation
   return [
     t('{client}’s {command} was applied at index {firstIndex} and again at index {index}.', {
       client: formatNodeName(client),
@@ -315,7 +314,7 @@ function describeRepeatedCommand(violation: ViolationOf<'ExactlyOnce'>): Violati
       firstIndex: first,
       index,
     }),
-    hasSession
+    isGuaranteed
       ? t('The client has a session, so servers must recognize the repeated command and not apply it again.')
       : t(
           /* id: appliedTwiceWithoutSession */ 'The command was sent or delivered twice. Without a session, no server can tell that it is the same command.',
@@ -353,7 +352,7 @@ function describeLogMismatch(
 
 /** Contrasts two entries applied at one index: by their commands if their terms are equal, or else by their terms. */
 function describeAppliedEntries(
-  { index, mine: term, theirs: otherTerm, commands }: ViolationOf<'StateMachineSafety'>,
+  { index, ownTerm: term, otherTerm, commands }: ViolationOf<'StateMachineSafety'>,
   server: string,
   other: string,
 ): string {

@@ -31,7 +31,7 @@ export type SafetyPropertyStatus = { readonly note: string | null } & (
 /** The checker's findings so far, and the servers whose disks have lost data. */
 interface CheckerResults {
   /** The violations that did not stop the run, and the keys whose linearizability could not be decided. */
-  readonly notes: readonly NonFatalCheckerFinding[]
+  readonly findings: readonly NonFatalCheckerFinding[]
   readonly serversWithDataLoss: readonly ServerId[]
   /** Whether the user has edited a server's state or a message in a way that Raft does not tolerate. */
   readonly hasUnsafeEdit?: boolean
@@ -42,7 +42,7 @@ interface CheckerResults {
  * linearizability, when a key was incremented or had too many concurrent operations to check.
  */
 export function getSafetyPropertyStatus(id: SafetyPropertyId, results: CheckerResults): SafetyPropertyStatus {
-  const findings = results.notes
+  const findings = results.findings
   const note = describeCaveat(id, results)
 
   // Report the first violation of a guarantee. The only violation that Raft allows is a command that is applied twice

@@ -125,7 +125,7 @@ function compareWithChecker(setup: SimulationConfig) {
   const replies: { stale: boolean; isImpossible: boolean }[] = []
   while (client && world.nextAt() < millis(3500) && world.advance()) {
     const now = { place: world.event, event: world.event, at: world.now }
-    for (const { serial, command } of client.open)
+    for (const { serial, command } of client.pending)
       if (isKeyValueCommand(command) && !operations.has(serial))
         operations.set(serial, { client: client.id, serial, command, invoked: now, answered: null })
     const reply = facts.splice(0).find((fact) => fact.kind === 'ClientAnswered')

@@ -11,7 +11,7 @@ export function runChecked(options: ConstructorParameters<typeof RecordingTestSi
   const violations: SafetyViolation[] = []
   while (world.nextAt() <= millis(time) && world.advance()) {
     const fatal = checker.afterEvent(world)
-    for (const note of checker.notes) if (note.kind !== 'UndecidedKey') violations.push(note)
+    for (const note of checker.findings) if (note.kind !== 'UndecidedKey') violations.push(note)
     if (fatal === null) continue
     violations.push(fatal)
     break

@@ -90,7 +90,7 @@ export class FuzzRun {
     this.leased ||= reads === 'lease'
     this.mayBeNonLinearizable ||=
       reads === 'local' || followerReads === 'stale' || (this.leased && this.drifted)
-    for (const note of checker.notes) if (!this.isExcused(note) && !this.mayBreak) this.fail(note)
+    for (const note of checker.findings) if (!this.isExcused(note) && !this.mayBreak) this.fail(note)
   }
 
   /**
@@ -103,7 +103,7 @@ export class FuzzRun {
   private isExcused(note: NonFatalCheckerFinding): boolean {
     if (note.kind === 'ExactlyOnce') {
       this.mayBeNonLinearizable = true
-      return !note.promised
+      return !note.isGuaranteed
     }
     return note.kind === 'UndecidedKey' || (note.kind === 'Linearizability' && this.mayBeNonLinearizable)
   }
@@ -123,7 +123,7 @@ export class FuzzRun {
     // A change at time 0 is an initial condition, which a world that has already started cannot take.
     if (intervention.kind === 'Change' && this.world.now === 0) return
     if (this.world.halted !== null) return
-    const item = { at: this.world.now, skip: this.world.eventCountNow, act: intervention }
+    const item = { at: this.world.now, skip: this.world.eventCountAtTime, act: intervention }
     if (!this.mayBreak && isEditKind(intervention.kind) && !this.isTolerated(item)) return
     this.drifted ||= intervention.kind === 'SetClock' && intervention.rate !== 1000
     this.script.push(item)
@@ -189,7 +189,7 @@ function resolveFuzzPlanStep(
   const server = pick(world, kind, a)
   const peer = serverId((b % world.hosts.length) + 1)
   const client = a % 2 === 0 ? MANUAL_CLIENT_ID : WORKLOAD_CLIENT_ID
-  const { open } = world.client(client)
+  const { pending } = world.client(client)
   const servers = [server, peer]
   const members = membershipChange(world, servers, c)
   return buildIntervention(kind, {
@@ -199,9 +199,9 @@ function resolveFuzzPlanStep(
     survivors: () => (c % 2 === 0 ? [server] : [...new Set([server, peer])]),
     groups: () => (c % 4 === 0 ? [[server]] : groupsOf(world, a)),
     client: () => client,
-    serial: () => open[b % Math.max(1, open.length)]?.serial ?? 1,
+    serial: () => pending[b % Math.max(1, pending.length)]?.serial ?? 1,
     command: () => command,
-    message: () => pickFlight(world, b)?.name,
+    message: () => pickFlight(world, b)?.id,
     time: () => (c * (c % 2 === 0 ? 100 : 2000)) as Micros,
     clockRate: () => (b % 3 === 0 ? 1 + c * 20 : 500 + c),
     diskLatency: () => (c % 4 === 0 ? null : ((c * 40) as Micros)),

@@ -26,7 +26,7 @@ export function planRewrittenCommands(seed: number): { setup: SimulationConfig; 
     script.push(item)
     if ((seed + i) % 3 !== 0) continue
     const sofar = new World({ ...setup, script })
-    while (sofar.scriptDone < script.length && sofar.eventCount < world.eventCount && sofar.advance());
+    while (sofar.interventionCount < script.length && sofar.eventCount < world.eventCount && sofar.advance());
     const act = rewriteCommand(sofar, seed + 7 * i)
     if (act !== undefined) script.push({ ...item, act })
   }
@@ -52,9 +52,9 @@ function rewriteCommand({ hosts, network }: World, choice: number): Edit | undef
   )
   const inMessages = network.inFlight
     .all()
-    .flatMap(({ name, message }): Edit[] =>
+    .flatMap(({ id, message }): Edit[] =>
       message.kind === 'AppendEntries' && message.entries.length > 0
-        ? [{ kind: 'SetMessageEntries', message: name, entries: rewriteFirst(message.entries) }]
+        ? [{ kind: 'SetMessageEntries', message: id, entries: rewriteFirst(message.entries) }]
         : [],
     )
   const edits = [...inLogs, ...inMessages]

@@ -230,7 +230,7 @@ function startCatchUp(
   )
   server.change = {
     request,
-    way: settings.membership,
+    method: settings.membership,
     target,
     learners,
     round: 1,
@@ -256,7 +256,7 @@ function startCatchUp(
 function changeTo(
   server: Server,
   wanted: Configuration,
-  method: PendingMembershipChange['way'],
+  method: PendingMembershipChange['method'],
   request: RequestId,
   context: RaftContext,
 ): void {
@@ -293,10 +293,18 @@ function continueCatchUp(server: Server, context: RaftContext): void {
   const fast = took < settings.electionTimeoutMin
   const { id } = server
   context.rules?.report('membership.promote', fast, { learners, took, limit: settings.electionTimeoutMin })
-  out.fact({ kind: 'CatchUpRoundDone', server: id, rule: 'Thesis §4.2.1', learners, round, took, fast })
+  out.fact({
+    kind: 'CatchUpRoundDone',
+    server: id,
+    rule: 'Thesis §4.2.1',
+    learners,
+    round,
+    took,
+    isCaughtUp: fast,
+  })
   if (fast) {
     server.change = null
-    const { target, removedLearners = [], way: method, request } = change
+    const { target, removedLearners = [], method, request } = change
     const remainingLearners = listLearners(currentConfiguration(server)).filter(
       (learner) => !target.includes(learner) && !removedLearners.includes(learner),
     )

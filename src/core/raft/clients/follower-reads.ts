@@ -17,7 +17,7 @@ import { sendReadResult } from './reads.ts'
  */
 export function acceptFollowerRead(
   server: Server,
-  { from: client, serial, firstOpen: oldestAwaitedSerial }: ClientRequest,
+  { from: client, serial, firstOpen }: ClientRequest,
   key: string,
   context: RaftContext,
 ): boolean {
@@ -27,7 +27,7 @@ export function acceptFollowerRead(
   // Keep the reads of other clients, and the other reads that this client still waits for. A retry has the same
   // serial number, so it replaces the earlier attempt.
   const keptReads = server.followerReads.filter(
-    (read) => read.client !== client || (read.serial !== serial && read.serial >= oldestAwaitedSerial),
+    (read) => read.client !== client || (read.serial !== serial && read.serial >= firstOpen),
   )
   server.followerReads = [...keptReads, { client, serial, key, leader, index: null }]
   rules?.report('read.askLeader', true, { leaderId: leader })
@@ -66,7 +66,7 @@ export function onReadIndex(server: Server, request: ReadIndex, context: RaftCon
  * leader has since been deposed: it covers only committed entries, including all those committed before the read.
  */
 export function onReadIndexReply(server: Server, reply: ReadIndexReply, context: RaftContext): void {
-  const { from: leader, client, serial, readIndex: index } = reply
+  const { from: leader, client, serial, readIndex } = reply
   const { id, followerReads } = server
   const read = followerReads.find(
     (other) => other.client === client && other.serial === serial && other.leader === leader,
@@ -75,8 +75,8 @@ export function onReadIndexReply(server: Server, reply: ReadIndexReply, context:
     context.out.fact({ kind: 'ReadIndexReplyIgnored', server: id, rule: 'Thesis §6.4', leader })
     return
   }
-  if (index === null) failRead(server, read, context)
-  else context.procedures.awaitReadIndex(server, read, index, context)
+  if (readIndex === null) failRead(server, read, context)
+  else context.procedures.awaitReadIndex(server, read, readIndex, context)
 }
 
 /** Makes a read wait until the follower has applied the entry at its readIndex, `index`. */

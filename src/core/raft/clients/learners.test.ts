@@ -42,7 +42,7 @@ describe('a new server gets the log before it gets a vote (Thesis §4.2.1)', () 
 
   it('promotes a learner that has caught up', () => {
     const bench = acknowledgeEntries(adding([4]), 4)
-    expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{ round: 1, fast: true }])
+    expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{ round: 1, isCaughtUp: true }])
     expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3, 4]))
     expect(bench.peer(4)).toMatchObject({ matchIndex: 3 })
     acknowledgeEntries(acknowledgeEntries(bench, 2), 3)
@@ -136,18 +136,20 @@ describe('catch-up rounds (Thesis §4.2.1)', () => {
   it('a round covers the entries present at its start, and a slow round triggers another', () => {
     const bench = adding([4]).wait(149_000).receive(buildClientRequest()).wait(1_000)
     acknowledgeEntries(bench, 4, 3)
-    expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{ round: 1, took: 150_000, fast: false }])
+    expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([
+      { round: 1, took: 150_000, isCaughtUp: false },
+    ])
     expect(bench.server.change).toMatchObject({ round: 2, upTo: 4, startedAt: bench.now })
     acknowledgeEntries(bench.wait(149_999), 4, 4)
-    expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{}, { round: 2, fast: true }])
+    expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([{}, { round: 2, isCaughtUp: true }])
     expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3, 4]))
   })
 
   it('a round without new entries ends immediately', () => {
     const bench = acknowledgeEntries(adding([4]).wait(200_000), 4)
     expect(bench.factsOfKind('CatchUpRoundDone')).toMatchObject([
-      { round: 1, fast: false },
-      { round: 2, took: 0, fast: true },
+      { round: 1, isCaughtUp: false },
+      { round: 2, took: 0, isCaughtUp: true },
     ])
     expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2, 3, 4]))
   })

@@ -35,19 +35,19 @@ describe('changing lease settings invalidates the lease (Thesis §6.4.1)', () =>
     const bench = answers(changeTo(beating({ reads: 'readIndex', pipeline: 4 }), { reads: 'lease' }))
     expect(waysOf(bench)).toEqual([])
     expect(waysOf(answers(bench.clearEffects().handle({ kind: 'Heartbeat' })))).toMatchObject([
-      { way: { kind: 'lease' } },
+      { method: { kind: 'lease' } },
     ])
   })
 
   it('raising the election timeout does not extend an existing lease', () => {
     const bench = answers(beating({ reads: 'lease' }))
-    expect(waysOf(bench)).toMatchObject([{ way: { kind: 'lease', left: 150_000 } }])
+    expect(waysOf(bench)).toMatchObject([{ method: { kind: 'lease', left: 150_000 } }])
     changeTo(bench, { electionTimeoutMin: 3_000_000, electionTimeoutMax: 4_000_000 })
     expect(waysOf(bench)).toEqual([])
   })
 
   it('an unrelated setting keeps the lease', () => {
     const bench = changeTo(answers(beating({ reads: 'lease' })), { maxEntries: 3 })
-    expect(waysOf(bench)).toMatchObject([{ way: { kind: 'lease', left: 150_000 } }])
+    expect(waysOf(bench)).toMatchObject([{ method: { kind: 'lease', left: 150_000 } }])
   })
 })

@@ -67,7 +67,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
     confirm(bench, 2)
     expect(bench.sent('ClientReply')).toMatchObject([{ to: 11, leader: 1, upTo: 1, ...found('1') }])
     expect(bench.factsOfKind('ReadAnswered')).toMatchObject([
-      { value: '1', way: { kind: 'readIndex', heard: [2] } },
+      { value: '1', method: { kind: 'readIndex', heard: [2] } },
     ])
     expect(bench.log).toBe('4')
   })
@@ -166,7 +166,7 @@ describe('ReadIndex reads (§8, Thesis §6.4)', () => {
     bench.receive(buildAppendEntriesReply(asked, { conflict }))
     expect(bench.sent('ClientReply')).toEqual([])
     expect(confirm(bench, 2).sent('ClientReply')).toMatchObject([found('1')])
-    expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ way: { heard: [2] } }])
+    expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ method: { heard: [2] } }])
   })
 
   it.each([
@@ -287,7 +287,7 @@ describe('lease reads (Thesis §6.4.1)', () => {
   /** Sends a Get and returns the remaining lease time in microseconds, or `null` if the lease has expired. */
   function left(bench: ServerTestBench): number | null {
     const [answered] = bench.clearEffects().receive(get()).factsOfKind('ReadAnswered')
-    return answered?.way.kind === 'lease' ? answered.way.left : null
+    return answered?.method.kind === 'lease' ? answered.method.left : null
   }
 
   it('answers immediately while the lease holds', () => {
@@ -395,7 +395,7 @@ describe('local reads', () => {
   it('answers from the local store without contacting other servers', () => {
     const bench = createLeaderBench({ term: 4, settings: { reads: 'local' } }).receive(get())
     expect(bench.sent('ClientReply')).toMatchObject([found(null)])
-    expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ way: { kind: 'local' } }])
+    expect(bench.factsOfKind('ReadAnswered')).toMatchObject([{ method: { kind: 'local' } }])
     expect(bench.sent('AppendEntries')).toEqual([])
   })
 
@@ -449,7 +449,7 @@ const lastsFor = (bench: ServerTestBench) =>
     .clearEffects()
     .receive(get())
     .factsOfKind('ReadAnswered')
-    .map(({ way }) => (way.kind === 'lease' ? way.left : way.kind))
+    .map(({ method }) => (method.kind === 'lease' ? method.left : method.kind))
 
 it.each([{ pipeline: 0 }, { pipeline: 4 }])(
   'each in-flight heartbeat extends the lease from its own send time (pipeline $pipeline)',

@@ -23,14 +23,15 @@ import * as report from '../reports/commitment.ts'
 /** Handles a Get on the leader. If `request` names a follower, that follower gets the readIndex instead. */
 export function onReadRequest(
   server: Server,
-  request: Omit<PendingRead, 'index' | 'after'>,
+  request: Omit<PendingRead, 'index' | 'afterRpcId'>,
   context: RaftContext,
 ): void {
   const { procedures, settings, out } = context
   const { id, currentTerm: term } = server
   const { client, serial, key, follower } = request
-  // `index`, the readIndex, stays `null` until step 2. In step 3, only replies to RPCs with IDs above `after` count.
-  const read: PendingRead = { ...request, index: null, after: server.lastRpcId }
+  // `index`, the readIndex, stays `null` until step 2. In step 3, only replies to RPCs with IDs above `afterRpcId`
+  // count.
+  const read: PendingRead = { ...request, index: null, afterRpcId: server.lastRpcId }
   // A retried Get replaces the earlier attempt, because the client needs only one answer.
   server.reads = server.reads.filter(
     (other) => other.client !== client || other.serial !== serial || other.follower !== follower,
@@ -83,7 +84,7 @@ function startRead(server: Server, read: PendingRead, { out, rules }: RaftContex
   rules?.report('read.start', true, { readIndex: index })
   out.fact({ kind: 'ReadStarted', server: server.id, rule: 'Thesis §6.4', client, key, index, ...details })
   queueAppendEntries(server.peers, 'Heartbeat')
-  return { ...read, index, after }
+  return { ...read, index, afterRpcId: after }
 }
 
 /**
@@ -98,7 +99,7 @@ export function answerPendingReads(server: Server, context: RaftContext): void {
     if (read.index === null) continue
     // A voter confirms the leadership by answering an RPC that was sent after the read started.
     const agrees = (_: Server, id: ServerId) =>
-      id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.after
+      id === server.id || (findPeer(server, id)?.ackedRpc ?? 0) > read.afterRpcId
     if (!context.procedures.hasMajority(server, agrees, 'read.confirm', context)) continue
     server.reads = server.reads.filter((other) => other !== read)
     const confirmingVoters = listVoters(currentConfiguration(server)).filter(
@@ -146,7 +147,7 @@ export function sendReadResult(
   const { id, leaderId: leader, lastApplied: index } = server
   const value = server.store.get(key) ?? null
   const rule = method.kind === 'lease' ? 'Thesis §6.4.1' : 'Thesis §6.4'
-  out.fact({ kind: 'ReadAnswered', server: id, rule, client, key, value, index, way: method })
+  out.fact({ kind: 'ReadAnswered', server: id, rule, client, key, value, index, method })
   const result = { kind: 'Found', value } as const
   out.send({ kind: 'ClientReply', from: id, to: client, leader, serial, result, upTo: index })
 }

@@ -364,7 +364,7 @@ describe('snapshots include sessions (§7, Thesis §6.3)', () => {
 
   it('restores cached results after a restart', () => {
     const { server } = compacted()
-    expect(server.log.base).toBeGreaterThanOrEqual(2)
+    expect(server.log.lastCompactedIndex).toBeGreaterThanOrEqual(2)
     const again = startServer(serverId(1), initialConfiguration([serverId(1)]), server)
     expect(again.sessions).toEqual(server.snapshot?.sessions)
     expect(again.sessions.get(logIndex(1))?.answers.get(2)).toEqual({ kind: 'Done' })

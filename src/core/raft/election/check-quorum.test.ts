@@ -364,7 +364,7 @@ it('a request of an earlier term is refused for its term, with or without a lead
   const bench = createFollowerBench({ term: 5, settings })
   bench.receive(buildAppendEntries({ from: 3, term: 5 }), buildRequestVote({ term: 4 }))
   expect(bench.factsOfKind('VoteRefused')).toMatchObject([
-    { rule: '§5.1', why: { kind: 'StaleTerm', mine: 5 } },
+    { rule: '§5.1', why: { kind: 'StaleTerm', ownTerm: 5 } },
   ])
 })
 

@@ -38,7 +38,7 @@ describe('starting an election (§5.2)', () => {
     bench.wait(200_000)
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5, votedFor: 1 })
     expect(bench.sent('RequestVote').filter((request) => request.term === 5)).toHaveLength(4)
-    expect(bench.factsOfKind('BecameCandidate')).toMatchObject([{ term: 5, again: true, waited: 200_000 }])
+    expect(bench.factsOfKind('BecameCandidate')).toMatchObject([{ term: 5, isRepeat: true, waited: 200_000 }])
   })
 
   it('ignores a vote from the previous election', () => {
@@ -104,7 +104,7 @@ describe('voting (Figure 2, RequestVote RPC)', () => {
     expect(bench.sent('RequestVoteReply')).toMatchObject([{ term: 4, requestTerm: 3, voteGranted: false }])
     expect(bench.server).toMatchObject({ currentTerm: 4, votedFor: null })
     expect(bench.factsOfKind('VoteRefused')).toMatchObject([
-      { rule: '§5.1', why: { kind: 'StaleTerm', mine: 4 } },
+      { rule: '§5.1', why: { kind: 'StaleTerm', ownTerm: 4 } },
     ])
   })
 

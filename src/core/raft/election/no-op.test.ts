@@ -38,7 +38,7 @@ describe('a new leader’s no-op entry (§8, Thesis §6.4)', () => {
     const bench = elected({ log: '13' })
     expect(acknowledgeEntries(bench, 2, 2).server.commitIndex).toBe(0)
     expect(acknowledgeEntries(bench, 2, 3).server.commitIndex).toBe(3)
-    expect(bench.factsOfKind('Committed')).toMatchObject([{ first: 1, last: 3, earlier: 2 }])
+    expect(bench.factsOfKind('Committed')).toMatchObject([{ first: 1, last: 3, oldTermEntryCount: 2 }])
   })
 
   it('changes no state and triggers no client reply', () => {

@@ -40,7 +40,7 @@ describe('before an election, a server asks whether it could win (Thesis §9.6)'
     const bench = createFollowerBench({ term: 4, log: '13', servers: 5, settings }).wait(200_000)
     const asked = { term: 5, candidateId: 1, lastLogIndex: 2, lastLogTerm: 3 }
     expect(bench.sent('PreVote')).toMatchObject([2, 3, 4, 5].map((to) => ({ from: 1, to, ...asked })))
-    expect(bench.factsOfKind('PreVoteStarted')).toMatchObject([{ term: 5, again: false, waited: 200_000 }])
+    expect(bench.factsOfKind('PreVoteStarted')).toMatchObject([{ term: 5, isRepeat: false, waited: 200_000 }])
   })
 
   it.each([
@@ -371,7 +371,7 @@ it('a pre-vote resets the election timer and repeats when it fires', () => {
   const bench = createFollowerBench({ term: 4, settings: { preVote: true } }).wait(200_000)
   expect(bench.server.electionDue).toBe(bench.now + 200_000)
   expect(bench.clearEffects().wait(199_999).factsOfKind('PreVoteStarted')).toEqual([])
-  expect(bench.wait(1).factsOfKind('PreVoteStarted')).toMatchObject([{ again: true }])
+  expect(bench.wait(1).factsOfKind('PreVoteStarted')).toMatchObject([{ isRepeat: true }])
 })
 
 it('counts a grant from a server that first refused', () => {

@@ -46,7 +46,7 @@ describe('a later term makes any server a follower in that term (§5.1; Figure 2
   it.each(cases(6))('a %s that receives %s reports its previous term and role', (role, kind, message) => {
     const facts = bench(role).receive(message).factsOfKind('TermAdopted')
     expect(facts).toEqual([
-      { kind: 'TermAdopted', server: 1, rule: '§5.1', was: 4, term: 6, role, from: 2, message: kind },
+      { kind: 'TermAdopted', server: 1, rule: '§5.1', oldTerm: 4, term: 6, role, from: 2, message: kind },
     ])
   })
 })

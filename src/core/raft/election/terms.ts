@@ -56,13 +56,13 @@ export function acknowledgeLeader(
   request: AppendEntries | InstallSnapshot,
   context: RaftContext,
 ): void {
-  const { leaderId: leader, term } = request
+  const { leaderId, term } = request
   if (server.role === 'leader')
-    throw new InvariantViolationError(server, { kind: 'TwoLeaders', term, other: leader })
+    throw new InvariantViolationError(server, { kind: 'TwoLeaders', term, other: leaderId })
   if (server.role !== 'follower') context.procedures.yieldToLeader(server, request, context)
-  server.leaderId = leader
+  server.leaderId = leaderId
   server.heardAt = context.now
-  postponeElection(server, leader, 'leader', context)
+  postponeElection(server, leaderId, 'leader', context)
 }
 
 /**

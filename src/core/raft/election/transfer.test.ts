@@ -251,7 +251,7 @@ describe('the target starts an election at once (Thesis §3.10)', () => {
       .clearEffects()
       .receive(buildTimeoutNow({ term: 4 }))
     expect(bench.server).toMatchObject({ role: 'candidate', currentTerm: 5 })
-    expect(bench.factsOfKind('TermAdopted')).toMatchObject([{ was: 3, term: 4, message: 'TimeoutNow' }])
+    expect(bench.factsOfKind('TermAdopted')).toMatchObject([{ oldTerm: 3, term: 4, message: 'TimeoutNow' }])
   })
 
   it('a server alone is its own majority', () => {

@@ -34,7 +34,7 @@ export type CommandHandlingFact =
       readonly command: ClientCommand
       readonly result: CommandResult
       /** Why the command was not applied; `null` if it was. */
-      readonly skipped: 'Repeated' | 'SessionExpired' | null
+      readonly skipReason: 'Repeated' | 'SessionExpired' | null
     }
   /**
    * A committed command changed nothing (Thesis §6.3).
@@ -82,7 +82,7 @@ export type ReadOnlyQueryFact =
       /** The server's lastApplied when it read the value. */
       readonly index: LogIndex
       /** How the server made sure that the value is not stale. */
-      readonly way: ReadMethod
+      readonly method: ReadMethod
     }
   /** A leader stepped down and rejected its unanswered reads. */
   | { readonly kind: 'ReadsDropped'; readonly count: number }

@@ -47,11 +47,11 @@ export interface RaftContext {
 /** Thrown when a server reaches a state that correct Raft rules out. The simulator catches it and halts the run. */
 export class InvariantViolationError extends Error {
   readonly server: Server
-  readonly what: InvariantViolation
+  readonly invariant: InvariantViolation
 
-  constructor(server: Server, what: InvariantViolation) {
-    super(`S${server.id}: ${what.kind}`)
+  constructor(server: Server, invariant: InvariantViolation) {
+    super(`S${server.id}: ${invariant.kind}`)
     this.server = server
-    this.what = what
+    this.invariant = invariant
   }
 }

@@ -3,10 +3,10 @@ import type { EntryId } from './log.ts'
 import type { MessageKind } from './messages.ts'
 import type { Role } from './server.ts'
 
-/** The last entries that a voter compared (§5.4.1): `mine` is its own, and `theirs` the candidate's. */
+/** The last entries that a voter compared (§5.4.1). */
 export interface ComparedLogs {
-  readonly mine: EntryId
-  readonly theirs: EntryId
+  readonly voterLast: EntryId
+  readonly candidateLast: EntryId
 }
 
 /** Time since the election timer was reset. `null` in imported traces, which do not record it. */
@@ -14,11 +14,11 @@ type TimeWaited = Micros | null
 
 /** What a server can report about elections and term changes (§5.1, §5.2). */
 export type ElectionFact =
-  /** `again` means that the server was already a candidate, in an election that it did not win. */
+  /** `isRepeat` means that the server was already a candidate, in an election that it did not win. */
   | {
       readonly kind: 'BecameCandidate'
       readonly term: Term
-      readonly again: boolean
+      readonly isRepeat: boolean
       readonly waited: TimeWaited
       readonly why: CandidacyReason
     }
@@ -26,12 +26,12 @@ export type ElectionFact =
   | { readonly kind: 'LeaderHasNoElectionTimer'; readonly term: Term }
   /** The server resent an unanswered request for a vote or pre-vote. */
   | { readonly kind: 'VoteRetried'; readonly to: ServerId; readonly term: Term }
-  /** `again` means that the voter had already voted for this candidate in this term. */
+  /** `isRepeat` means that the voter had already voted for this candidate in this term. */
   | {
       readonly kind: 'VoteGranted'
       readonly candidate: ServerId
       readonly term: Term
-      readonly again: boolean
+      readonly isRepeat: boolean
       /** Absent if an imported trace does not show both logs. */
       readonly logs?: ComparedLogs
     }
@@ -62,10 +62,10 @@ export type ElectionFact =
       readonly voters: readonly ServerId[]
       readonly servers: number
     }
-  /** The server saw a higher term in a message. `was` and `role` are its term and role before that. */
+  /** The server saw a higher term in a message. `oldTerm` and `role` are its term and role before that. */
   | {
       readonly kind: 'TermAdopted'
-      readonly was: Term
+      readonly oldTerm: Term
       readonly term: Term
       readonly role: Role
       readonly from: ServerId
@@ -111,7 +111,7 @@ export type PreVoteFact =
   | {
       readonly kind: 'PreVoteStarted'
       readonly term: Term
-      readonly again: boolean
+      readonly isRepeat: boolean
       readonly waited: TimeWaited
       readonly forced: boolean
     }
@@ -145,10 +145,10 @@ export type LeaderEligibilityFact =
       readonly why: 'NoConfiguration' | 'NotAMember' | 'Learner' | 'LeaseMayBeValid'
     }
 
-/** Why a server refused a vote or pre-vote. `mine` is the voter's value and `theirs` the candidate's. */
+/** Why a server refused a vote or pre-vote. */
 export type VoteRefusalReason =
   /** The voter heard from a leader recently (Thesis §4.2.3, Thesis §9.6). `leader` is `null` if unknown. */
   | { readonly kind: 'HearsLeader'; readonly leader: ServerId | null }
-  | { readonly kind: 'StaleTerm'; readonly mine: Term }
+  | { readonly kind: 'StaleTerm'; readonly ownTerm: Term }
   | { readonly kind: 'AlreadyVoted'; readonly votedFor: ServerId }
   | ({ readonly kind: 'LogBehind' } & ComparedLogs)

@@ -32,7 +32,7 @@ export type RaftFact = { readonly server: ServerId; readonly rule: PaperSection 
 )
 
 /** Reports a state that correct Raft rules out. The run halts at the event that caused it. */
-export type InvariantViolationFact = { readonly kind: 'Impossible'; readonly what: InvariantViolation }
+export type InvariantViolationFact = { readonly kind: 'Impossible'; readonly invariant: InvariantViolation }
 
 /** A violation of Raft's invariants (Figure 3) that a single server can detect locally. */
 export type InvariantViolation =

@@ -162,12 +162,12 @@ describe('a log after a snapshot (§7)', () => {
   it('can be compacted again', () => {
     const log = compacted('112345', 2)
     compactLogTo(log, logIndex(4))
-    expect([log.base, log.baseTerm, formatLogTerms(log), entryAt(log, logIndex(5)).index]).toEqual([
-      4,
-      3,
-      '45',
-      5,
-    ])
+    expect([
+      log.lastCompactedIndex,
+      log.lastCompactedTerm,
+      formatLogTerms(log),
+      entryAt(log, logIndex(5)).index,
+    ]).toEqual([4, 3, '45', 5])
     for (const nothing of [4, 7])
       expect(() => compactLogTo(log, logIndex(nothing))).toThrow('something to compact')
   })
@@ -232,7 +232,7 @@ describe('a log after a snapshot (§7)', () => {
     const copy = copyLog(log)
     compactLogTo(log, logIndex(2))
     appendToLog(log, entry('3', 5))
-    expect([formatLogTerms(log), formatLogTerms(copy), copy.base]).toEqual(['223', '1122', 0])
+    expect([formatLogTerms(log), formatLogTerms(copy), copy.lastCompactedIndex]).toEqual(['223', '1122', 0])
     truncateLogFrom(log, logIndex(3))
     appendToLog(log, entry('4', 3))
     expect([formatLogTerms(log), formatLogTerms(copy)]).toEqual(['4', '1122'])

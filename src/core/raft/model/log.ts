@@ -1,5 +1,5 @@
 // The Raft log (§5.3): reading, appending, truncating and compacting. Indexes start at 1, as in the paper, and
-// compaction does not change them: the entry at `index` is stored in `buffer[index - 1 - base]`.
+// compaction does not change them: the entry at `index` is stored in `buffer[index - 1 - lastCompactedIndex]`.
 
 import { AssertionFailedError, assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Term, term } from '../../base/ids.ts'
@@ -35,16 +35,26 @@ export interface Log {
    * The last compacted index, or 0. This is the snapshot's lastIncludedIndex, unless the log retains some of the
    * entries that the snapshot covers.
    */
-  base: LogIndex
-  /** The term of the entry at `base`. */
-  baseTerm: Term
+  lastCompactedIndex: LogIndex
+  /** The term of the entry at `lastCompactedIndex`. */
+  lastCompactedTerm: Term
 }
 
 /** Creates a log with no entries and no snapshot. */
-export const emptyLog = (): Log => ({ buffer: [], length: 0, base: logIndex(0), baseTerm: term(0) })
+export const emptyLog = (): Log => ({
+  buffer: [],
+  length: 0,
+  lastCompactedIndex: logIndex(0),
+  lastCompactedTerm: term(0),
+})
 
 /** Returns an independent copy of the log in constant time. The entry array is shared copy-on-write. */
-export const copyLog = ({ buffer, length, base, baseTerm }: Log): Log => ({ buffer, length, base, baseTerm })
+export const copyLog = ({ buffer, length, lastCompactedIndex, lastCompactedTerm }: Log): Log => ({
+  buffer,
+  length,
+  lastCompactedIndex,
+  lastCompactedTerm,
+})
 
 /** Returns the index of the last log entry, even if it is compacted, or 0 for an empty log. */
 export const lastIndex = (log: Log): LogIndex => logIndex(log.length)
@@ -53,33 +63,36 @@ export const lastIndex = (log: Log): LogIndex => logIndex(log.length)
 export const lastTerm = (log: Log): Term => termAt(log, lastIndex(log))
 
 /** Returns the index of the first entry that has not been compacted. */
-export const firstIndex = (log: Log): LogIndex => logIndex(log.base + 1)
+export const firstIndex = (log: Log): LogIndex => logIndex(log.lastCompactedIndex + 1)
 
 /**
  * Returns the term of the entry at `index`, which may be the snapshot's last entry (§7). Index 0 has term 0.
- * @throws AssertionFailedError if `index` is before `log.base` or past the end.
+ * @throws AssertionFailedError if `index` is before `log.lastCompactedIndex` or past the end.
  */
 export function termAt(log: Log, index: LogIndex): Term {
-  return index === log.base ? log.baseTerm : entryAt(log, index).term
+  return index === log.lastCompactedIndex ? log.lastCompactedTerm : entryAt(log, index).term
 }
 
 /** Returns the term of the entry at `index`, or `null` if that is compacted or does not exist. */
 export const findTermAt = (log: Log, index: LogIndex): Term | null =>
-  index > log.base && index <= log.length ? termAt(log, index) : null
+  index > log.lastCompactedIndex && index <= log.length ? termAt(log, index) : null
 
 /**
  * Returns the log entry at the 1-based `index`.
  * @throws AssertionFailedError if the entry is compacted or does not exist.
  */
 export function entryAt(log: Log, index: LogIndex): LogEntry {
-  if (index > log.base && index <= log.length) return log.buffer[index - 1 - log.base] as LogEntry
+  if (index > log.lastCompactedIndex && index <= log.length)
+    return log.buffer[index - 1 - log.lastCompactedIndex] as LogEntry
   throw new AssertionFailedError(`the log has an entry ${index}`)
 }
 
 /** Returns the entries with indexes `from` through `to` inclusive, omitting compacted and missing ones. */
 export function entriesBetween(log: Log, from: LogIndex, to: LogIndex): readonly LogEntry[] {
-  const first = Math.max(from - 1 - log.base, 0)
-  return from > to ? NO_ENTRIES : log.buffer.slice(first, Math.max(0, Math.min(to, log.length) - log.base))
+  const first = Math.max(from - 1 - log.lastCompactedIndex, 0)
+  return from > to
+    ? NO_ENTRIES
+    : log.buffer.slice(first, Math.max(0, Math.min(to, log.length) - log.lastCompactedIndex))
 }
 const NO_ENTRIES: readonly LogEntry[] = []
 
@@ -110,7 +123,7 @@ export const reportRemovedEntries = (removed: readonly LogEntry[]): RemovedEntri
  */
 export function appendToLog(log: Log, entry: LogEntry): void {
   assert(entry.index === log.length + 1, 'entries are appended in order')
-  const slot = log.length - log.base
+  const slot = log.length - log.lastCompactedIndex
   // The slot may hold an entry that this log truncated or that a copy appended. Reuse that entry if it is equal.
   // Otherwise copy the array, because another log may still contain the entry.
   if (log.buffer.length > slot) {
@@ -140,7 +153,7 @@ function isSameRequest(a: RequestId | null, b: RequestId | null): boolean {
 
 /** Removes the entry at `index` and all that follow it (§5.3). */
 export function truncateLogFrom(log: Log, index: LogIndex): void {
-  assert(index > log.base && index <= log.length, 'there is something to remove')
+  assert(index > log.lastCompactedIndex && index <= log.length, 'there is something to remove')
   log.length = index - 1
 }
 
@@ -149,31 +162,31 @@ export function truncateLogFrom(log: Log, index: LogIndex): void {
  * @param lastTerm The snapshot's last included term, if that is not the term of this log's entry at `index`.
  */
 export function compactLogTo(log: Log, index: LogIndex, lastTerm?: Term): void {
-  assert(index > log.base && index <= log.length, 'there is something to compact')
-  log.baseTerm = lastTerm ?? termAt(log, index)
-  log.buffer = log.buffer.slice(index - log.base, log.length - log.base)
-  log.base = index
+  assert(index > log.lastCompactedIndex && index <= log.length, 'there is something to compact')
+  log.lastCompactedTerm = lastTerm ?? termAt(log, index)
+  log.buffer = log.buffer.slice(index - log.lastCompactedIndex, log.length - log.lastCompactedIndex)
+  log.lastCompactedIndex = index
 }
 
 /** Creates a log with no entries that continues from a snapshot's last index and term (§7). */
-export const emptyLogAfterSnapshot = (base: LogIndex, baseTerm: Term): Log => ({
+export const emptyLogAfterSnapshot = (lastCompactedIndex: LogIndex, lastCompactedTerm: Term): Log => ({
   buffer: [],
-  length: base,
-  base,
-  baseTerm,
+  length: lastCompactedIndex,
+  lastCompactedIndex,
+  lastCompactedTerm,
 })
 
 /** Returns the index of the first uncompacted entry with the same term as the entry at `index`. */
 export function firstIndexOfTerm(log: Log, index: LogIndex): LogIndex {
   const wantedTerm = termAt(log, index)
   let first: number = index
-  while (first > log.base + 1 && termAt(log, logIndex(first - 1)) === wantedTerm) first--
+  while (first > log.lastCompactedIndex + 1 && termAt(log, logIndex(first - 1)) === wantedTerm) first--
   return logIndex(first)
 }
 
 /** Searches backward from an index for the last entry of a term. Returns its index, or `null` if there is none. */
 export function lastIndexOfTerm(log: Log, wantedTerm: Term, from: LogIndex): LogIndex | null {
-  for (let i: number = Math.min(from, log.length); i >= Math.max(1, log.base); i--) {
+  for (let i: number = Math.min(from, log.length); i >= Math.max(1, log.lastCompactedIndex); i--) {
     const entryTerm = termAt(log, logIndex(i))
     if (entryTerm === wantedTerm) return logIndex(i)
     if (entryTerm < wantedTerm) return null // terms never decrease along a log

@@ -4,25 +4,25 @@ import type { Configuration } from './configuration.ts'
 
 /** What a server can report about configuration changes and about new servers catching up (§6, Thesis chapter 4). */
 export type MembershipFact =
-  /** The leader appended a configuration entry at `index`. `was` is the configuration that it replaces. */
+  /** The leader appended a configuration entry at `index`. */
   | {
       readonly kind: 'ConfigurationAppended'
       readonly index: LogIndex
-      readonly was: Configuration
+      readonly oldConfiguration: Configuration
       readonly configuration: Configuration
     }
   /** A follower stored a configuration entry and began to use it. */
   | {
       readonly kind: 'ConfigurationAdopted'
       readonly index: LogIndex
-      readonly was: Configuration
+      readonly oldConfiguration: Configuration
       readonly configuration: Configuration
     }
-  /** A follower deleted the entry at `index`, which held `was`, and went back to `configuration`. */
+  /** A follower deleted the entry at `index`, which held `oldConfiguration`, and went back to `configuration`. */
   | {
       readonly kind: 'ConfigurationRolledBack'
       readonly index: LogIndex
-      readonly was: Configuration
+      readonly oldConfiguration: Configuration
       readonly configuration: Configuration
     }
   /**
@@ -40,13 +40,13 @@ export type MembershipFact =
   | { readonly kind: 'ChangeNeedless' }
   /** The leader began to send the joining servers its log, through `upTo`, before it gives them a vote. */
   | { readonly kind: 'CatchUpStarted'; readonly learners: readonly ServerId[]; readonly upTo: LogIndex }
-  /** `fast` means that the round took less than the minimum election timeout, so the servers have caught up. */
+  /** `isCaughtUp` means that the round took less than the minimum election timeout. */
   | {
       readonly kind: 'CatchUpRoundDone'
       readonly learners: readonly ServerId[]
       readonly round: number
       readonly took: Micros
-      readonly fast: boolean
+      readonly isCaughtUp: boolean
     }
   | { readonly kind: 'CatchUpGivenUp'; readonly learners: readonly ServerId[]; readonly rounds: number }
 

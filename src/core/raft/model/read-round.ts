@@ -6,11 +6,11 @@ import type { PendingRead } from './server.ts'
 
 /**
  * Whether an RPC belongs to the first round of heartbeats for a read. A leader numbers its RPCs consecutively and
- * sends one to each peer, so that round has the `peerCount` IDs that follow `lastRpcIdBeforeRead`. A read without a
+ * sends one to each peer, so that round has the `peerCount` IDs that follow `afterRpcId`. A read without a
  * readIndex has not started its round yet.
  */
 export const isInFirstReadRound = (
-  { index: readIndex, after: lastRpcIdBeforeRead }: PendingRead,
+  { index: readIndex, afterRpcId }: PendingRead,
   rpcId: number,
   peerCount: number,
-): boolean => readIndex !== null && rpcId > lastRpcIdBeforeRead && rpcId <= lastRpcIdBeforeRead + peerCount
+): boolean => readIndex !== null && rpcId > afterRpcId && rpcId <= afterRpcId + peerCount

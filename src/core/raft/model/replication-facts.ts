@@ -26,15 +26,15 @@ export type ReplicationFact =
   | { readonly kind: 'AppendRefused'; readonly leader: ServerId; readonly why: AppendEntriesRefusalReason }
   /** A follower accepted a request without entries. Its log matches the leader's through index `upTo`. */
   | { readonly kind: 'HeartbeatAccepted'; readonly leader: ServerId; readonly upTo: LogIndex }
-  /** A follower deleted conflicting entries. `mine` is the term of its entry at `first`. */
+  /** A follower deleted conflicting entries. `ownTerm` is the term of its entry at `first`. */
   | (RemovedEntries & {
       readonly kind: 'EntriesErased'
       readonly leader: ServerId
       readonly first: LogIndex
       readonly last: LogIndex
-      readonly mine: Term
+      readonly ownTerm: Term
       /** The term of the leader's entry at the first erased index, or `null` if the leader sent none. */
-      readonly theirs: Term | null
+      readonly leaderTerm: Term | null
     })
   | {
       readonly kind: 'EntriesAppended'
@@ -137,11 +137,16 @@ export type ReplicationOptimizationFact =
   /** The entries through `upTo` have reached the server's disk, so its own copies now count toward a commit. */
   | { readonly kind: 'WriteDone'; readonly upTo: LogIndex }
 
-/** Why a server refused an AppendEntries request. `mine` is its own value and `theirs` the leader's. */
+/** Why a server refused an AppendEntries request. */
 type AppendEntriesRefusalReason =
-  | { readonly kind: 'StaleTerm'; readonly mine: Term; readonly theirs: Term }
+  | { readonly kind: 'StaleTerm'; readonly ownTerm: Term; readonly leaderTerm: Term }
   | { readonly kind: 'LogTooShort'; readonly prevLogIndex: LogIndex; readonly lastLogIndex: LogIndex }
-  | { readonly kind: 'TermDiffers'; readonly index: LogIndex; readonly mine: Term; readonly theirs: Term }
+  | {
+      readonly kind: 'TermDiffers'
+      readonly index: LogIndex
+      readonly ownTerm: Term
+      readonly leaderTerm: Term
+    }
 
 /** What a server can report about committing and applying entries (§5.3, §5.4.2). */
 export type CommitFact =
@@ -151,7 +156,7 @@ export type CommitFact =
       readonly last: LogIndex
       readonly storedOn: readonly ServerId[]
       /** How many of the newly committed entries are from terms before the leader's. */
-      readonly earlier: number
+      readonly oldTermEntryCount: number
     }
   /** A majority stores the entry at `index`, but it is from an earlier term, so the leader cannot commit it yet. */
   | {
@@ -203,7 +208,7 @@ export type SnapshotFact =
       readonly kind: 'SnapshotRefused'
       readonly leader: ServerId
       readonly why:
-        | { readonly kind: 'StaleTerm'; readonly mine: Term; readonly theirs: Term }
+        | { readonly kind: 'StaleTerm'; readonly ownTerm: Term; readonly leaderTerm: Term }
         | { readonly kind: 'ChunkMissing'; readonly received: number; readonly offset: number }
     }
   /** The follower had already committed everything in the snapshot. */

@@ -78,7 +78,11 @@ export interface Server extends PersistentState {
   /** When to take the next snapshot (§7), or `NEVER`. */
   compactDue: Micros
   /** The snapshot being received from the leader, and the number of bytes received so far. */
-  incoming: { readonly leader: ServerId; readonly snapshot: Snapshot; readonly received: number } | null
+  incomingSnapshot: {
+    readonly leader: ServerId
+    readonly snapshot: Snapshot
+    readonly received: number
+  } | null
   /** The reads that this server accepted as a follower and has not answered yet (Thesis §6.4). */
   followerReads: readonly PendingFollowerRead[]
   /**
@@ -102,7 +106,7 @@ export interface Server extends PersistentState {
   /** When the leader will send the commands that it is batching, or `NEVER`. */
   batchDue: Micros
   /** The index of the first entry in that batch. */
-  batchFrom: LogIndex
+  firstBatchIndex: LogIndex
   /** The leadership transfer in progress (Thesis §3.10). `told` is set once TimeoutNow has been sent. */
   transfer: { readonly to: ServerId; readonly due: Micros; readonly told: boolean } | null
   /** The membership change that is waiting for new servers to catch up (Thesis §4.2.1). */
@@ -160,7 +164,7 @@ export interface InFlightRpc {
 export interface PendingMembershipChange {
   readonly request: RequestId
   /** How the voters will be changed: the `membership` setting at the time of the request. */
-  readonly way: 'single' | 'joint' | 'jump'
+  readonly method: 'single' | 'joint' | 'jump'
   /** The voters after the membership change. */
   readonly target: readonly ServerId[]
   /** The joining servers. */
@@ -185,7 +189,7 @@ export interface PendingRead {
   /** The readIndex: commitIndex when the read started. `null` until the leader has committed an entry in its term. */
   readonly index: LogIndex | null
   /** The ID of the last RPC sent before the read started. Only replies to later RPCs confirm leadership. */
-  readonly after: number
+  readonly afterRpcId: number
   /** The follower that asked for the readIndex and will answer the client. Absent if the leader answers. */
   readonly follower?: ServerId
 }
@@ -245,7 +249,7 @@ export function startServer(id: ServerId, initial: ConfigurationWithLogIndex, di
     durableTerm: currentTerm,
     logVersion: 0,
     compactDue: NEVER,
-    incoming: null,
+    incomingSnapshot: null,
     followerReads: NO_READS,
     wasAddedAsLearner: false,
     lastRpcId: 0,
@@ -253,7 +257,7 @@ export function startServer(id: ServerId, initial: ConfigurationWithLogIndex, di
     quorumDue: NEVER,
     isLeaseDisabled: false,
     batchDue: NEVER,
-    batchFrom: logIndex(0),
+    firstBatchIndex: logIndex(0),
     transfer: null,
     change: null,
     reads: NO_READS,

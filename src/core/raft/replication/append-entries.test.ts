@@ -83,7 +83,7 @@ describe('storing entries (§5.3; Figure 2, AppendEntries 3 and 4)', () => {
 
   it('reports the erased range and both terms', () => {
     expect(receive('1122', '113', 2).factsOfKind('EntriesErased')).toMatchObject([
-      { first: 3, last: 4, mine: 2, theirs: 3, leader: 2 },
+      { first: 3, last: 4, ownTerm: 2, leaderTerm: 3, leader: 2 },
     ])
   })
 })

@@ -45,7 +45,7 @@ export function isLeaderStale(server: Server, request: AppendEntries, context: R
 export function containsPreviousEntry(server: Server, request: AppendEntries, context: RaftContext): boolean {
   const { prevLogIndex, prevLogTerm } = request
   const { log } = server
-  const isCompacted = prevLogIndex < log.base
+  const isCompacted = prevLogIndex < log.lastCompactedIndex
   const matches = isCompacted || (prevLogIndex <= lastIndex(log) && termAt(log, prevLogIndex) === prevLogTerm)
   report.previousEntryChecked(server, request, matches, context)
   return matches
@@ -59,7 +59,8 @@ export function containsPreviousEntry(server: Server, request: AppendEntries, co
 export function deleteConflictingEntries(server: Server, request: AppendEntries, context: RaftContext): void {
   const { log } = server
   const conflict = request.entries.find(
-    ({ index, term }) => index >= log.base && index <= lastIndex(log) && termAt(log, index) !== term,
+    ({ index, term }) =>
+      index >= log.lastCompactedIndex && index <= lastIndex(log) && termAt(log, index) !== term,
   )
   if (conflict === undefined) return report.noConflict(context)
   assertUncommitted(server, request, conflict.index)

@@ -180,8 +180,10 @@ const maySendAnotherRequest = ({ unackedRpcId, mode }: RaftPeerState): boolean =
  * Whether the follower's next entries must wait because the leader is still batching them (Thesis §10.2.2). They do
  * not wait during a leadership `transfer`.
  */
-const awaitsBatch = ({ batchDue, batchFrom, transfer }: Server, { nextIndex }: RaftPeerState): boolean =>
-  batchDue !== NEVER && nextIndex >= batchFrom && transfer === null
+const awaitsBatch = (
+  { batchDue, firstBatchIndex, transfer }: Server,
+  { nextIndex }: RaftPeerState,
+): boolean => batchDue !== NEVER && nextIndex >= firstBatchIndex && transfer === null
 
 /**
  * Stops the retry timer if the reply answers the awaited request or a later one. After a success, the timer keeps

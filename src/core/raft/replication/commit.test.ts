@@ -77,7 +77,7 @@ describe('an entry of an earlier term is never committed by counting (§5.4.2)',
     const bench = createLeaderBench({ term: 4, log: '12', servers: 3 }).receive(buildClientRequest())
     acknowledge(bench, 2, 3)
     expect(bench.server.commitIndex).toBe(3)
-    expect(bench.factsOfKind('Committed')).toMatchObject([{ first: 1, last: 3, earlier: 2 }])
+    expect(bench.factsOfKind('Committed')).toMatchObject([{ first: 1, last: 3, oldTermEntryCount: 2 }])
   })
 
   it('Figure 8 (c): S1 leads term 4, entry 2 of term 2 is on S1, S2 and S3, and still not committed', () => {
@@ -91,7 +91,7 @@ describe('an entry of an earlier term is never committed by counting (§5.4.2)',
     const two = createFollowerBench({ id: 2, term: 4, log: '12' })
     two.receive(buildAppendEntries({ from: 5, to: 2, term: 5, log: '13', prev: 1 }))
     expect(two.log).toBe('13')
-    expect(two.factsOfKind('EntriesErased')).toMatchObject([{ first: 2, last: 2, mine: 2, theirs: 3 }])
+    expect(two.factsOfKind('EntriesErased')).toMatchObject([{ first: 2, last: 2, ownTerm: 2, leaderTerm: 3 }])
   })
 
   it('Figure 8 (e): once entry 3 of term 4 is on a majority, all before it is committed', () => {

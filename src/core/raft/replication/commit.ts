@@ -44,8 +44,9 @@ export function setCommitIndex(server: Server, to: LogIndex): void {
   const from = server.commitIndex
   if (to < from) throw new InvariantViolationError(server, { kind: 'CommitMovesBack', from, to })
   server.commitIndex = to
-  const { incoming: partialDownload } = server
-  if (partialDownload !== null && partialDownload.snapshot.lastIncludedIndex <= to) server.incoming = null
+  const { incomingSnapshot } = server
+  if (incomingSnapshot !== null && incomingSnapshot.snapshot.lastIncludedIndex <= to)
+    server.incomingSnapshot = null
 }
 
 /** If commitIndex > lastApplied, applies the entries up to commitIndex (§5.3). */
@@ -89,7 +90,8 @@ function respondToClient(server: Server, entry: LogEntry, outcome: ApplyEntryRes
 
 /**
  * Whether the leader has committed an entry of its own term, and so knows everything that is committed (§8, Thesis
- * §6.4). `findTermAt` returns `null` for the last compacted entry, but the log keeps its term in `baseTerm`.
+ * §6.4). `findTermAt` returns `null` for the last compacted entry, but the log keeps its term.
  */
 export const hasCommittedInCurrentTerm = ({ log, commitIndex, currentTerm }: Server): boolean =>
-  (commitIndex === log.base ? log.baseTerm : findTermAt(log, commitIndex)) === currentTerm
+  (commitIndex === log.lastCompactedIndex ? log.lastCompactedTerm : findTermAt(log, commitIndex)) ===
+  currentTerm

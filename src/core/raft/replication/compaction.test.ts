@@ -35,7 +35,7 @@ describe('each server compacts its log by itself (§7)', () => {
     { commit: 6, snapshotAt: 0, after: '112233', base: 0, why: 'it is turned off' },
   ])('$commit of six committed, a snapshot at $snapshotAt: $why', ({ commit, snapshotAt, after, base }) => {
     const { server, log } = committed('112233', commit, snapshotAt)
-    expect([server.log.base, log]).toEqual([base, after])
+    expect([server.log.lastCompactedIndex, log]).toEqual([base, after])
     expect(server.snapshot?.lastIncludedIndex ?? 0).toBe(base)
   })
 
@@ -52,8 +52,8 @@ describe('each server compacts its log by itself (§7)', () => {
     const bench = committed('112233', 4, 3)
     const commit = (leaderCommit: number, log: string) =>
       bench.receive(buildAppendEntries({ term: 7, log, prev: 6, leaderCommit })).wait(0)
-    expect(commit(6, '112233').server.log.base).toBe(4)
-    expect(commit(7, '1122333').server.log.base).toBe(7)
+    expect(commit(6, '112233').server.log.lastCompactedIndex).toBe(4)
+    expect(commit(7, '1122333').server.log.lastCompactedIndex).toBe(7)
     expect(bench.factsOfKind('SnapshotTaken')).toMatchObject([{ last: 4 }, { first: 5, last: 7 }])
   })
 
@@ -67,15 +67,19 @@ describe('each server compacts its log by itself (§7)', () => {
   it('a leader compacts too and stays leader', () => {
     const bench = createLeaderBench({ term: 7, servers: 1, settings: { snapshotAt: 2 } })
     bench.receive(buildClientRequest(1), buildClientRequest(2)).wait(0).receive(buildClientRequest(3))
-    expect(bench.server).toMatchObject({ role: 'leader', commitIndex: 3, log: { base: 2, length: 3 } })
+    expect(bench.server).toMatchObject({
+      role: 'leader',
+      commitIndex: 3,
+      log: { lastCompactedIndex: 2, length: 3 },
+    })
   })
 
   it('a lower threshold takes effect at the next applied entry', () => {
     const bench = committed('112233', 4, 0)
     bench.change({ snapshotAt: 2 }).wait(0)
-    expect(bench.server.log.base).toBe(0)
+    expect(bench.server.log.lastCompactedIndex).toBe(0)
     bench.receive(buildAppendEntries({ term: 7, log: '112233', prev: 6, leaderCommit: 5 })).wait(0)
-    expect(bench.server.log.base).toBe(5)
+    expect(bench.server.log.lastCompactedIndex).toBe(5)
   })
 
   it('equal entries produce equal snapshots on every server', () => {
@@ -135,7 +139,11 @@ describe('a restart (§7)', () => {
     const again = restarted(bench)
     expect(again).toMatchObject({ commitIndex: 4, lastApplied: 4, role: 'follower' })
     expect(again.store).toEqual(new Map([['x', '2.4']]))
-    expect([again.log.base, again.log.baseTerm, formatLogTerms(again.log)]).toEqual([4, 2, '33'])
+    expect([again.log.lastCompactedIndex, again.log.lastCompactedTerm, formatLogTerms(again.log)]).toEqual([
+      4,
+      2,
+      '33',
+    ])
   })
 
   it('copies the store, so that later writes do not mutate the snapshot', () => {
@@ -157,7 +165,7 @@ describe('a restart (§7)', () => {
         }),
       )
       .wait(0)
-    expect(bench.server.log.base).toBe(2)
+    expect(bench.server.log.lastCompactedIndex).toBe(2)
     expect(restarted(bench).configurations).toEqual(bench.server.configurations)
     bench.receive(
       buildConfigurationAppendEntries(buildClusterConfiguration([1, 2, 3]), { term: 7, log: '177', prev: 2 }),
@@ -234,7 +242,7 @@ describe('AppendEntries at the snapshot boundary (§7)', () => {
   ])('log $mine accepts $theirs after index $prev: $why', ({ after, erased, ...row }) => {
     const bench = overlap(row)
     expect(bench.log).toBe(after)
-    expect(bench.server.log.base).toBe(4)
+    expect(bench.server.log.lastCompactedIndex).toBe(4)
     expect(bench.factsOfKind('EntriesErased').flatMap(({ first, last }) => [first, last])).toEqual(erased)
     expect(bench.sent('AppendEntriesReply')).toMatchObject([
       { success: true, conflict: null, lastNewEntryIndex: row.theirs.length },
@@ -325,5 +333,5 @@ it('skips a scheduled compaction after installing a newer snapshot', () => {
   )
   expect(bench.server.compactDue).toBe(bench.now)
   expect(bench.wait(0).factsOfKind('SnapshotTaken')).toEqual([])
-  expect(bench.server).toMatchObject({ compactDue: Infinity, log: { base: 4 } })
+  expect(bench.server).toMatchObject({ compactDue: Infinity, log: { lastCompactedIndex: 4 } })
 })

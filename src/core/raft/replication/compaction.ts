@@ -27,8 +27,8 @@ export function compactLog(server: Server, context: RaftContext): void {
   const lastDiscarded = lastApplied - context.settings.retainedEntries
   // The report below lists the discarded entries, so save them first. To stay small, it lists only the last few.
   const lastFewDiscarded = sampleEntriesUpTo(log, logIndex(Math.max(0, lastDiscarded)))
-  if (lastDiscarded > log.base) compactLogTo(log, logIndex(lastDiscarded))
-  const retained = lastApplied - log.base
+  if (lastDiscarded > log.lastCompactedIndex) compactLogTo(log, logIndex(lastDiscarded))
+  const retained = lastApplied - log.lastCompactedIndex
   // Forget the configurations before the snapshot's. That one is committed, so a rollback never needs an older one.
   const { configuration: oldest } = server.snapshot
   server.configurations = [oldest, ...server.configurations.filter(({ index }) => index > oldest.index)]
@@ -47,7 +47,7 @@ export function compactLog(server: Server, context: RaftContext): void {
  */
 export function createSnapshot(server: Server, _context: RaftContext): Snapshot {
   const { log, lastApplied, sessions } = server
-  assert(lastApplied > log.base, 'the log has applied entries after its snapshot')
+  assert(lastApplied > log.lastCompactedIndex, 'the log has applied entries after its snapshot')
   return {
     lastIncludedIndex: lastApplied,
     lastIncludedTerm: termAt(log, lastApplied),

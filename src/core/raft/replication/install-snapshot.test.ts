@@ -25,7 +25,11 @@ describe('installing a snapshot (§7; Figure 13, steps 5 to 8)', () => {
   ])('$mine gets a snapshot of 1122: $why', ({ mine, after, kept, dropped }) => {
     const bench = createFollowerBench({ term: 7, log: mine }).receive(buildInstallSnapshot({ log: '1122' }))
     expect(bench.log).toBe(after)
-    expect(bench.server).toMatchObject({ commitIndex: 4, lastApplied: 4, log: { base: 4, baseTerm: 2 } })
+    expect(bench.server).toMatchObject({
+      commitIndex: 4,
+      lastApplied: 4,
+      log: { lastCompactedIndex: 4, lastCompactedTerm: 2 },
+    })
     expect(bench.server.store).toEqual(new Map([['x', '2.4']]))
     expect(bench.factsOfKind('SnapshotInstalled')).toMatchObject([{ lastIncludedIndex: 4, kept, dropped }])
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ done: true, received: 100, rpcId: 1 }])
@@ -35,7 +39,7 @@ describe('installing a snapshot (§7; Figure 13, steps 5 to 8)', () => {
     const bench = createFollowerBench({ term: 7, log: '112233', base: 2 }).receive(
       buildInstallSnapshot({ log: '1122' }),
     )
-    expect([bench.log, bench.server.log.base]).toEqual(['33', 4])
+    expect([bench.log, bench.server.log.lastCompactedIndex]).toEqual(['33', 4])
     expect(bench.server.snapshot?.lastIncludedIndex).toBe(4)
   })
 
@@ -103,7 +107,7 @@ describe('a stale snapshot never rolls the server back (§7)', () => {
     const bench = createFollowerBench({ term: 7, log: '1122', base: 4 }).receive(
       buildInstallSnapshot({ log: '112' }),
     )
-    expect(bench.server.log).toMatchObject({ base: 4, baseTerm: 2 })
+    expect(bench.server.log).toMatchObject({ lastCompactedIndex: 4, lastCompactedTerm: 2 })
     expect(bench.server.snapshot?.lastIncludedIndex).toBe(4)
   })
 
@@ -119,7 +123,7 @@ describe('a stale snapshot never rolls the server back (§7)', () => {
       buildInstallSnapshot({ term: 7, log: '1122' }),
     )
     expect(bench.factsOfKind('SnapshotRefused')).toMatchObject([
-      { why: { kind: 'StaleTerm', mine: 8, theirs: 7 } },
+      { why: { kind: 'StaleTerm', ownTerm: 8, leaderTerm: 7 } },
     ])
     expect(bench.sent('InstallSnapshotReply')).toMatchObject([{ term: 8, done: false, requestTerm: 7 }])
     expect(bench.server).toMatchObject({ leaderId: null, snapshot: null, log: { length: 2 } })
@@ -251,7 +255,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
     const answers = bench.sent('InstallSnapshotReply')
     expect(answers.map((answer) => answer.received)).toEqual(received)
     expect(answers.map(({ done }) => done)).toEqual(received.map((bytes) => bytes === 100))
-    expect(bench.server).toMatchObject({ commitIndex: 4, incoming: null })
+    expect(bench.server).toMatchObject({ commitIndex: 4, incomingSnapshot: null })
   })
 
   it('leaves the log unchanged until all chunks have arrived', () => {
@@ -269,7 +273,7 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
 
   it('does not mix chunks from different snapshots', () => {
     const bench = createFollowerBench({ term: 7 }).receive(part(0, 40), part(40, 60, { log: '11223' }))
-    expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
+    expect(bench.server).toMatchObject({ commitIndex: 0, incomingSnapshot: { received: 40 } })
     bench.receive(part(40, 60, { log: '1123' }))
     expect(bench.server.commitIndex).toBe(0)
     bench.receive(part(0, 40, { log: '11223' }), part(40, 60, { log: '11223' }))
@@ -283,20 +287,20 @@ describe('a snapshot in chunks (Figure 13, 2 to 4)', () => {
       { why: { kind: 'ChunkMissing', received: 0 } },
     ])
     bench.receive(part(0, 30, { from: 3, term: 8 }))
-    expect(bench.server.incoming).toMatchObject({ leader: 3, received: 30 })
+    expect(bench.server.incomingSnapshot).toMatchObject({ leader: 3, received: 30 })
   })
 
   it('a deposed leader’s chunk adds nothing', () => {
     const bench = createFollowerBench({ term: 7 }).receive(part(0, 40, { from: 3, term: 8 }), part(40, 60))
-    expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
+    expect(bench.server).toMatchObject({ commitIndex: 0, incomingSnapshot: { received: 40 } })
   })
 
   it('discards partial data once commitIndex reaches the snapshot', () => {
     const bench = createFollowerBench({ term: 7 }).receive(part(0, 40))
     bench.receive(buildAppendEntries({ term: 7, log: '1122', leaderCommit: 3 }))
-    expect(bench.server.incoming?.received).toBe(40)
+    expect(bench.server.incomingSnapshot?.received).toBe(40)
     bench.receive(buildAppendEntries({ term: 7, log: '1122', prev: 4, leaderCommit: 4 }))
-    expect(bench.server.incoming).toBe(null)
+    expect(bench.server.incomingSnapshot).toBe(null)
   })
 })
 
@@ -306,5 +310,5 @@ it('does not mix chunks of two snapshots with the same last term (Figure 13)', (
     buildInstallSnapshot({ log: '1122', bytes: 40 }),
     buildInstallSnapshot({ log: '11222', offset: 40 }),
   )
-  expect(bench.server).toMatchObject({ commitIndex: 0, incoming: { received: 40 } })
+  expect(bench.server).toMatchObject({ commitIndex: 0, incomingSnapshot: { received: 40 } })
 })

@@ -11,7 +11,7 @@ import { listStoredConfigurations, type Snapshot } from '../model/state-machine.
 import * as report from '../reports/snapshots.ts'
 
 /** A snapshot of which `received` contiguous bytes have arrived: Figure 13's snapshot file. */
-type SnapshotFile = NonNullable<Server['incoming']>
+type SnapshotFile = NonNullable<Server['incomingSnapshot']>
 
 /** Handles a chunk of a leader's snapshot (Figure 13, "Receiver implementation"). Call `adoptHigherTerm` first. */
 export function onInstallSnapshot(server: Server, request: InstallSnapshot, context: RaftContext): void {
@@ -30,7 +30,7 @@ export function onInstallSnapshot(server: Server, request: InstallSnapshot, cont
 
   // 3. Write the data into it at the given offset, unless an earlier chunk was lost.
   if (leavesGap(server, request, file, context)) return reply(server, request, file.received, context)
-  server.incoming = writeChunk(file, request)
+  server.incomingSnapshot = writeChunk(file, request)
 
   // 4. Reply and wait for more chunks if done is false.
   if (!request.done) procedures.awaitMoreChunks(server, request, context)
@@ -49,7 +49,7 @@ export function installSnapshot(
 
   // 5. Save the snapshot file, and discard any existing or partial snapshot.
   server.snapshot = snapshot
-  server.incoming = null
+  server.incomingSnapshot = null
 
   // 6. If a log entry has the index and term of the snapshot's last included entry, retain the entries after it.
   // 7. Otherwise, discard the entire log.
@@ -86,12 +86,12 @@ function acknowledgeObsoleteSnapshot(server: Server, request: InstallSnapshot, c
 }
 
 /** Returns what has already arrived of the request's snapshot from the same leader, or `null` if nothing has. */
-function findSnapshotFile({ incoming }: Server, request: InstallSnapshot): SnapshotFile | null {
+function findSnapshotFile({ incomingSnapshot }: Server, request: InstallSnapshot): SnapshotFile | null {
   const isSame =
-    incoming?.leader === request.leaderId &&
-    incoming.snapshot.lastIncludedIndex === request.lastIncludedIndex &&
-    incoming.snapshot.lastIncludedTerm === request.lastIncludedTerm
-  return isSame ? incoming : null
+    incomingSnapshot?.leader === request.leaderId &&
+    incomingSnapshot.snapshot.lastIncludedIndex === request.lastIncludedIndex &&
+    incomingSnapshot.snapshot.lastIncludedTerm === request.lastIncludedTerm
+  return isSame ? incomingSnapshot : null
 }
 
 const createSnapshotFile = ({ leaderId, snapshot }: InstallSnapshot): SnapshotFile => ({
@@ -120,7 +120,7 @@ const writeChunk = (file: SnapshotFile, { offset, bytes, snapshot }: InstallSnap
 
 /** Step 4: acknowledges the chunks that have arrived. */
 export function awaitMoreChunks(server: Server, request: InstallSnapshot, context: RaftContext): void {
-  const received = server.incoming?.received ?? 0
+  const received = server.incomingSnapshot?.received ?? 0
   report.chunkStored(server, request, received, context)
   reply(server, request, received, context)
 }

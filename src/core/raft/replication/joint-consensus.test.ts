@@ -91,7 +91,7 @@ describe('the transition from C-old to C-new (§6, Figure 11)', () => {
   it('replies to the client even if C-old,new has been compacted', () => {
     const bench = changing([4], [3], { snapshotAt: 1 })
     acknowledgeEntries(acknowledgeEntries(bench, 4).wait(0), 2).wait(0)
-    expect(bench.server.log.base).toBe(2)
+    expect(bench.server.log.lastCompactedIndex).toBe(2)
     acknowledgeEntries(bench, 4)
     expect(replies(bench)).toEqual([{ kind: 'Done' }])
   })

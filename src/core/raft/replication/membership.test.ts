@@ -35,7 +35,7 @@ describe('membership change requests (§6, Thesis §4.1)', () => {
     )
     expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration(after))
     expect(bench.factsOfKind('ConfigurationAppended')).toMatchObject([
-      { index: 2, was: buildClusterConfiguration([1, 2, 3]) },
+      { index: 2, oldConfiguration: buildClusterConfiguration([1, 2, 3]) },
     ])
   })
 
@@ -191,7 +191,7 @@ describe('a configuration takes effect as soon as it is in the log (§6, Thesis 
     expect(getBenchClusterConfiguration(bench)).toEqual(buildClusterConfiguration([1, 2]))
     expect(bench.server.peers.map(({ id }) => id)).toEqual([2])
     expect(bench.factsOfKind('ConfigurationAdopted')).toMatchObject([
-      { index: 2, was: buildClusterConfiguration([1, 2, 3]) },
+      { index: 2, oldConfiguration: buildClusterConfiguration([1, 2, 3]) },
     ])
     const again = startServer(serverId(1), initialConfiguration([1, 2, 3].map(serverId)), bench.server)
     expect(again.configurations).toEqual(bench.server.configurations)

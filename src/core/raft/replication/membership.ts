@@ -23,7 +23,7 @@ export function appendConfiguration(
   request: RequestId | null,
   context: RaftContext,
 ): void {
-  const was = currentConfiguration(server)
+  const oldConfiguration = currentConfiguration(server)
   const { index } = appendLeaderEntry(
     server,
     { kind: 'Configuration', configuration: members },
@@ -31,7 +31,7 @@ export function appendConfiguration(
     context,
   )
   activateConfiguration(server, index, members, context)
-  const details = { server: server.id, rule: '§6', index, was, configuration: members } as const
+  const details = { server: server.id, rule: '§6', index, oldConfiguration, configuration: members } as const
   context.out.fact({ kind: 'ConfigurationAppended', ...details })
   queueAppendEntries(server.peers, 'NewCommand')
 }
@@ -76,9 +76,9 @@ function adoptConfiguration(
   members: Configuration,
   context: RaftContext,
 ): void {
-  const was = currentConfiguration(server)
+  const oldConfiguration = currentConfiguration(server)
   activateConfiguration(server, index, members, context)
-  const details = { server: server.id, rule: '§6', index, was, configuration: members } as const
+  const details = { server: server.id, rule: '§6', index, oldConfiguration, configuration: members } as const
   context.out.fact({ kind: 'ConfigurationAdopted', ...details })
   // The timer is off while a server may not start elections. The new configuration may allow it to.
   if (server.electionDue === NEVER) resetElectionTimer(server, context)
@@ -104,12 +104,12 @@ export function rollBackConfigurations(server: Server, from: LogIndex, context: 
   syncPeersWithConfiguration(server, context.now)
   const restored = server.configurations.at(-1)
   if (restored !== undefined) context.rules?.report('membership.adopt', true, restored)
-  const { index, configuration: was } = latest
+  const { index, configuration: oldConfiguration } = latest
   const details = {
     server: server.id,
     rule: '§6',
     index,
-    was,
+    oldConfiguration,
     configuration: currentConfiguration(server),
   } as const
   context.out.fact({ kind: 'ConfigurationRolledBack', ...details })
@@ -137,5 +137,7 @@ export function finishConfigurationChange(server: Server, context: RaftContext):
 
 /** Returns the client request that created an entry, or `null` if there was none or the entry is compacted. */
 function requestOf({ log }: Server, index: LogIndex): RequestId | null {
-  return index > log.base ? (log.buffer[index - 1 - log.base]?.request ?? null) : null
+  return index > log.lastCompactedIndex
+    ? (log.buffer[index - 1 - log.lastCompactedIndex]?.request ?? null)
+    : null
 }

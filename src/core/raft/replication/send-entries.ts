@@ -136,9 +136,15 @@ function sendHeartbeats(server: Server, to: readonly RaftPeerState[], context: R
 
 /** Sends an empty heartbeat to a follower that cannot be sent entries now. */
 export function sendBareHeartbeat(server: Server, peer: RaftPeerState, context: RaftContext): void {
-  const { base, length } = server.log
+  const { lastCompactedIndex, length } = server.log
   // prevLogIndex is the follower's matchIndex, clamped to the indexes whose terms the leader still knows.
-  sendRpc(server, peer, logIndex(Math.min(Math.max(peer.matchIndex, base), length)), [], context)
+  sendRpc(
+    server,
+    peer,
+    logIndex(Math.min(Math.max(peer.matchIndex, lastCompactedIndex), length)),
+    [],
+    context,
+  )
 }
 
 /**

@@ -81,7 +81,7 @@ describe('sending a snapshot (§7)', () => {
       buildClientRequest(),
     )
     acknowledgeEntries(bench, 3).wait(0)
-    expect(bench.server.log.base).toBe(2)
+    expect(bench.server.log.lastCompactedIndex).toBe(2)
     bench.clearEffects().wait(80_000)
     expect(lastMessageSentToServer2(bench, 'InstallSnapshot')).toMatchObject({ lastIncludedIndex: 2 })
   })
@@ -160,7 +160,7 @@ describe('sending in chunks (Figure 13)', () => {
     const bench = createSnapshotSenderBench({ settings: { ...chunked.settings, snapshotAt: 2 } })
     bench.receive(buildClientRequest())
     acknowledgeEntries(bench, 3).wait(0)
-    expect(bench.server.log.base).toBe(6)
+    expect(bench.server.log.lastCompactedIndex).toBe(6)
     for (let i = 0; i < 3; i++)
       bench.receive(buildInstallSnapshotReply(lastMessageSentToServer2(bench, 'InstallSnapshot')))
     const sent = bench
@@ -309,7 +309,7 @@ describe('any two logs converge, wherever they are compacted', () => {
               })
               const s2 = createFollowerBench({ id: 2, term: 7, log: theirs, base: theirBase })
               exchangeMessages(s1.receive(buildClientRequest()), s2)
-              const start = s2.server.log.base
+              const start = s2.server.log.lastCompactedIndex
               expect([mine, base, theirs, theirBase, s2.log]).toEqual([
                 mine,
                 base,

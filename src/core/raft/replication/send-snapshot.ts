@@ -14,7 +14,7 @@ import { clearInFlightRpcs, recordContact, trackSentRpc } from './pipeline.ts'
 
 /** Whether the leader must start sending a snapshot, having compacted the entry that the follower needs. */
 export const needsSnapshot = ({ log }: Server, { mode, nextIndex }: RaftPeerState): boolean =>
-  mode !== 'snapshot' && nextIndex <= log.base
+  mode !== 'snapshot' && nextIndex <= log.lastCompactedIndex
 
 /** Starts sending the leader's latest snapshot to a follower. */
 export function startSnapshotTransfer(

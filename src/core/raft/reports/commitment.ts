@@ -53,7 +53,7 @@ export function committing(server: Server, index: LogIndex, { out, rules }: Raft
     first,
     last: index,
     storedOn,
-    earlier: oldTermCount,
+    oldTermEntryCount: oldTermCount,
   })
 }
 
@@ -107,7 +107,16 @@ export function commandAnswered(
 ): void {
   if (request === null || result === null || !isKeyValueCommand(command)) return
   const { client } = request
-  out.fact({ kind: 'CommandAnswered', server: id, rule: '§8', client, index, command, result, skipped })
+  out.fact({
+    kind: 'CommandAnswered',
+    server: id,
+    rule: '§8',
+    client,
+    index,
+    command,
+    result,
+    skipReason: skipped,
+  })
 }
 
 /**

@@ -47,7 +47,7 @@ export function termsCompared(
 /** The server has adopted a message's term. `before` is its state when the message arrived. */
 export function termAdopted(before: Server, { term, from, kind }: PeerMessage, { out }: RaftContext): void {
   const { id, currentTerm: was, role } = before
-  out.fact({ kind: 'TermAdopted', server: id, rule: '§5.1', was, term, role, from, message: kind })
+  out.fact({ kind: 'TermAdopted', server: id, rule: '§5.1', oldTerm: was, term, role, from, message: kind })
 }
 
 /** The server has found a reply to be late or a duplicate. */
@@ -109,8 +109,8 @@ export function leaderCannotTimeOut({ id, currentTerm: term }: Server, { out }: 
 // Voters (§5.2, §5.4.1)
 
 const lastEntries = ({ log }: Server, request: RequestVote | PreVote): ComparedLogs => ({
-  mine: { index: lastIndex(log), term: lastTerm(log) },
-  theirs: { index: request.lastLogIndex, term: request.lastLogTerm },
+  voterLast: { index: lastIndex(log), term: lastTerm(log) },
+  candidateLast: { index: request.lastLogIndex, term: request.lastLogTerm },
 })
 
 /** The voter has checked whether the request is from an earlier term. */
@@ -142,8 +142,8 @@ export function logsCompared(
   isUpToDate: boolean,
   { rules }: RaftContext,
 ): void {
-  const { mine, theirs } = lastEntries(server, request)
-  rules?.report('requestVote.upToDate', !isUpToDate, { own: mine, candidate: theirs })
+  const { voterLast, candidateLast } = lastEntries(server, request)
+  rules?.report('requestVote.upToDate', !isUpToDate, { own: voterLast, candidate: candidateLast })
 }
 
 /** The voter is about to grant its vote. */
@@ -155,15 +155,15 @@ export function grantDecided(
   rules?.report('requestVote.grant', true, { candidateId, isRepeated })
 }
 
-/** The voter has granted its vote. `again` means that it had already voted for this candidate in this term. */
+/** The voter has granted its vote. `isRepeat` means that it had already voted for this candidate in this term. */
 export function voteGranted(
   server: Server,
   request: RequestVote,
-  again: boolean,
+  isRepeat: boolean,
   { out }: RaftContext,
 ): void {
   const { id, currentTerm: term } = server
-  const vote = { candidate: request.candidateId, term, again, logs: lastEntries(server, request) }
+  const vote = { candidate: request.candidateId, term, isRepeat, logs: lastEntries(server, request) }
   out.fact({ kind: 'VoteGranted', server: id, rule: '§5.2', ...vote })
 }
 
@@ -192,7 +192,7 @@ function explainRefusal(
   request: RequestVote | PreVote,
   kind: VoteRefusalReason['kind'],
 ): VoteRefusalReason {
-  if (kind === 'StaleTerm') return { kind, mine: server.currentTerm }
+  if (kind === 'StaleTerm') return { kind, ownTerm: server.currentTerm }
   if (kind === 'AlreadyVoted') return { kind, votedFor: server.votedFor as ServerId }
   if (kind === 'HearsLeader') return { kind, leader: server.leaderId }
   return { kind, ...lastEntries(server, request) }
@@ -204,7 +204,7 @@ function explainRefusal(
 export function electionStarted(server: Server, before: Server, why: CandidacyReason, context: RaftContext) {
   const { id, currentTerm: term, votedFor } = server
   context.rules?.report('candidate.start', true, { currentTerm: before.currentTerm, to: term, votedFor })
-  const candidacy = { term, again: before.role === 'candidate', waited: timeWaited(before, context), why }
+  const candidacy = { term, isRepeat: before.role === 'candidate', waited: timeWaited(before, context), why }
   context.out.fact({ kind: 'BecameCandidate', server: id, rule: '§5.2', ...candidacy })
 }
 
@@ -284,7 +284,7 @@ export function noOpAppended(
 export function preVoteStarted(server: Server, term: Term, forced: boolean, context: RaftContext): void {
   const { id, currentTerm, role } = server
   context.rules?.report('preVote.start', true, { currentTerm, proposedTerm: term })
-  const round = { term, again: role === 'pre-candidate', waited: timeWaited(server, context), forced }
+  const round = { term, isRepeat: role === 'pre-candidate', waited: timeWaited(server, context), forced }
   context.out.fact({ kind: 'PreVoteStarted', server: id, rule: 'Thesis §9.6', ...round })
 }
 

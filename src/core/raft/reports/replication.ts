@@ -23,7 +23,7 @@ export function leaderTermChecked(
 
 /** The follower has rejected a request from an earlier term. */
 export function staleLeaderRejected(server: Server, request: AppendEntries, { out }: RaftContext): void {
-  const why = { kind: 'StaleTerm', mine: server.currentTerm, theirs: request.term } as const
+  const why = { kind: 'StaleTerm', ownTerm: server.currentTerm, leaderTerm: request.term } as const
   out.fact({ kind: 'AppendRefused', server: server.id, rule: '§5.1', leader: request.leaderId, why })
 }
 
@@ -39,7 +39,8 @@ export function previousEntryChecked(
   rules?.report('appendEntries.prevLog', isRejected, {
     prevLogIndex,
     prevLogTerm,
-    ownTerm: prevLogIndex < log.base || prevLogIndex > log.length ? null : termAt(log, prevLogIndex),
+    ownTerm:
+      prevLogIndex < log.lastCompactedIndex || prevLogIndex > log.length ? null : termAt(log, prevLogIndex),
     lastIndex: lastIndex(log),
   })
 }
@@ -53,7 +54,7 @@ export function inconsistentRequestRejected(
   const why =
     index > log.length
       ? ({ kind: 'LogTooShort', prevLogIndex: index, lastLogIndex: lastIndex(log) } as const)
-      : ({ kind: 'TermDiffers', index, mine: termAt(log, index), theirs: prevLogTerm } as const)
+      : ({ kind: 'TermDiffers', index, ownTerm: termAt(log, index), leaderTerm: prevLogTerm } as const)
   out.fact({ kind: 'AppendRefused', server: id, rule: '§5.3', leader, why })
 }
 
@@ -82,8 +83,8 @@ export function deletingEntries(
     leader,
     first,
     last,
-    mine: ownTerm,
-    theirs: leaderTerm,
+    ownTerm,
+    leaderTerm,
     removed,
   })
 }

@@ -19,7 +19,7 @@ export function leaderTermChecked(
 ): void {
   rules?.report('installSnapshot.term', isStale, { term, currentTerm })
   if (!isStale) return
-  const why = { kind: 'StaleTerm', mine: currentTerm, theirs: term } as const
+  const why = { kind: 'StaleTerm', ownTerm: currentTerm, leaderTerm: term } as const
   out.fact({ kind: 'SnapshotRefused', server: id, rule: '§5.1', leader, why })
 }
 
@@ -82,7 +82,7 @@ export function lastIncludedEntryChecked(
 
 /** The follower is about to discard its whole log. */
 export function discardingLog({ log }: Server, { rules }: RaftContext): void {
-  rules?.report('installSnapshot.discardLog', true, { entryCount: log.length - log.base })
+  rules?.report('installSnapshot.discardLog', true, { entryCount: log.length - log.lastCompactedIndex })
 }
 
 /** The follower is about to reset its state machine. */
@@ -108,7 +108,7 @@ export function snapshotInstalled(
     lastIncludedIndex,
     lastIncludedTerm,
     kept: log.length - lastIncludedIndex,
-    dropped: wasDiscarded ? before.log.length - before.log.base : 0,
+    dropped: wasDiscarded ? before.log.length - before.log.lastCompactedIndex : 0,
     ...reportRemovedEntries(removed),
   })
 }

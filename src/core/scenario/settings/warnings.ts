@@ -164,38 +164,38 @@ function* rangeWarnings(settings: Settings): Generator<SettingsWarning> {
 
 /** Returns warnings about timings that prevent a stable leader, which needs broadcastTime ≪ electionTimeout (§5.6). */
 function* electionWarnings(settings: Settings): Generator<SettingsWarning> {
-  const { electionTimeoutMin: shortestTimeout, heartbeatInterval: heartbeat } = settings
-  const longestTimeout = Math.max(shortestTimeout, settings.electionTimeoutMax)
+  const { electionTimeoutMin, heartbeatInterval } = settings
+  const longestTimeout = Math.max(electionTimeoutMin, settings.electionTimeoutMax)
   const latency = maxLatency(settings)
   const jitter = latency - settings.latencyMin
-  if (heartbeat >= shortestTimeout) {
+  if (heartbeatInterval >= electionTimeoutMin) {
     yield {
       keys: ['heartbeatInterval', 'electionTimeoutMin'],
       sentence: t(
         /* id: slowHeartbeatWarning */ 'Heartbeats are sent every {interval}, but the shortest election timeout is {timeout}. Followers are likely to depose a healthy leader.',
-        { interval: formatMs(heartbeat), timeout: formatMs(shortestTimeout) },
+        { interval: formatMs(heartbeatInterval), timeout: formatMs(electionTimeoutMin) },
       ),
     }
-  } else if (heartbeat + jitter >= shortestTimeout) {
+  } else if (heartbeatInterval + jitter >= electionTimeoutMin) {
     yield {
       keys: ['heartbeatInterval', 'latencyMax', 'electionTimeoutMin'],
       sentence: t(
         'Heartbeats can arrive {gap} apart, but the shortest election timeout is {timeout}. Sometimes a follower will depose a healthy leader.',
-        { gap: formatMs(heartbeat + jitter), timeout: formatMs(shortestTimeout) },
+        { gap: formatMs(heartbeatInterval + jitter), timeout: formatMs(electionTimeoutMin) },
       ),
     }
   }
-  if (longestTimeout - shortestTimeout < latency) {
+  if (longestTimeout - electionTimeoutMin < latency) {
     const cause =
-      longestTimeout === shortestTimeout
+      longestTimeout === electionTimeoutMin
         ? t('All election timeouts are {timeout}, and a message can take {latency} to arrive.', {
-            timeout: formatMs(shortestTimeout),
+            timeout: formatMs(electionTimeoutMin),
             latency: formatMs(latency),
           })
         : t(
             'All election timeouts are between {min} and {max}, and a message can take {latency} to arrive.',
             {
-              min: formatMs(shortestTimeout),
+              min: formatMs(electionTimeoutMin),
               max: formatMs(longestTimeout),
               latency: formatMs(latency),
             },
@@ -209,20 +209,20 @@ function* electionWarnings(settings: Settings): Generator<SettingsWarning> {
     }
   }
   const roundTrip = 2 * latency
-  if (roundTrip >= shortestTimeout) {
+  if (roundTrip >= electionTimeoutMin) {
     yield {
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
         /* id: slowVoteWarning */ 'A vote can take {roundTrip} to arrive, but the shortest election timeout is {timeout}. An election can time out before any candidate wins.',
-        { roundTrip: formatMs(roundTrip), timeout: formatMs(shortestTimeout) },
+        { roundTrip: formatMs(roundTrip), timeout: formatMs(electionTimeoutMin) },
       ),
     }
-  } else if (MIN_ROUND_TRIPS_PER_TIMEOUT * roundTrip > shortestTimeout) {
+  } else if (MIN_ROUND_TRIPS_PER_TIMEOUT * roundTrip > electionTimeoutMin) {
     yield {
       keys: ['latencyMax', 'electionTimeoutMin'],
       sentence: t(
         'A round trip can take {roundTrip}. The shortest election timeout is {timeout}, but it should be several times the round-trip time (§5.6).',
-        { roundTrip: formatMs(roundTrip), timeout: formatMs(shortestTimeout) },
+        { roundTrip: formatMs(roundTrip), timeout: formatMs(electionTimeoutMin) },
       ),
     }
   }

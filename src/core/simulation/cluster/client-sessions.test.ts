@@ -52,7 +52,7 @@ describe('a client with sessions (Thesis §6.3)', () => {
     })
     run.until(510)
     expect(run.factsOfKind('ClientGaveUp').map(({ command }) => command.kind)).toEqual(['Put', 'OpenSession'])
-    expect(run.world.clients[0]?.open.map(({ command }) => command.kind)).toEqual(['Put', 'OpenSession'])
+    expect(run.world.clients[0]?.pending.map(({ command }) => command.kind)).toEqual(['Put', 'OpenSession'])
   })
 
   it('abandons a command whose session expired and opens a new session', () => {

@@ -111,7 +111,7 @@ describe('a client (§8)', () => {
     }).until(1000)
     expect(run.factsOfKind('ClientSent').map(({ server }) => server)).toEqual([1, 2, 3, 1])
     expect(run.factsOfKind('ClientGaveUp')).toMatchObject([{ waited: 400_000 }])
-    expect(run.world.clients[0]).toMatchObject({ open: [], done: [{ state: 'given up' }] })
+    expect(run.world.clients[0]).toMatchObject({ pending: [], done: [{ state: 'given up' }] })
   })
 
   it('ignores a duplicate reply', () => {
@@ -144,8 +144,8 @@ describe('the workload client', () => {
       scriptItemAt(2000, { kind: 'Change', settings: { clientRate: 10 } }),
     ]
     const run = new RecordingTestSimulation({ settings: { ...settings, clientRate: 10 }, script }).until(3000)
-    const times = run.facts.flatMap(({ at: when, fact }) =>
-      fact.kind === 'ClientSent' && fact.attempt === 1 ? [when / 1000] : [],
+    const times = run.facts.flatMap(({ at, fact }) =>
+      fact.kind === 'ClientSent' && fact.attempt === 1 ? [at / 1000] : [],
     )
     expect(times.filter((time) => time > 1000 && time <= 2000)).toEqual([])
     expect(times.filter((time) => time <= 1000).length).toBeGreaterThanOrEqual(9)
@@ -158,6 +158,6 @@ describe('the workload client', () => {
       settings: { ...settings, clientRate: 50 },
       script: crashes,
     }).until(2000)
-    expect(run.world.clients[1]?.open).toHaveLength(10)
+    expect(run.world.clients[1]?.pending).toHaveLength(10)
   })
 })

@@ -102,7 +102,7 @@ export interface Client {
   /** The serial number of the latest command, or 0 before the first. */
   lastSerial: number
   /** The operations that have not finished, oldest first. */
-  open: ClientOperation[]
+  pending: ClientOperation[]
   /** The most recent finished operations, oldest first. */
   done: ClientOperation[]
   /** When the client sends its next automatic random command, or `NEVER`. */
@@ -129,18 +129,27 @@ export interface ClientContext {
 
 /** Creates an idle client with no session and no known leader. */
 export function createClient(id: ClientId): Client {
-  return { id, leader: null, session: null, lastSerial: 0, open: [], done: [], nextAt: NEVER, tickCount: 0 }
+  return {
+    id,
+    leader: null,
+    session: null,
+    lastSerial: 0,
+    pending: [],
+    done: [],
+    nextAt: NEVER,
+    tickCount: 0,
+  }
 }
 
 /** Returns an independent copy of a client. Operations are immutable and so are shared. */
 export function copyClient(client: Client): Client {
-  return { ...client, open: client.open.slice(), done: client.done.slice() }
+  return { ...client, pending: client.pending.slice(), done: client.done.slice() }
 }
 
 /** Returns when the client's next retry or workload command is due, or `NEVER`. */
 export function nextClientDeadline(client: Client): Micros {
   let due = client.nextAt
-  for (const operation of client.open) if (operation.dueAt < due) due = operation.dueAt
+  for (const operation of client.pending) if (operation.dueAt < due) due = operation.dueAt
   return due
 }
 
@@ -180,7 +189,7 @@ export function issueClientCommand(
     cause: context.event,
     ...(once && { once }),
   }
-  client.open.push(operation)
+  client.pending.push(operation)
   if (needsSession(command, settings) && client.session === null) {
     const dueAt = (now + settings.clientPatience) as Micros
     replace(client, operation, { ...operation, state: 'no session', dueAt })
@@ -194,7 +203,7 @@ export function issueClientCommand(
 
 /** Issues an OpenSession command, unless the client is already waiting for the result of one. */
 function requestSession(client: Client, server: ServerId, context: ClientContext): void {
-  const isRequested = client.open.some(({ command }) => command.kind === 'OpenSession')
+  const isRequested = client.pending.some(({ command }) => command.kind === 'OpenSession')
   if (!isRequested) issueClientCommand(client, { command: { kind: 'OpenSession' }, server }, context)
 }
 
@@ -253,7 +262,7 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
   // Only a send-once command has optional fields to carry over.
   const updated = old.once ? { ...old, ...sent } : sent
   replace(client, old, updated)
-  const oldestOpenSerial = Math.min(...client.open.map((open) => open.serial))
+  const oldestOpenSerial = Math.min(...client.pending.map((open) => open.serial))
   context.send({
     kind: 'ClientRequest',
     from: client.id,
@@ -272,7 +281,7 @@ function transmit(client: Client, old: ClientOperation, server: ServerId, contex
  */
 export function onClientReply(client: Client, reply: ClientReply, context: ClientContext): void {
   const { from: server, leader, result } = reply
-  const operation = client.open.find((open) => open.serial === reply.serial)
+  const operation = client.pending.find((open) => open.serial === reply.serial)
   if (operation === undefined) return ignoreReply(client, reply, context)
   // Accept a result even if it answers an earlier attempt. Heed a refusal only from the server that was tried last.
   if (result !== null) return finishAnswered(client, operation, reply, result, context)
@@ -322,7 +331,7 @@ function finishAnswered(
 /** Stores the client's new session and sends the commands that were waiting for it (Thesis §6.3). */
 function onSessionOpened(client: Client, session: LogIndex, context: ClientContext): void {
   client.session = session
-  for (const waiting of client.open.slice()) {
+  for (const waiting of client.pending.slice()) {
     if (waiting.state !== 'no session') continue
     const { command } = waiting
     const server = waiting.once ? waiting.server : (client.leader ?? waiting.server)
@@ -381,13 +390,13 @@ function backOff(
 
 /** Runs the client's due retries and issues the next workload command if it is due. */
 export function fireDueClientTimers(client: Client, context: ClientContext): void {
-  for (const operation of client.open.slice()) {
+  for (const operation of client.pending.slice()) {
     if (operation.dueAt <= context.now) retryOrAbandonClientOperation(client, operation, context)
   }
   if (client.nextAt > context.now) return
   client.nextAt = (context.now + commandInterval(context)) as Micros
   client.tickCount++
-  if (client.open.length >= MAX_OPEN_OPERATIONS) return
+  if (client.pending.length >= MAX_OPEN_OPERATIONS) return
   const command = randomWorkloadCommand(client, context)
   // When followers may answer reads, spread the reads over all servers.
   const goesToRandomServer = command.kind === 'Get' && context.settings.followerReads !== 'off'
@@ -411,7 +420,7 @@ export function retryOrAbandonClientOperation(
     finish(client, { ...operation, state: 'given up', dueAt: now, cause: context.event })
     context.fact({ kind: 'ClientGaveUp', client: client.id, command, waited })
     // The abandoned command may have been the OpenSession that other commands are waiting for.
-    if (client.open.some(({ state }) => state === 'no session')) requestSession(client, server, context)
+    if (client.pending.some(({ state }) => state === 'no session')) requestSession(client, server, context)
     return
   }
   if (operation.state === 'no session' && needsSession(command, settings)) {
@@ -446,11 +455,11 @@ function randomWorkloadCommand(client: Client, { seed }: ClientContext): KeyValu
 }
 
 function replace(client: Client, old: ClientOperation, updated: ClientOperation): void {
-  client.open = client.open.map((operation) => (operation.serial === old.serial ? updated : operation))
+  client.pending = client.pending.map((operation) => (operation.serial === old.serial ? updated : operation))
 }
 
 function finish(client: Client, operation: ClientOperation): void {
-  client.open = client.open.filter((open) => open.serial !== operation.serial)
+  client.pending = client.pending.filter((open) => open.serial !== operation.serial)
   client.done.push(operation)
   if (client.done.length > MAX_FINISHED_OPERATIONS) client.done.shift()
 }

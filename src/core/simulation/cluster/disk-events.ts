@@ -22,7 +22,7 @@ export function stallHostDisk(world: SimulationEventContext, host: Host, duratio
 export function endDiskStall(world: SimulationEventContext, host: Host): void {
   const { writing } = host
   writing.stall = null
-  if (writing.content !== null)
+  if (writing.currentWrite !== null)
     writing.doneAt = (world.now + (writing.latency ?? world.settings.diskLatency)) as Micros
   scheduleNextHostEvent(host, world.now)
   world.fact({ kind: 'DiskRecovered', server: host.id })

@@ -21,11 +21,11 @@ export interface SimulationEventContext {
   readonly event: number
   readonly seed: number
   /** The highest index that is committed, whichever server knows it. */
-  readonly committed: LogIndex
+  readonly highestCommitIndex: LogIndex
   /** The first committed entry of each term, in log order. */
   readonly committedTerms: readonly { readonly index: LogIndex; readonly term: Term }[]
   /** For each key, the log index of the last write acknowledged to a client. */
-  readonly acked: ReadonlyMap<string, LogIndex>
+  readonly ackedIndexByKey: ReadonlyMap<string, LogIndex>
   /** The machines that the servers run on, in order of server ID. */
   readonly hosts: readonly Host[]
   readonly network: Network
@@ -43,7 +43,7 @@ export interface SimulationEventContext {
   forServer(host: Host): RaftContext
   /** Call when the user sets a term by hand, so that the skipped terms do not count toward the run's limit on terms. */
   skipToTerm(term: Term): void
-  /** Call after overwriting a server's state. Updates `committed` and reschedules the host's timers. */
+  /** Call after overwriting a server's state. Updates `highestCommitIndex` and reschedules the host's timers. */
   afterEdit(host: Host): void
   /** Reports a fact to the observer. */
   fact(fact: Fact): void

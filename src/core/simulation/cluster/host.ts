@@ -32,7 +32,7 @@ interface CachedLog {
 /** The state of a simulated disk. It performs one write at a time and coalesces later requests into the next write. */
 interface DiskWriteState {
   /** The write in progress, or `null` when the disk is idle. */
-  content: {
+  currentWrite: {
     /** What `host.disk` will hold once the write finishes. */
     readonly disk: PersistentState
     /** The server's count of log truncations when the write began, to detect that the log was truncated since. */
@@ -60,7 +60,7 @@ interface DiskWriteState {
 
 /** Creates the state of a disk with no pending writes. A `null` latency uses the cluster's setting. */
 const idleDiskWriteState = (latency: Micros | null = null): DiskWriteState => ({
-  content: null,
+  currentWrite: null,
   doneAt: NEVER,
   requestedWriteCount: 0,
   lastRequestInWrite: 0,
@@ -106,7 +106,7 @@ export interface Host {
   /** The simulation time of the host's next timer or disk event, or `NEVER` if there is none. */
   wakeAt: Micros
   /** The index of the event that last set the election timer. */
-  electionCause: number
+  electionSetIn: number
   /** For each node, the index of the event in which this server last sent it a message. */
   sendCauses: number[]
   /**
@@ -147,7 +147,7 @@ export function createHost(
     timeoutDrawCount: 0,
     programCallCount: 0,
     wakeAt: NEVER,
-    electionCause: NO_EVENT,
+    electionSetIn: NO_EVENT,
     sendCauses: [],
     missed: [],
   }
@@ -176,15 +176,15 @@ export function scheduleNextHostEvent(host: Host, now: Micros): void {
  */
 export function nextDiskEventTime({ writing, paused }: Host): Micros {
   if (writing.stall !== null) return writing.stall.until
-  if (writing.content !== null) return paused ? NEVER : writing.doneAt
+  if (writing.currentWrite !== null) return paused ? NEVER : writing.doneAt
   return writing.cache === null ? NEVER : writing.cache.flushAt
 }
 
 /** Returns the index of the event that caused the disk's next event. The cases are those of `nextDiskEventTime`. */
 export function findCauseOfNextDiskEvent({ writing }: Host): number {
-  const { stall, content, cache } = writing
+  const { stall, currentWrite, cache } = writing
   if (stall !== null) return stall.cause
-  if (content === null && cache !== null) return cache.cause
+  if (currentWrite === null && cache !== null) return cache.cause
   return writing.cause
 }
 
@@ -196,7 +196,7 @@ export const getStoredLog = ({ writing: { cache }, disk }: Host): Log =>
 export function findEventThatSetTimer(host: Host, now: Micros): number {
   const { server, clock } = host
   const localNow = simulationTimeToHostClock(clock, now)
-  if (server.electionDue <= localNow) return host.electionCause
+  if (server.electionDue <= localNow) return host.electionSetIn
   // A heartbeat or retry timer is attributed to the last message that was sent to its peer.
   const duePeer = server.peers.find((peer) => peer.heartbeatDue <= localNow || peer.retryDue <= localNow)
   return duePeer === undefined ? NO_EVENT : (host.sendCauses[duePeer.id] ?? NO_EVENT)
@@ -246,8 +246,8 @@ export function overwriteStoredState(host: Host, part: 'termAndVote' | 'all'): v
   const overwrite = (stored: PersistentState): PersistentState =>
     part === 'all' ? copyPersistentState(server, null) : { ...stored, currentTerm, votedFor }
   host.disk = overwrite(host.disk)
-  if (writing.content !== null)
-    writing.content = { ...writing.content, disk: overwrite(writing.content.disk) }
+  if (writing.currentWrite !== null)
+    writing.currentWrite = { ...writing.currentWrite, disk: overwrite(writing.currentWrite.disk) }
   if (part === 'all') writing.cache = null
 }
 
@@ -285,7 +285,7 @@ export function persistServerState(
     return false
   }
   const latency = writing.latency ?? settings.diskLatency
-  if (latency === 0 && writing.content === null && writing.stall === null) {
+  if (latency === 0 && writing.currentWrite === null && writing.stall === null) {
     writing.cache = null
     host.disk = copyPersistentState(server, host.disk)
     server.durableIndex = logIndex(server.log.length)
@@ -294,21 +294,21 @@ export function persistServerState(
   }
   writing.requestedWriteCount++
   // A write from an earlier event must finish first. A write from this event starts over, to include this change.
-  const isBusyWithEarlierEvent = writing.content !== null && writing.cause !== cause
+  const isBusyWithEarlierEvent = writing.currentWrite !== null && writing.cause !== cause
   if (!isBusyWithEarlierEvent) beginWrite(host, server, latency, now, cause)
   return true
 }
 
 /** Whether only the log has changed since the last write began, and that write was not part of this event. */
 function canSkipFsync({ writing, disk }: Host, server: Server, cause: number): boolean {
-  const hasWriteBegunInThisEvent = writing.content !== null && writing.cause === cause
+  const hasWriteBegunInThisEvent = writing.currentWrite !== null && writing.cause === cause
   if (hasWriteBegunInThisEvent) return false
-  const { currentTerm, votedFor, snapshot } = writing.content?.disk ?? disk
+  const { currentTerm, votedFor, snapshot } = writing.currentWrite?.disk ?? disk
   return server.currentTerm === currentTerm && server.votedFor === votedFor && server.snapshot === snapshot
 }
 
 function beginWrite({ writing }: Host, server: Server, latency: number, now: Micros, cause: number): void {
-  writing.content = {
+  writing.currentWrite = {
     disk: copyPersistentState(server, null),
     logVersion: server.logVersion,
     cache: writing.cache,
@@ -328,8 +328,8 @@ function copyPersistentState(
   reuse.votedFor = votedFor
   reuse.log.buffer = log.buffer
   reuse.log.length = log.length
-  reuse.log.base = log.base
-  reuse.log.baseTerm = log.baseTerm
+  reuse.log.lastCompactedIndex = log.lastCompactedIndex
+  reuse.log.lastCompactedTerm = log.lastCompactedTerm
   reuse.snapshot = snapshot
   return reuse
 }
@@ -345,13 +345,13 @@ export function finishDiskWrite(
   cause: number,
 ): { readonly released: readonly Message[]; readonly written: CompletedDiskWrite | null } {
   const { writing, server } = host
-  const { content, lastRequestInWrite, heldMessages } = writing
-  if (content === null) return { released: [], written: null }
-  // Copy the data, because `host.disk` is changed in place and a saved copy of this host may share `content`.
-  host.disk = { ...content.disk, log: copyLog(content.disk.log) }
+  const { currentWrite, lastRequestInWrite, heldMessages } = writing
+  if (currentWrite === null) return { released: [], written: null }
+  // Copy the data, because `host.disk` is changed in place and a saved copy of this host may share `currentWrite`.
+  host.disk = { ...currentWrite.disk, log: copyLog(currentWrite.disk.log) }
   // The write has flushed the page cache, unless the cache has changed since the write began.
-  if (writing.cache === content.cache) writing.cache = null
-  writing.content = null
+  if (writing.cache === currentWrite.cache) writing.cache = null
+  writing.currentWrite = null
   writing.doneAt = NEVER
   writing.heldMessages = heldMessages.filter(({ awaitedRequest }) => awaitedRequest > lastRequestInWrite)
   if (writing.requestedWriteCount > lastRequestInWrite)
@@ -359,7 +359,7 @@ export function finishDiskWrite(
   const released = heldMessages
     .filter(({ awaitedRequest }) => awaitedRequest <= lastRequestInWrite)
     .map(({ message }) => message)
-  const { disk, logVersion } = content
+  const { disk, logVersion } = currentWrite
   const upTo = logIndex(disk.log.length)
   return { released, written: { term: disk.currentTerm, upTo, logVersion } }
 }
@@ -370,7 +370,7 @@ export function holdMessageForDiskWrite(
   message: Message,
   settings: Settings,
 ): boolean {
-  if (writing.content === null || !requiresPersistence(message)) return false
+  if (writing.currentWrite === null || !requiresPersistence(message)) return false
   // Thesis §10.2.1: a leader may replicate entries before they reach its own disk.
   if (settings.parallelWrite && server.role === 'leader' && message.kind === 'AppendEntries') return false
   writing.heldMessages.push({ message, awaitedRequest: writing.requestedWriteCount })

@@ -14,19 +14,19 @@ import {
 
 /** A message in flight from 1,000 to 21,000 µs. */
 const flight = (lossPlace = 0): InFlightMessage => ({
-  at: micros(21_000),
+  endsAt: micros(21_000),
   seq: 1,
-  name: { from: 1, to: 2, n: 1, copy: 0 },
+  id: { from: 1, to: 2, n: 1, copy: 0 },
   message: buildRequestVote({}),
   sentAt: micros(1000),
-  cause: 0,
+  sentIn: 0,
   serial: 0,
   copies: 0,
-  legAt: micros(1000),
-  legFrom: 0,
+  legStartsAt: micros(1000),
+  legStartProgress: 0,
   arrivesAt: micros(21_000),
   lossPlace,
-  lost: null,
+  lossReason: null,
 })
 
 describe('a message travels at constant speed', () => {
@@ -44,14 +44,17 @@ describe('a message travels at constant speed', () => {
 
 describe('a message ends at the earliest of loss, cut and arrival', () => {
   it.each([
-    { lossPlace: 0, cut: false, now: 1000, at: 21_000, lost: null },
-    { lossPlace: 0, cut: true, now: 1000, at: 11_000, lost: 'Cut' },
-    { lossPlace: 0, cut: true, now: 11_000, at: 21_000, lost: null },
-    { lossPlace: 300_000, cut: false, now: 1000, at: 7000, lost: 'Loss' },
-    { lossPlace: 300_000, cut: true, now: 1000, at: 7000, lost: 'Loss' },
-    { lossPlace: 700_000, cut: true, now: 1000, at: 11_000, lost: 'Cut' },
-    { lossPlace: 700_000, cut: true, now: 12_000, at: 15_000, lost: 'Loss' },
-  ])('%j', ({ lossPlace, cut, now, at, lost }) => {
-    expect(scheduleMessageArrivalOrLoss(flight(lossPlace), cut, micros(now))).toMatchObject({ at, lost })
+    { lossPlace: 0, cut: false, now: 1000, at: 21_000, lossReason: null },
+    { lossPlace: 0, cut: true, now: 1000, at: 11_000, lossReason: 'Cut' },
+    { lossPlace: 0, cut: true, now: 11_000, at: 21_000, lossReason: null },
+    { lossPlace: 300_000, cut: false, now: 1000, at: 7000, lossReason: 'Loss' },
+    { lossPlace: 300_000, cut: true, now: 1000, at: 7000, lossReason: 'Loss' },
+    { lossPlace: 700_000, cut: true, now: 1000, at: 11_000, lossReason: 'Cut' },
+    { lossPlace: 700_000, cut: true, now: 12_000, at: 15_000, lossReason: 'Loss' },
+  ])('%j', ({ lossPlace, cut, now, at, lossReason }) => {
+    expect(scheduleMessageArrivalOrLoss(flight(lossPlace), cut, micros(now))).toMatchObject({
+      endsAt: at,
+      lossReason,
+    })
   })
 })

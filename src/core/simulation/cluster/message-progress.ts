@@ -11,17 +11,17 @@ export const MESSAGE_PROGRESS_AT_LINK_CUT = MESSAGE_PROGRESS_AT_ARRIVAL / 2
 /** The current *leg* of a message's trip: a stretch at constant speed. Delaying a message starts a new leg. */
 interface MessageMotion {
   /** When the leg began. */
-  readonly legAt: Micros
+  readonly legStartsAt: Micros
   /** The message's progress when the leg began. */
-  readonly legFrom: number
+  readonly legStartProgress: number
   readonly arrivesAt: Micros
 }
 
 /** Returns a message's progress at time `now`, from 0 (sender) to `MESSAGE_PROGRESS_AT_ARRIVAL` (recipient). */
 export function messageProgressAt(flight: MessageMotion, now: Micros): number {
-  const { legAt, legFrom, arrivesAt } = flight
+  const { legStartsAt, legStartProgress, arrivesAt } = flight
   if (now >= arrivesAt) return MESSAGE_PROGRESS_AT_ARRIVAL
-  const legLength = MESSAGE_PROGRESS_AT_ARRIVAL - legFrom
-  const legDuration = arrivesAt - legAt
-  return legFrom + Math.floor((legLength * (now - legAt)) / legDuration)
+  const legLength = MESSAGE_PROGRESS_AT_ARRIVAL - legStartProgress
+  const legDuration = arrivesAt - legStartsAt
+  return legStartProgress + Math.floor((legLength * (now - legStartsAt)) / legDuration)
 }

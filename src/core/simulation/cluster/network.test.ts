@@ -47,12 +47,12 @@ describe('latency', () => {
 describe('loss and duplication', () => {
   it.each([0, 100_000, 500_000, certain])('loses %i messages per million in transit', (loss) => {
     const lost = stream(new Network(1), 5000, 50, { ...base, loss }).filter(
-      (flight) => flight.lost === 'Loss',
+      (flight) => flight.lossReason === 'Loss',
     )
     expect(Math.abs(lost.length - loss / 200)).toBeLessThan(loss % certain === 0 ? 1 : 150)
     for (const flight of lost) {
-      expect(flight.at).toBeGreaterThan(flight.sentAt)
-      expect(flight.at).toBeLessThan(flight.arrivesAt)
+      expect(flight.endsAt).toBeGreaterThan(flight.sentAt)
+      expect(flight.endsAt).toBeLessThan(flight.arrivesAt)
     }
   })
 
@@ -63,7 +63,7 @@ describe('loss and duplication', () => {
     )
     const twice = sent.filter((result) => result.duplicate !== null)
     expect(Math.abs(twice.length - duplicate / 500)).toBeLessThan(duplicate % certain === 0 ? 1 : 60)
-    for (const { flight, duplicate: copy } of twice) expect(copy?.name).toEqual({ ...flight.name, copy: 1 })
+    for (const { flight, duplicate: copy } of twice) expect(copy?.id).toEqual({ ...flight.id, copy: 1 })
   })
 })
 
@@ -72,7 +72,7 @@ describe('per-link settings', () => {
     const network = new Network(1)
     network.setLink(S1, S2, { ...base, loss: certain })
     const lost = (from: number, to: number) =>
-      network.send(buildRequestVote({ from, to }), base, millis(0), 0).flight.lost
+      network.send(buildRequestVote({ from, to }), base, millis(0), 0).flight.lossReason
     expect([lost(1, 2), lost(2, 1), lost(1, 3)]).toEqual(['Loss', null, null])
     network.setLink(S1, S2, null)
     expect(lost(1, 2)).toBe(null)
@@ -88,8 +88,8 @@ describe('randomness is keyed by link and sequence number', () => {
       busy.send(buildRequestVote({ from: 1, to: 3 }), base, millis(i * 50), 0)
       return busy.send(buildRequestVote({ from: 1, to: 2 }), base, millis(i * 50), 0).flight
     })
-    expect(among.map(({ name, arrivesAt }) => [name, arrivesAt])).toEqual(
-      alone.map(({ name, arrivesAt }) => [name, arrivesAt]),
+    expect(among.map(({ id, arrivesAt }) => [id, arrivesAt])).toEqual(
+      alone.map(({ id, arrivesAt }) => [id, arrivesAt]),
     )
   })
 

@@ -109,9 +109,9 @@ export class Network {
   /**
    * Sends a message, and draws its latency, loss and duplication. A duplicate is never randomly lost.
    * @param base The cluster's settings, for links that have none of their own.
-   * @param cause The index of the current event.
+   * @param sentIn The index of the current event.
    */
-  send(message: Message, base: NetworkLinkSettings, now: Micros, cause: number): NetworkSendResult {
+  send(message: Message, base: NetworkLinkSettings, now: Micros, sentIn: number): NetworkSendResult {
     const { from, to } = message
     const link = linkIndex(from, to)
     const settings = this.effectiveSettings(from, to, base)
@@ -124,18 +124,18 @@ export class Network {
       : NO_LOSS_PLACE
     const copies = randomChance(this.seed, RandomPurpose.Duplicate, link, n, settings.duplicate) ? 1 : 0
     const name = { from, to, n, copy: 0 }
-    const flight = this.launch(name, copies, message, now, cause, arrivesAt, lossPlace)
+    const flight = this.launch(name, copies, message, now, sentIn, arrivesAt, lossPlace)
     if (copies === 0) return { flight, duplicate: null }
     const duplicateLatency = this.latency(RandomPurpose.DuplicateLatency, link, n, settings)
     const copyArrivesAt = (now + duplicateLatency) as Micros
     const copyName = { from, to, n, copy: 1 }
-    const duplicate = this.launch(copyName, copies, message, now, cause, copyArrivesAt, NO_LOSS_PLACE)
+    const duplicate = this.launch(copyName, copies, message, now, sentIn, copyArrivesAt, NO_LOSS_PLACE)
     return { flight, duplicate }
   }
 
   /** Schedules immediate delivery of a message that was queued at a paused server. */
   redeliver(flight: InFlightMessage, now: Micros): void {
-    this.inFlight.push({ ...flight, at: now, seq: this.seq++, arrivesAt: now, lost: null })
+    this.inFlight.push({ ...flight, endsAt: now, seq: this.seq++, arrivesAt: now, lossReason: null })
   }
 
   /** Returns how many messages have been sent on a directed link, without duplicates. */
@@ -156,7 +156,7 @@ export class Network {
       for (const to of servers) this.cuts[linkIndex(from, to)] = from !== to && isCut(from, to) ? 1 : 0
     if (this.topology !== FLAT_TOPOLOGY) this.updateClientCuts(servers)
     this.inFlight.rewrite((flight) =>
-      scheduleMessageArrivalOrLoss(flight, this.isCut(flight.name.from, flight.name.to), now),
+      scheduleMessageArrivalOrLoss(flight, this.isCut(flight.id.from, flight.id.to), now),
     )
   }
 
@@ -214,18 +214,20 @@ export class Network {
    * A negative duration speeds it up, and must not move its arrival before `now`.
    */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
-    const startProgress = getStartOfNewLeg(flight, now)
+    const legStartProgress = getStartOfNewLeg(flight, now)
     const arrivesAt = (flight.arrivesAt + by) as Micros
-    const later = { ...flight, legAt: now, legFrom: startProgress, arrivesAt }
-    this.replace(
-      flight,
-      scheduleMessageArrivalOrLoss(later, this.isCut(flight.name.from, flight.name.to), now),
-    )
+    const later = { ...flight, legStartsAt: now, legStartProgress, arrivesAt }
+    this.replace(flight, scheduleMessageArrivalOrLoss(later, this.isCut(flight.id.from, flight.id.to), now))
   }
 
   /** Adds and returns a duplicate of a message. It starts where the original is now, and trails it by one latency. */
-  duplicate(flight: InFlightMessage, base: NetworkLinkSettings, now: Micros, cause: number): InFlightMessage {
-    const { from, to, n } = flight.name
+  duplicate(
+    flight: InFlightMessage,
+    base: NetworkLinkSettings,
+    now: Micros,
+    sentIn: number,
+  ): InFlightMessage {
+    const { from, to, n } = flight.id
     const copy = flight.copies + 1
     const link = linkIndex(from, to)
     const extraLatency = this.latency(
@@ -235,16 +237,16 @@ export class Network {
       this.effectiveSettings(flight.message.from, flight.message.to, base),
     )
     const arrivesAt = (Math.max(flight.arrivesAt, now) + extraLatency) as Micros
-    const startProgress = getStartOfNewLeg(flight, now)
+    const legStartProgress = getStartOfNewLeg(flight, now)
     const duplicate = {
       ...flight,
-      name: { from, to, n, copy },
+      id: { from, to, n, copy },
       copies: copy,
-      cause,
+      sentIn,
       serial: this.serial++,
       seq: this.seq++,
-      legAt: now,
-      legFrom: startProgress,
+      legStartsAt: now,
+      legStartProgress,
       arrivesAt,
       lossPlace: NO_LOSS_PLACE,
     }
@@ -256,30 +258,30 @@ export class Network {
 
   /** Puts a new message in flight, and returns it. */
   private launch(
-    name: MessageId,
+    id: MessageId,
     copies: number,
     message: Message,
     now: Micros,
-    cause: number,
+    sentIn: number,
     arrivesAt: Micros,
     lossPlace: number,
   ): InFlightMessage {
     const flight: InFlightMessage = {
-      at: arrivesAt,
+      endsAt: arrivesAt,
       seq: this.seq++,
-      name,
+      id,
       message,
       sentAt: now,
-      cause,
+      sentIn,
       serial: this.serial++,
       copies,
-      legAt: now,
-      legFrom: 0,
+      legStartsAt: now,
+      legStartProgress: 0,
       arrivesAt,
       lossPlace,
-      lost: null,
+      lossReason: null,
     }
-    const cut = this.isCut(name.from, name.to)
+    const cut = this.isCut(id.from, id.to)
     const ready = cut || lossPlace !== NO_LOSS_PLACE ? scheduleMessageArrivalOrLoss(flight, cut, now) : flight
     this.inFlight.push(ready)
     return ready
@@ -314,27 +316,27 @@ export class Network {
 /** An immutable message in transit. */
 export interface InFlightMessage extends ScheduledHeapItem {
   /** When the message arrives or is lost. */
-  readonly at: Micros
+  readonly endsAt: Micros
   /** The link, the message's number `n` on it, and which `copy` this is: 0 for the original. */
-  readonly name: MessageId
+  readonly id: MessageId
   readonly message: Message
   readonly sentAt: Micros
   /** The index of the event that sent the message. */
-  readonly cause: number
+  readonly sentIn: number
   /** Numbers all of the run's messages in sending order, across links. */
   readonly serial: number
   /** The number of duplicates made so far, by the network or by interventions. */
   readonly copies: number
   /** When the current leg of the trip began. See `MessageMotion`. */
-  readonly legAt: Micros
+  readonly legStartsAt: Micros
   /** The message's progress when the current leg began. */
-  readonly legFrom: number
+  readonly legStartProgress: number
   /** When the message reaches its recipient, unless it is lost before. */
   readonly arrivesAt: Micros
   /** The progress at which the message is randomly lost, or `NO_LOSS_PLACE`. */
   readonly lossPlace: number
-  /** Why the message is lost at time `at`, or `null` if it arrives. */
-  readonly lost: 'Loss' | 'Cut' | null
+  /** Why the message is lost at `endsAt`, or `null` if it arrives. */
+  readonly lossReason: 'Loss' | 'Cut' | null
 }
 
 /** Returns a message's progress, but short of the recipient, so that a new leg has a distance to cover. */
@@ -343,12 +345,13 @@ const getStartOfNewLeg = (flight: InFlightMessage, now: Micros): number =>
 
 /** Returns when a message will reach a point ahead of it. `progress` is in millionths of the whole distance. */
 export function timeWhenMessageReachesProgress(flight: InFlightMessage, progress: number): Micros {
-  const { legAt, legFrom, arrivesAt } = flight
+  const { legStartsAt, legStartProgress, arrivesAt } = flight
   if (progress >= MESSAGE_PROGRESS_AT_ARRIVAL) return arrivesAt
   const timeIntoLeg = Math.floor(
-    ((arrivesAt - legAt) * (progress - legFrom)) / (MESSAGE_PROGRESS_AT_ARRIVAL - legFrom),
+    ((arrivesAt - legStartsAt) * (progress - legStartProgress)) /
+      (MESSAGE_PROGRESS_AT_ARRIVAL - legStartProgress),
   )
-  return (legAt + timeIntoLeg) as Micros
+  return (legStartsAt + timeIntoLeg) as Micros
 }
 
 /**
@@ -372,8 +375,14 @@ export function scheduleMessageArrivalOrLoss(
 }
 
 /** Returns the message with a new end time and loss reason, or the same object if neither has changed. */
-function withNextEvent(flight: InFlightMessage, at: Micros, lost: InFlightMessage['lost']): InFlightMessage {
-  return flight.at === at && flight.lost === lost ? flight : { ...flight, at, lost }
+function withNextEvent(
+  flight: InFlightMessage,
+  endsAt: Micros,
+  lossReason: InFlightMessage['lossReason'],
+): InFlightMessage {
+  return flight.endsAt === endsAt && flight.lossReason === lossReason
+    ? flight
+    : { ...flight, endsAt, lossReason }
 }
 
 /**
@@ -381,13 +390,13 @@ function withNextEvent(flight: InFlightMessage, at: Micros, lost: InFlightMessag
  * another message.
  */
 export function withMessageDuplicateCount(flight: InFlightMessage, copy: InFlightMessage): InFlightMessage {
-  const { from, to, n } = copy.name
-  const isSame = flight.name.from === from && flight.name.to === to && flight.name.n === n
+  const { from, to, n } = copy.id
+  const isSame = flight.id.from === from && flight.id.to === to && flight.id.n === n
   return isSame ? { ...flight, copies: copy.copies } : flight
 }
 
 const hasMessageId = (flight: InFlightMessage, name: MessageId): boolean =>
-  flight.name.from === name.from &&
-  flight.name.to === name.to &&
-  flight.name.n === name.n &&
-  flight.name.copy === name.copy
+  flight.id.from === name.from &&
+  flight.id.to === name.to &&
+  flight.id.n === name.n &&
+  flight.id.copy === name.copy

@@ -31,12 +31,12 @@ export function* hashWorldStateIncrementally(world: WorldState): Generator<void,
   const hash = new Hasher()
     .number(world.now)
     .number(world.eventCount)
-    .number(world.eventCountNow) // How many events have run at exactly `now`.
-    .number(world.scriptDone) // How many of the scenario's actions have run.
+    .number(world.eventCountAtTime) // How many events have run at exactly `now`.
+    .number(world.interventionCount) // How many of the scenario's actions have run.
   hashValue(hash, world.settings)
   for (const host of world.hosts) yield* hashHost(hash, host)
   for (const client of world.clients) hashClient(hash, client)
-  const flights = [...world.network.inFlight.all()].sort((a, b) => a.at - b.at || a.seq - b.seq)
+  const flights = [...world.network.inFlight.all()].sort((a, b) => a.endsAt - b.endsAt || a.seq - b.seq)
   yield* hashMessages(hash, flights)
   world.network.hashInto(hash)
   if (world.network.topology !== FLAT_TOPOLOGY) hashValue(hash, world.network.topology)
@@ -62,7 +62,8 @@ function* hashHost(hash: Hasher, host: Host): Generator<void> {
  * Unused features are skipped, so that the hashes in older share URLs stay valid.
  */
 function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void {
-  const { snapshot, sessions, transfer, change, reads, incoming, durableIndex, log, compactDue } = server
+  const { snapshot, sessions, transfer, change, reads, incomingSnapshot, durableIndex, log, compactDue } =
+    server
   const { configurations, currentTerm, durableTerm, quorumDue, batchDue, byTransfer, isLeaseDisabled } =
     server
   const hasUnwrittenState = durableIndex !== log.length || durableTerm !== currentTerm
@@ -83,7 +84,10 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
     // Reads that wait for the leader to confirm its leadership
     { isUsed: reads.length > 0, value: reads },
     // A partly received snapshot
-    { isUsed: incoming !== null, value: [incoming?.snapshot.lastIncludedIndex, incoming?.received] },
+    {
+      isUsed: incomingSnapshot !== null,
+      value: [incomingSnapshot?.snapshot.lastIncludedIndex, incomingSnapshot?.received],
+    },
     // How much of the server's state has reached its disk
     { isUsed: hasUnwrittenState, value: [durableIndex, durableTerm] },
     // Configurations from membership changes
@@ -115,7 +119,7 @@ function hashExtensionState(hash: Hasher, { server, writing, disk }: Host): void
 
 function* hashLog(hash: Hasher, log: Log): Generator<void> {
   hash.number(log.length)
-  for (let i = 0; i < log.length - log.base; i++) {
+  for (let i = 0; i < log.length - log.lastCompactedIndex; i++) {
     hashValue(hash, log.buffer[i])
     if (i % ITEMS_PER_YIELD === 0) yield
   }
@@ -123,8 +127,9 @@ function* hashLog(hash: Hasher, log: Log): Generator<void> {
 
 function* hashMessages(hash: Hasher, flights: readonly InFlightMessage[]): Generator<void> {
   // Leave out `copies`: hashes in existing URLs do not include it, and it matters only for making another duplicate.
-  for (const [i, { copies, ...flight }] of flights.entries()) {
-    hashValue(hash, flight)
+  for (const [i, { copies, id, ...flight }] of flights.entries()) {
+    // `FORMER_FIELD_NAMES` would also rename the `id` of other objects.
+    hashValue(hash, { ...flight, name: id })
     if (i % ITEMS_PER_YIELD === 0) yield
   }
 }
@@ -132,7 +137,7 @@ function* hashMessages(hash: Hasher, flights: readonly InFlightMessage[]): Gener
 function hashClient(hash: Hasher, client: Client): void {
   if (client.session !== null) hash.string('session').number(client.session)
   hash.number(client.leader).number(client.lastSerial).number(client.nextAt).number(client.tickCount)
-  for (const operation of client.open) hashValue(hash, operation)
+  for (const operation of client.pending) hashValue(hash, operation)
   for (const operation of client.done) hashValue(hash, operation)
 }
 
@@ -147,20 +152,26 @@ function hashValue(hash: Hasher, value: unknown): void {
     for (const item of value) hashValue(hash, item)
   } else {
     const record = value as Readonly<Record<string, unknown>>
-    for (const key of Object.keys(record).sort()) {
+    for (const key of Object.keys(record).sort((a, b) => (getHashedName(a) < getHashedName(b) ? -1 : 1))) {
       if (isExcludedFromHash(key, record[key])) continue
-      hash.string(FORMER_FIELD_NAMES.get(key) ?? key)
+      hash.string(getHashedName(key))
       hashValue(hash, record[key])
     }
   }
 }
 
-/**
- * The names under which renamed fields are hashed, to keep hashes in older URLs valid. Both names must sort into the
- * same place among the object's keys.
- */
+const getHashedName = (key: string): string => FORMER_FIELD_NAMES.get(key) ?? key
+
+/** The names under which renamed fields are hashed, in any object, to keep hashes in older URLs valid. */
 const FORMER_FIELD_NAMES: ReadonlyMap<string, string> = new Map([
+  ['afterRpcId', 'after'],
+  ['endsAt', 'at'],
   ['lastNewEntryIndex', 'lastVouchedIndex'],
+  ['legStartProgress', 'legFrom'],
+  ['legStartsAt', 'legAt'],
+  ['lossReason', 'lost'],
+  ['method', 'way'],
+  ['sentIn', 'cause'],
   ['unackedRpcId', 'unanswered'],
 ])
 

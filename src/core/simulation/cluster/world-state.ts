@@ -19,16 +19,16 @@ export interface WorldState {
   /** The number of events so far. */
   readonly eventCount: number
   /** How many of those events happened at exactly `now`. */
-  readonly eventCountNow: number
+  readonly eventCountAtTime: number
   /** The highest index that is committed, whichever server knows it. */
-  readonly committed: LogIndex
+  readonly highestCommitIndex: LogIndex
   /**
    * The first committed entry of each term, in log order. Kept here because compaction removes entries from
    * the logs.
    */
   readonly committedTerms: readonly { readonly index: LogIndex; readonly term: Term }[]
   /** How many of the scenario's interventions have been executed. */
-  readonly scriptDone: number
+  readonly interventionCount: number
   /** The number of log entries that leaders have appended. */
   readonly entryCount: number
   /** The number of terms that have begun, not counting the skipped ones. */
@@ -42,7 +42,7 @@ export interface WorldState {
   /** When and why the run stopped permanently, or `null` if it can continue. */
   readonly halted: RunHalt | null
   /** For each key, the log index of the last write acknowledged to a client. */
-  readonly acked: ReadonlyMap<string, LogIndex>
+  readonly ackedIndexByKey: ReadonlyMap<string, LogIndex>
   readonly staleReads: StaleReadDetector
 }
 
@@ -85,17 +85,18 @@ export function findExceededRunLimit(
 const tooLong = (what: keyof RunLimits, limits: RunLimits): Fact => ({
   kind: 'TooLong',
   what,
-  most: limits[what],
+  limit: limits[what],
 })
 
 /** Returns the index of the last entry in `log` that has been committed, whether or not the log's server knows it. */
 export function lastCommittedIndexIn(
   log: Log,
-  run: Pick<WorldState, 'committed' | 'committedTerms'>,
+  run: Pick<WorldState, 'highestCommitIndex' | 'committedTerms'>,
 ): LogIndex {
   // Walk back past any entries that differ from the committed ones at the same indexes.
-  let index = logIndex(Math.min(run.committed, log.length))
-  while (index > log.base && termAt(log, index) !== committedTermAt(run, index)) index = logIndex(index - 1)
+  let index = logIndex(Math.min(run.highestCommitIndex, log.length))
+  while (index > log.lastCompactedIndex && termAt(log, index) !== committedTermAt(run, index))
+    index = logIndex(index - 1)
   return index
 }
 
@@ -107,15 +108,24 @@ export const committedTermAt = (
 
 /** Returns a copy of the state that shares nothing mutable with it. */
 export function copyWorldState(from: WorldState): WorldState {
-  const { now, eventCount, eventCountNow, committed, scriptDone, entryCount, termCount, settings, halted } =
-    from
+  const {
+    now,
+    eventCount,
+    eventCountAtTime,
+    highestCommitIndex,
+    interventionCount,
+    entryCount,
+    termCount,
+    settings,
+    halted,
+  } = from
   return {
     now,
     eventCount,
-    eventCountNow,
-    committed,
+    eventCountAtTime,
+    highestCommitIndex,
     committedTerms: from.committedTerms,
-    scriptDone,
+    interventionCount,
     entryCount,
     termCount,
     skippedTermCount: from.skippedTermCount,
@@ -124,7 +134,7 @@ export function copyWorldState(from: WorldState): WorldState {
     clients: from.clients.map(copyClient),
     network: from.network.copy(),
     halted,
-    acked: new Map(from.acked),
+    ackedIndexByKey: new Map(from.ackedIndexByKey),
     staleReads: from.staleReads.copy(),
   }
 }

@@ -20,13 +20,14 @@ export function noteErasedMajority(
   earlierRecords: readonly FactRecord[],
   world: World,
 ): Fact {
-  const { first: index, mine: term } = fact
+  const { first: index, ownTerm } = fact
   const isCommitted =
-    index <= world.committed && world.committedTerms.findLast((entry) => entry.index <= index)?.term === term
-  if (fact.theirs === null || isCommitted || hasUnsafeEdit(world)) return fact
+    index <= world.highestCommitIndex &&
+    world.committedTerms.findLast((entry) => entry.index <= index)?.term === ownTerm
+  if (fact.leaderTerm === null || isCommitted || hasUnsafeEdit(world)) return fact
   const hadEntry = (id: ServerId) => {
     const log = world.hostOf(id)?.server.log
-    return id === fact.server || (log !== undefined && findTermAt(log, index) === term)
+    return id === fact.server || (log !== undefined && findTermAt(log, index) === ownTerm)
   }
   // After one follower has erased the entry, the remaining copies may be a minority. An earlier record of the same
   // entry's erasure then shows that there was a majority.
@@ -38,7 +39,7 @@ export function noteErasedMajority(
         earlier.kind === 'EntriesErased' &&
         earlier.wasOnMajority &&
         earlier.first === index &&
-        earlier.mine === term,
+        earlier.ownTerm === ownTerm,
     )
   return wasOnMajority ? { ...fact, wasOnMajority } : fact
 }

@@ -35,7 +35,7 @@ function findLeaderOfNewRepair(facts: readonly FactRecord[], index: number): Ser
 }
 
 function forecastDeletion(world: World, leader: ServerId): ServerId | undefined {
-  const { hosts, network, setup, scriptDone } = world
+  const { hosts, network, setup, interventionCount } = world
   const { log } = (hosts[leader - 1] as Host).server
   const candidates = hosts.filter(
     ({ id, up, paused, server }) =>
@@ -47,7 +47,7 @@ function forecastDeletion(world: World, leader: ServerId): ServerId | undefined 
   )
   if (candidates.length <= 1) return candidates[0]?.id
 
-  const copy = new World({ ...setup, script: setup.script.slice(0, scriptDone) })
+  const copy = new World({ ...setup, script: setup.script.slice(0, interventionCount) })
   copy.restore(world.snapshot())
   let first: ServerId | undefined
   copy.observer = {

@@ -42,11 +42,11 @@ function ended() {
 
 test('an invariant violation ends the run with both the halt fact and the checker’s verdict', () => {
   const { history, end } = ended()
-  const what = { kind: 'ErasesCommitted', index: 1, commitIndex: 1, leader: 2 }
-  expect(end).toMatchObject({ fact: { kind: 'Impossible', what }, verdict: 'at fault' })
+  const invariant = { kind: 'ErasesCommitted', index: 1, commitIndex: 1, leader: 2 }
+  expect(end).toMatchObject({ fact: { kind: 'Impossible', invariant }, verdict: 'at fault' })
   expect(end.at).toBeGreaterThan(millis(6000))
-  expect(history.count).toBe(end.event + 1)
-  expect(history.knownTo).toBe(end.at)
+  expect(history.simulatedCount).toBe(end.event + 1)
+  expect(history.simulatedTo).toBe(end.at)
 })
 
 test('seeking stops at the end of the run', () => {
@@ -86,8 +86,8 @@ test('the run continues once the cause of the violation is removed', () => {
   expect(history.goTo(FAR)).toBe(true)
   expect(history.end).toBeNull()
   const straight = new SimulationHistory(doctored(apart), createChecker)
-  straight.seek(history.count)
-  expect(history.knownTo).toBe(straight.knownTo)
+  straight.seek(history.simulatedCount)
+  expect(history.simulatedTo).toBe(straight.simulatedTo)
   expect(history.recording.messages).toEqual(straight.recording.messages)
   history.replaceScript(doctored())
   history.goTo(FAR)
@@ -103,14 +103,14 @@ test('an edit after the end does not change the run', () => {
 
 test('checker notes survive seeking and are discarded with their events', () => {
   const counting = (): SimulationChecker<string, { readonly event: number }> => {
-    const notingChecker: { notes: readonly { readonly event: number }[] } & Omit<
+    const notingChecker: { findings: readonly { readonly event: number }[] } & Omit<
       SimulationChecker<string>,
-      'notes'
+      'findings'
     > = {
       ...createChecker(),
-      notes: [],
+      findings: [],
       afterEvent(world: World) {
-        notingChecker.notes = world.eventCount % 100 === 0 ? [{ event: world.event }] : []
+        notingChecker.findings = world.eventCount % 100 === 0 ? [{ event: world.event }] : []
         return null
       },
     }
@@ -118,17 +118,17 @@ test('checker notes survive seeking and are discarded with their events', () => 
   }
   const history = new SimulationHistory(createTestSimulationConfig({ script: apart }), counting)
   history.seek(950)
-  const notes = [99, 199, 299, 399, 499, 599, 699, 799, 899].map((event) => ({ event }))
-  expect(history.notes).toEqual(notes)
+  const findings = [99, 199, 299, 399, 499, 599, 699, 799, 899].map((event) => ({ event }))
+  expect(history.findings).toEqual(findings)
   history.seek(10)
   history.seek(950)
-  expect(history.notes).toEqual(notes)
+  expect(history.findings).toEqual(findings)
   history.seek(560)
   const { now } = history.world
   history.replaceScript(
     createTestSimulationConfig({ script: [...apart, { at: now, skip: 0, act: { kind: 'Heal' } }] }),
   )
-  expect(history.notes.every(({ event }) => event < 560)).toBe(true)
+  expect(history.findings.every(({ event }) => event < 560)).toBe(true)
   history.seek(950)
-  expect(history.notes).toEqual(notes)
+  expect(history.findings).toEqual(findings)
 })

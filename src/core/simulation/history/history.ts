@@ -86,7 +86,7 @@ export interface SimulationChecker<Violation, Finding extends NonFatalFindingBas
   /** A violation in the initial state, or `null` if there is none. */
   readonly initialViolation: Violation | null
   /** The safety checker's non-fatal findings about the last event. */
-  readonly notes?: readonly Finding[]
+  readonly findings?: readonly Finding[]
   /** Set to end the run after the last event, for a reason other than a violation. */
   readonly endsRun?: boolean
   /** Checks the event that has just run. Returns the violation, or `null` if there is none. */
@@ -123,13 +123,13 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
   /** The simulated cluster, as of the position last sought. */
   world: World
   /** The number of events simulated so far. Seeking back does not lower it. */
-  count = 0
+  simulatedCount = 0
   /** The time of the latest event simulated so far. */
-  knownTo: Micros
+  simulatedTo: Micros
   /** How the run ends, or `null` if the events simulated so far have not ended it. */
   end: SimulationEndInfo<Violation> | null = null
   /** The safety checker's non-fatal findings so far, such as double votes, in event order. */
-  notes: readonly Finding[] = []
+  findings: readonly Finding[] = []
   /** The event index of each executed item of the script. */
   readonly interventionEvents: number[] = []
   /** The messages and facts of a stretch of the run. */
@@ -168,7 +168,7 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     this.keyframes = new KeyframeStore(budget.keyframes)
     this.world = new World(setup, DEFAULT_RUN_LIMITS, raft)
     this.world.observer = this
-    this.knownTo = this.world.now
+    this.simulatedTo = this.world.now
     this.checker = checker(this.world)
     this.recording = new RunRecorder(this.world, [], budget.records)
     const { initialViolation } = this.checker
@@ -242,8 +242,8 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     if (!isFound()) searchFrom = Math.max(searchFrom, this.world.eventCount)
     this.seek(searchFrom)
     const isExhausted = () => {
-      const { world, count: simulatedCount, interventionEvents } = this
-      const hasInterventionsLeft = world.scriptDone < world.setup.script.length
+      const { world, simulatedCount, interventionEvents } = this
+      const hasInterventionsLeft = world.interventionCount < world.setup.script.length
       if (hasInterventionsLeft) return false
       // No intervention can follow the end of the script.
       if (kind === 'act') return true
@@ -327,10 +327,10 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     this.restore(keyframe)
     this.checker.restore(checker?.checkpoint, this.world)
     this.keyframes.discardAfter(keyframe)
-    this.count = state.eventCount
-    this.knownTo = state.now
-    this.interventionEvents.length = state.scriptDone
-    this.notes = this.notes.filter(({ event }) => event < state.eventCount)
+    this.simulatedCount = state.eventCount
+    this.simulatedTo = state.now
+    this.interventionEvents.length = state.interventionCount
+    this.findings = this.findings.filter(({ event }) => event < state.eventCount)
     if (this.end !== null && this.end.event >= state.eventCount) this.end = null
     this.discardRecordsAfterSeekPosition()
   }
@@ -348,14 +348,14 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
   event(event: number, at: Micros, cause: number, trigger: SimulationEventTrigger): void {
     this.facts = []
     this.inputs = []
-    this.latestEvents.lastEvent = { event, at, cause, what: trigger, facts: this.facts, inputs: this.inputs }
+    this.latestEvents.lastEvent = { event, at, cause, trigger, facts: this.facts, inputs: this.inputs }
     this.latestEvents.variablesBefore = copyVariablesBeforeEvent(this.world.hosts, trigger)
     // A recording has no gaps, so only the event right after its end can be added.
     this.isRecording = event === this.recording.end && !this.isFastForwarding
     if (trigger.kind !== 'Act') return
     // The event is an intervention.
     this.markCurrentEventAs('notable', 'act')
-    const isNew = event === this.count
+    const isNew = event === this.simulatedCount
     if (isNew) this.interventionEvents.push(event)
   }
 
@@ -430,7 +430,7 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
    */
   private isRecordedThrough(eventCount: number, lookahead: number): boolean {
     const { end, isFull } = this.recording
-    return end >= Math.min(this.count, eventCount + lookahead) || (isFull && end > eventCount)
+    return end >= Math.min(this.simulatedCount, eventCount + lookahead) || (isFull && end > eventCount)
   }
 
   /**
@@ -453,10 +453,10 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     const { world, recording } = this
     if (this.hasEnded() || !world.advance()) return false
     if (this.isRecording) recording.finishEvent(world)
-    const isNew = world.eventCount > this.count
+    const isNew = world.eventCount > this.simulatedCount
     if (isNew) {
-      this.count = world.eventCount
-      this.knownTo = world.now
+      this.simulatedCount = world.eventCount
+      this.simulatedTo = world.now
       this.checkLastEvent()
     }
     if (this.keyframes.isDue(world, isNew))
@@ -466,9 +466,9 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
 
   private checkLastEvent(): void {
     const verdict = this.checker.afterEvent(this.world)
-    const { notes = [], endsRun } = this.checker
+    const { findings = [], endsRun } = this.checker
     const { halted, now: at, event } = this.world
-    if (notes.length > 0) this.notes = [...this.notes, ...notes]
+    if (findings.length > 0) this.findings = [...this.findings, ...findings]
     if (halted !== null || verdict !== null || endsRun)
       this.end = { event, at, fact: halted?.fact ?? null, verdict }
   }
@@ -511,7 +511,8 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     const divergence = next === undefined ? null : toRunPosition(next)
     return this.keyframes.bisectFirstPass(
       ({ state }) =>
-        state.scriptDone <= sharedCount && (divergence === null || !hasRunAnyEventAfter(state, divergence)),
+        state.interventionCount <= sharedCount &&
+        (divergence === null || !hasRunAnyEventAfter(state, divergence)),
     )
   }
 }

@@ -167,15 +167,13 @@ const BYTES_PER = {
 
 /** Estimates how many bytes a keyframe adds, not counting logs and messages that it shares with earlier ones. */
 function estimateBytes(
-  { hosts, network, acked: acknowledgedWrites, staleReads }: WorldState,
+  { hosts, network, ackedIndexByKey, staleReads }: WorldState,
   previousKeyframeEventCount: number,
 ): number {
-  const isNew = ({ cause }: InFlightMessage) => cause >= previousKeyframeEventCount
+  const isNew = ({ sentIn }: InFlightMessage) => sentIn >= previousKeyframeEventCount
   const flights = [...network.inFlight.all(), ...hosts.flatMap(({ inbox }) => inbox)]
   let bytes =
-    BYTES_PER.keyframe +
-    BYTES_PER.mapEntry * acknowledgedWrites.size +
-    BYTES_PER.trackedValue * staleReads.size
+    BYTES_PER.keyframe + BYTES_PER.mapEntry * ackedIndexByKey.size + BYTES_PER.trackedValue * staleReads.size
   bytes += BYTES_PER.reference * flights.length + BYTES_PER.message * flights.filter(isNew).length
   for (const { server } of hosts) {
     const { log, store, sessions, peers } = server
@@ -184,7 +182,8 @@ function estimateBytes(
       bytes += BYTES_PER.session + BYTES_PER.mapEntry * answers.size
     // Keyframes share a log's array until compaction replaces it. So count the entries only of a compacted log, along
     // with its snapshot's copy of the store.
-    if (log.base > 0) bytes += BYTES_PER.logEntry * (log.length - log.base) + BYTES_PER.mapEntry * store.size
+    if (log.lastCompactedIndex > 0)
+      bytes += BYTES_PER.logEntry * (log.length - log.lastCompactedIndex) + BYTES_PER.mapEntry * store.size
   }
   return bytes
 }

@@ -28,7 +28,7 @@ export function recordMessage(flight: InFlightMessage, world: World): MessageRec
  * nor the entries that a leader keeps resending to a follower that it cannot reach or hear from.
  */
 function isSignificant(flight: InFlightMessage, world: World): boolean {
-  const { message, lost: lossReason } = flight
+  const { message, lossReason } = flight
   // A cut link loses every message, so such a loss is routine. A random loss is occasional, and worth watching.
   const isLinkCut = lossReason === 'Cut'
   const { hosts, network } = world

@@ -82,7 +82,7 @@ export function factImportance(fact: Fact): FactImportance {
   if (QUIET.has(fact.kind)) return 'quiet'
   switch (fact.kind) {
     case 'VoteGranted':
-      return fact.again ? 'quiet' : 'notable'
+      return fact.isRepeat ? 'quiet' : 'notable'
     case 'VoteReplyIgnored':
       // A surplus vote arrives after the election has been won.
       return fact.isSurplus ? 'minor' : 'quiet'
@@ -141,7 +141,7 @@ export interface ExecutedEvent {
   readonly event: number
   readonly at: Micros
   readonly cause: number
-  readonly what: SimulationEventTrigger
+  readonly trigger: SimulationEventTrigger
   readonly facts: readonly Fact[]
   /** The inputs that servers handled. Most events have one or none, but a change of settings has one per server. */
   readonly inputs: readonly HandledInput[]

@@ -44,10 +44,10 @@ export const afterEventsAt = (at: Micros): StoredPosition => ({ at, skip: null }
  * @param at The current time, if time has passed since the simulation's last event. Defaults to the time of that event.
  */
 export function getWorldPosition(
-  world: Pick<WorldState, 'now' | 'eventCountNow'>,
+  world: Pick<WorldState, 'now' | 'eventCountAtTime'>,
   at: Micros = world.now,
 ): ExactPosition {
-  return at === world.now ? { at, skip: world.eventCountNow } : beforeEventsAt(at)
+  return at === world.now ? { at, skip: world.eventCountAtTime } : beforeEventsAt(at)
 }
 
 /** Converts a stored position, such as a scenario's view or a lesson's step, into one to seek to. */
@@ -65,12 +65,15 @@ export const toStoredPosition = ({
 
 /** Whether the world has already executed an event that comes after `position`. */
 export function hasRunAnyEventAfter(
-  { now, eventCount, eventCountNow }: Pick<WorldState, 'now' | 'eventCount' | 'eventCountNow'>,
+  world: Pick<WorldState, 'now' | 'eventCount' | 'eventCountAtTime'>,
   position: RunPosition,
 ): boolean {
-  if (position.kind === 'events') return eventCount > position.eventCount
+  if (position.kind === 'events') return world.eventCount > position.eventCount
   const { at, eventCountAtTime } = position
-  return now > at || (now === at && eventCountAtTime !== undefined && eventCountNow > eventCountAtTime)
+  return (
+    world.now > at ||
+    (world.now === at && eventCountAtTime !== undefined && world.eventCountAtTime > eventCountAtTime)
+  )
 }
 
 /** Whether the world has executed every event before `position`. */
@@ -81,7 +84,7 @@ export function hasRunAllEventsBefore(world: World, position: RunPosition): bool
   if (nextEventAt !== at) return nextEventAt > at
   // The next event is at exactly `at`. Without a limit, all such events come before the position.
   if (eventCountAtTime === undefined) return false
-  const alreadyRunAtTime = world.now === at ? world.eventCountNow : 0
+  const alreadyRunAtTime = world.now === at ? world.eventCountAtTime : 0
   return alreadyRunAtTime >= eventCountAtTime
 }
 

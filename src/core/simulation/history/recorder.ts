@@ -46,7 +46,7 @@ export class RunRecorder extends RunRecords {
   }
 
   /** Records a fact of the current event unless it is routine. First adds the details that need earlier records. */
-  recordFact(reported: Fact, { event, at, cause, what: trigger }: ExecutedEvent, world: World): void {
+  recordFact(reported: Fact, { event, at, cause, trigger }: ExecutedEvent, world: World): void {
     const fact = this.addDetailsFromHistory(reported, world)
     if (factImportance(fact) === 'quiet') return
     const record = { event, at, cause, fact }
@@ -75,9 +75,9 @@ export class RunRecorder extends RunRecords {
     this.messages.push(recordMessage(flight, world))
   }
 
-  /** Records a message's actual outcome. `lost` is `null` if it was delivered. */
-  recordMessageOutcome(flight: InFlightMessage, lost: MessageLossReason | null, { now }: World): void {
-    this.updateOutcome(flight, buildMessageOutcome(flight, now, lost))
+  /** Records a message's actual outcome. `lossReason` is `null` if it was delivered. */
+  recordMessageOutcome(flight: InFlightMessage, lossReason: MessageLossReason | null, { now }: World): void {
+    this.updateOutcome(flight, buildMessageOutcome(flight, now, lossReason))
   }
 
   /** Refreshes the outcomes of all undelivered messages after an intervention. */
@@ -134,8 +134,8 @@ export class RunRecorder extends RunRecords {
       const { role, currentTerm: term, id: server, votedFor, electionDue } = host.server
       const old = this.latestStatuses[server]
       if (old !== undefined && old.role === role && old.term === term && old.state === state) continue
-      const { electionCause: eventThatSetTimer } = host
-      const resetsTimer = eventThatSetTimer === event && electionDue !== NEVER
+      const { electionSetIn } = host
+      const resetsTimer = electionSetIn === event && electionDue !== NEVER
       const status: ServerStatusChange = { event, at, server, role, term, state, votedFor, resetsTimer }
       this.statusChanges.push(status)
       this.latestStatuses[server] = status
@@ -159,4 +159,4 @@ function listUndeliveredMessages({ network, hosts }: World): InFlightMessage[] {
 
 /** Whether two outcomes agree on when the trip ends, why the message is lost, and how far along its link it gets. */
 const isSameOutcome = (a: MessageOutcome, b: MessageOutcome): boolean =>
-  a.endsAt === b.endsAt && a.lost === b.lost && a.place === b.place
+  a.endsAt === b.endsAt && a.lossReason === b.lossReason && a.place === b.place

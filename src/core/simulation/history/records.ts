@@ -132,7 +132,7 @@ export interface MessageOutcome {
   /** When the message arrives or is lost. */
   readonly endsAt: Micros
   /** Why the message is lost, or `null` if it arrives. */
-  readonly lost: MessageLossReason | null
+  readonly lossReason: MessageLossReason | null
   /** How far the message travels, from 0 (sender) to `MESSAGE_PROGRESS_AT_ARRIVAL` (recipient). */
   readonly place: number
 }
@@ -195,9 +195,9 @@ export function* groupByEvent(
  * @param isSignificant By default, all but routine messages are significant.
  */
 export function toMessageRecord(flight: InFlightMessage, isSignificant?: boolean): MessageRecord {
-  const { message, name, serial, sentAt, cause: event } = flight
+  const { message, id, serial, sentAt, sentIn: event } = flight
   const { from, to, kind } = message
-  const { n, copy } = name
+  const { n, copy } = id
   const tone = toneOf(message)
   const routine = tone === 'heartbeat' || acceptsHeartbeat(message)
   const record = {
@@ -220,16 +220,16 @@ export function toMessageRecord(flight: InFlightMessage, isSignificant?: boolean
 
 /** Returns the outcome that an in-flight message will have unless an intervention changes it. */
 export const plannedMessageOutcome = (flight: InFlightMessage): MessageOutcome =>
-  buildMessageOutcome(flight, flight.at, flight.lost)
+  buildMessageOutcome(flight, flight.endsAt, flight.lossReason)
 
 /** Builds the outcome of a message that arrives or is lost at `endsAt`, including how far it traveled. */
 export function buildMessageOutcome(
   flight: InFlightMessage,
   endsAt: Micros,
-  lost: MessageLossReason | null,
+  lossReason: MessageLossReason | null,
 ): MessageOutcome {
-  const place = lost === null ? MESSAGE_PROGRESS_AT_ARRIVAL : messageProgressAt(flight, endsAt)
-  return { endsAt, lost, place }
+  const place = lossReason === null ? MESSAGE_PROGRESS_AT_ARRIVAL : messageProgressAt(flight, endsAt)
+  return { endsAt, lossReason, place }
 }
 
 function toneOf(message: Message): MessageRecord['tone'] {

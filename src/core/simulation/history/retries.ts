@@ -37,7 +37,7 @@ function findRetry(fact: Fact): Retry | null {
       return { kind: fact.rule === PRE_VOTE_RULE ? 'PreVote' : 'RequestVote', to: [fact.to] }
     case 'VoteGranted':
       // The voter has been asked again by the candidate that it voted for, so it resends its reply.
-      return fact.again ? { kind: 'RequestVoteReply', to: [fact.candidate] } : null
+      return fact.isRepeat ? { kind: 'RequestVoteReply', to: [fact.candidate] } : null
     case 'EntriesSent':
       return fact.why === 'Unanswered' ? { kind: 'AppendEntries', to: [fact.to] } : null
     case 'HeartbeatsSent':
@@ -60,7 +60,7 @@ function wasLastAttemptDropped(
   let wasReplyDropped = false
   for (let i = messages.length - 1; i >= 0; i--) {
     const earlier = messages[i] as MessageRecord
-    const wasDropped = earlier.lost === 'Dropped'
+    const wasDropped = earlier.lossReason === 'Dropped'
     const isOnReturnLink = earlier.from === to && earlier.to === from
     if (wasDropped && !earlier.routine && isOnReturnLink && earlier.kind === `${kind}Reply`)
       wasReplyDropped = true

@@ -50,7 +50,7 @@ export function couldReplicate(
   entries: readonly LogEntry[],
 ): boolean {
   const leader = findLeader(world, currentTerm)
-  if (role !== 'follower' || leader === undefined || first <= leader.log.base) return false
+  if (role !== 'follower' || leader === undefined || first <= leader.log.lastCompactedIndex) return false
   // The edit erases the follower's entry at `first`. A leader would never erase an entry that it has itself.
   const erasesLeadersEntry = matchesAt(log, leader.log, first)
   if (erasesLeadersEntry) return false
@@ -121,7 +121,7 @@ const findLeader = ({ hosts }: SimulationEventContext, term: number): Server | u
 
 /** Returns the term of a log's entry at `index`, or `null` if the log does not know it. */
 const termIn = (log: Log, index: number): number | null =>
-  index >= log.base && index <= log.length ? termAt(log, index as LogIndex) : null
+  index >= log.lastCompactedIndex && index <= log.length ? termAt(log, index as LogIndex) : null
 
 /** Whether two logs both have an entry at `index`, with the same term. */
 const matchesAt = (log: Log, other: Log, index: number): boolean =>

@@ -126,8 +126,8 @@ function editVariable(
       const isTolerated = newIndex > server.commitIndex && mayLearnCommit(world, server, newIndex)
       server.commitIndex = newIndex
       // Abandon a partly received snapshot that covers only entries that are now committed.
-      if (server.incoming !== null && server.incoming.snapshot.lastIncludedIndex <= newIndex)
-        server.incoming = null
+      if (server.incomingSnapshot !== null && server.incomingSnapshot.snapshot.lastIncludedIndex <= newIndex)
+        server.incomingSnapshot = null
       return report(isTolerated)
     }
     case 'lastApplied':
@@ -200,7 +200,7 @@ function editLog(world: SimulationEventContext, host: Host, edit: EditOfKind<'Se
 function replaceLogFrom(log: Log, first: LogIndex, newEntries: readonly LogEntry[]): void {
   if (first <= log.length) truncateLogFrom(log, first)
   // Switch to a new array, from which the safety checker sees that entries may have changed even if the length has not.
-  const uncompactedCount = log.length - log.base
+  const uncompactedCount = log.length - log.lastCompactedIndex
   log.buffer = log.buffer.slice(0, uncompactedCount)
   for (const entry of newEntries) appendToLog(log, entry)
 }
@@ -265,7 +265,7 @@ function editTimer(world: SimulationEventContext, host: Host, remaining: Micros)
   const { reads, electionTimeoutMin } = world.settings
   server.electionDue = simulationTimeToHostClock(clock, (world.now + remaining) as Micros)
   // Remember which event set the timer, so that the timeout can be traced back to this edit.
-  host.electionCause = world.event
+  host.electionSetIn = world.event
   // Safety depends on timing only with lease reads. They assume that a follower waits at least the shortest election
   // timeout after it last heard from the leader (Thesis §6.4.1).
   const isTolerated = reads !== 'lease' || server.electionDue >= server.heardAt + electionTimeoutMin

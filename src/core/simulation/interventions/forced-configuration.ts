@@ -44,7 +44,10 @@ function findUnavailableSurvivor(
 }
 
 /** The servers, and the simulator's own record of what has been committed and acknowledged to clients. */
-type CommitHistory = Pick<SimulationEventContext, 'hosts' | 'committed' | 'committedTerms' | 'acked'>
+type CommitHistory = Pick<
+  SimulationEventContext,
+  'hosts' | 'highestCommitIndex' | 'committedTerms' | 'ackedIndexByKey'
+>
 
 /** What a forced reconfiguration would do. */
 export interface ForcedConfigurationPreview {
@@ -71,11 +74,11 @@ const isMoreUpToDate = (a: Log, b: Log): boolean =>
   lastTerm(a) === lastTerm(b) ? a.length > b.length : lastTerm(a) > lastTerm(b)
 
 function findMissingCommittedEntries(world: CommitHistory, log: Log): MissingCommittedEntries | null {
-  const { committed: last, acked } = world
+  const { highestCommitIndex: last, ackedIndexByKey } = world
   // By Log Matching (§5.3), a log that has a committed entry also has all the earlier ones.
   const lastKept = lastCommittedIndexIn(log, world)
   if (lastKept === last) return null
-  const writes = [...acked]
+  const writes = [...ackedIndexByKey]
     .filter(([, index]) => index > lastKept)
     .sort(([, a], [, b]) => a - b)
     .map(([key, index]) => ({ index, key, command: findCommittedCommand(world, index) }))
@@ -85,7 +88,7 @@ function findMissingCommittedEntries(world: CommitHistory, log: Log): MissingCom
 /** Returns the key-value command that was committed at `index`, or `null` if no server's log still has it. */
 function findCommittedCommand(world: CommitHistory, index: LogIndex): KeyValueCommand | null {
   for (const { server } of world.hosts) {
-    if (index <= server.log.base || index > server.log.length) continue
+    if (index <= server.log.lastCompactedIndex || index > server.log.length) continue
     const { term: entryTerm, command } = entryAt(server.log, index)
     if (entryTerm === committedTermAt(world, index) && isKeyValueCommand(command)) return command
   }

@@ -8,11 +8,11 @@ import { hasBrokenRaftAssumptions, renameServers } from './intervention-traits.t
 const isBroken = (
   settings: Partial<Settings>,
   acts: readonly Intervention[] = [],
-  scriptDone = acts.length,
+  interventionCount = acts.length,
 ) =>
   hasBrokenRaftAssumptions({
     setup: createTestSimulationConfig({ settings, script: acts.map((act, i) => scriptItemAt(i, act)) }),
-    scriptDone,
+    interventionCount,
   })
 
 const change = (settings: Partial<Settings>): Intervention => ({ kind: 'Change', settings })

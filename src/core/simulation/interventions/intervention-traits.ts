@@ -125,14 +125,14 @@ export const isFault = ({ kind }: Intervention): boolean => INTERVENTION_TRAITS[
  */
 export function hasBrokenRaftAssumptions({
   setup,
-  scriptDone,
+  interventionCount,
   hosts,
 }: RunProgress & {
-  /** The hosts after `scriptDone` interventions. */
+  /** The hosts after `interventionCount` interventions. */
   readonly hosts?: readonly Host[]
 }): boolean {
-  if (hasHadUnsafeSetting({ setup, scriptDone })) return true
-  return setup.script.slice(0, scriptDone).some(({ act }) => {
+  if (hasHadUnsafeSetting({ setup, interventionCount })) return true
+  return setup.script.slice(0, interventionCount).some(({ act }) => {
     const { assumptions } = INTERVENTION_TRAITS[act.kind]
     if (assumptions === 'kept') return false
     // Changes of settings were checked above.
@@ -146,7 +146,7 @@ export function hasBrokenRaftAssumptions({
 /** A run, and how many of its interventions have been executed. */
 interface RunProgress {
   readonly setup: SimulationConfig
-  readonly scriptDone: number
+  readonly interventionCount: number
 }
 
 /**
@@ -157,10 +157,10 @@ export const hasHadUnsafeSetting = (run: RunProgress): boolean =>
   listSettingsSoFar(run).some(hasUnsafeSetting)
 
 /** Lists the settings that a run has had, starting with the initial ones. */
-export function listSettingsSoFar({ setup, scriptDone }: RunProgress): Settings[] {
+export function listSettingsSoFar({ setup, interventionCount }: RunProgress): Settings[] {
   let { settings } = setup
   const all = [settings]
-  for (const { act } of setup.script.slice(0, scriptDone)) {
+  for (const { act } of setup.script.slice(0, interventionCount)) {
     if (act.kind !== 'Change') continue
     settings = { ...settings, ...act.settings }
     all.push(settings)

@@ -36,9 +36,8 @@ describe('a partition drops messages halfway along the link', () => {
     },
   ])('partition $why: lost is $lost', ({ script, lost }) => {
     const sorted = [...ELECT_S1_SCRIPT, ...script].sort((a, b) => a.at - b.at)
-    const { how, at: when } =
-      new RecordingTestSimulation({ settings, script: sorted }).until(30).end(1, 2, 1) ?? {}
-    expect([how, when]).toEqual(lost ? ['lost', 11_000] : ['arrived', 21_000])
+    const { how, at } = new RecordingTestSimulation({ settings, script: sorted }).until(30).end(1, 2, 1) ?? {}
+    expect([how, at]).toEqual(lost ? ['lost', 11_000] : ['arrived', 21_000])
   })
 
   it('keeps links within a group and puts unlisted servers in their own group', () => {
@@ -130,7 +129,7 @@ describe('a paused server', () => {
     ]
     const subject = run(script).until(129)
     expect(subject.factsOfKind('MessageHeld').length).toBeGreaterThanOrEqual(3)
-    const waiting = subject.host(2).inbox.map(({ name }) => name.n)
+    const waiting = subject.host(2).inbox.map(({ id }) => id.n)
     expect(waiting).toEqual([...waiting].sort((a, b) => a - b))
     const before = subject.facts.length
     subject.until(130)
@@ -142,8 +141,8 @@ describe('a paused server', () => {
     expect(subject.server(2).log.length).toBe(2)
     expect(
       subject.ends
-        .filter(({ at: when, flight }) => when === 130_000 && flight.name.to === 2)
-        .map(({ flight }) => flight.name.n),
+        .filter(({ at, flight }) => at === 130_000 && flight.id.to === 2)
+        .map(({ flight }) => flight.id.n),
     ).toEqual(waiting)
   })
 
@@ -192,7 +191,7 @@ describe('interventions on a single message', () => {
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 21_000, how: 'arrived' })
     expect(subject.end(1, 2, 1, 1)).toMatchObject({ how: 'arrived' })
     expect(subject.end(1, 2, 1, 1)?.at).toBeGreaterThan(21_000)
-    expect(subject.factsOfKind('VoteGranted').map(({ again }) => again)).toContain(true)
+    expect(subject.factsOfKind('VoteGranted').map(({ isRepeat }) => isRepeat)).toContain(true)
   })
 
   it('Duplicate does not reuse the ID of a dropped copy', () => {
@@ -205,7 +204,7 @@ describe('interventions on a single message', () => {
     const subject = run(script).until(60)
     expect(subject.end(1, 2, 1, 1)).toMatchObject({ at: 6000, how: 'lost' })
     expect(subject.end(1, 2, 1, 2)).toMatchObject({ how: 'arrived' })
-    const names = subject.flights.map(({ name }) => JSON.stringify(name))
+    const names = subject.flights.map(({ id }) => JSON.stringify(id))
     expect(new Set(names).size).toBe(names.length)
   })
 
@@ -219,16 +218,16 @@ describe('interventions on a single message', () => {
       scriptItemAt(200, { kind: 'Duplicate', message }, 1),
     ]
     const { flights } = run(script).until(300)
-    const copies = flights.flatMap(({ name }) => (name.to === 2 && name.n === 1 ? [name.copy] : []))
+    const copies = flights.flatMap(({ id }) => (id.to === 2 && id.n === 1 ? [id.copy] : []))
     expect(copies).toEqual([0, 1, 2, 3])
   })
 
   it('Duplicate has no effect beyond the copy limit', () => {
     const again = Array.from({ length: 33 }, (_, i) => scriptItemAt(5, { kind: 'Duplicate', message }, i))
     const subject = run(again).until(60)
-    const copies = subject.flights.flatMap(({ name }) => (name.to === 2 && name.n === 1 ? [name.copy] : []))
+    const copies = subject.flights.flatMap(({ id }) => (id.to === 2 && id.n === 1 ? [id.copy] : []))
     expect(copies).toEqual(Array.from({ length: 32 }, (_, i) => i))
-    const why = { kind: 'EnoughCopies', from: 1, to: 2, most: 31 }
+    const why = { kind: 'EnoughCopies', from: 1, to: 2, limit: 31 }
     expect(subject.factsOfKind('NothingToDo')).toMatchObject([{ why }, { why }])
   })
 
@@ -287,12 +286,12 @@ describe('a message delivered early to a paused server is queued immediately', (
     }))
     history.goTo({ kind: 'time', at: millis(2.5) })
     const sent = { from: 1, to: 2, kind: 'RequestVote', sentAt: 1000 }
-    expect(history.recording.messages[0]).toMatchObject({ ...sent, lost: loss > 0 ? 'Loss' : null })
+    expect(history.recording.messages[0]).toMatchObject({ ...sent, lossReason: loss > 0 ? 'Loss' : null })
     history.goTo({ kind: 'time', at: millis(3) })
     expect(history.recording.messages[0]).toMatchObject({
       ...sent,
       endsAt: 3000,
-      lost: null,
+      lossReason: null,
       place: 1_000_000,
     })
     expect(history.recording.changed).toContain(0)
@@ -302,9 +301,7 @@ describe('a message delivered early to a paused server is queued immediately', (
 describe('manually fired timers', () => {
   it('a heartbeat goes out at once, and the next an interval later', () => {
     const subject = run([scriptItemAt(50, { kind: 'Heartbeat', server: 1 })]).until(99)
-    const beats = subject.flights.filter(
-      ({ name, message }) => name.to === 2 && message.kind === 'AppendEntries',
-    )
+    const beats = subject.flights.filter(({ id, message }) => id.to === 2 && message.kind === 'AppendEntries')
     expect(beats.map(({ sentAt }) => sentAt)).toEqual([41_000, 50_000])
   })
 
@@ -368,7 +365,7 @@ describe('settings', () => {
     const subject = run([scriptItemAt(60, { kind: 'Change', settings: { loss: 1_000_000 } })]).until(200)
     const late = subject.flights.filter(({ sentAt }) => sentAt >= 60_000)
     expect(late.length).toBeGreaterThan(0)
-    expect(late.every(({ lost }) => lost === 'Loss')).toBe(true)
+    expect(late.every(({ lossReason }) => lossReason === 'Loss')).toBe(true)
   })
 
   it('of a link apply only to that link', () => {
@@ -376,7 +373,7 @@ describe('settings', () => {
     const subject = run([scriptItemAt(42, { kind: 'SetLink', from: 1, to: 2, settings: slow })]).until(99)
     const took = (to: number) =>
       subject.flights
-        .filter(({ name, sentAt }) => name.from === 1 && name.to === to && sentAt > 42_000)
+        .filter(({ id, sentAt }) => id.from === 1 && id.to === to && sentAt > 42_000)
         .map(({ sentAt, arrivesAt }) => arrivesAt - sentAt)
     expect([took(2), took(3)]).toEqual([[90_000], [20_000]])
   })

@@ -110,7 +110,7 @@ export function executeIntervention(world: SimulationEventContext, intervention:
       return
     case 'ClientTimeOut': {
       const client = world.client(intervention.client)
-      const operation = client.open.find((open) => open.serial === intervention.serial)
+      const operation = client.pending.find((open) => open.serial === intervention.serial)
       if (operation === undefined)
         reportNoEffect(world, { kind: 'NoSuchCommand', client: intervention.client })
       else retryOrAbandonClientOperation(client, operation, world.forClient())
@@ -286,12 +286,12 @@ function restartServer(world: SimulationEventContext, host: Host): void {
 
 /** Crashes a server and reports what it has lost. With `withDiskFault`, the caller erases stored data next. */
 function crashServer(world: SimulationEventContext, host: Host, mode?: 'withDiskFault'): void {
-  // The page cache holds log changes that were never synced, and `content` is the data of a write in progress.
-  const { cache: unsyncedLog, content: writeInProgress } = host.writing
-  const unsynced = unsyncedLog !== null
+  // The page cache holds log changes that were never synced.
+  const { cache, currentWrite } = host.writing
+  const unsynced = cache !== null
   const forgetsVote = isBugEffectActive(world.settings, 'volatileVote')
   // In each of these cases, the server may restart with less persistent state than it had in memory.
-  const diskIncomplete = mode === 'withDiskFault' || forgetsVote || unsynced || writeInProgress !== null
+  const diskIncomplete = mode === 'withDiskFault' || forgetsVote || unsynced || currentWrite !== null
   const queuedMessages = host.inbox
   const logInMemory = copyLog(host.server.log)
   const wasLeader = host.server.role === 'leader'
@@ -410,7 +410,7 @@ function executeOnMessage(world: SimulationEventContext, intervention: MessageIn
     }
     case 'Duplicate': {
       if (flight.copies >= MAX_MESSAGE_COPIES)
-        return reportNoEffect(world, { kind: 'EnoughCopies', from, to, most: MAX_MESSAGE_COPIES })
+        return reportNoEffect(world, { kind: 'EnoughCopies', from, to, limit: MAX_MESSAGE_COPIES })
       const duplicate = network.duplicate(flight, world.settings, world.now, world.event)
       // Every copy of a message carries the number of copies. Update the copies that wait at paused servers too.
       for (const host of world.hosts)
@@ -430,8 +430,8 @@ function deliverNow(world: SimulationEventContext, flight: InFlightMessage): voi
   world.network.remove(flight)
   world.fact({ kind: 'MessageExpedited', from, to, message })
   // The network may have planned to lose the message partway along its link. Cancel that plan.
-  const noLoss = { lossPlace: NO_LOSS_PLACE, lost: null }
-  world.arrive({ ...flight, at: world.now, arrivesAt: world.now, ...noLoss })
+  const noLoss = { lossPlace: NO_LOSS_PLACE, lossReason: null }
+  world.arrive({ ...flight, endsAt: world.now, arrivesAt: world.now, ...noLoss })
   // If the recipient is paused, the message is now in its inbox and its record needs the new arrival time.
   refreshMessageRecords(world)
 }

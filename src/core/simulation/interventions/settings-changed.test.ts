@@ -151,7 +151,7 @@ describe('a setting changed at time 0 is an initial condition', () => {
       script: [timeOut],
     })
     const traffic = (run: RecordingTestSimulation) =>
-      run.until(1000).flights.map(({ at, message }) => [at, message])
+      run.until(1000).flights.map(({ endsAt, message }) => [endsAt, message])
     expect(traffic(changed)).toEqual(traffic(started))
   })
 })

@@ -235,7 +235,7 @@ it('lets Ask test the cluster, even if the client is cut off from the leader', (
     at(100, { kind: 'DisconnectSite', site: 'West' }),
   ]).until(110)
   const analysis = analyzeClusterProgress(new SimulationForkPoint(world.setup, world.snapshot()))
-  expect(analysis.recoveryPlan?.steps).toEqual([])
+  expect(analysis.recoveryPlan?.actions).toEqual([])
   expect(JSON.stringify(explainWhetherClusterCanProgress(analysis))).toContain(
     sourceText('clientWasMoved', { server: 'S1' }),
   )

@@ -66,7 +66,7 @@ describe('an entry is committed once, however many leaders learn of it', () => {
   test('a held entry is not committed just because another one is committed at its index', () => {
     const run = play('heldEntryWasOverwritten')
     const held = run.factsOfKind('CommitHeld').at(-1)
-    expect(run.world.committed).toBe(3)
+    expect(run.world.highestCommitIndex).toBe(3)
     expect(held).toMatchObject({ server: 1, index: 2, entryTerm: 2 })
     expect(held).not.toHaveProperty('alreadyCommitted')
   })

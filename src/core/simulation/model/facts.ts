@@ -81,13 +81,13 @@ export type SimulatorFact =
   | CombinedFact
   /** An intervention had no effect, for example because an earlier part of the script was edited. */
   | { readonly kind: 'NothingToDo'; readonly why: InterventionNoEffectReason }
-  /** The run halted because too many messages were undelivered. `most` is the limit. */
-  | { readonly kind: 'TooManyMessages'; readonly most: number }
-  /** The run halted because it had too many events, log entries, commands or terms. `most` is the limit. */
+  /** The run halted because too many messages were undelivered. */
+  | { readonly kind: 'TooManyMessages'; readonly limit: number }
+  /** The run halted because it had too many events, log entries, commands or terms. */
   | {
       readonly kind: 'TooLong'
       readonly what: 'events' | 'entries' | 'commands' | 'terms'
-      readonly most: number
+      readonly limit: number
     }
 
 /**
@@ -220,7 +220,7 @@ export type InterventionNoEffectReason =
     }
   | { readonly kind: 'NoSuchMessage'; readonly from: NodeId; readonly to: NodeId }
   | { readonly kind: 'NoSuchCommand'; readonly client: ClientId }
-  | { readonly kind: 'EnoughCopies'; readonly from: NodeId; readonly to: NodeId; readonly most: number }
+  | { readonly kind: 'EnoughCopies'; readonly from: NodeId; readonly to: NodeId; readonly limit: number }
 
 /**
  * Why a message was not delivered: random `Loss`, a `Cut` link, or an intervention that `Dropped` it. With `ServerDown`

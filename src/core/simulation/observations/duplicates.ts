@@ -13,14 +13,14 @@ const MAX_LOOKBACK = 100
  * Returns a report for each write that a leader has just committed and that repeats an earlier entry (§8). A leader
  * appends a repeated request like any other, so only the simulator notices.
  *
- * Call it before `world.committed` is raised to the leader's commitIndex, because it examines the entries between the
- * two.
+ * Call it before `world.highestCommitIndex` is raised to the leader's commitIndex, because it examines the entries
+ * between the two.
  */
 export function listDuplicates(
   { log, commitIndex }: Server,
   world: SimulationEventContext,
 ): FactOfKind<'CommandDuplicated'>[] {
-  return entriesBetween(log, logIndex(world.committed + 1), commitIndex).flatMap((entry) => {
+  return entriesBetween(log, logIndex(world.highestCommitIndex + 1), commitIndex).flatMap((entry) => {
     const { command, request, index } = entry
     if (request === null || !isKeyValueWrite(command)) return []
     const { client, session } = request
@@ -52,9 +52,9 @@ const listEqualEntriesBefore = ({ index, command }: LogEntry, log: Log): LogEntr
  * - The user retried by hand, which takes a new serial number. This counts if the original was a Put that the client
  *   does not resend by itself (`once`), it had no result when the retry was issued, and the retry has no session.
  */
-function isRepeatOf(earlier: RequestId, later: RequestId, { open, done }: Client): boolean {
+function isRepeatOf(earlier: RequestId, later: RequestId, { pending, done }: Client): boolean {
   if (earlier.serial === later.serial) return true
-  const [original, retry] = [...open, ...done]
+  const [original, retry] = [...pending, ...done]
     .filter(({ serial }) => serial === earlier.serial || serial === later.serial)
     .sort((a, b) => a.serial - b.serial)
   // The client retains only its most recent finished operations.

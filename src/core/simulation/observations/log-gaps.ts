@@ -19,7 +19,7 @@ export interface LogGap {
 
 /** Compares two logs. Compacted entries count as equal, except the last, whose term is kept. */
 export function measureLogGap(leader: Log, follower: Log): LogGap {
-  const lastCompacted = Math.max(leader.base, follower.base)
+  const lastCompacted = Math.max(leader.lastCompactedIndex, follower.lastCompactedIndex)
   let lastMatch = logIndex(Math.min(leader.length, follower.length))
   while (lastMatch >= lastCompacted && termAt(leader, lastMatch) !== termAt(follower, lastMatch)) lastMatch--
   const missing = leader.length - lastMatch
@@ -42,7 +42,8 @@ export function findGapOf(
   if (indexOfLastNewEntry(message) < firstMissing) return null
   // In a pipeline, the entries before a request's may still be on their way (Thesis §10.2.2).
   const isLogTooShort = message.prevLogIndex >= firstMissing && settings.pipeline === 0
-  const isOld = firstMissing <= leader.log.base || hasMissed(recipient, message, leader.log, firstMissing)
+  const isOld =
+    firstMissing <= leader.log.lastCompactedIndex || hasMissed(recipient, message, leader.log, firstMissing)
   return gap.conflicting > 0 || isLogTooShort || isOld ? gap : null
 }
 
@@ -65,7 +66,7 @@ export function noteCatchUp(
 ): FactAnnotations | null {
   const request = { from: leader.id, term: host.server.currentTerm }
   if (!hasMissed(host, request, host.server.log, first)) return null
-  const isNextEntryCompacted = last < leader.log.base
+  const isNextEntryCompacted = last < leader.log.lastCompactedIndex
   const isStillBehind = isNextEntryCompacted || hasMissed(host, request, leader.log, logIndex(last + 1))
   return { catchUp: isStillBehind ? 'partial' : 'complete' }
 }

@@ -23,7 +23,7 @@ const STRANDED_WRITE = [
 describe('a command that is sent once', () => {
   test('waits for a reply without a retry, and then gives up', () => {
     const run = new RecordingTestSimulation({ script: STRANDED_WRITE }).until(10_100)
-    expect(run.world.clients[0]?.open).toMatchObject([{ state: 'waiting', attempt: 1 }])
+    expect(run.world.clients[0]?.pending).toMatchObject([{ state: 'waiting', attempt: 1 }])
     run.until(10_101)
     expect(run.factsOfKind('ClientGaveUp')).toHaveLength(1)
     expect(run.factsOfKind('ClientSent')).toHaveLength(1)
@@ -42,7 +42,7 @@ describe('a command that is sent once', () => {
     const lost = run.facts.filter(({ fact }) => fact.kind === 'CommandLost')
     expect(lost).toMatchObject([{ fact: { index: 1, term: 1, command: { value: '1' } } }])
     expect(run.facts.find(({ fact }) => fact.kind === 'EntriesErased')?.at).toBe(lost[0]?.at)
-    expect(run.world.clients[0]?.open).toMatchObject([{ state: 'waiting', lostIn: expect.any(Number) }])
+    expect(run.world.clients[0]?.pending).toMatchObject([{ state: 'waiting', lostIn: expect.any(Number) }])
   })
 
   test('is not lost while a duplicate of its request can still reach the new leader', () => {
@@ -53,8 +53,8 @@ describe('a command that is sent once', () => {
     if (request === undefined) throw new Error('The request is not in flight.')
     const script = [
       ...STRANDED_WRITE,
-      scriptItemAt(101, { kind: 'Duplicate', message: request.name }),
-      scriptItemAt(101, { kind: 'Delay', message: { ...request.name, copy: 1 }, by: millis(1200) }),
+      scriptItemAt(101, { kind: 'Duplicate', message: request.id }),
+      scriptItemAt(101, { kind: 'Delay', message: { ...request.id, copy: 1 }, by: millis(1200) }),
       scriptItemAt(600, put(2, '2')),
       scriptItemAt(800, { kind: 'Heal' }),
     ]

@@ -18,7 +18,7 @@ import { committedTermAt } from '../cluster/world-state.ts'
  */
 export function trackCommandsSentOnce(world: SimulationEventContext): void {
   const client = world.client(MANUAL_CLIENT_ID)
-  for (const operations of [client.open, client.done])
+  for (const operations of [client.pending, client.done])
     for (const [i, operation] of operations.entries())
       if (operation.once && operation.result === null && operation.lostIn === undefined)
         operations[i] = track(world, operation)
@@ -45,8 +45,8 @@ function track(world: SimulationEventContext, before: ClientOperation): ClientOp
 
 /** Whether the user has also sent an equal command that is not lost. */
 function hasOtherAttempt(world: SimulationEventContext, { serial, command }: ClientOperation): boolean {
-  const { open, done } = world.client(MANUAL_CLIENT_ID)
-  return [...open, ...done].some(
+  const { pending, done } = world.client(MANUAL_CLIENT_ID)
+  return [...pending, ...done].some(
     (other) => other.serial !== serial && other.lostIn === undefined && dequal(other.command, command),
   )
 }
@@ -93,7 +93,7 @@ function canBeAppendedAgain({ network, hosts }: SimulationEventContext, operatio
  */
 function isRuledOut(world: SimulationEventContext, entry: EntryId): boolean {
   const term = committedTermAt(world, entry.index)
-  return world.committed >= entry.index ? term !== entry.term : term > entry.term
+  return world.highestCommitIndex >= entry.index ? term !== entry.term : term > entry.term
 }
 
 /** Whether any server still has the command, in memory or on disk, at `index` or later. */

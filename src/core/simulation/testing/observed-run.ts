@@ -151,8 +151,8 @@ export class RecordingTestSimulation implements SimulationObserver {
    * neither yet.
    */
   end(from: number, to: number, n: number, copy = 0) {
-    return this.ends.find(({ flight: { name } }) => {
-      return name.from === from && name.to === to && name.n === n && name.copy === copy
+    return this.ends.find(({ flight: { id } }) => {
+      return id.from === from && id.to === to && id.n === n && id.copy === copy
     })
   }
 

@@ -22,7 +22,7 @@ export interface EditIngredients {
   /** The server's term and last index. Most values are close to them. */
   readonly currentTerm: number
   readonly lastIndex: number
-  readonly flight: { readonly name: MessageId; readonly message?: Message } | undefined
+  readonly flight: { readonly id: MessageId; readonly message?: Message } | undefined
   /** A random non-negative integer that decides the rest. */
   readonly choice: number
 }
@@ -77,13 +77,13 @@ export function buildRandomEdit(kind: Edit['kind'], ingredients: EditIngredients
       const old = flight.message && readMessageField(flight.message, field)
       return {
         kind,
-        message: flight.name,
+        message: flight.id,
         field,
         value: isBooleanField(field) ? !old : near(Number(old ?? 0)),
       }
     }
     case 'SetMessageEntries':
-      return flight && { kind, message: flight.name, entries: entries() }
+      return flight && { kind, message: flight.id, entries: entries() }
     default:
       return unreachable(kind)
   }

@@ -123,8 +123,8 @@ export class PlaybackAdvancer {
     const toMs = this.advanceViewingTime(schedule, fromMs, advanceRealMs)
     const position = schedule.positionAt(toMs)
     if (isFrameAt(frame, position)) return playhead.showTime(frame, { schedule, ms: toMs })
-    // While the next frame is being fetched, move on to the end of the displayed one. `until` is exclusive.
-    const frameLastAt = frame.until - 1
+    // While the next frame is being fetched, move on to the end of the displayed one. `nextEventAt` is exclusive.
+    const frameLastAt = frame.nextEventAt - 1
     const frameEndMs = schedule.viewingTimeOf({ at: frameLastAt, eventCount: frame.eventCount })
     if (frameEndMs > fromMs && frameEndMs < toMs) playhead.showTime(frame, { schedule, ms: frameEndMs })
     playhead.requestForPlayback(toSeekPosition(position), { schedule, ms: toMs })
@@ -186,9 +186,9 @@ function advanceUpTo(
  * user delays the message, so it is measured only over the last leg of the trip: the part since the latest change.
  */
 function measureCrossingMicros(message: InFlightMessage): number {
-  const { legAt: legStartsAt, legFrom: progressAtLegStart, arrivesAt } = message
+  const { legStartsAt, legStartProgress, arrivesAt } = message
   const legMicros = Math.max(1, arrivesAt - legStartsAt)
-  const shareBeforeLeg = progressAtLegStart / MESSAGE_PROGRESS_AT_ARRIVAL
+  const shareBeforeLeg = legStartProgress / MESSAGE_PROGRESS_AT_ARRIVAL
   const shareOfLeg = Math.max(MIN_LINK_SHARE, 1 - shareBeforeLeg)
   return legMicros / shareOfLeg
 }

@@ -87,11 +87,11 @@ function findIdleTime({ state, records }: Run, frame: Frame, from: PlaybackPosit
   const lastInterventionAt = Math.max(from.at, state.getState().scenario.script.at(-1)?.at ?? 0)
   const idleAt = lastInterventionAt + Math.min(idleMicros, affordableMicros)
   // Whatever has already been simulated is searched too.
-  return Math.max(records.knownTo, idleAt)
+  return Math.max(records.simulatedTo, idleAt)
 }
 
 /** Whether a follower of a healthy leader may time out by chance, after any length of quiet. */
-function canMissHeartbeats({ settings, links: linkOverrides, servers }: Frame): boolean {
+function canMissHeartbeats({ settings, linkOverrides, servers }: Frame): boolean {
   const mayBeUnreliable = settings.loss > 0 || linkOverrides.length > 0
   const longestHeartbeatGap = settings.heartbeatInterval + getLongestLatency(settings)
   const hasClockDrift = new Set(servers.map(({ clockRate }) => clockRate)).size > 1
@@ -100,7 +100,8 @@ function canMissHeartbeats({ settings, links: linkOverrides, servers }: Frame): 
 
 /** Whether a client or a disk is waiting, which can last for many election timeouts. */
 const isAnyoneWaiting = ({ clients, servers }: Frame): boolean =>
-  clients.some(({ open }) => open.length > 0) || servers.some(({ stalledUntil }) => stalledUntil !== null)
+  clients.some(({ pending }) => pending.length > 0) ||
+  servers.some(({ stalledUntil }) => stalledUntil !== null)
 
 /** Returns the last stop before a position, or else the start of the run. */
 export async function findPreviousRest(
@@ -127,7 +128,7 @@ export async function findPreviousRest(
  */
 async function fetchEarlierRecords(run: Run): Promise<Frame | null> {
   const from = run.state.getState().frame?.eventCount ?? 0
-  const match = await run.request({ kind: 'find', what: 'notable', from, direction: -1 })
+  const match = await run.request({ kind: 'find', target: 'notable', from, direction: -1 })
   const eventCount = match?.eventCount
   return typeof eventCount === 'number'
     ? run.frameAt({ kind: 'events', eventCount }, SMALLEST_LOG_WINDOW)
@@ -175,7 +176,7 @@ async function isNewlyStuck(
  */
 function listQuietPositions(run: Run): Rest[] {
   // We cannot predict whether an imported trace or a learner's program is stuck.
-  const isOtherImplementation = run.isRecorded || run.hasProgram
+  const isOtherImplementation = run.isTrace || run.hasProgram
   if (isOtherImplementation) return []
   const groups = listCachedGroups(run)
   return groups.flatMap(({ quietAt: at }, i) => {
@@ -205,7 +206,7 @@ function listCandidateStops(run: Run, frame: Frame): Rest[] {
     const lastFact = records.facts[factCount - 1]
     return lastFact?.event === event ? { at: lastFact.at, eventCount } : []
   })
-  const end = frame.end === null ? [] : [{ at: frame.at, eventCount: frame.eventCount }]
+  const end = frame.end === null ? [] : [{ at: frame.lastEventAt, eventCount: frame.eventCount }]
   const positions = [...listCachedGroups(run).map((group) => group.rest), ...violations, ...end]
   return [...positions.map(toUnconditionalStop), ...listQuietPositions(run)]
     .filter(({ at }) => at <= (frame.end?.at ?? Infinity))

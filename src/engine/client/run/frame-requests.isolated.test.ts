@@ -75,7 +75,7 @@ test('an edit abandons the calls before it, and keeps the records that they rece
   const loaded = run.load(FRESH_SCENARIO, at(700))
   expect(await finish(Promise.all([...calls, loaded]))).toEqual([null, null, undefined])
   expect(run.player.now).toBe(millis(700))
-  expect(applyDelta.mock.calls.map(([{ from }]) => from)).not.toContain(-Infinity)
+  expect(applyDelta.mock.calls.map(([{ firstEvent }]) => firstEvent)).not.toContain(-Infinity)
 })
 
 test('a cancelled call lets a seek go ahead', async () => {
@@ -85,7 +85,7 @@ test('a cancelled call lets a seek go ahead', async () => {
   isCancelled = true
   await finish(run.player.seek(at(100)))
   expect(await call).toBeNull()
-  expect(run.records.knownTo).toBeLessThan(millis(90_000))
+  expect(run.records.simulatedTo).toBeLessThan(millis(90_000))
 })
 
 test('a restart abandons the waiting calls, and the new worker serves later ones', async () => {

@@ -102,9 +102,10 @@ function findHandledRequest(
   { frame, records, schedule }: PlaybackMomentSource,
   position: PlaybackPosition,
 ): PlaybackMoment['request'] {
-  const { at, eventCount, lastEvent } = frame
+  const { lastEventAt, eventCount, lastEvent } = frame
   const flight = lastEvent?.delivered
-  if (!schedule.hasStages || position.at !== at || flight?.message.kind !== 'AppendEntries') return null
+  if (!schedule.hasStages || position.at !== lastEventAt || flight?.message.kind !== 'AppendEntries')
+    return null
   const facts = records.facts.slice(records.factsUpTo(eventCount - 1), records.factsUpTo(eventCount))
   const isInCaption = schedule.findKeyEventGroup(position)?.facts.some((record) => facts.includes(record))
   return isInCaption && facts.some((record) => schedule.findRepairOf(record))

@@ -41,7 +41,7 @@ test.for([
   ([stage, terms, applied, store]) => {
     const [server = expect.unreachable()] = getFrameAfterStage(repairS1(), stage).servers
     expect(server.entries.map(({ term }) => term)).toEqual(terms)
-    expect(server).toMatchObject({ tail: terms, lastIndex: terms.length, lastTerm: terms.at(-1) })
+    expect(server).toMatchObject({ tailTerms: terms, lastIndex: terms.length, lastTerm: terms.at(-1) })
     expect(server).toMatchObject({ commitIndex: applied, lastApplied: applied })
     expect(Object.fromEntries(server.store)).toEqual(store)
   },
@@ -57,7 +57,7 @@ test('the reply is not sent before the last stage', () => {
 
 test('a command is not lost until its last copy is deleted', () => {
   const countLost = ({ clients }: Frame) =>
-    clients.flatMap(({ open, done }) => [...open, ...done]).filter(({ lostIn }) => lostIn !== undefined)
+    clients.flatMap(({ pending, done }) => [...pending, ...done]).filter(({ lostIn }) => lostIn !== undefined)
       .length
   const frame = repairS1()
   expect(countLost(getFrameAfterStage(frame, 'match'))).toBe(0)

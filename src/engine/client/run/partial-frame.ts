@@ -66,7 +66,7 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
   if (lastEvent === null) return frame
   const shownCount = lastEvent.facts.length - countFactsAfter(stage, lastEvent.facts)
   const laterFacts = lastEvent.facts.slice(shownCount)
-  const inFlightMessages = frame.inFlightMessages.filter(({ cause }) => cause !== lastEvent.event)
+  const inFlightMessages = frame.inFlightMessages.filter(({ sentIn }) => sentIn !== lastEvent.event)
   return {
     ...frame,
     servers: frame.servers.map((server) => undoServerFacts(server, laterFacts, frame)),
@@ -91,10 +91,14 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
 function undoLosses({ clients, eventCount }: Frame): Frame['clients'] {
   const lastEventIndex = eventCount - 1
   const undo = (operation: ClientOperation): ClientOperation => {
-    const { lostIn: lostInEvent, ...beforeLoss } = operation
-    return lostInEvent === lastEventIndex ? beforeLoss : operation
+    const { lostIn, ...beforeLoss } = operation
+    return lostIn === lastEventIndex ? beforeLoss : operation
   }
-  return clients.map((client) => ({ ...client, open: client.open.map(undo), done: client.done.map(undo) }))
+  return clients.map((client) => ({
+    ...client,
+    pending: client.pending.map(undo),
+    done: client.done.map(undo),
+  }))
 }
 
 /** Undoes those of `facts` that concern a server, latest first. */
@@ -109,7 +113,7 @@ function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerView
       return {
         ...server,
         role: 'leader',
-        currentTerm: fact.was,
+        currentTerm: fact.oldTerm,
         votedFor: server.id,
         leaderId: server.id,
         electionDue: NEVER,
@@ -121,8 +125,8 @@ function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerView
       return { ...server, commitIndex: logIndex(fact.first - 1) }
     case 'ConfigurationAdopted':
     case 'ConfigurationRolledBack':
-      // `fact.was` is the previous configuration. It omits `learners` if there were none, so clear that field first.
-      return { ...server, members: { ...server.members, learners: [], ...fact.was } }
+      // The old configuration omits `learners` if there were none, so clear that field first.
+      return { ...server, members: { ...server.members, learners: [], ...fact.oldConfiguration } }
     case 'EntriesAppended':
       return removeEntriesFrom(server, fact.first)
     case 'EntriesErased':
@@ -135,24 +139,25 @@ function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerView
 function removeEntriesFrom(server: ServerViewModel, first: number): ServerViewModel {
   const entries = server.entries.filter(({ index }) => index < first)
   const removedCount = server.lastIndex - first + 1
-  // A frame has only parts of a log: `tail` has the terms of the last few entries, and `entries` has the range that
-  // the page asked for. If the whole tail is removed, fall back on `entries`, and then on the snapshot.
-  const tail = server.tail.slice(0, -removedCount)
-  const lastTerm = tail.at(-1) ?? entries.at(-1)?.term ?? server.snapshot?.lastIncludedTerm ?? (0 as Term)
-  return { ...server, entries, tail, lastTerm, lastIndex: logIndex(first - 1) }
+  // A frame has only parts of a log: `tailTerms` has the terms of the last few entries, and `entries` has the range
+  // that the page asked for. If the whole tail is removed, fall back on `entries`, and then on the snapshot.
+  const tailTerms = server.tailTerms.slice(0, -removedCount)
+  const lastTerm =
+    tailTerms.at(-1) ?? entries.at(-1)?.term ?? server.snapshot?.lastIncludedTerm ?? (0 as Term)
+  return { ...server, entries, tailTerms, lastTerm, lastIndex: logIndex(first - 1) }
 }
 
 /** Puts deleted entries back. The fact lists only the first few dozen, so a longer suffix is drawn only that far. */
 function restoreEntries(
   server: ServerViewModel,
-  { removed = [], last, mine: firstRemovedTerm }: FactOfKind<'EntriesErased'>,
+  { removed = [], last, ownTerm }: FactOfKind<'EntriesErased'>,
 ): ServerViewModel {
   return {
     ...server,
     entries: [...server.entries, ...removed],
-    tail: [...server.tail, ...removed.map(({ term }) => term)],
+    tailTerms: [...server.tailTerms, ...removed.map(({ term }) => term)],
     lastIndex: last,
-    lastTerm: removed.at(-1)?.term ?? firstRemovedTerm,
+    lastTerm: removed.at(-1)?.term ?? ownTerm,
     // Hide the disk write in progress, which stores the entries that replace these.
     writing: null,
   }

@@ -121,12 +121,12 @@ test.for([true, false])('an edit during a hold is shown at once (playing: %s)', 
   const run = await open(FRESH_SCENARIO)
   await playUntil(() => momentOf(run).transition < 1)
   run.state.setState({ playing })
-  const { at, eventCountNow: skip } = momentOf(run).frame
-  const script = [{ at, skip, act: { kind: 'Crash', server: serverId(1) } }] as const
-  void run.load({ ...FRESH_SCENARIO, script }, { kind: 'time', at, eventCountAtTime: skip + 1 })
+  const { lastEventAt, eventCountAtTime: skip } = momentOf(run).frame
+  const script = [{ at: lastEventAt, skip, act: { kind: 'Crash', server: serverId(1) } }] as const
+  void run.load({ ...FRESH_SCENARIO, script }, { kind: 'time', at: lastEventAt, eventCountAtTime: skip + 1 })
   await respond()
   expect(momentOf(run).frame.servers[0]?.state).toBe('down')
-  expect(momentOf(run)).toMatchObject({ now: at, transition: playing ? 0 : 1 })
+  expect(momentOf(run)).toMatchObject({ now: lastEventAt, transition: playing ? 0 : 1 })
 })
 
 test('a moment that outlives its records can still be read', async () => {
@@ -142,7 +142,7 @@ test('a moment that outlives its records can still be read', async () => {
 test('the position while playback waits for an event does not include that event', async () => {
   const run = await open(libraryScenario('figure-7'))
   run.state.setState({ autoRate: 4 })
-  await playUntil(() => run.player.now === momentOf(run).frame.until)
+  await playUntil(() => run.player.now === momentOf(run).frame.nextEventAt)
   const { frame } = momentOf(run)
   void run.player.seek(toRunPosition(run.player.currentPosition(frame)))
   await respond()
@@ -194,7 +194,7 @@ test('a shared clock holds for the key events of either run', async () => {
   let frames = 0
   await playUntil(() => {
     for (const [i, { frame, transition }] of [momentOf(original), momentOf(variant)].entries())
-      if (transition > 0.4 && transition < 0.6) heldAt[i]?.add(frame.at)
+      if (transition > 0.4 && transition < 0.6) heldAt[i]?.add(frame.lastEventAt)
     frames++
     return original.player.now > millis(410)
   })

@@ -34,7 +34,7 @@ export type PlaybackTickListener = (now: number, frame: Frame, elapsedMs: number
 /** The parts of a `Run` that its player uses. */
 interface PlayerHost {
   /** Whether the run is a trace that another Raft implementation recorded. */
-  readonly isRecorded: boolean
+  readonly isTrace: boolean
   /** Whether the servers run a learner's program. */
   readonly hasProgram: boolean
   afterQueuedActions(action: () => void): void
@@ -73,7 +73,7 @@ export class Player {
     this.clock = new ViewingClock(state, records, {
       // Stages are impossible for a trace or a learner's program, whose order of rules is unknown. Compared runs have
       // no stages either: they share only the time, so they would differ if one of them stopped inside an event.
-      hasStages: () => !run.isRecorded && !run.hasProgram && this.companion === null && !this.isFollowing(),
+      hasStages: () => !run.isTrace && !run.hasProgram && this.companion === null && !this.isFollowing(),
       choosePacing: () => this.choosePacing(),
     })
     this.state = state
@@ -231,7 +231,7 @@ export class Player {
     const { stepping, playing, frame } = this.state.getState()
     if (stepping !== null) return 'stepping'
     // A seek to an event, as when the user moves by single events, shows that event whole.
-    const isPausedAtEvent = !playing && !this.hasExactViewingTime() && this.now === frame?.at
+    const isPausedAtEvent = !playing && !this.hasExactViewingTime() && this.now === frame?.lastEventAt
     if (isPausedAtEvent || this.skipsStages()) return 'wholeEvents'
     return this.getDestination()?.pacing ?? 'auto'
   }
@@ -395,14 +395,17 @@ export class Player {
    * user can then act after the leader has appended the entry, and before it sends it.
    */
   private pauseBetweenAppendAndSend(frame: Frame): void {
-    const { at, eventCount, lastEvent } = frame
+    const { lastEventAt, eventCount, lastEvent } = frame
     const hasUserAppendedCommand =
-      lastEvent?.what?.kind === 'Act' && lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
-    const isPausedAtEvent = this.now === at && !this.state.getState().playing
+      lastEvent?.trigger?.kind === 'Act' && lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
+    const isPausedAtEvent = this.now === lastEventAt && !this.state.getState().playing
     if (!hasUserAppendedCommand || !isPausedAtEvent) return
     if (this.isFollowing() || this.skipsStages()) return
     const schedule = this.getSteppingSchedule()
-    this.clock.displayed = { schedule, ms: schedule.viewingTimeOf({ at, eventCount, stage: 'append' }) }
+    this.clock.displayed = {
+      schedule,
+      ms: schedule.viewingTimeOf({ at: lastEventAt, eventCount, stage: 'append' }),
+    }
     this.state.setState({ stepping: 'keyEvents' })
     this.playhead.publishStage()
   }
@@ -428,7 +431,10 @@ export class Player {
     const frame = await this.run.frameAt(position, this.playhead.window, isDropped)
     if (isDropped()) return
     if (frame === null) return this.jumpToDestination()
-    const afterEvent = { at: position.kind === 'time' ? position.at : frame.at, eventCount: frame.eventCount }
+    const afterEvent = {
+      at: position.kind === 'time' ? position.at : frame.lastEventAt,
+      eventCount: frame.eventCount,
+    }
     const end = (stage && this.followStage(frame, afterEvent, stage)) ?? afterEvent
     const endMs = this.currentSchedule.viewingTimeOf(end)
     const maxDistanceMs = maxMs * maxSpeedup
@@ -455,10 +461,10 @@ export class Player {
   }
 
   /** Makes a frame the destination, so that playback pauses once the transition into it has run. */
-  private pauseAfterTransition({ at, eventCount }: Frame): void {
+  private pauseAfterTransition({ lastEventAt, eventCount }: Frame): void {
     const position = { kind: 'events', eventCount } as const
     const destination = { position, playsOn: false, resolve: () => undefined }
-    this.mode = { kind: 'approaching', destination, end: { at, eventCount }, speedup: 1 }
+    this.mode = { kind: 'approaching', destination, end: { at: lastEventAt, eventCount }, speedup: 1 }
   }
 
   /** Whether a `playTo` is under way, even if it is paused. */
@@ -574,8 +580,8 @@ export class Player {
   /** Advances toward a destination that is `remainingMs` of viewing time away, or arrives there. */
   private approach(frame: Frame, advanceMs: number, remainingMs: number): void {
     // `advanceMs` is real time. Convert it to viewing time for the comparison, as the advancer does for itself.
-    const { autoRate: userSpeed } = this.state.getState()
-    const isArriving = remainingMs <= advanceMs * userSpeed
+    const { autoRate } = this.state.getState()
+    const isArriving = remainingMs <= advanceMs * autoRate
     if (isArriving || this.hasFinished(frame)) this.jumpToDestination()
     else this.advancer.advance(frame, advanceMs)
   }

@@ -85,7 +85,7 @@ export class Playhead {
   /** Whether the fetch in flight belongs to a cancelled seek, so that its frame must not be displayed. */
   private discardsResponse = false
   /**
-   * The worker answers a long seek in installments, with frames that have not `reached` the position yet. This is the
+   * The worker answers a long seek in installments, with frames that have not reached the position yet. This is the
    * latest of them, whether or not it is displayed.
    */
   private seekProgressFrame: Frame | null = null
@@ -321,10 +321,10 @@ export class Playhead {
    */
   private applyFrame(frame: Frame, request: PositionRequest | null): void {
     if (request === null) return this.applyRefresh(frame)
-    if (!frame.reached && this.isSeeking()) this.setSeekProgressFrame(frame)
+    if (!frame.isSeekDone && this.isSeeking()) this.setSeekProgressFrame(frame)
     // Until a seek has been redirected, any frame could lie past its target.
     if (request.redirect !== undefined || this.pending?.redirect !== undefined) {
-      if (request === this.pending && frame.reached && !frame.recordDelta.unfinished)
+      if (request === this.pending && frame.isSeekDone && !frame.recordDelta.unfinished)
         request.redirect?.(frame)
       return
     }
@@ -344,7 +344,7 @@ export class Playhead {
     this.moveClock(frame, request, target)
     this.display(frame)
     // A long seek takes several responses, so its request stays pending until a frame has reached the position.
-    if (request !== this.pending || !frame.reached) return
+    if (request !== this.pending || !frame.isSeekDone) return
     this.pending = null
     if (request.kind === 'load') this.playback.onLoad(frame)
   }
@@ -354,14 +354,14 @@ export class Playhead {
    * request. After a cancelled seek, the worker may need several responses to return to the displayed time.
    */
   private applyRefresh(frame: Frame): void {
-    if (frame.reached) this.display(frame)
+    if (frame.isSeekDone) this.display(frame)
     else this.needsRefresh = true
   }
 
   /** Whether a frame is still wanted, and is either the requested one or progress toward it. */
   private isWorthDisplaying(frame: Frame, request: PositionRequest): boolean {
     if (request.kind === 'playback' && request !== this.pending) return false
-    if (frame.reached) return true
+    if (frame.isSeekDone) return true
     // Skip intermediate frames while catching up with the other run's clock.
     if (this.playback.isFollowing()) return false
     // Show only forward progress, because the worker resumes from a saved state that can lie well before the
@@ -423,7 +423,7 @@ export class Playhead {
     const request: PositionRequest = { kind: 'seek', position: { kind: 'events', eventCount } }
     this.pending = request
     this.state.setState({ playing: false })
-    const { at: lastEventAt, time: shownTime } = frame
+    const { lastEventAt, time: shownTime } = frame
     const isFrameBeyondStop = eventCount < frame.eventCount || shownTime > lastEventAt
     if (isFrameBeyondStop) return
     this.now = lastEventAt
@@ -462,7 +462,7 @@ export class Playhead {
    * records that came with it can move a viewing time to another position, such as a pause at an earlier event.
    */
   private isWrongFrame(frame: Frame, wanted: PlaybackPosition, requested: RunPosition): boolean {
-    if (!frame.reached || this.records.lacksFactsUpTo(frame.eventCount)) return true
+    if (!frame.isSeekDone || this.records.lacksFactsUpTo(frame.eventCount)) return true
     // A frame that stopped at a breakpoint is meant to fall short, so it is wrong only if it went too far.
     if (frame.breakpoint) return isFramePast(frame, wanted)
     // Repeating the same request would only return the same frame.

@@ -8,7 +8,7 @@ import type { RunRecordsDelta } from '../../protocol/protocol.ts'
  */
 export class RunRecordsCache extends RunRecords {
   /** How far the run has been simulated, in µs. */
-  knownTo = 0
+  simulatedTo = 0
   /** Incremented on every update, even one that only appends records. */
   version = 0
   /**
@@ -33,7 +33,7 @@ export class RunRecordsCache extends RunRecords {
 
   /** Replaces the end of the records with the delta's, updates changed messages, and evicts the oldest records. */
   applyDelta(delta: RunRecordsDelta): void {
-    const { from: firstEvent, upTo: endEvent, knownTo: simulatedToMicros, changed } = delta
+    const { firstEvent, endEvent, simulatedTo, changed } = delta
     const isTruncating = firstEvent < this.firstMissingEvent
     if (isTruncating || changed.length > 0) this.rewriteCount++
     if (isTruncating) {
@@ -52,7 +52,7 @@ export class RunRecordsCache extends RunRecords {
     this.evictOldest()
     this.deltaNumber = delta.number
     this.firstMissingEvent = endEvent
-    this.knownTo = simulatedToMicros
+    this.simulatedTo = simulatedTo
     this.version++
   }
 

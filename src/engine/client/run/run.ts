@@ -41,7 +41,7 @@ export class Run {
    */
   keepsLaterInterventions = false
   /** Whether this is a read-only trace recorded by another program. */
-  readonly isRecorded: boolean
+  readonly isTrace: boolean
   /** Whether the servers run a learner's program, which implements only Figure 2 and whose state cannot be edited. */
   readonly hasProgram: boolean
   private client: SimulationWorkerClient | null = null
@@ -53,9 +53,9 @@ export class Run {
   /** The actions that wait for an edit or a seek to finish, oldest first. */
   private queuedActions: ((frame: Frame) => void)[] = []
 
-  constructor(scenario: Scenario = DEFAULT_SCENARIO, { isRecorded = false, hasProgram = false } = {}) {
+  constructor(scenario: Scenario = DEFAULT_SCENARIO, { isTrace = false, hasProgram = false } = {}) {
     this.hasProgram = hasProgram
-    this.isRecorded = isRecorded
+    this.isTrace = isTrace
     this.state = createErrorIsolatingStore(createInitialRunState(scenario))
     this.player = new Player(this.state, this.records, this)
     this.state.subscribe(() => {
@@ -104,7 +104,7 @@ export class Run {
     this.state.setState({
       ...(edits ?? createEditHistory(scenario)),
       scenario,
-      edited: edits !== null,
+      isEdited: edits !== null,
       selection: scenario.view.selection,
       ...INITIAL_TOOL_STATE,
     })
@@ -121,7 +121,7 @@ export class Run {
   /** Sends `scenario` to the worker and seeks to `position`, without touching the edit history. */
   load(scenario: Scenario, position: RunPosition): Promise<void> {
     const { client } = this
-    if (client !== null && this.isRecorded) {
+    if (client !== null && this.isTrace) {
       // The worker already has the trace, which cannot be edited. There is nothing to send, and only one revision.
       this.epoch = RECORDED_TRACE_EPOCH
       this.player.connect(client, this.epoch)
@@ -208,7 +208,7 @@ export class Run {
         // Records are sent only once, so apply them even if the frame is obsolete.
         records.applyDelta(frame.recordDelta)
         if (!this.isCurrentFrame(frame)) return null
-        if (frame.reached && !frame.recordDelta.unfinished) return frame
+        if (frame.isSeekDone && !frame.recordDelta.unfinished) return frame
       }
       return null
     })
@@ -216,7 +216,7 @@ export class Run {
 
   /** Extends the records up to the time `at` (µs) without moving the playhead. `isCancelled` is as in `frameAt`. */
   async simulateTo(at: Micros, isCancelled: () => boolean): Promise<void> {
-    if (at <= this.records.knownTo) return
+    if (at <= this.records.simulatedTo) return
     await trackWork(this.frameAt({ kind: 'time', at }, SMALLEST_LOG_WINDOW, isCancelled))
     // Notify the views with an empty update. The records are not part of the state, so they would go unnoticed.
     this.state.setState({})

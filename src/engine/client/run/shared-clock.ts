@@ -81,7 +81,7 @@ export class SharedClockFollower {
 /** Whether a frame is the one to show at a position. It is valid between its last event and the next one. */
 function isWithinFrame(position: RunPosition, frame: Frame): boolean {
   if (position.kind === 'events') return position.eventCount === frame.eventCount
-  const { at: lastEventAt, until: nextEventAt } = frame
+  const { lastEventAt, nextEventAt } = frame
   const hasRunEnded = frame.end !== null
   // Both bounds are strict: at the very time of an event, the frame may include too few or too many events.
   return lastEventAt < position.at && (position.at < nextEventAt || hasRunEnded)

@@ -30,7 +30,7 @@ export interface RunState extends EditHistory {
   /** The number of restarts after a failure. Views remount when it changes. */
   readonly restartCount: number
   /** Whether the scenario was edited since it was opened. */
-  readonly edited: boolean
+  readonly isEdited: boolean
   /** The displayed state of the cluster; `null` until the worker's first response. */
   readonly frame: Frame | null
   /** Set while the frame's last event has been shown only up to and including this stage. */
@@ -72,7 +72,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   ...createEditHistory(scenario),
   status: { kind: 'starting' },
   restartCount: 0,
-  edited: false,
+  isEdited: false,
   frame: null,
   stage: undefined,
   seekProgress: null,
@@ -91,7 +91,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
 
 /** Whether the script goes on after the displayed frame. Acting on the cluster would replace that part. */
 export const hasInterventionsAhead = ({ frame, scenario }: RunState): boolean =>
-  (frame?.scriptDone ?? 0) < scenario.script.length
+  (frame?.interventionCount ?? 0) < scenario.script.length
 
 /** What playback shows at a rest. */
 export type RestKind =

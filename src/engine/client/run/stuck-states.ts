@@ -32,7 +32,7 @@ export function listStuckStates(frame: Frame): string[] {
     once === true && state === 'waiting' && !leaders.some(({ id }) => id === server)
   // The first client sends the user's own commands.
   const [manualClient] = clients
-  const pendingOperations = manualClient?.open ?? []
+  const pendingOperations = manualClient?.pending ?? []
   // The leader's heartbeats still reach every server, so nobody starts an election, but too few replies get back.
   const hasOneWayLinks = (leader: ServerViewModel) =>
     !reachesQuorum(leader) && servers.every(({ id }) => canSendMessage(frame, leader.id, id))

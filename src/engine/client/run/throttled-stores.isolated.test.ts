@@ -93,13 +93,13 @@ test('a long seek passes on few frames, and its final frame immediately', () => 
   let changes = 0
   const unsubscribe = throttled.subscribe(() => changes++)
   for (let i = 1; i <= 300; i++) {
-    run.state.setState({ frame: { ...frameOf(i), reached: false } })
+    run.state.setState({ frame: { ...frameOf(i), isSeekDone: false } })
     vi.advanceTimersByTime(1000 / 60)
   }
   unsubscribe()
   expect(changes).toBeGreaterThanOrEqual(2)
   expect(changes).toBeLessThanOrEqual(3)
-  run.state.setState({ frame: { ...frameOf(301), reached: true } })
+  run.state.setState({ frame: { ...frameOf(301), isSeekDone: true } })
   expect([live, throttled].map((store) => store.getState().frame?.eventCount)).toEqual([301, 301])
 })
 

@@ -127,8 +127,8 @@ function withShownFrame(state: RunState): RunState {
 /** Rounds a time (ms) to the start of an `onThrottledTick` slot, so that all updates share one repaint. */
 const roundToSlot = (time: number): number => Math.round(time / SLOT_MS) * SLOT_MS
 
-/** Whether playback is paused and the worker is still simulating: the frame has not `reached` the seek's target. */
-const isSeeking = ({ frame, playing }: RunState): boolean => frame?.reached === false && !playing
+/** Whether playback is paused and the worker is still simulating: the frame has not reached the seek's target. */
+const isSeeking = ({ frame, playing }: RunState): boolean => frame?.isSeekDone === false && !playing
 
 /** Whether two run states are equal apart from `frame`. `status` is compared by kind only. */
 function differsOnlyInFrame(a: RunState, b: RunState): boolean {

@@ -48,8 +48,8 @@ export function getViewStateToSave(run: Run): ScenarioViewState {
 
 /** Whether an unedited scenario is still seeking to its initial position. */
 function isOpening({ state, player: { seekTarget } }: Run): boolean {
-  const { edited, scenario } = state.getState()
-  return !edited && dequal(seekTarget, toRunPosition(scenario.view))
+  const { isEdited, scenario } = state.getState()
+  return !isEdited && dequal(seekTarget, toRunPosition(scenario.view))
 }
 
 /**

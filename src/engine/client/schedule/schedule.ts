@@ -158,12 +158,12 @@ export class PlaybackSchedule {
   }
 
   /**
-   * Whether a rest can no longer move, given the records up to `knownTo` µs. That is so once a later group
+   * Whether a rest can no longer move, given the records up to `simulatedTo` µs. That is so once a later group
    * has started, or once it is too late for another event to join the rest's group.
    */
-  isRestFinal(rest: PlaybackPosition, knownTo: number): boolean {
+  isRestFinal(rest: PlaybackPosition, simulatedTo: number): boolean {
     if (this.countGroupsUpTo(rest) < this.groups.length) return true
-    return this.viewingTimeOf({ at: knownTo }) - this.viewingTimeOf(rest) > HOLD_MS + ROUND_MS
+    return this.viewingTimeOf({ at: simulatedTo }) - this.viewingTimeOf(rest) > HOLD_MS + ROUND_MS
   }
 
   /**
@@ -421,7 +421,9 @@ export class PlaybackSchedule {
   private isSecondCandidateInRepeatedElection({ topic }: KeyEventCategory, event: number): boolean {
     const group = this.groups.at(-1)
     if (topic !== 'timeout' || group === undefined) return false
-    const isRepeatedElection = group.facts.some(({ fact }) => fact.kind === 'BecameCandidate' && fact.again)
+    const isRepeatedElection = group.facts.some(
+      ({ fact }) => fact.kind === 'BecameCandidate' && fact.isRepeat,
+    )
     if (!isRepeatedElection) return false
     const firstCandidacy = group.event
     const hasThirdCandidate = group.facts.some(

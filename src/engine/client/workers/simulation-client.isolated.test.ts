@@ -25,7 +25,7 @@ beforeEach(() => {
   client = new SimulationWorkerClient(port, (message) => failures.push(message))
 })
 
-const sendRequest = () => client.request({ kind: 'find', what: 'notable', from: 0, direction: 1 })
+const sendRequest = () => client.request({ kind: 'find', target: 'notable', from: 0, direction: 1 })
 /** Advances the watchdog in steps of one animation frame. */
 const wait = (seconds: number) => {
   for (let i = 0; i < seconds * 60; i++) client.advanceWatchdog(1000 / 60)

@@ -36,10 +36,10 @@ export function pickRandomIntervention(random: SeededTestRandom, frame: Frame): 
   const servers = serversFor(kind, random, frame)
   const members = [[], servers.slice(0, 1)]
   // Prefer messages to paused or crashed servers, which have more edge cases.
-  const away = inFlightMessages.filter(({ name: { to } }) =>
+  const away = inFlightMessages.filter(({ id: { to } }) =>
     frame.servers.some(({ id, state }) => id === to && state !== 'up'),
   )
-  const open = clients.flatMap(({ id, open: operations }) => operations.map(({ serial }) => ({ id, serial })))
+  const open = clients.flatMap(({ id, pending }) => pending.map(({ serial }) => ({ id, serial })))
   const operation = open.length === 0 ? undefined : random.pick(open)
   const act = buildIntervention(kind, {
     server: () => servers.shift(),
@@ -51,7 +51,7 @@ export function pickRandomIntervention(random: SeededTestRandom, frame: Frame): 
     serial: () => operation?.serial,
     command: () => ({ kind: 'Put', key: 'x', value: `${random.below(100)}` }),
     message: () =>
-      inFlightMessages.length === 0 ? undefined : random.pick(away.length > 0 ? away : inFlightMessages).name,
+      inFlightMessages.length === 0 ? undefined : random.pick(away.length > 0 ? away : inFlightMessages).id,
     time: () => (1 + random.below(30_000)) as Micros,
     clockRate: () => random.pick([500, 777, 1000, 1333, 3000]),
     entryCount: () => random.pick([1, 3]),

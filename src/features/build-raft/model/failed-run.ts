@@ -42,13 +42,13 @@ export interface FailedRun {
 /** Plays a test under the rules up to `stage`. Returns `null` if the program passes. */
 export function playStageTest(sandbox: ProgramSandbox, stage: number, test: StageTest): FailedRun | null {
   const run = test.play((setup) => new ProgramRun(sandbox, stage, setup))
-  const scriptLengthBeforeGoal = run.world.scriptDone
+  const scriptLengthBeforeGoal = run.world.interventionCount
   test.expectGoal?.(run)
   const failure = run.finish()
   if (failure === null) return null
   const position = run.locate(failure)
   const { seed, servers, settings, initial, script } = run.world.setup
-  const replay = { seed, servers, settings, initial, script: script.slice(0, position.scriptDone) }
+  const replay = { seed, servers, settings, initial, script: script.slice(0, position.interventionCount) }
   const setup =
     failure.kind === 'stall' ? { ...replay, script: script.slice(0, scriptLengthBeforeGoal) } : replay
   return { stage, test, failure, position, replay, setup }
@@ -103,7 +103,7 @@ function playCandidate(
   let run: ProgramRun | undefined
   const play: StageTest['play'] = (start) => {
     run = start({ ...candidate, script: [...candidate.script] })
-    const isReadyForGoal = () => isStall && run?.world.scriptDone === candidate.script.length
+    const isReadyForGoal = () => isStall && run?.world.interventionCount === candidate.script.length
     run.advanceTo(NO_TIME_LIMIT, maxEvents, isReadyForGoal)
     return run
   }

@@ -66,7 +66,7 @@ export function expectStableLeader(run: ProgramRun): Server | undefined {
 /** Has the client send a new command to a server, and returns the command. */
 export function sendCommand(run: ProgramRun, id: number): KeyValueCommand {
   // Each command adds an intervention, so their count gives a key that has not been used.
-  const interventionCount = run.world.scriptDone
+  const interventionCount = run.world.interventionCount
   const command = { kind: 'Put', key: `k${interventionCount}`, value: '1' } as const
   // `once` keeps the client from resending the command when no reply comes.
   run.intervene({ kind: 'Command', server: serverId(id), command, once: true })

@@ -44,7 +44,7 @@ export type ProgramFailure = { readonly line: number } & (
 )
 
 /** How far a run and its script had come just after an event. */
-export type TestRunPosition = Pick<World, 'eventCount' | 'now' | 'scriptDone'>
+export type TestRunPosition = Pick<World, 'eventCount' | 'now' | 'interventionCount'>
 
 /** The most events in a run of a program. A correct one needs a few thousand in the longest test. */
 export const MAX_RUN_EVENTS = 20_000
@@ -115,7 +115,7 @@ export class ProgramRun {
   advance(eventCount: number): boolean {
     const { world } = this
     for (let i = 0; i < eventCount && this.failure === null && world.advance(); i++) {
-      if (world.scriptDone > this.lastProgress.scriptDone) this.noteProgress()
+      if (world.interventionCount > this.lastProgress.interventionCount) this.noteProgress()
       const isSoonAfterProgress =
         world.now - this.lastProgress.now <= STALL_WINDOW.time &&
         world.eventCount - this.lastProgress.eventCount <= STALL_WINDOW.eventCount
@@ -190,8 +190,8 @@ export class ProgramRun {
 
   private getPosition(): TestRunPosition {
     // `this.world` is not yet assigned while the fields are initialized, or while its constructor starts the servers.
-    const { eventCount = 0, now = millis(0), scriptDone = 0 }: Partial<World> = this.world ?? {}
-    return { eventCount, now, scriptDone }
+    const { eventCount = 0, now = millis(0), interventionCount = 0 }: Partial<World> = this.world ?? {}
+    return { eventCount, now, interventionCount }
   }
 }
 

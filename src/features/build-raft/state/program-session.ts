@@ -96,17 +96,15 @@ export class ProgramSession {
   start(): () => void {
     const { run, state } = this
     const stopSyncing = onProgramSavedElsewhere(this.options.id, (source) => state.setState({ source }))
-    const stopWatching = run.state.subscribe(
-      ({ status, scenario, edited: hasUserEdits, frame }, previous) => {
-        // Terminate a worker that has failed, because a program that hangs would keep a processor busy.
-        if (status.kind === 'failed') this.port?.terminate()
-        // If the user changes the scenario before the failure, the run may no longer lead to that failure.
-        const isBeforeFailure =
-          frame !== null && frame.eventCount < (state.getState().shownFailure?.eventCount ?? 0)
-        const userChangedScenario = hasUserEdits && scenario !== previous.scenario
-        if (userChangedScenario && isBeforeFailure) this.setShownFailure(null)
-      },
-    )
+    const stopWatching = run.state.subscribe(({ status, scenario, isEdited, frame }, previous) => {
+      // Terminate a worker that has failed, because a program that hangs would keep a processor busy.
+      if (status.kind === 'failed') this.port?.terminate()
+      // If the user changes the scenario before the failure, the run may no longer lead to that failure.
+      const isBeforeFailure =
+        frame !== null && frame.eventCount < (state.getState().shownFailure?.eventCount ?? 0)
+      const userChangedScenario = isEdited && scenario !== previous.scenario
+      if (userChangedScenario && isBeforeFailure) this.setShownFailure(null)
+    })
     this.restartCluster(run.state.getState().scenario)
     const opensAtStart = run.state.getState().scenario.view.at === 0
     // A scenario that opens at a later position stays paused there.
@@ -223,7 +221,7 @@ export class ProgramSession {
     onTestStarted({ stage: 1, index: 0 })
     const result = await checkProgramInWorker(source, {
       lastStage: openStage,
-      shrinks: true,
+      shouldShrink: true,
       signal,
       onTestStarted,
       onVerdict({ passed, stage }) {

@@ -33,7 +33,7 @@ interface CheckOptions {
   /** The tests of stages 1 to `lastStage` are run. */
   readonly lastStage: number
   /** Whether to spend a few more seconds on shortening the counterexample. */
-  readonly shrinks?: boolean
+  readonly shouldShrink?: boolean
   readonly signal?: AbortSignal
   readonly onTestStarted?: (test: StageTestId) => void
   /** Called before the counterexample is shortened. */
@@ -66,7 +66,7 @@ const FIRST_TEST: StageTestId = { stage: 1, index: 0 }
  * Rejects if the worker cannot be started or `signal` aborts, neither of which says anything about the program.
  */
 export async function checkProgramInWorker(source: string, options: CheckOptions): Promise<ProgramCheck> {
-  const { lastStage, shrinks = false, signal, onTestStarted, onVerdict } = options
+  const { lastStage, shouldShrink = false, signal, onTestStarted, onVerdict } = options
   const latest: LatestReports = { test: FIRST_TEST, line: 1, verdict: null, counterexample: null }
   const onReport = (report: ProgramJobReport) => {
     if (report.kind === 'testStarted') {
@@ -81,7 +81,7 @@ export async function checkProgramInWorker(source: string, options: CheckOptions
       latest.line = report.line
     }
   }
-  await runJob({ kind: 'check', source, lastStage, shrinks }, CHECK_LIMITS, onReport, signal)
+  await runJob({ kind: 'check', source, lastStage, shouldShrink }, CHECK_LIMITS, onReport, signal)
   const { verdict, counterexample, test } = latest
   if (verdict !== null) return { verdict, counterexample }
   // The program hung. A terminated worker cannot be asked where, so repeat the test in one that reports every line.

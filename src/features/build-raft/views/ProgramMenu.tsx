@@ -14,7 +14,7 @@ import { useProgramSession } from './program-context.ts'
 export function ProgramMenu() {
   const session = useProgramSession()
   const [earlierVersions, setEarlierVersions] = useState<readonly EarlierProgram[]>([])
-  const { input, choose } = useFileInput((file) => void openProgramFile(session, file))
+  const { input, openFileDialog } = useFileInput((file) => void openProgramFile(session, file))
   const trigger = (
     <Button variant="quiet" label={t('Code options')}>
       <Ellipsis aria-hidden="true" />
@@ -31,7 +31,7 @@ export function ProgramMenu() {
       label: t('Save to file'),
       onSelect: () => downloadProgram(session.state.getState().source),
     },
-    { kind: 'action', label: t('Open a file…'), onSelect: choose },
+    { kind: 'action', label: t('Open a file…'), onSelect: openFileDialog },
     {
       kind: 'action',
       label: t('Reset the code'),

@@ -23,7 +23,7 @@ export async function runProgramJob(
 
 /** Runs the tests. If asked to, it then shrinks a failing run. */
 async function check(
-  { source, lastStage, shrinks: shouldShrink }: ProgramJob & { kind: 'check' },
+  { source, lastStage, shouldShrink }: ProgramJob & { kind: 'check' },
   report: Report,
 ): Promise<void> {
   // A watchdog normally stops a test that hangs. Here the page does that, so this one only says which test is running.

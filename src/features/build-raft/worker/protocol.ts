@@ -17,7 +17,7 @@ type ProgramTask =
       readonly kind: 'check'
       readonly lastStage: number
       /** Whether to search for a shorter run that also fails. */
-      readonly shrinks: boolean
+      readonly shouldShrink: boolean
     }
   /** Repeat a test that hung, and report each line of the program as it runs, to find out where it hangs. */
   | { readonly kind: 'trace'; readonly test: StageTestId }

@@ -25,7 +25,7 @@ async function open(source: string, scenario: Scenario) {
   session.load({ scenario, epoch: 1 })
   const frameAt = (position: RunPosition): Frame => {
     const frame = session.frame({ position, window: { first: 'head', columns: 50 }, lastDelta: 0 })
-    return frame.reached ? frame : frameAt(position)
+    return frame.isSeekDone ? frame : frameAt(position)
   }
   return {
     session,
@@ -133,7 +133,7 @@ test('each call’s summary agrees with the states around it', { tags: 'slow' },
       seen.add(name)
     }
     const sent = after.inFlightMessages.filter(
-      ({ cause, message }) => cause === eventCount - 1 && !message.kind.endsWith('Reply'),
+      ({ sentIn, message }) => sentIn === eventCount - 1 && !message.kind.endsWith('Reply'),
     )
     expect(call.sends.map(({ peer }) => peer).sort()).toEqual(sent.map(({ message }) => message.to).sort())
   }
@@ -154,7 +154,7 @@ test('a summary tells a vote that was saved from one that came after the save', 
 })
 
 describe('a stage’s scenario shows what the stage adds', () => {
-  const logs = ({ servers }: Frame) => servers.map(({ tail }) => tail.join('')).join(' ')
+  const logs = ({ servers }: Frame) => servers.map(({ tailTerms }) => tailTerms.join('')).join(' ')
   const play = (stage: number, ms: number) =>
     Promise.all(
       [stage - 1, stage].map(async (written) =>
@@ -172,7 +172,7 @@ describe('a stage’s scenario shows what the stage adds', () => {
     expect((await play(5, 800)).map((frame) => logs(frame) === '1334 1334 1334')).toEqual([false, true])
   })
   test('the entry that Figure 8 overwrites was not committed', { tags: 'slow' }, async () => {
-    expect((await play(6, 250)).map(({ committed }) => committed)).toEqual([2, 0])
+    expect((await play(6, 250)).map(({ highestCommitIndex }) => highestCommitIndex)).toEqual([2, 0])
     expect((await play(6, 800)).map(logs)).toEqual(Array(2).fill('12 135 135 135 135'))
   })
   test('crashed servers keep what they saved', async () => {
@@ -183,7 +183,7 @@ describe('a stage’s scenario shows what the stage adds', () => {
 /** Returns the failing run of a test, and its shrunk version. */
 async function findCounterexamples(source: string) {
   const found: ProgramCounterexample[] = []
-  await runProgramJob({ kind: 'check', source, lastStage: 8, shrinks: true }, (report) => {
+  await runProgramJob({ kind: 'check', source, lastStage: 8, shouldShrink: true }, (report) => {
     if (report.kind === 'counterexample') found.push(report.counterexample)
   })
   return found as [ProgramCounterexample, ProgramCounterexample]
@@ -224,11 +224,11 @@ test.for([SOLUTION_PROGRAM, writeProgramUpTo(8)])(
     const [, { setup, eventCount }] = await findCounterexamples(source)
     const run = await open(source, { ...FRESH_SCENARIO, ...setup })
     const { servers } = run.after(eventCount)
-    expect(servers.find(({ role }) => role === 'leader')).toMatchObject({ commitIndex: 2, tail: [1, 2] })
-    expect(servers[4]).toMatchObject({ tail: [1, 3], pendingTruncationIndex: null })
+    expect(servers.find(({ role }) => role === 'leader')).toMatchObject({ commitIndex: 2, tailTerms: [1, 2] })
+    expect(servers[4]).toMatchObject({ tailTerms: [1, 3], pendingTruncationIndex: null })
     expect(run.at(400).servers.slice(1)).toMatchObject(Array(4).fill({ tail: [1, 3] }))
     const fixed = await open(correct, { ...FRESH_SCENARIO, ...setup })
-    expect(fixed.at(400).committed).toBe(0)
+    expect(fixed.at(400).highestCommitIndex).toBe(0)
   },
 )
 
@@ -240,5 +240,5 @@ test('§5.4.2: playing on also overwrites the batch that a leader with a no-op h
   const [, { setup, eventCount }] = await findCounterexamples(source)
   const run = await open(source, { ...FRESH_SCENARIO, ...setup })
   expect(run.after(eventCount).servers[0]).toMatchObject({ role: 'leader', commitIndex: 6 })
-  expect(run.after(eventCount + 60).servers[1]?.tail.slice(0, 2)).toEqual([1, 3])
+  expect(run.after(eventCount + 60).servers[1]?.tailTerms.slice(0, 2)).toEqual([1, 3])
 })

@@ -18,7 +18,7 @@ export class Connectivity {
 
   constructor(world: World) {
     this.world = world
-    this.interventionCount = world.scriptDone
+    this.interventionCount = world.interventionCount
   }
 
   /** Returns the leader with the highest term among those that can exchange messages with a quorum, or `null`. */
@@ -51,8 +51,8 @@ export class Connectivity {
   }
 
   private clearCachesIfOutdated(): void {
-    if (this.interventionCount === this.world.scriptDone) return
-    this.interventionCount = this.world.scriptDone
+    if (this.interventionCount === this.world.interventionCount) return
+    this.interventionCount = this.world.interventionCount
     this.summary = null
     this.quorumChecks = []
   }

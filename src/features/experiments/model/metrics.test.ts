@@ -134,9 +134,7 @@ test.for(SEEDS)(
     expect(observe('commands-answered', options).measured.value).toBeCloseTo(
       (100 * inTime.length) / times.length,
     )
-    const originals = recorded.flights.filter(
-      ({ message, name }) => !/^Client/.test(message.kind) && !name.copy,
-    )
+    const originals = recorded.flights.filter(({ message, id }) => !/^Client/.test(message.kind) && !id.copy)
     expect(observe('messages-per-command', options).measured.value).toBeCloseTo(
       originals.length / times.length,
     )

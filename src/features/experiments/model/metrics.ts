@@ -75,7 +75,7 @@ function measureTimeWithoutLeader(world: World, limit: Micros): Measurement {
       break
     }
     const previousTime = world.now
-    const nextItemIndex = world.scriptDone
+    const nextItemIndex = world.interventionCount
     world.advance()
 
     // Account for the time since the previous event. Startup ends with the first leader that lasts longer than an
@@ -84,12 +84,12 @@ function measureTimeWithoutLeader(world: World, limit: Micros): Measurement {
     else if (world.now > previousTime) startupEnd ??= previousTime
     hasLeader = connectivity.findLeader() !== null
 
-    const appliedItem = world.scriptDone > nextItemIndex ? script[nextItemIndex] : undefined
+    const appliedItem = world.interventionCount > nextItemIndex ? script[nextItemIndex] : undefined
     if (appliedItem === undefined) continue
     if (isFault(appliedItem.act)) gaps = dropStartupGaps(gaps, startupEnd)
-    endsWithNextLeader = !hasLeader && world.scriptDone === script.length
+    endsWithNextLeader = !hasLeader && world.interventionCount === script.length
   }
-  const isFinished = hasLeader && world.halted === null && world.scriptDone === script.length
+  const isFinished = hasLeader && world.halted === null && world.interventionCount === script.length
   return sumGaps(gaps, isFinished)
 }
 
@@ -149,7 +149,7 @@ function measureRepairTime(world: World, limit: Micros): Measurement {
   /** The index that the followers must reach: the end of the leader's log when it was first seen in this term. */
   let goal: { readonly term: number; readonly index: number } | null = null
   for (;;) {
-    const leader = world.scriptDone > lastInterventionIndex ? connectivity.findLeader() : null
+    const leader = world.interventionCount > lastInterventionIndex ? connectivity.findLeader() : null
     if (leader !== null) {
       const { currentTerm, log } = leader.server
       if (goal === null || goal.term !== currentTerm) goal = { term: currentTerm, index: lastIndex(log) }
@@ -171,7 +171,10 @@ function measureRepairTime(world: World, limit: Micros): Measurement {
  */
 function isLogRepaired({ server: { log } }: Host, leader: Host, index: number): boolean {
   const last = { index: lastIndex(log), term: lastTerm(log) }
-  return last.index >= Math.max(index, leader.server.log.base) && logHasEntry(leader.server.log, last)
+  return (
+    last.index >= Math.max(index, leader.server.log.lastCompactedIndex) &&
+    logHasEntry(leader.server.log, last)
+  )
 }
 
 /** Whether a server has left the cluster. One that knows no configuration is still waiting to join it (§6). */
@@ -209,23 +212,23 @@ function observeCommands(world: World, limit: Micros): CommandOutcomes {
       else return
       if (fact.client === WORKLOAD_CLIENT_ID) finishedWorkloadCount++
     },
-    sent({ name, message: { from, to } }) {
+    sent({ id, message: { from, to } }) {
       // The original message is copy 0.
-      const isDuplicate = name.copy > 0
+      const isDuplicate = id.copy > 0
       if (isServer(from) && isServer(to) && !isDuplicate) messageCount++
     },
   }
   advanceWorldTo(world, limit)
   const pending = world.clients
-    .flatMap(({ open: unfinishedOperations }) => unfinishedOperations)
+    .flatMap(({ pending: unfinishedOperations }) => unfinishedOperations)
     .filter(({ command }) => command.kind !== 'OpenSession')
     .map(({ issuedAt }) => observedUntil(world, limit) - issuedAt)
   const overdue = pending.filter((wait) => wait > world.settings.clientTimeout)
-  const { tickCount: dueWorkloadCount, open: unfinishedWorkload } = world.client(WORKLOAD_CLIENT_ID)
+  const { tickCount, pending: unfinishedWorkload } = world.client(WORKLOAD_CLIENT_ID)
   const pendingWorkloadCount = unfinishedWorkload.filter(
     ({ command }) => command.kind !== 'OpenSession',
   ).length
-  const unsentCount = dueWorkloadCount - finishedWorkloadCount - pendingWorkloadCount
+  const unsentCount = tickCount - finishedWorkloadCount - pendingWorkloadCount
   return { answered, abandoned, overdue, pending, unsentCount, messageCount }
 }
 

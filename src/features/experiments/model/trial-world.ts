@@ -11,7 +11,7 @@ import { World } from '#core/simulation/world.ts'
  * for example with a deliberate bug, so other runs are spared the cost of checking.
  */
 export const createTrialWorld = (setup: SimulationConfig, limits?: RunLimits): World =>
-  hasBrokenRaftAssumptions({ setup, scriptDone: setup.script.length })
+  hasBrokenRaftAssumptions({ setup, interventionCount: setup.script.length })
     ? new SafetyCheckedWorld(setup, limits)
     : new World(setup, limits)
 
@@ -27,7 +27,7 @@ class SafetyCheckedWorld extends World {
     // A halt must name one server, so S1 stands in if the violation names none.
     const [server = serverId(1)] = violation.servers
     const contradiction = { kind: 'Contradiction', assumed: violation.kind } as const
-    this.halt({ kind: 'Impossible', server, rule: 'Fig. 3', what: contradiction })
+    this.halt({ kind: 'Impossible', server, rule: 'Fig. 3', invariant: contradiction })
     return true
   }
 }

@@ -58,8 +58,8 @@ function withWinners(step: LessonStep): LessonStep {
     const stateAtStep = new WatchedRun(scene).advanceTo(step).world.snapshot()
     const forecasts = forecastElections(scene, stateAtStep)
     const winners = forecasts.filter(({ wins }) => wins).map(({ server }) => server)
-    // Grading takes the correct answer from `claims.winners`.
-    return { ...step, claims: { ...step.claims, winners } }
+    // Grading takes the correct answer from `assertions.winners`.
+    return { ...step, assertions: { ...step.assertions, winners } }
   } catch (error) {
     if (error instanceof EventBudgetError) return step
     throw error

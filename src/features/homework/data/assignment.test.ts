@@ -92,13 +92,13 @@ test('“who can win?” gets the answer that the course states, whether a copy 
   )
   expect(lessons.length).toBeGreaterThan(0)
   for (const lesson of lessons)
-    for (const claims of [{}, { winners: [1, 2] }]) {
+    for (const assertions of [{}, { winners: [1, 2] }]) {
       const steps = lesson.steps.map((step) =>
-        step.question?.kind === 'winners' ? { ...step, claims } : step,
+        step.question?.kind === 'winners' ? { ...step, assertions } : step,
       )
       const copy = assignOwnLesson(formatLesson({ ...lesson, steps }), lesson.id)
-      expect(copy?.steps.map((step) => step.question?.kind === 'winners' && step.claims.winners)).toEqual(
-        lesson.steps.map((step) => step.question?.kind === 'winners' && step.claims.winners),
+      expect(copy?.steps.map((step) => step.question?.kind === 'winners' && step.assertions.winners)).toEqual(
+        lesson.steps.map((step) => step.question?.kind === 'winners' && step.assertions.winners),
       )
     }
 })

@@ -32,7 +32,7 @@ import '#ui/workspace/page-layout.css'
 export function AssignmentChooser() {
   const [link, setLink] = useState('')
   const [saved] = useState(listSavedAssignments)
-  const { input, choose } = useFileInput((file) => void gradeWebPage(file))
+  const { input, openFileDialog } = useFileInput((file) => void gradeWebPage(file))
   const submit = () => {
     const pasted = parsePastedLink(link)
     const route = parseRoute(pasted?.ok ? pasted.fragment : '')
@@ -81,7 +81,7 @@ export function AssignmentChooser() {
           <Button variant="primary" onClick={submit}>
             {t('Continue')}
           </Button>
-          <Button onClick={choose}>
+          <Button onClick={openFileDialog}>
             <FolderOpen aria-hidden="true" /> {t('Open file…')}
           </Button>
           {input}
@@ -103,7 +103,7 @@ async function gradeWebPage(file: File): Promise<void> {
 export function GradingPage({ assignment }: { assignment: Assignment }) {
   const { files, pendingCount, checkedStage, add, clear } = useGradedFiles(assignment)
   const report = useMemo(() => buildClassReport(files), [files])
-  const { input, choose } = useFileInput((...chosen) => void add(chosen), { multiple: true })
+  const { input, openFileDialog } = useFileInput((...chosen) => void add(chosen), { multiple: true })
   const exportCsv = () =>
     downloadFile(
       `${toFileNameStem(assignment.title) ?? 'homework'}.grades.csv`,
@@ -126,7 +126,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
       </p>
       <div className="homework">
         <div className="button-row">
-          <Button variant="primary" onClick={choose}>
+          <Button variant="primary" onClick={openFileDialog}>
             <FolderOpen aria-hidden="true" /> {t('Add files…')}
           </Button>
           <Button

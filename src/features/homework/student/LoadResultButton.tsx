@@ -27,7 +27,7 @@ interface Props {
  * anywhere on the page, and are merged with the work in this browser.
  */
 export function LoadResultButton({ assignment, onLoad }: Props) {
-  const { input, choose } = useFileInput((...files) => void load(files), {
+  const { input, openFileDialog } = useFileInput((...files) => void load(files), {
     multiple: true,
     'aria-label': t('Result file'),
   })
@@ -56,7 +56,7 @@ export function LoadResultButton({ assignment, onLoad }: Props) {
   }
   return (
     <>
-      <Button onClick={choose}>{t('Load result file…')}</Button>
+      <Button onClick={openFileDialog}>{t('Load result file…')}</Button>
       {input}
       <FileDropZone text={t('Drop your result file to continue')} onFile={(...files) => void load(files)} />
     </>

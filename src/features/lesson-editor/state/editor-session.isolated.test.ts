@@ -308,7 +308,7 @@ test('text that does not parse survives both views, and blocks the form', () => 
   session.showView('markdown')
   session.write(broken)
   session.showView('slides')
-  expect(session.state.getState().mistake?.line).toBe(broken.split('\n').indexOf('> at: soon') + 1)
+  expect(session.state.getState().parseError?.line).toBe(broken.split('\n').indexOf('> at: soon') + 1)
   session.edit(deleteSteps)
   expect(getText()).toBe(broken)
   expect(open(broken, session.save()).session.state.getState()).toMatchObject({

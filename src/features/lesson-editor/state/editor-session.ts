@@ -50,7 +50,7 @@ export interface EditorState {
   /** The lesson in `text`, or the last one that could be parsed. Typing in the Markdown view does not update it. */
   readonly draft: Draft | null
   /** The parse error in `text`, if any. The slides cannot be edited meanwhile. */
-  readonly mistake: LessonMistake | null
+  readonly parseError: LessonMistake | null
   /** Counts the calls of `select`, so that listeners notice one even if it selects the step that is already shown. */
   readonly selectCallCount: number
   /** What an app update has changed in the included steps. Empty if nothing has, or once it is dismissed. */
@@ -62,7 +62,7 @@ export class EditorSession {
   readonly state
   /** How each part of the lesson was written, so that the parts that an edit leaves alone keep their formatting. */
   private originalFormatting = NO_ORIGINAL
-  /** The text that `draft` and `mistake` describe. */
+  /** The text that `draft` and `parseError` describe. */
   private parsedText: string | null = null
   /** The steps that the last `cut` removed. */
   private cutSteps: readonly LessonStep[] = []
@@ -74,7 +74,7 @@ export class EditorSession {
       text,
       view: 'slides',
       draft: null,
-      mistake: null,
+      parseError: null,
       selectCallCount: 0,
       notice: '',
     }))
@@ -123,8 +123,8 @@ export class EditorSession {
    * @returns Whether the change was made. If the result would be too long or unreadable, a toast says so.
    */
   edit(change: (draft: Draft) => Draft, field?: string): boolean {
-    const { draft: before, mistake, selectCallCount } = this.state.getState()
-    if (before === null || mistake !== null) return false
+    const { draft: before, parseError, selectCallCount } = this.state.getState()
+    if (before === null || parseError !== null) return false
     const changed = change(before)
     const draft = avoidStepIds(changed, before, this.listReservedIds(changed))
     if (draft === before) return false
@@ -217,14 +217,16 @@ export class EditorSession {
     this.saveIncludedChecksums()
   }
 
-  /** Parses the text, if it has changed, into `draft` or `mistake`. Returns the mistake, or `null` if there is none. */
+  /**
+   * Parses the text, if it has changed, into `draft` or `parseError`. Returns the mistake, or `null` if there is none.
+   */
   read(): LessonMistake | null {
-    const { text, draft, mistake } = this.state.getState()
-    if (text === this.parsedText) return mistake
+    const { text, draft, parseError } = this.state.getState()
+    if (text === this.parsedText) return parseError
     this.parsedText = text
     const parsed = parseLessonFile(text)
     if (!parsed.ok) {
-      this.state.setState({ mistake: parsed })
+      this.state.setState({ parseError: parsed })
       return parsed
     }
     const { lesson } = parsed
@@ -232,7 +234,7 @@ export class EditorSession {
     // Find the shown step by its ID. If it is gone, stay at the same index, or as near to it as possible.
     const indexById = lesson.steps.findIndex(({ id }) => draft !== null && id === getShownStep(draft)?.id)
     const index = indexById === -1 ? Math.min(draft?.index ?? 0, lesson.steps.length - 1) : indexById
-    this.state.setState({ draft: { lesson, index }, mistake: null })
+    this.state.setState({ draft: { lesson, index }, parseError: null })
     return null
   }
 
@@ -250,8 +252,8 @@ export class EditorSession {
     const { text, draft } = this.state.getState()
     const parsed = parseLessonFile(text)
     if (!parsed.ok) return parsed.line
-    // The title slide has no entry in `lines`. It is the front matter, which starts at line 1.
-    return parsed.lines[draft?.index ?? 0] ?? 1
+    // The title slide has no entry in `stepLines`. It is the front matter, which starts at line 1.
+    return parsed.stepLines[draft?.index ?? 0] ?? 1
   }
 
   /**
@@ -266,7 +268,7 @@ export class EditorSession {
     const [_frontMatter, pieceAfterFrontMatter] = parsed.document.pieces
     if (pieceAfterFrontMatter !== undefined && line < pieceAfterFrontMatter.line) return TITLE_INDEX
     // The steps of one `include` block start at the same line. If the shown step is among them, it stays shown.
-    const startLines = parsed.lines
+    const startLines = parsed.stepLines
     const startLine = startLines.findLast((start) => start <= line)
     if (startLine === undefined || startLine === startLines[shownIndex]) return shownIndex
     return startLines.indexOf(startLine)
@@ -287,9 +289,9 @@ export class EditorSession {
 
   /** Saves the current checksums of the included steps, which marks any changes to those steps as seen. */
   private saveIncludedChecksums(): void {
-    const { id, text, draft, mistake } = this.state.getState()
+    const { id, text, draft, parseError } = this.state.getState()
     const saved = findSavedLesson(id)
-    if (saved === undefined || draft === null || mistake !== null) return
+    if (saved === undefined || draft === null || parseError !== null) return
     const included = hashIncludedSteps(draft.lesson)
     if (!dequal(included, saved.included ?? {})) updateLesson(saved.id, text, { included })
   }

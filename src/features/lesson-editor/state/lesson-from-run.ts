@@ -35,7 +35,7 @@ export async function prepareRunChoice(run: Run, signal?: AbortSignal): Promise<
   const copy = new Run(scene)
   pausePlayback(copy)
   copy.start()
-  const extent = { from: findExcerptStart(run), watchedTo: run.records.knownTo, signal }
+  const extent = { from: findExcerptStart(run), watchedTo: run.records.simulatedTo, signal }
   const slides = await makeRunSlides(copy, extent).finally(() => copy.close())
 
   const ownSteps = toLesson(scenario).steps.map((step) => ({ ...step, scene }))

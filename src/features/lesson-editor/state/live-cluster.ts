@@ -49,7 +49,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
       session.state.getState().draft?.lesson.steps.filter(({ scene }) => scene === openScene) ?? []
     const times = [...steps, ...(openScene?.script ?? [])].map(({ at }) => at)
     const at = micros(Math.max(0, ...times))
-    const simulatedTo = run.records.knownTo
+    const simulatedTo = run.records.simulatedTo
     // Asking for the cluster's state at `at` simulates up to there. The state is unused, so any log window will do.
     if (at > simulatedTo) void run.frameAt({ kind: 'time', at }, FROZEN_LOG_WINDOW)
   }

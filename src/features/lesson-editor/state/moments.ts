@@ -39,7 +39,7 @@ export function getPlayheadPosition(run: Run): StepPosition {
   if (frame !== null && stage !== null) return { ...player.currentPosition(frame), stage }
   const at = Math.floor(player.now) as Micros
   // If the displayed state is at this very time, only some of the events at this time may have run.
-  return frame?.at === at ? { at, skip: frame.eventCountNow } : afterEventsAt(at)
+  return frame?.lastEventAt === at ? { at, skip: frame.eventCountAtTime } : afterEventsAt(at)
 }
 
 /** Returns the stage that a run shows, or `null` if it shows whole events. */

@@ -28,7 +28,7 @@ const problemCache = new Map<string, readonly LessonProblem[]>()
 
 /** Simulates a step, and lists the stages, assertions and goals that fail. An included step is not checked. */
 export function checkStep(step: LessonStep): readonly LessonProblem[] {
-  const { id, scene, at, skip, stage, claims: assertions, question, origin } = step
+  const { id, scene, at, skip, stage, assertions, question, origin } = step
   if (origin !== undefined) return []
   const key = JSON.stringify([id, scene, at, skip, stage, assertions, question], (name, value) =>
     WORDING_FIELDS.includes(name) ? undefined : value,

@@ -79,8 +79,8 @@ export function createOpeningSlide(scene: Scenario, frame: Frame): RunSlide {
   const step = {
     ...BLANK_STEP,
     scene,
-    at: frame.at,
-    skip: frame.eventCountNow,
+    at: frame.lastEventAt,
+    skip: frame.eventCountAtTime,
     // A highlight also hides the labels that earlier events have left on the other servers.
     targets: highlightServers(...runningLeaders(frame.servers).map(({ id }) => id)),
     shows: choosePanes(frame),

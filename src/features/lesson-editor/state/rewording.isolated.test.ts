@@ -57,7 +57,7 @@ async function watchTransition(lesson: Lesson, index: number) {
   void startLesson(run, lesson, index - 1)
   await runUntil(() => !store.getState().isSeeking)
   goToAdjacentStep(run, 1)
-  await runUntil(() => !store.getState().isAnimating && !store.getState().isSeeking)
+  await runUntil(() => !store.getState().isPlayingToStep && !store.getState().isSeeking)
   expect(store.getState().index).toBe(index)
   return played
 }

@@ -115,10 +115,10 @@ export function pasteText(session: EditorSession, text: string): void {
 
 /** Returns the session's draft if its slides can be edited. Otherwise, a toast says why not. */
 function getEditableDraft(session: EditorSession): Draft | null {
-  const { view, mistake, draft } = session.state.getState()
+  const { view, parseError, draft } = session.state.getState()
   if (view === 'markdown')
     showToast(t('Steps are copied and pasted in the slides view. Close the Markdown first.'))
-  else if (mistake !== null)
+  else if (parseError !== null)
     showToast(t('The slides can be edited again once the Markdown is corrected.'), 'bad')
   else return draft
   return null

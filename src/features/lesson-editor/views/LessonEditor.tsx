@@ -85,7 +85,7 @@ export function LessonEditor({ initial, stepNumber }: Props) {
 function EditorPage() {
   const isMarkdown = useEditorState(({ view }) => view === 'markdown')
   const hasDraft = useEditorState(({ draft }) => draft !== null)
-  const hasMistake = useEditorState(({ mistake }) => mistake !== null)
+  const hasMistake = useEditorState(({ parseError }) => parseError !== null)
   const dialog = useUiState((state) => state.dialog)
   // The Markdown view writes its cursor's line here, so that closing the view can select the step at that line.
   const cursorLine = useRef<number>(undefined)
@@ -138,8 +138,8 @@ function EditorHeader() {
   const id = useEditorState((state) => state.id)
   const isMarkdown = useEditorState(({ view }) => view === 'markdown')
   // The parsed lesson is available only while the slides can be edited. Otherwise, the title is read-only.
-  const lesson = useEditorState(({ draft, view, mistake }) =>
-    view === 'slides' && mistake === null ? draft?.lesson : undefined,
+  const lesson = useEditorState(({ draft, view, parseError }) =>
+    view === 'slides' && parseError === null ? draft?.lesson : undefined,
   )
   const title = useEditorState(({ text }) => peekLessonTitle(text))
   const saved = useStore(savedLessonStore, ({ all }) => all?.find((other) => other.id === id))
@@ -215,7 +215,7 @@ function EditorHeader() {
 function Notices() {
   const session = useEditor()
   const notice = useEditorState((state) => state.notice)
-  const mistake = useEditorState(({ mistake, view }) => (view === 'slides' ? mistake : null))
+  const mistake = useEditorState(({ parseError, view }) => (view === 'slides' ? parseError : null))
   return (
     <div>
       {mistake !== null && (

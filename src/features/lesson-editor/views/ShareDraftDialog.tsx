@@ -15,12 +15,12 @@ export function ShareDraftDialog() {
   const session = useEditor()
   const text = useEditorState((state) => state.text)
   const savedId = useEditorState((state) => state.id) ?? undefined
-  const mistake = useEditorState((state) => state.mistake)
+  const mistake = useEditorState((state) => state.parseError)
   const draft = useEditorState((state) => state.draft)
   // The link is `undefined` until it has been encoded, and `null` if the lesson is too long for a link.
   const [link, setLink] = useState<string | null>()
   useEffect(() => {
-    // The Markdown view does not parse as the author types, so parse now to update `draft` and `mistake`.
+    // The Markdown view does not parse as the author types, so parse now to update `draft` and `parseError`.
     session.read()
     void trackWork(encodeLessonLink(text)).then(setLink)
   }, [session, text])

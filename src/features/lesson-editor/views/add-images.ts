@@ -24,7 +24,7 @@ export async function addImageFiles(
   files: readonly File[],
   place: Placement = placeImage,
 ): Promise<void> {
-  const { view, mistake: parseError, selectCallCount: selectionCountAtStart } = session.state.getState()
+  const { view, parseError, selectCallCount: selectionCountAtStart } = session.state.getState()
   // The slides cannot be edited while the lesson's Markdown is open or cannot be parsed.
   if (view === 'markdown' || parseError !== null)
     return showToast(t('Images are added in the slides view. Close the Markdown first.'))

@@ -45,7 +45,7 @@ function focusOwnsKey(event: KeyboardEvent): boolean {
 export function useEditorCommands(cursorLine: RefObject<number | undefined>): void {
   const session = useEditor()
   const isMarkdown = useEditorState(({ view }) => view === 'markdown')
-  const isEditable = useEditorState(({ mistake }) => mistake === null) && !isMarkdown
+  const isEditable = useEditorState(({ parseError }) => parseError === null) && !isMarkdown
   const hasCluster =
     useEditorState(({ draft }) => draft !== null && getShownStep(draft)?.scene != null) && isEditable
   const ifValid = (action: () => void) => () => {

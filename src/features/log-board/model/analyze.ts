@@ -115,7 +115,7 @@ function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix)
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
   const statuses = new Array<StatusOrUnknown>(commitIndex).fill('yes')
   // Skip the hidden entries.
-  const fillerCount = getLogBoardNumbering(board).hidden
+  const fillerCount = getLogBoardNumbering(board).placeholderCount
   const unsearchedLength = Math.max(commitIndex, fillerCount)
   while (statuses.length < unsearchedLength) statuses.push(null)
   const isExact = board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS

@@ -38,18 +38,18 @@ export function planCommitInTerm(
   const committingTerm = history.find(
     (other) => findLastCommittableIndex(other, board.length) >= commit.index,
   )
-  const lengthAtElection = leaderTerm.from
+  const lengthAtElection = leaderTerm.lengthAtElection
   const commitIndex = leaderTerm === committingTerm ? Math.max(commit.index, lengthAtElection + 1) : null
   // A later leader must not commit any entry of its own.
   const lastAcknowledgedIndex = commitIndex ?? lengthAtElection
   const wouldCommitMore = lastCommittableIndex > lastAcknowledgedIndex
-  const fitsInOneRequest = leaderTerm.to - lastAcknowledgedIndex <= MAX_UNACKNOWLEDGED_ENTRIES
+  const fitsInOneRequest = leaderTerm.finalLength - lastAcknowledgedIndex <= MAX_UNACKNOWLEDGED_ENTRIES
   return { commitIndex, loseRepliesAfter: wouldCommitMore && fitsInOneRequest ? lastAcknowledgedIndex : null }
 }
 
 /** Returns the index of the last entry from this term that reaches a majority during it, or 0 if none does. */
 function findLastCommittableIndex(
-  { from: lengthAtElection, to: finalLength, recipients }: ReconstructedLeaderTerm,
+  { lengthAtElection, finalLength, recipients }: ReconstructedLeaderTerm,
   serverCount: number,
 ): number {
   const lengths = [finalLength, ...recipients.map(({ length }) => length)].sort((a, b) => b - a)

@@ -32,9 +32,9 @@ export interface ReconstructedLeaderTerm {
   readonly term: Term
   readonly leader: ServerId
   /** The leader's log length when it was elected. */
-  readonly from: number
+  readonly lengthAtElection: number
   /** The leader's log length at the end of the term. */
-  readonly to: number
+  readonly finalLength: number
   /** The other servers that could have voted for the leader. */
   readonly voters: readonly ServerId[]
   /** The followers that received entries, with their resulting log lengths. */
@@ -71,11 +71,11 @@ export interface UnwinnableElection {
   readonly term: Term
   readonly leader: ServerId
   /** The leader's log length at the time of the election. */
-  readonly from: number
+  readonly lengthAtElection: number
   /** The servers with more up-to-date logs, and their log lengths at that time. */
-  readonly newer: readonly { readonly server: ServerId; readonly length: number }[]
+  readonly newerLogs: readonly { readonly server: ServerId; readonly length: number }[]
   /** Servers that never reached the term. */
-  readonly absent: readonly ServerId[]
+  readonly serversBehindTerm: readonly ServerId[]
 }
 
 /**
@@ -343,9 +343,9 @@ class HistorySearch {
         this.recordUnwinnableElection({
           term,
           leader,
-          from: lengthAtElection,
-          newer,
-          absent: this.listAbsentServers(term),
+          lengthAtElection,
+          newerLogs: newer,
+          serversBehindTerm: this.listAbsentServers(term),
         })
       return null
     }
@@ -360,7 +360,7 @@ class HistorySearch {
       logs: logsBefore,
       awaitingReply: stillAwaitingReply,
       runningServerLeadsNext: leader === this.keepsRunning && this.terms.includes(term - 1),
-      leaderTerm: { term, leader, from: lengthAtElection, to: lengthAtEnd, voters, recipients },
+      leaderTerm: { term, leader, lengthAtElection, finalLength: lengthAtEnd, voters, recipients },
     }
   }
 
@@ -472,7 +472,7 @@ class HistorySearch {
     const isBetter =
       recorded === null ||
       election.term < recorded.term ||
-      (election.term === recorded.term && election.newer.length < recorded.newer.length)
+      (election.term === recorded.term && election.newerLogs.length < recorded.newerLogs.length)
     if (isBetter) this.unwinnableElection = election
   }
 

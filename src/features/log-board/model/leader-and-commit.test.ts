@@ -168,9 +168,9 @@ test('in random runs, the true leader and commit index are accepted, and the sim
       return [role, currentTerm]
     }
     const first = readLeader()
-    expect(history.world.committed, where).toBe(commitIndex)
+    expect(history.world.highestCommitIndex, where).toBe(commitIndex)
     history.goTo({ kind: 'time', at: millis(600) })
-    expect([history.end, history.notes], where).toEqual([null, []])
+    expect([history.end, history.findings], where).toEqual([null, []])
     if (run.leader < 0) continue
     leaders++
     expect([first, readLeader()], where).toEqual(Array(2).fill(['leader', board[run.leader]?.currentTerm]))
@@ -206,7 +206,7 @@ test('a run starts with the board’s labels and crashed servers, before any eve
   const listDown = () => history.world.hosts.filter(({ up }) => !up).map(({ id }) => id)
   expect(listDown()).toEqual([1])
   history.goTo({ kind: 'time', at: millis(1000) })
-  expect([listDown(), history.end, history.notes]).toEqual([[1], null, []])
+  expect([listDown(), history.end, history.findings]).toEqual([[1], null, []])
   expect(history.world.hostOf(serverId(1))?.server.log.length).toBe(10)
   expect(await decodeScenarioLink(await encodeScenarioLink(scenario, null))).toMatchObject({ scenario })
   expect(parseScenarioFile(serializeScenario(scenario))).toEqual({ ok: true, scenario })

@@ -60,7 +60,7 @@ function* checkpointStates(
   const commit = findLogBoardCommit(board)
   // The highest commit index that any server has reached, and that of the server for which the user entered one.
   const commitIndexes = () =>
-    commit === null ? null : [world.committed, world.hostOf(commit.server)?.server.commitIndex]
+    commit === null ? null : [world.highestCommitIndex, world.hostOf(commit.server)?.server.commitIndex]
   const leaders = () =>
     findLogBoardLeader(board) === null ? null : world.hosts.map(({ server }) => server.role === 'leader')
   for (const {

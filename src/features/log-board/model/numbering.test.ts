@@ -16,9 +16,9 @@ function parse(text: string): LogBoardState {
 
 function listShownStatuses(board: LogBoardState) {
   const analysis = analyzeLogBoard(board)
-  const { hidden } = getLogBoardNumbering(board)
+  const { placeholderCount } = getLogBoardNumbering(board)
   return analysis.kind === 'possible'
-    ? analysis.commitStatuses.map((log) => log.slice(hidden))
+    ? analysis.commitStatuses.map((log) => log.slice(placeholderCount))
     : analysis.kind
 }
 

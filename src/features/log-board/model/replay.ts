@@ -133,8 +133,8 @@ function planEarlyRequest(
 
 /** Whether entries must be sent one at a time, so that a follower can stop partway through catching up. */
 const needsOneEntryPerRequest = (history: LeaderTermHistory): boolean =>
-  history.some(({ from: leaderLengthAtElection, recipients }) =>
-    recipients.some(({ length }) => length < leaderLengthAtElection),
+  history.some(({ lengthAtElection, recipients }) =>
+    recipients.some(({ length }) => length < lengthAtElection),
   )
 
 /** A follower that receives entries in a term. Its `length` is its *target*: the length that its log must end with. */
@@ -254,7 +254,7 @@ class ReplayBuilder {
    * disconnect S2, append entries 2 and 3, and wait for S3 to have them.
    */
   private replicate(
-    { leader, to: finalLength, recipients }: ReconstructedLeaderTerm,
+    { leader, finalLength, recipients }: ReconstructedLeaderTerm,
     lateVoters: readonly ServerId[],
     commitPlan: TermCommitPlan,
   ): void {

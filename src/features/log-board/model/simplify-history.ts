@@ -49,7 +49,7 @@ function avoidReelections(board: LogBoardState, history: LeaderTermHistory): Lea
 function withRecipient(history: LeaderTermHistory, term: Term, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history.find((current) => current.term === term)
   if (leaderTerm === undefined || takesPartIn(leaderTerm, server)) return null
-  const { to: finalLength } = leaderTerm
+  const { finalLength } = leaderTerm
   const nextTermWithServer = history.find((current) => current.term > term && takesPartIn(current, server))
   return history.map((current) => {
     if (current === leaderTerm)
@@ -74,7 +74,7 @@ const takesPartIn = ({ leader, recipients }: ReconstructedLeaderTerm, server: Se
  */
 function withLeader(history: LeaderTermHistory, i: number, server: ServerId): LeaderTermHistory | null {
   const leaderTerm = history[i] as ReconstructedLeaderTerm
-  const { to: finalLength } = leaderTerm
+  const { finalLength } = leaderTerm
   if (history[i + 1]?.leader === server || history[i - 1]?.leader === server) return null
   const receivesEntireLog = leaderTerm.recipients.some(
     (recipient) => recipient.server === server && recipient.length === finalLength,
@@ -98,7 +98,7 @@ function revalidate(board: LogBoardState, history: LeaderTermHistory | null): Le
   const logOf = (id: ServerId) => logs[id - 1] as readonly Term[]
   const checked: ReconstructedLeaderTerm[] = []
   for (const leaderTerm of history) {
-    const { term, leader, from: lengthAtElection, to: finalLength, recipients } = leaderTerm
+    const { term, leader, lengthAtElection, finalLength, recipients } = leaderTerm
     const reachedTerm = (id: ServerId) => (board[id - 1]?.currentTerm ?? Infinity) >= term
     const logAtElection = logOf(leader)
     const wouldGrantVote = (id: ServerId) => isLogEndUpToDate(getLogEnd(logAtElection), getLogEnd(logOf(id)))

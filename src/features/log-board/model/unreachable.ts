@@ -177,10 +177,10 @@ function checkCandidates(board: LogBoardState): UnreachableLogsReason | null {
 function checkElections(board: LogBoardState): UnreachableLogsReason | null {
   const election = findUnwinnableElection(board)
   if (election === null) return null
-  const { leader, from: lengthAtElection, newer: moreUpToDateLogs, absent: serversBehindTerm } = election
+  const { leader, lengthAtElection, newerLogs, serversBehindTerm } = election
   const firstEntryOfTerm = { server: leader, index: lengthAtElection + 1 }
   // The evidence is the last entry of a more up-to-date log, or else a server that never reached the term.
-  const [newerLog] = moreUpToDateLogs
+  const [newerLog] = newerLogs
   const evidence =
     newerLog === undefined
       ? toServerCell(serversBehindTerm[0] ?? leader)

@@ -69,7 +69,7 @@ export function goBackInPresentation(run: Run): void {
 
 /** Goes from an answer to its question, or from the slide after an answer to that answer. Returns false elsewhere. */
 function goBackThroughAnswer(run: Run, state: LessonState): boolean {
-  const { lesson, index, isFinished, isAnswerRevealed, isAnimating: isPlayingToStep } = state
+  const { lesson, index, isFinished, isAnswerRevealed, isPlayingToStep } = state
   if (!isPlayingToStep && !isAtOrSeekingStep(run, state)) return false
   if (isAnswerRevealed && !isFinished) {
     // Jumping to the current step resets its question.
@@ -122,7 +122,7 @@ function nextShowsCurrentStep(run: Run, state: LessonState): boolean {
     const isAnswerToQuestion = comparison.title === getCurrentStep(state)?.question?.text
     return !isAnswerToQuestion
   }
-  const { isAtTitle, isAnimating: isPlayingToStep, attempt } = state
+  const { isAtTitle, isPlayingToStep, attempt } = state
   // The presenter can try a goal, or play its solution.
   const isPlayingGoalSolution = attempt?.phase === 'showing'
   return isAtTitle || isPlayingToStep || isPlayingGoalSolution || hasDepartedFromSlide(run)
@@ -153,8 +153,8 @@ function hasDepartedFromSlide(run: Run): boolean {
 function hasPlayedAwayFromStep(run: Run, state: LessonState): boolean {
   // A scenario's own steps are only bookmarks in its run, so the presenter is free to play past them.
   if (explainsScenario(state.lesson)) return false
-  const { isAnimating: isPlayingToStep, isSeeking: isJumpingToStep } = state
-  const isMovingToStep = isPlayingToStep || isJumpingToStep
+  const { isPlayingToStep, isSeeking } = state
+  const isMovingToStep = isPlayingToStep || isSeeking
   return !isMovingToStep && !isAtOrSeekingStep(run, state)
 }
 

@@ -133,7 +133,7 @@ function SpeakerControls({
   send: (command: PresenterCommand) => void
 }) {
   // The presenter has left the lesson after editing its scenario or opening a comparison of two runs.
-  const { isBlank, isSuspended: hasLeftLesson, nextLabel, hasDialog } = status
+  const { isBlank, isSuspended, nextLabel, hasDialog } = status
   const stepNumber = useLessonState(getPresentedStepNumber)
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
   const goToStep = (newStepNumber: number) => send({ kind: 'goToStep', stepNumber: newStepNumber })
@@ -158,7 +158,7 @@ function SpeakerControls({
         next: next.run,
         back: back.run,
         hasSteps,
-        hasLeftLesson: () => hasLeftLesson,
+        hasLeftLesson: () => isSuspended,
       }),
       ...singleEventBindings.map((binding) => ({ ...binding, ...forwardCommand(binding.id) })),
       ...typedStepBindings,
@@ -175,7 +175,7 @@ function SpeakerControls({
         <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary" className="speaker-next">
-        {hasLeftLesson ? t('Back to the lesson') : nextLabel} <ChevronRight aria-hidden="true" />
+        {isSuspended ? t('Back to the lesson') : nextLabel} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> {t('Blank the screen')}

@@ -27,7 +27,7 @@ export interface PresentationStatus {
    * Where Step forward or Step back has stopped, or where playback is partway through showing an event. This is more
    * exact than `position`. It is `null` at all other times.
    */
-  readonly step: Rest | null
+  readonly rest: Rest | null
   /** The tab of the debugger pane, or `null` if that is closed. While it is open, arrow keys move by single events. */
   readonly debuggerTab: PersistentDebuggerTab | null
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
@@ -65,7 +65,7 @@ export type PresenterCommand =
   /** Plays a scenario's steps, after which the presentation returns to the current step. */
   | { readonly kind: 'detour'; readonly scenario: Scenario }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
-  | { readonly kind: 'edit'; readonly step: EditOperation }
+  | { readonly kind: 'edit'; readonly edit: EditOperation }
 
 /** The messages that each window receives. */
 interface Inboxes {

@@ -151,7 +151,7 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
     case 'detour':
       return startDetour(run, command.scenario)
     case 'edit': {
-      const { step: edit } = command
+      const { edit } = command
       return replayEditOperation(run, edit)
     }
   }
@@ -165,7 +165,7 @@ function getStatus(run: Run, position: Status['position']): Status {
   return {
     position,
     playback: getPlaybackStatus(run),
-    step: getExactStop(run, position),
+    rest: getExactStop(run, position),
     debuggerTab: getDebuggerStore(run).getState().tab,
     nextLabel: getPresentationNextLabel(run),
     upcoming: getUpcomingSlide(run),
@@ -181,11 +181,11 @@ function getStatus(run: Run, position: Status['position']): Status {
  * playback is at a stage, or the presenter is using Step forward or Step back.
  */
 function getExactStop(run: Run, position: Status['position']): Rest | null {
-  const { stepping: steppingKind, stage, frame } = run.state.getState()
+  const { stepping, stage, frame } = run.state.getState()
   // Ordinary playback also pauses at stages. Those are reported too, so that an action in the speaker window, such as
   // a crash, applies to exactly what the audience sees.
-  if (steppingKind === null && stage === undefined) return null
-  const kind = steppingKind ?? 'keyEvents'
+  if (stepping === null && stage === undefined) return null
+  const kind = stepping ?? 'keyEvents'
   const isAfterAllEventsAtTime = position.skip === null
   const eventCount = isAfterAllEventsAtTime ? undefined : frame?.eventCount
   return { kind, at: position.at, eventCount, stage }

@@ -63,7 +63,7 @@ export function mirrorPresentation(
     const edit = operations.at(-1)
     const hasNewEdit = edit !== undefined && operations.length > before.operations.length
     if (!hasNewEdit) return
-    channel.send({ kind: 'edit', step: edit })
+    channel.send({ kind: 'edit', edit })
     // While the presenter attempts a goal, each edit clears the selection and the tool, as it does in the audience
     // window.
     const isAttemptingGoal = !isSuspended && audienceState.attempt !== null
@@ -110,14 +110,14 @@ const toLocalLessonState = (state: LessonState, { isSuspended }: { isSuspended: 
 
 /** Brings `run` to the audience window's scenario and position. */
 function showPosition(run: Run, status: PresentationStatus, step: LessonStep | undefined): void {
-  const { scenario: newScenario, position, step: exactStop } = status
+  const { scenario: newScenario, position, rest } = status
   const hasSameHistory =
     newScenario === null ||
     dequal(pickSimulationConfig(newScenario), pickSimulationConfig(run.state.getState().scenario))
   // Seeking to the step's stage makes this window follow the same repair as the audience's.
-  const stage = exactStop?.at === step?.at ? step?.stage : undefined
+  const stage = rest?.at === step?.at ? step?.stage : undefined
   // The exact stop can be found only once its event has been simulated, so seek first if the run is not that far yet.
-  const needsSeek = exactStop === null || run.records.knownTo < exactStop.at || stage !== undefined
+  const needsSeek = rest === null || run.records.simulatedTo < rest.at || stage !== undefined
   if (!hasSameHistory)
     void run.open(
       { ...newScenario, view: { ...newScenario.view, ...position, selection: null } },
@@ -126,7 +126,7 @@ function showPosition(run: Run, status: PresentationStatus, step: LessonStep | u
     )
   else if (needsSeek) void run.player.seek(toRunPosition(position), stage)
   // `withSettledFrame` waits until the opening or seek above has finished.
-  if (exactStop !== null) run.withSettledFrame(() => void run.player.jumpToRest(exactStop.kind, exactStop))
+  if (rest !== null) run.withSettledFrame(() => void run.player.jumpToRest(rest.kind, rest))
 }
 
 /** Returns the parts of a scenario that determine its history. */

@@ -39,7 +39,7 @@ test('a trace is playable during the check, then seeks to the first problem', ()
   workers[0]?.respond({ kind: 'parsed', metadata })
   const check = currentCheck()
   const run = check.kind === 'open' ? check.playback?.run : undefined
-  expect(run?.isRecorded).toBe(true)
+  expect(run?.isTrace).toBe(true)
   expect(run?.state.getState()).toMatchObject({ playing: false, scenario: { servers: 3 } })
   expect(workers[0]?.transferred).toEqual([expect.any(MessagePort)])
   workers[0]?.respond({

@@ -168,7 +168,7 @@ function createRecordedRun(
   engine: FrameSourcePort,
 ): Run {
   const settings = estimateSettings(latencyMicros)
-  const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, settings }, { isRecorded: true })
+  const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, settings }, { isTrace: true })
   pausePlayback(run)
   // Pause at the end of the trace.
   run.state.subscribe(({ frame, playing }) => {

@@ -61,9 +61,9 @@ function chainTo(replay: TraceReplay, eventIndex: number): number[] {
 
 /** Returns the event that directly caused the given one, or `NOT_FOUND`. */
 function causeOf(replay: TraceReplay, eventIndex: number): number {
-  const { events, senders } = replay.timeline
+  const { events, sendEvents } = replay.timeline
   const { kind, message, node, peer, after } = events[eventIndex] as TraceEvent
-  if (kind === 'recv') return senders[eventIndex] as number
+  if (kind === 'recv') return sendEvents[eventIndex] as number
   if (kind !== 'send' || message === null) return NOT_FOUND
   // A reply is caused by its request, which is taken to be the last message received from that peer.
   if (isReplyMessage(message))

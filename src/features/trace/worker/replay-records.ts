@@ -65,7 +65,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   private writeMessagesArrivingFrom(firstEvent: number): void {
     const oldestSerial = Math.max(0, this.nextSerial - LOOKBACK_MESSAGES)
     for (let serial = oldestSerial; serial < this.nextSerial; serial++) {
-      const { arrived: arrivalEvent } = this.replay.messages[serial] as ReplayMessage
+      const { arrivalEvent } = this.replay.messages[serial] as ReplayMessage
       if (arrivalEvent >= firstEvent) this.writeMessage(serial)
     }
   }
@@ -97,7 +97,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
   private writeEvent(eventIndex: number): void {
     for (const fact of deriveReplayFacts(this.replay, eventIndex))
       if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, eventIndex, fact))
-    while ((this.replay.messages[this.nextSerial]?.after ?? Infinity) <= eventIndex)
+    while ((this.replay.messages[this.nextSerial]?.departureEvent ?? Infinity) <= eventIndex)
       this.writeMessage(this.nextSerial++)
   }
 
@@ -109,7 +109,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
 
 /** Counts the messages that the first `eventCount` events have put in flight. */
 const countMessagesSent = ({ messages }: TraceReplay, eventCount: number): number =>
-  countLeadingMatches(messages, ({ after: departureEvent }) => departureEvent < eventCount)
+  countLeadingMatches(messages, ({ departureEvent }) => departureEvent < eventCount)
 
 /** The `cause` of an event that receives no message, or whose message has no logged sender. */
 const NO_CAUSE = -1
@@ -118,7 +118,7 @@ const NO_CAUSE = -1
 const toFactRecord = (replay: TraceReplay, event: number, fact: FactRecord['fact']): FactRecord => ({
   event,
   at: replay.timeOf(event),
-  cause: replay.timeline.senders[event] ?? NO_CAUSE,
+  cause: replay.timeline.sendEvents[event] ?? NO_CAUSE,
   fact,
 })
 
@@ -166,17 +166,17 @@ export class InFlightMessageIndex {
       }
     }
     this.cache = flightsBySerial
-    return { flights: [...flightsBySerial.values()].sort((a, b) => a.at - b.at), until }
+    return { flights: [...flightsBySerial.values()].sort((a, b) => a.endsAt - b.endsAt), until }
   }
 }
 
 // A trace may log only the sending or only the arrival of a message. The time of the other is then an estimate.
-const isSendingLogged = ({ sent }: ReplayMessage): boolean => sent !== NOT_LOGGED
-const isArrivalLogged = ({ arrived }: ReplayMessage): boolean => arrived !== NOT_LOGGED
+const isSendingLogged = ({ sendEvent }: ReplayMessage): boolean => sendEvent !== NOT_LOGGED
+const isArrivalLogged = ({ arrivalEvent }: ReplayMessage): boolean => arrivalEvent !== NOT_LOGGED
 
 /** A message leaves the network with the event that receives it or, if none does, at its estimated time. */
 const hasLeftNetwork = (message: ReplayMessage, eventCount: number, time: number): boolean =>
-  isArrivalLogged(message) ? message.arrived < eventCount : message.endsAt <= time
+  isArrivalLogged(message) ? message.arrivalEvent < eventCount : message.endsAt <= time
 
 /** Returns when a message next enters or leaves the network without a trace event, in µs, or `Infinity`. */
 function findNextChangeTime(message: ReplayMessage, time: number): number {
@@ -187,7 +187,7 @@ function findNextChangeTime(message: ReplayMessage, time: number): number {
 /** Converts trace message number `serial` to the simulator's format. Returns `null` if its type is unsupported. */
 function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage | null {
   const traced = replay.messages[serial] as ReplayMessage
-  const { from, to, said: content, request: answeredRequest, sentAt, endsAt, after: departureEvent } = traced
+  const { from, to, content, request: answeredRequest, sentAt, endsAt, departureEvent } = traced
   const message = toPeerMessage(
     content,
     answeredRequest,
@@ -203,18 +203,18 @@ function toInFlightMessage(replay: TraceReplay, serial: number): InFlightMessage
   const reachesRecipientAt = isLost ? 2 * endsAt - sentAt : endsAt
   return {
     message,
-    name: { from: message.from, to: message.to, n: serial + 1, copy: 0 },
+    id: { from: message.from, to: message.to, n: serial + 1, copy: 0 },
     serial,
-    cause: departureEvent,
+    sentIn: departureEvent,
     sentAt: Math.round(sentAt) as Micros,
     // When the message leaves the network, by arriving or by being lost. `seq` breaks ties.
-    at: Math.round(endsAt) as Micros,
+    endsAt: Math.round(endsAt) as Micros,
     seq: serial,
     // The animation has a single leg.
-    legAt: Math.round(sentAt) as Micros,
-    legFrom: initialProgress,
+    legStartsAt: Math.round(sentAt) as Micros,
+    legStartProgress: initialProgress,
     arrivesAt: Math.round(reachesRecipientAt) as Micros,
-    lost: isLost ? 'Loss' : null,
+    lossReason: isLost ? 'Loss' : null,
     // Only the simulated network duplicates messages, or loses them at a random point.
     copies: 0,
     lossPlace: NO_LOSS_PLACE,
@@ -229,7 +229,7 @@ function replayMessageRecord(replay: TraceReplay, serial: number, gaps: RequestG
   const gap = gaps.measure(inFlight)
   const record = { ...toMessageRecord(inFlight), ...(gap && { gap }) }
   // A message without a logged arrival is animated as lost, but it may have arrived without being logged. So the
-  // timeline's record clears `lost`, and says only that the arrival was not seen.
-  if (!isArrivalLogged(traced)) return { ...record, lost: null, unseen: 'arrival' }
+  // timeline's record clears `lossReason`, and says only that the arrival was not seen.
+  if (!isArrivalLogged(traced)) return { ...record, lossReason: null, unseen: 'arrival' }
   return isSendingLogged(traced) ? record : { ...record, unseen: 'sending' }
 }

@@ -48,20 +48,20 @@ const frameAfter = (eventCount: number) =>
   session.frame({ position: { kind: 'events', eventCount }, window, lastDelta: 0 })
 
 test('finds elections and commits in both directions', () => {
-  const find = (what: 'election' | 'commit', from: number, direction: 1 | -1) =>
-    session.find({ what, from, direction }).eventCount
+  const find = (target: 'election' | 'commit', from: number, direction: 1 | -1) =>
+    session.find({ target, from, direction }).eventCount
   const first = Number(find('election', 0, 1))
   expect(frameAfter(first).servers.map(({ role }) => role)).toEqual(['leader', 'follower', 'follower'])
   const second = Number(find('election', first, 1))
   expect(frameAfter(second).servers.map(({ role }) => role)).toEqual(['follower', 'follower', 'leader'])
   expect(find('election', second, -1)).toBe(first)
   expect(find('election', second, 1)).toBeNull()
-  expect(frameAfter(Number(find('commit', 0, 1))).committed).toBe(1)
+  expect(frameAfter(Number(find('commit', 0, 1))).highestCommitIndex).toBe(1)
 })
 
 test('a frame has the recorded state and no timer or disk state', () => {
   const frame = frameAfter(replay.length)
-  expect(frame.reached).toBe(true)
+  expect(frame.isSeekDone).toBe(true)
   expect(frame.servers.map(({ lastIndex }) => lastIndex)).toEqual([2, 2, 1])
   for (const server of frame.servers)
     expect(server).toMatchObject({ electionDue: NEVER, writing: null, diskLatency: null, peers: [] })
@@ -71,7 +71,7 @@ test('a message without a receive line ends halfway and is not marked lost', () 
   const { messages } = frameAfter(replay.length).recordDelta
   const unseen = messages.filter((message) => message.unseen === 'arrival')
   expect(unseen.length).toBeGreaterThan(0)
-  expect(unseen.every(({ lost, place }) => !lost && Math.abs(place - 500_000) < 1000)).toBe(true)
+  expect(unseen.every(({ lossReason, place }) => !lossReason && Math.abs(place - 500_000) < 1000)).toBe(true)
 })
 
 test('finds the event that added a log entry', () => {
@@ -94,16 +94,16 @@ test('a trace with only messages has unknown states, and no reason is given for 
   const msg = { term: 1, prevLogIndex: 4, prevLogTerm: 1, entries: [], leaderCommit: 0 }
   const reply = { term: 1, success: false }
   const frame = lastFrameOf({ t: 1, node: 2, event: 'recv', peer: 1, type: 'AppendEntries', msg, reply })
-  expect(frame.servers[1]?.unknown).toEqual(['term', 'vote', 'role', 'commit', 'log'])
+  expect(frame.servers[1]?.unrecorded).toEqual(['term', 'vote', 'role', 'commit', 'log'])
   expect(frame.lastEvent).toBeNull()
 })
 
 test('no state carries over into the next run', () => {
   const state = { t: 1, event: 'state', term: 3, role: 'leader', commit: 1, log: [3] }
   const frame = lastFrameOf({ ...state, run: 'a', node: 2 }, { ...state, run: 'b', node: 1, commit: 0 })
-  expect(frame.committed).toBe(0)
+  expect(frame.highestCommitIndex).toBe(0)
   expect(frame.servers[1]).toMatchObject({
-    unknown: expect.arrayContaining(['role']),
+    unrecorded: expect.arrayContaining(['role']),
     members: { voters: [1] },
   })
 })
@@ -116,7 +116,7 @@ test('a frame lists the known variables that differ from the previous frame', ()
     const expected = servers.flatMap((server, s) =>
       (['currentTerm', 'votedFor', 'commitIndex'] as const).flatMap((name) => {
         const old = before.servers[s]
-        const isKnown = [old, server].every((state) => !state?.unknown?.includes(fields[name]))
+        const isKnown = [old, server].every((state) => !state?.unrecorded?.includes(fields[name]))
         return isKnown && old?.[name] !== server[name] ? { server: server.id, name, before: old?.[name] } : []
       }),
     )
@@ -127,8 +127,8 @@ test('a frame lists the known variables that differ from the previous frame', ()
 })
 
 test('Why? follows a trace from an election win back to the timeout, newest first', () => {
-  const elected = Number(session.find({ what: 'election', from: 0, direction: 1 }).eventCount)
-  const links = captionCausalEvents(session.causes({ event: elected - 1, of: 'event' }).links)
+  const elected = Number(session.find({ target: 'election', from: 0, direction: 1 }).eventCount)
+  const links = captionCausalEvents(session.causes({ event: elected - 1, topic: 'event' }).links)
   const kinds = links.map(({ event }) => deriveReplayFacts(replay, event).at(-1)?.kind)
   expect(kinds).toEqual(['BecameLeader', 'VoteGranted', 'BecameCandidate'])
 })

@@ -83,7 +83,7 @@ export class TraceReplaySession implements TraceWorkerApi {
   }
 
   /** Returns the chain of causes of an event, or the fuller explanation of a violation at that event. */
-  causes({ event, of: topic }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
+  causes({ event, topic }: WorkerRequestParams['causes']): WorkerResponseMap['causes'] {
     const find = topic === 'event' ? findTraceCausalChain : findTraceViolationCauses
     return { links: find(this.replay, event) }
   }
@@ -104,7 +104,7 @@ export class TraceReplaySession implements TraceWorkerApi {
   }
 
   /** Returns the frame at a position. What a trace does not record, such as cut links and clients, is left empty. */
-  frame({ position, window, lastDelta: lastBatchNumber }: WorkerRequestParams['frame']): Frame {
+  frame({ position, window, lastDelta }: WorkerRequestParams['frame']): Frame {
     const { replay } = this
     const eventCount = this.eventCountAt(position)
     const traceEndsAt = replay.timeOf(replay.length - 1)
@@ -113,30 +113,30 @@ export class TraceReplaySession implements TraceWorkerApi {
     // A requested time can lie between two events, but not past the end of the trace.
     const requestedTime = position.kind === 'time' ? Math.min(position.at, traceEndsAt) : lastEventAt
     const displayedTime = Math.max(lastEventAt, requestedTime) as Micros
-    const timelineBatch = this.nextTimelineBatch(eventCount, lastBatchNumber, traceEndsAt)
+    const timelineBatch = this.nextTimelineBatch(eventCount, lastDelta, traceEndsAt)
     const { flights, until: flightsChangeAt } = this.inFlightIndex.at(eventCount, displayedTime)
     const firstLogIndex = firstVisibleIndex(replay, eventCount, window)
     const eventsAtLastEventTime = eventCount === 0 ? 0 : eventCount - countEventsBefore(replay, lastEventAt)
     return {
       // A trace has no scenario, so the scenario's revision number and its count of executed actions are constant.
       epoch: RECORDED_TRACE_EPOCH,
-      scriptDone: 0,
+      interventionCount: 0,
       // A seek in a trace always reaches its target in one request.
-      reached: true,
+      isSeekDone: true,
       eventCount,
-      eventCountNow: eventsAtLastEventTime,
-      at: lastEventAt,
+      eventCountAtTime: eventsAtLastEventTime,
+      lastEventAt,
       time: displayedTime,
       // The frame stays valid until the next event, or until a message appears or vanishes without one.
-      until: Math.min(nextEventAt, Math.ceil(flightsChangeAt)) as Micros,
-      committed: replay.committedBy(eventCount),
+      nextEventAt: Math.min(nextEventAt, Math.ceil(flightsChangeAt)) as Micros,
+      highestCommitIndex: replay.committedBy(eventCount),
       servers: replay.ids.map((_, node) =>
         buildRecordedServerFrame(replay, node, eventCount, firstLogIndex, window.columns),
       ),
       inFlightMessages: flights.slice(0, MAX_MESSAGES_PER_FRAME),
       inFlightCount: flights.length,
       cuts: [],
-      links: [],
+      linkOverrides: [],
       topology: FLAT_TOPOLOGY,
       clients: [],
       settings: BASIC_CLUSTER_SETTINGS,
@@ -164,9 +164,9 @@ export class TraceReplaySession implements TraceWorkerApi {
     const deadline = this.clock() + TIME_BUDGET_MS
     const isFilled = this.timelineCache.fillAround(eventCount, () => this.clock() >= deadline)
     const batch = this.batcher.next(this.timelineCache, lastBatchNumber)
-    const hasUnsentEvents = batch.upTo < this.timelineCache.end
+    const hasUnsentEvents = batch.endEvent < this.timelineCache.end
     // Unlike a simulation, a trace is known to its end from the start. If `unfinished`, the page asks for more.
-    return { ...batch, knownTo: traceEndsAt, unfinished: !isFilled || hasUnsentEvents }
+    return { ...batch, simulatedTo: traceEndsAt, unfinished: !isFilled || hasUnsentEvents }
   }
 
   /** Returns the number of events that have been played at a position. */
@@ -180,18 +180,18 @@ export class TraceReplaySession implements TraceWorkerApi {
   }
 
   /** Returns the position just after the next or previous event of a kind, searching from the event count `from`. */
-  find({ what, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
+  find({ target, from, direction }: WorkerRequestParams['find']): WorkerResponseMap['find'] {
     const { replay } = this
     const searchedTo = replay.timeOf(replay.length - 1)
     // Going backward, skip the event at `from - 1`, which would lead to the current position again.
     const start = direction === 1 ? from : from - 2
     for (let eventIndex = start; eventIndex >= 0 && eventIndex < replay.length; eventIndex += direction)
-      if (this.isLandmark(what, eventIndex)) return { eventCount: eventIndex + 1, searchedTo }
+      if (this.isLandmark(target, eventIndex)) return { eventCount: eventIndex + 1, searchedTo }
     return { eventCount: null, searchedTo }
   }
 
   /** Whether an event is of the kind to jump to. `act` stands for an intervention. */
-  private isLandmark(what: WorkerRequestParams['find']['what'], eventIndex: number): boolean {
+  private isLandmark(what: WorkerRequestParams['find']['target'], eventIndex: number): boolean {
     const facts = deriveReplayFacts(this.replay, eventIndex)
     switch (what) {
       case 'notable':
@@ -212,7 +212,7 @@ export class TraceReplaySession implements TraceWorkerApi {
   origin({ eventCount, server, index }: WorkerRequestParams['origin']): WorkerResponseMap['origin'] {
     const node = server - 1
     const entryTermIn = ({ log }: TraceServerState) =>
-      log === null || index > log.length ? undefined : log.buffer[index - 1 - log.base]?.term
+      log === null || index > log.length ? undefined : log.buffer[index - 1 - log.lastCompactedIndex]?.term
     const entryTerm = entryTermIn(this.replay.serverAt(node, eventCount).state)
     for (let eventIndex = eventCount - 1; eventIndex >= 0; eventIndex--) {
       const event = this.replay.timeline.events[eventIndex]
@@ -226,7 +226,7 @@ const NONE: readonly never[] = []
 /** The page takes a trace's safety status from the checker's report, so frames carry an empty summary. */
 const NO_SAFETY_SUMMARY: SafetyCheckSummary = {
   heldPropertyCount: 0,
-  notes: NONE,
+  findings: NONE,
   violatedProperties: NONE,
   pauseEvents: NONE,
   serversWithDataLoss: NONE,
@@ -239,7 +239,7 @@ const ZERO = 0 as Micros
 
 /** Whether a server's log begins after entries that neither the trace nor a recorded snapshot accounts for. */
 function hasGapBeforeLog({ log, snapshot }: TraceServerState): boolean {
-  const lastOmittedIndex = log?.base ?? 0
+  const lastOmittedIndex = log?.lastCompactedIndex ?? 0
   const lastSnapshotIndex = snapshot ?? 0
   return lastOmittedIndex > lastSnapshotIndex
 }
@@ -262,7 +262,7 @@ function describeLastEvent(replay: TraceReplay, eventCount: number): Frame['last
   const event = eventCount - 1
   const facts = deriveReplayFacts(replay, event)
   if (facts.length === 0) return null
-  return { event, at: replay.timeOf(event), cause: replay.timeline.senders[event] ?? NO_EVENT, facts }
+  return { event, at: replay.timeOf(event), cause: replay.timeline.sendEvents[event] ?? NO_EVENT, facts }
 }
 
 /** Lists the variables that an event changed. A value that was or is unknown does not count as changed. */
@@ -302,7 +302,7 @@ function buildRecordedServerFrame(
   const id = nodeIndexToServerId(node)
   return {
     id,
-    unknown: STATE_FIELDS.filter((field) => state[field] === null),
+    unrecorded: STATE_FIELDS.filter((field) => state[field] === null),
     state: isUp ? 'up' : 'down',
     role,
     currentTerm,
@@ -318,12 +318,15 @@ function buildRecordedServerFrame(
     peers: NONE,
     store: NONE,
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
-    tail: getTermsOfLastLogEntries(log),
+    tailTerms: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: null,
     waiting: NONE,
     waitingCount: 0,
-    snapshot: log.base === 0 ? null : snapshotUpTo(log.base, log.baseTerm, voters),
-    incoming: null,
+    snapshot:
+      log.lastCompactedIndex === 0
+        ? null
+        : snapshotUpTo(log.lastCompactedIndex, log.lastCompactedTerm, voters),
+    incomingSnapshot: null,
     members: { index: logIndex(0), voters, next: null, committed: true },
     sessions: NONE,
     heardAt: ZERO,

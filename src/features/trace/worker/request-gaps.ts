@@ -14,12 +14,12 @@ export class RequestGaps {
     this.replay = replay
   }
 
-  measure({ serial, message, lost }: InFlightMessage): LogGap | null {
+  measure({ serial, message, lossReason }: InFlightMessage): LogGap | null {
     const isSnapshot = message.kind === 'InstallSnapshot'
     const traced = this.replay.messages[serial]
     if (traced === undefined || (!isSnapshot && message.kind !== 'AppendEntries')) return null
     const { events } = this.replay.timeline
-    const [leaderLog, log] = [events[traced.sent]?.after.log, events[traced.arrived]?.before.log]
+    const [leaderLog, log] = [events[traced.sendEvent]?.after.log, events[traced.arrivalEvent]?.before.log]
     const last = isSnapshot ? message.lastIncludedIndex : indexOfLastNewEntry(message)
     const named = isSnapshot
       ? []
@@ -29,7 +29,7 @@ export class RequestGaps {
       log && named.find(({ index, term }) => term > 0 && (findTermAt(log, index) || term) !== term)
 
     const link = `${message.from} ${message.to} ${message.term}`
-    const fails = lost || isSnapshot || conflict || (log && message.prevLogIndex > log.length)
+    const fails = lossReason || isSnapshot || conflict || (log && message.prevLogIndex > log.length)
     if (fails) this.missedUpTo.set(link, Math.max(last, leaderLog?.length ?? 0))
     if (!log) return null
     const lastMatch = conflict ? conflict.index - 1 : log.length

@@ -57,19 +57,20 @@ export function stepComparedRunsByEvent({ original, variant }: RunComparison, by
 
 /** Seeks to the earlier of the runs' next events. */
 function goToNextEvent(original: Run, originalFrame: Frame, variantFrame: Frame): void {
-  if (variantFrame.until < originalFrame.until) seekToTime(original, variantFrame.until)
+  if (variantFrame.nextEventAt < originalFrame.nextEventAt) seekToTime(original, variantFrame.nextEventAt)
   else stepPlaybackByEvent(original, 1)
 }
 
 /** Seeks to just before the latest event of either run. */
 function goToPreviousEvent(original: Run, originalFrame: Frame, variantFrame: Frame): void {
-  if (variantFrame.at > originalFrame.at) return seekToTime(original, variantFrame.at - 1)
+  if (variantFrame.lastEventAt > originalFrame.lastEventAt)
+    return seekToTime(original, variantFrame.lastEventAt - 1)
   // Say the original has events at 10 and 30 ms, and the variant has one at 20 ms. Stepping the original back from 30
   // would land on 10 and undo the variant's event too, so seek to just before 30 instead. That works only if the event
   // at 30 is the only one at its time.
-  const isOriginalLatest = originalFrame.at > variantFrame.at
-  const isAloneAtItsTime = originalFrame.eventCountNow === 1
-  if (isOriginalLatest && isAloneAtItsTime) seekToTime(original, originalFrame.at - 1)
+  const isOriginalLatest = originalFrame.lastEventAt > variantFrame.lastEventAt
+  const isAloneAtItsTime = originalFrame.eventCountAtTime === 1
+  if (isOriginalLatest && isAloneAtItsTime) seekToTime(original, originalFrame.lastEventAt - 1)
   else stepPlaybackByEvent(original, -1)
 }
 

@@ -181,7 +181,7 @@ test('the what-if run skips the moments that a slow seek shows on its way', asyn
   seekToTime(original, millis(5000))
   await originalWorker.respond()
   originalWorker.clockStepMs = 0.05
-  expect(original.state.getState().frame?.reached).toBe(false)
+  expect(original.state.getState().frame?.isSeekDone).toBe(false)
   const times = new Set<number>()
   variant.state.subscribe(({ frame }) => times.add(frame?.time ?? 0))
   for (const tick of [...ticks.values()]) tick(clock)
@@ -209,14 +209,14 @@ function statesAt({ scenario }: RunState, ms: number) {
     return JSON.stringify([up, paused, state, members, snapshot?.lastIncludedIndex])
   })
   const logs = hosts.map(({ server: { log } }) => [
-    ...Array.from({ length: log.base }, () => COMPACTED),
+    ...Array.from({ length: log.lastCompactedIndex }, () => COMPACTED),
     ...entriesBetween(log, firstIndex(log), lastIndex(log)).map(({ term, command }) =>
       JSON.stringify([term, command]),
     ),
   ])
-  const flights = network.inFlight.all().map(({ name, message, sentAt, at }) => ({
-    name,
-    text: JSON.stringify([{ ...message, rpcId: 0 }, sentAt, at]),
+  const flights = network.inFlight.all().map(({ id, message, sentAt, endsAt }) => ({
+    name: id,
+    text: JSON.stringify([{ ...message, rpcId: 0 }, sentAt, endsAt]),
   }))
   const cuts = world.ids().flatMap((a) =>
     world

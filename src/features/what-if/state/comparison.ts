@@ -145,17 +145,17 @@ const ALL_EVENTS = undefined
 /** Returns where the variant should be: the time `now` (µs), and how many events at exactly that time have run. */
 function getTimeForVariant(original: Run, variant: Run): ReturnType<SharedPlaybackClock['getTime']> {
   const { now } = original.player
-  const { frame, positionAfterEdit: openingPosition } = original.state.getState()
+  const { frame, positionAfterEdit } = original.state.getState()
   // While the original loads a new or edited scenario, its frame is stale. Use the position at which it will open.
   if (frame === null || !original.isCurrentFrame(frame)) {
-    const { at, skip: eventCountAtTime } = openingPosition
+    const { at, skip: eventCountAtTime } = positionAfterEdit
     return { now: at, eventCountAtTime: eventCountAtTime ?? ALL_EVENTS }
   }
 
   // During a long seek, the original shows intermediate frames. Send the variant straight to the target, because an
   // edit made meanwhile applies at the variant's position.
   const { seekTarget } = original.player
-  const isIntermediateFrame = !frame.reached
+  const isIntermediateFrame = !frame.isSeekDone
   if (isIntermediateFrame && original.player.isSeeking() && seekTarget?.kind === 'time')
     return { now: seekTarget.at, eventCountAtTime: seekTarget.eventCountAtTime }
 
@@ -301,7 +301,7 @@ function createDifferenceSearch(
     const until = Math.floor(original.player.now + LOOKAHEAD_MICROS) as Micros
     const { seed, servers, settings, initial, script } = original.state.getState().scenario
     const originalConfig = { seed, servers, settings, initial, script }
-    const response = await variant.request({ kind: 'differences', from: originalConfig, until })
+    const response = await variant.request({ kind: 'differences', other: originalConfig, until })
     isSearching = false
     if (response === null) return
     searchedUntil = until
@@ -310,12 +310,13 @@ function createDifferenceSearch(
 }
 
 /** Whether a frame shows the run's current time. */
-function isAtPlayhead({ player, state }: Run, { at, until }: Frame): boolean {
+function isAtPlayhead({ player, state }: Run, { lastEventAt, nextEventAt }: Frame): boolean {
   if (player.seekTarget !== null) return false
   // A run can fall behind the shared clock while it animates an event. If playback is paused then, no later frame will
   // come, so accept this one.
   if (!state.getState().playing) return true
-  // If the next event has the same time as the last one, `until` equals `at`, and the frame is valid only then.
-  if (player.now === at) return true
-  return at < player.now && player.now < until
+  // If the next event has the same time as the last one, `nextEventAt` equals `lastEventAt`, and the frame is valid
+  // only then.
+  if (player.now === lastEventAt) return true
+  return lastEventAt < player.now && player.now < nextEventAt
 }

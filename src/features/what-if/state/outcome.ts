@@ -25,7 +25,7 @@ export function describeComparisonOutcomes(
   lags: readonly LagBetweenRuns[],
 ) {
   // The captions describe the displayed frames, which may trail the playhead, so pick the lags by the frames' time.
-  const at = Math.max(...[original, variant].map(({ state }) => state.getState().frame?.at ?? 0))
+  const at = Math.max(...[original, variant].map(({ state }) => state.getState().frame?.lastEventAt ?? 0))
   const variantLags = lags.filter(({ from, to }) => from <= at && at < to)
   const originalLags = variantLags.map((lag) => ({ ...lag, delay: -lag.delay }))
   return [
@@ -56,7 +56,7 @@ function describeOutcome(
   // diverge, that interval is empty.
   const from = hasDiverged ? (lastSameLeaderAt ?? divergedAt) : now
   const leadership = summarizeLeadership(run.records.statusChanges, from, now)
-  const { first: firstLeader, last: lastLeader } = leadership
+  const { firstLeader, lastLeader } = leadership
   const isReplaced = firstLeader !== null && lastLeader !== null && firstLeader.server !== lastLeader.server
   const replacedLeader = isReplaced ? frame?.servers[firstLeader.server - 1] : undefined
   return describeComparedRunOutcome({
@@ -101,12 +101,12 @@ function differencesBetween(
   const leaderLag = firstDifferingLeader && lagIn(`leads ${firstDifferingLeader.id}`)
   const delay = (leaderLag ?? commitLag)?.delay ?? null
   // A commit that is merely late is not a difference, so the other run's count is then reported as equal.
-  const committedInOtherRun = commitLag ? frame.committed : otherFrame.committed
+  const committedInOtherRun = commitLag ? frame.highestCommitIndex : otherFrame.highestCommitIndex
   const nonLeadersWithoutTermLag = servers.filter(({ id, role }) => role !== 'leader' && !lagIn(`term ${id}`))
   const serversWithoutLogLag = servers.filter(({ id }) => !lagIn(`log ${id}`))
   return {
     lag: isOnlyDelayed ? { delay, affectsLeader: differingLeaders.length > 0 } : null,
-    committed: [frame.committed, committedInOtherRun],
+    committed: [frame.highestCommitIndex, committedInOtherRun],
     deposed: doLagsExplainLeaders ? null : deposedLeaderDifference(frame, otherFrame),
     term: largestDifference(nonLeadersWithoutTermLag, otherFrame, ({ currentTerm }) => currentTerm),
     state: serverStatusDifference(frame, otherFrame),

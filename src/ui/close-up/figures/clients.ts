@@ -62,7 +62,7 @@ interface ClientsLayout extends Point {
 /** Lists the clients that have sent a command. If none has, lists the first client. */
 function listShownClients({ moment }: FigureOptions): ClientViewModel[] {
   const all = moment.frame.clients
-  const active = all.filter(({ open, done }) => open.length + done.length > 0)
+  const active = all.filter(({ pending, done }) => pending.length + done.length > 0)
   return active.length > 0 ? active : all.slice(0, 1)
 }
 
@@ -96,7 +96,7 @@ function buildClient(options: FigureOptions, layout: ClientsLayout, placed: Plac
   const { client, box, title } = placed
   const { fontSize } = layout
   // `isOwnCommand` leaves out the requests that only open a session.
-  const open = client.open.filter(isOwnCommand)
+  const open = client.pending.filter(isOwnCommand)
   const { shown: operation } = pickShownOperation(open, client.done.filter(isOwnCommand))
   // `markIfStranded` makes a write that is unlikely to be answered read “no reply”.
   const status =

@@ -361,11 +361,11 @@ describe('Figure 11', () => {
     let earlier: FigureScene | undefined
     let committed = 0
     for (const moment of stepThrough(JOINT_CHANGE, 200)) {
-      if (moment.frame.committed > committed && committed > 0 && earlier !== undefined)
+      if (moment.frame.highestCommitIndex > committed && committed > 0 && earlier !== undefined)
         expect(listShapes(earlier, 'tally').map(({ tally }) => tally.granted >= tally.needed)).toEqual(
           committed === 2 ? [true, true] : [true],
         )
-      committed = moment.frame.committed
+      committed = moment.frame.highestCommitIndex
       earlier = draw(['joint-consensus'], moment)
     }
     expect(committed).toBeGreaterThanOrEqual(4)

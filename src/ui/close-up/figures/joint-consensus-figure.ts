@@ -73,7 +73,7 @@ interface Change {
 
 /** Reconstructs the latest change from a server's configuration and the run's records. `null` if no server has one. */
 function findChange(moment: PlaybackMoment): Change | null {
-  const { servers, committed } = moment.frame
+  const { servers, highestCommitIndex } = moment.frame
   const source = findServerWithCurrentMembership(servers)
   if (source === null) return null
   const { members, leaderState } = source
@@ -85,7 +85,7 @@ function findChange(moment: PlaybackMoment): Change | null {
     record &&
     listFacts(moment, ['Committed'], record.event).find(({ fact }) => fact.last >= record.fact.index)
   const stages = new Map<Stage, EventTime | undefined>([['old', undefined]])
-  const isCommitted = members.index <= committed
+  const isCommitted = members.index <= highestCommitIndex
 
   // The server is in C_old,new.
   if (members.next !== null) {
@@ -97,7 +97,7 @@ function findChange(moment: PlaybackMoment): Change | null {
   // The server is in C_old if no change of the voters is on record. It is also in C_old if it has been asked for a
   // change, to the voters `target`, but has not appended the entry yet.
   const target = leaderState?.change?.target ?? null
-  const previous = latestAppend?.fact.was
+  const previous = latestAppend?.fact.oldConfiguration
   const haveVotersChanged = previous !== undefined && !isSameServerSet(previous.voters, members.voters)
   if (target !== null || latestAppend === undefined || !haveVotersChanged)
     return { source, old: members.voters, next: target, stages, removedLeader: undefined }
@@ -381,12 +381,18 @@ function buildSet(options: FigureOptions, { source }: Change, set: ServerSet): F
     ...members.map((server, i) => serverShape(options, server, spots[i] as Spot)),
   ]
   const names = formatList(ids.map(formatServerName))
-  const { lastIndex: index, lastTerm: term } = source
-  if (!isNeeded || index === 0) return { shapes, description: [joinPhrases(title, names)] }
+  const { lastIndex, lastTerm } = source
+  if (!isNeeded || lastIndex === 0) return { shapes, description: [joinPhrases(title, names)] }
 
-  const copies = members.filter((server) => hasEntry(server, index, term)).length
-  const tally = { voters: ids.length, granted: copies, refused: 0, needed, term: colorTermOf(options, term) }
-  const values = { count: copies, index: displayIndex(index) }
+  const copies = members.filter((server) => hasEntry(server, lastIndex, lastTerm)).length
+  const tally = {
+    voters: ids.length,
+    granted: copies,
+    refused: 0,
+    needed,
+    term: colorTermOf(options, lastTerm),
+  }
+  const values = { count: copies, index: displayIndex(lastIndex) }
   const caption = t('{count, plural, one {# copy} other {# copies}} of entry {index}', values)
   shapes.push(...buildTally(options, set, tally, caption))
   return { shapes, description: [joinPhrases(title, names, caption)] }

@@ -507,7 +507,7 @@ function buildReplication(layout: Layout): FigureShape[] {
   return frame.inFlightMessages.flatMap((flight) => {
     const { message } = flight
     const progress = messageProgressFraction(flight, now)
-    if (message.kind !== 'AppendEntries' || flight.lost !== null) return []
+    if (message.kind !== 'AppendEntries' || flight.lossReason !== null) return []
     // An entry fades in over the first `FADE_FRACTION` of its path. With animations off, it is hidden there instead.
     if (options.isStill && progress < FADE_FRACTION) return []
     const entries = listNewEntries(frame.servers[message.to - 1], message).filter(

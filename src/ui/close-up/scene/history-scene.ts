@@ -112,7 +112,7 @@ export function buildHistoryScene(
 /** Lists the latest commands of all clients, ordered by `issuedIn`, the index of the event that issued each. */
 function listRows({ frame, facts, now }: PlaybackMoment): Row[] {
   return frame.clients
-    .flatMap(({ id, open, done }) => [...done, ...open].map((operation) => ({ id, operation })))
+    .flatMap(({ id, pending, done }) => [...done, ...pending].map((operation) => ({ id, operation })))
     .sort((a, b) => a.operation.issuedIn - b.operation.issuedIn)
     .slice(-MAX_OPERATIONS)
     .map(({ id, operation }) => {

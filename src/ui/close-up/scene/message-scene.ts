@@ -242,7 +242,7 @@ function listRowContents(
   message: PeerMessage,
   fields: readonly CardField[],
 ): RowContents {
-  const { before, after, pointerLines, indexes } = listHighlightedVariables(options)
+  const { beforeLog, afterLog, pointerLines, indexes } = listHighlightedVariables(options)
   const isNotOnCard = ({ name }: { name: CloseUpField }) => !fields.some((field) => field.name === name)
   // The field `term` is tied to a box for currentTerm. Add that box, unless it is among the highlighted ones already.
   const needsTerm = isHighlighted(options, 'term') && !isHighlighted(options, 'currentTerm')
@@ -251,8 +251,8 @@ function listRowContents(
     isHighlighted(options, name) ? (findLogRange(message, name) ?? []) : [],
   )
   return {
-    before: [...(needsTerm ? [{ name: 'currentTerm' } as const] : []), ...before.filter(isNotOnCard)],
-    after: after.filter(isNotOnCard),
+    beforeLog: [...(needsTerm ? [{ name: 'currentTerm' } as const] : []), ...beforeLog.filter(isNotOnCard)],
+    afterLog: afterLog.filter(isNotOnCard),
     pointerLines,
     indexes: [...indexes, ...rangeEnds],
   }

@@ -204,14 +204,14 @@ function findTextProblems(scene: CloseUpScene, { width, height, minFontSize }: S
 
 /** Builds the close-up of a step if it is one of those that show logs, as it is once any question is answered. */
 function drawStep(step: LessonStep, size: Size): CloseUpScene | undefined {
-  const { scene: scenario, shows, targets, text } = step
-  if (scenario === null || !shows.some((id) => ['message', 'variables', 'storage', 'snapshot'].includes(id)))
+  const { scene, shows, targets, text } = step
+  if (scene === null || !shows.some((id) => ['message', 'variables', 'storage', 'snapshot'].includes(id)))
     return undefined
-  const { servers, flight } = replayToStep(scenario, step) ?? expect.unreachable(text)
+  const { servers, flight } = replayToStep(scene, step) ?? expect.unreachable(text)
   const options = { ...size, targets, hasOpenQuestion: false, servers, serversAtStep: servers }
   if (shows.includes('message'))
     return buildMessageScene(options, (flight?.message ?? expect.unreachable(text)) as PeerMessage, 'sent')
-  if (shows.includes('storage')) return buildStorageScene(options, scenario.settings)
+  if (shows.includes('storage')) return buildStorageScene(options, scene.settings)
   return shows.includes('snapshot') ? buildSnapshotScene(options) : buildVariablesScene(options)
 }
 

@@ -59,8 +59,10 @@ export function buildStorageScene(options: CloseUpOptions, settings: Settings): 
     options.serversAtStep.some((server) => hasUnwrittenValue(server, name))
   const contents: RowContents = {
     ...listHighlightedVariables(options),
-    before: variables.filter((name) => persistent.includes(name)).map((name) => ({ name, source: 'disk' })),
-    after: variables
+    beforeLog: variables
+      .filter((name) => persistent.includes(name))
+      .map((name) => ({ name, source: 'disk' })),
+    afterLog: variables
       .filter((name) => !persistent.includes(name) || isBeingWritten(name))
       .map((name) => ({ name, source: 'memory' })),
     pointerLines: [],

@@ -45,7 +45,7 @@ export function buildSnapshotScene(options: CloseUpOptions): CloseUpScene {
   const fields = fitHeadings(options, snapshot === null ? [] : listSnapshotFields(snapshot))
   // The row shows the highlighted log indexes, but no variables before or after the log, and no pointers into it.
   const { indexes } = listHighlightedVariables(options)
-  const logOnly = { indexes, before: [], after: [], pointerLines: [] }
+  const logOnly = { indexes, beforeLog: [], afterLog: [], pointerLines: [] }
 
   const widthEm = Math.max(measureCard(fields), measureRows(options, logOnly))
   const fontSize = fitFontSize(options, widthEm, TOTAL_HEIGHT_EM)

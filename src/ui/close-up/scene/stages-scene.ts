@@ -102,11 +102,11 @@ export function buildStagesScene(
 
 /** Chooses the font size and the widths of the entries so that the panels fit, and the `left` edge that centers them. */
 function fitPanels(options: CloseUpOptions, earlier: readonly Stage[]) {
-  const { servers, serversAtStep: serversAtStageEnd } = options
+  const { servers, serversAtStep } = options
   const serversAtStageStart = earlier.at(-1)?.servers ?? []
   // The current panel is wide enough for the logs at the start and the end of its stage, so that the layout does not
   // shift when entries are appended or deleted.
-  const currentColumns = countColumns([...servers, ...serversAtStageEnd, ...serversAtStageStart])
+  const currentColumns = countColumns([...servers, ...serversAtStep, ...serversAtStageStart])
   const earlierColumns = sum(earlier, (stage) => countColumns(stage.servers))
 
   const fixedWidthEm = WIDTH_EM.names + (earlier.length + 1) * (WIDTH_EM.gutter + WIDTH_EM.gap)

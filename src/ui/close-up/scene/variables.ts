@@ -90,9 +90,9 @@ function formatValue(
 /** What a row holds besides its name and log. */
 export interface RowContents {
   /** The boxes left of the log. */
-  readonly before: readonly VariableColumn[]
+  readonly beforeLog: readonly VariableColumn[]
   /** The boxes right of the log. */
-  readonly after: readonly VariableColumn[]
+  readonly afterLog: readonly VariableColumn[]
   /** Each line of pointers has one or two indexes, the lower one first. */
   readonly pointerLines: readonly (readonly PointerName[])[]
   /** The log indexes that must be visible. */
@@ -106,8 +106,8 @@ export function listHighlightedVariables(options: CloseUpOptions): RowContents {
   const keepHighlighted = <Name extends CloseUpField>(...names: Name[]) =>
     names.filter((name) => isHighlighted(options, name))
   return {
-    before: keepHighlighted('currentTerm', 'votedFor', 'configuration').map((name) => ({ name })),
-    after: keepHighlighted('stateMachine', 'sessions').map((name) => ({ name, source: 'memory' })),
+    beforeLog: keepHighlighted('currentTerm', 'votedFor', 'configuration').map((name) => ({ name })),
+    afterLog: keepHighlighted('stateMachine', 'sessions').map((name) => ({ name, source: 'memory' })),
     pointerLines: [
       keepHighlighted('lastApplied', 'commitIndex'),
       keepHighlighted('matchIndex', 'nextIndex'),
@@ -117,14 +117,14 @@ export function listHighlightedVariables(options: CloseUpOptions): RowContents {
 }
 
 /** Turns the pointers into boxes after the log, which saves height. */
-export const withoutPointers = ({ pointerLines, after, ...unchanged }: RowContents): RowContents => ({
+export const withoutPointers = ({ pointerLines, afterLog, ...unchanged }: RowContents): RowContents => ({
   ...unchanged,
   pointerLines: [],
-  after: [
+  afterLog: [
     ...pointerLines
       .flat()
       .map((name): VariableColumn => (isLeaderVariable(name) ? { name } : { name, source: 'memory' })),
-    ...after,
+    ...afterLog,
   ],
 })
 
@@ -207,8 +207,8 @@ function measureColumns(options: CloseUpOptions, contents: RowContents, headingS
     const heading = headingShare * estimateLabelWidth(formatHeading(column.name), 1)
     return Math.min(MAX_BOX_WIDTH_EM, Math.max(heading, ...values))
   }
-  const before = contents.before.map(measure)
-  const after = contents.after.map(measure)
+  const before = contents.beforeLog.map(measure)
+  const after = contents.afterLog.map(measure)
   const withGaps = (widths: number[]) => widths.reduce((total, width) => total + width + BOX_GAP_EM, 0)
   const left = Math.max(
     NAME_WIDTH_EM + withGaps(before) + INDEX_ZERO_WIDTH_EM,
@@ -259,7 +259,8 @@ export function layOutRowColumns(
 ): RowColumns {
   const availableEm = options.width / fontSize - 2 * MARGIN_EM
   const isTooWide = measureRows(options, contents) > availableEm + ROUNDING_TOLERANCE
-  const isStaggered = isTooWide && contents.before.length + contents.after.length > MAX_UNSTAGGERED_BOXES
+  const isStaggered =
+    isTooWide && contents.beforeLog.length + contents.afterLog.length > MAX_UNSTAGGERED_BOXES
   const { before, after, left, right, indexCount } = measureColumns(
     options,
     contents,
@@ -290,8 +291,8 @@ export function layOutRowColumns(
       fontSize,
     },
     boxes: [
-      ...place(contents.before, before, start + NAME_WIDTH_EM),
-      ...place(contents.after, after, logEnd + GAP_AFTER_LOG_EM),
+      ...place(contents.beforeLog, before, start + NAME_WIDTH_EM),
+      ...place(contents.afterLog, after, logEnd + GAP_AFTER_LOG_EM),
     ],
     isStaggered,
     right: (logEnd + right) * fontSize,

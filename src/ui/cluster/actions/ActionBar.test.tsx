@@ -243,8 +243,8 @@ describe('between interventions, every action stays in its place', () => {
 
 test('a message’s actions keep their place when it arrives', async () => {
   const { run, seekTo } = await renderAt(311, { script: [writeAt(310)] })
-  const { name } = run.state.getState().frame?.inFlightMessages[0] ?? expect.unreachable()
-  act(() => setSelection(run, { kind: 'message', message: name }))
+  const { id } = run.state.getState().frame?.inFlightMessages[0] ?? expect.unreachable()
+  act(() => setSelection(run, { kind: 'message', message: id }))
   await waitFor(() => expect(enabledLabels()).toContain('Drop'))
   await seekTo(400)
   await waitFor(() => expect(enabledLabels()).not.toContain('Drop'))
@@ -276,7 +276,7 @@ test('Drop others leaves one message of a broadcast, as one edit', { tags: 'slow
   const { run, click } = await renderAt(2, {
     script: [scriptItemAtMs(1, { kind: 'TimeOut', server: serverId(1) })],
   })
-  const listInFlight = () => run.state.getState().frame?.inFlightMessages.map(({ name }) => name) ?? []
+  const listInFlight = () => run.state.getState().frame?.inFlightMessages.map(({ id }) => id) ?? []
   const message = listInFlight()[1] ?? expect.unreachable()
   act(() => setSelection(run, { kind: 'message', message }))
   await click('Drop others')

@@ -84,13 +84,13 @@ function SelectionOrQuickActions({ hasDetails }: Required<Props>) {
 function useSelectedMessage(): InFlightMessage | undefined {
   const lastResult = useRef<InFlightMessage>(undefined)
   return useThrottledRunState(({ frame, selection, scenario }) => {
-    const lastAction = scenario.script[(frame?.scriptDone ?? 0) - 1]?.act
+    const lastAction = scenario.script[(frame?.interventionCount ?? 0) - 1]?.act
     const wasDroppedOrDelivered =
       (lastAction?.kind === 'Drop' || lastAction?.kind === 'Deliver') &&
       isMessageSelected(selection, lastAction.message)
     const candidates = [...(frame?.inFlightMessages ?? [])]
     if (lastResult.current !== undefined && !wasDroppedOrDelivered) candidates.push(lastResult.current)
-    lastResult.current = candidates.find(({ name }) => isMessageSelected(selection, name))
+    lastResult.current = candidates.find(({ id }) => isMessageSelected(selection, id))
     return lastResult.current
   })
 }

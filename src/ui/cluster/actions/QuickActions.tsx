@@ -111,7 +111,7 @@ function useBarLayout(): BarLayout {
     const downServers = frame.servers.filter(({ state }) => state === 'down').map(({ id }) => id)
     // After a command, Replay would appear where the user has just pressed Send. Beside Restart, it does not fit.
     const hasPlaceForReplay =
-      scenario.script[frame.scriptDone - 1]?.act.kind === 'Heal' && downServers.length === 0
+      scenario.script[frame.interventionCount - 1]?.act.kind === 'Heal' && downServers.length === 0
     return {
       buttons: listBarButtons(frame, scenario),
       downServers,
@@ -175,11 +175,11 @@ function RestartButton({
   downServers,
 }: { readonly button: BarButton | undefined } & Pick<BarLayout, 'downServers'>) {
   const run = useRun()
-  const justRestarted = useThrottledRunState(({ frame, scenario, edited }) => {
-    const appliedInterventionCount = frame?.scriptDone ?? 0
+  const justRestarted = useThrottledRunState(({ frame, scenario, isEdited }) => {
+    const appliedInterventionCount = frame?.interventionCount ?? 0
     const lastIntervention = scenario.script[appliedInterventionCount - 1]?.act
     // In an unedited scenario, every restart was scripted by its author, so the user has not clicked this button.
-    return edited && lastIntervention?.kind === 'Restart' ? lastIntervention.server : null
+    return isEdited && lastIntervention?.kind === 'Restart' ? lastIntervention.server : null
   })
   const leftoverButton: BarButton | null =
     justRestarted === null ? null : { kind: 'restart', server: justRestarted }

@@ -67,7 +67,7 @@ export function MessageToolbar({ flight, hasDetails }: { flight: InFlightMessage
   const featureActions = frame === null ? [] : listFeatureMessageActions(run, frame, flight)
   return (
     <SelectionToolbar label={t('Message')} title={formatFlight(flight)} hasDetails={hasDetails}>
-      <MessageActions message={flight.name} />
+      <MessageActions message={flight.id} />
       {featureActions
         .filter(({ Icon }) => Icon === undefined || !hasDetails)
         .map(({ label, Icon, disabledReason, onSelect }) => (

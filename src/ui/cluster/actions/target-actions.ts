@@ -108,7 +108,7 @@ function createDropOthersAction(run: Run, frame: Frame, message: MessageId): Mes
     onSelect: () =>
       run.withSettledFrame((settled) => {
         const drops = listRestOfBroadcast(settled, message).map(
-          ({ name }) => ({ kind: 'Drop', message: name }) as const,
+          ({ id }) => ({ kind: 'Drop', message: id }) as const,
         )
         if (drops.length > 0) addInterventions(run, drops)
       }),
@@ -119,8 +119,8 @@ function createDropOthersAction(run: Run, frame: Frame, message: MessageId): Mes
 function listRestOfBroadcast(frame: Frame, id: MessageId): InFlightMessage[] {
   const flight = findFlight(frame, id)
   return frame.inFlightMessages.filter(
-    ({ cause, message }) =>
-      cause === flight?.cause &&
+    ({ sentIn, message }) =>
+      sentIn === flight?.sentIn &&
       message.kind === flight.message.kind &&
       message.from === id.from &&
       message.to !== id.to,
@@ -132,7 +132,7 @@ export function listFeatureMessageActions(run: Run, frame: Frame, flight: InFlig
   if (run.hasProgram) return []
   return listFeatureModules()
     .flatMap((feature) => feature.messageActions?.(run, flight) ?? [])
-    .map((action) => ({ ...action, disabledReason: whyCannotActOnMessage(frame, flight.name) }))
+    .map((action) => ({ ...action, disabledReason: whyCannotActOnMessage(frame, flight.id) }))
 }
 
 const whyCannotActOnMessage = (frame: Frame, message: MessageId): string | null =>

@@ -190,7 +190,7 @@ function listFalseClaims(run: StateEvidence, samples: readonly CaptionSample[]):
       const key = JSON.stringify([
         claim.id,
         claim.values,
-        claim.id in ADVICE_ORACLES ? run.world.scriptDone : eventCount,
+        claim.id in ADVICE_ORACLES ? run.world.interventionCount : eventCount,
       ])
       if (!checked.has(key) && !isTrue(claim, run))
         failures.set(claim.id, `“${formatClaim(claim)}” at ${atMs} ms`)
@@ -247,13 +247,13 @@ function isTrue({ id, values }: Claim & { id: StateClaimId }, run: StateEvidence
 
 /** Whether servers that can reach a majority have begun five terms since the last intervention, and keep doing so. */
 function isInTurmoil(run: StateEvidence): boolean {
-  const { now, settings, setup, scriptDone } = run.world
+  const { now, settings, setup, interventionCount } = run.world
   // A server that has missed its removal counts a majority that the cluster no longer has.
   const servers = run.world.hosts.map(({ server }) => server)
   const bestInformed = greatest(servers, ({ configurations }) => configurations.at(-1)?.index) as Server
   if (!currentConfiguration(bestInformed).voters.some((id) => run.hasMajority(id))) return false
   const changeTimes = setup.script
-    .slice(0, scriptDone)
+    .slice(0, interventionCount)
     .map(({ at, act }) => at + (act.kind === 'StallDisk' ? act.duration : 0))
   const since = Math.max(...changeTimes, now - 20 * settings.electionTimeoutMax)
   const terms = run.promotions

@@ -225,7 +225,7 @@ function findFirstFutileRepeat(
 
 /** Returns the last event if its animation has finished and no simulated time has passed since. */
 const findEventJustShown = ({ frame, now, transition }: PlaybackMoment): DisplayedEvent | null =>
-  transition === TRANSITION_FINISHED && now === frame.at ? frame.lastEvent : null
+  transition === TRANSITION_FINISHED && now === frame.lastEventAt ? frame.lastEvent : null
 
 /** Until there is a group, the subject is the latest fact whose importance is `notable`. */
 function findSubjectBeforeFirstGroup({ facts, factCount }: PlaybackMoment): CaptionSubject | null {

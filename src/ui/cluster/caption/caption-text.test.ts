@@ -25,7 +25,7 @@ function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: bool
     frame: moment.frame,
     id: subject?.firstEvent,
     event: subject?.record.event,
-    isAtEvent: moment.now === moment.frame.at && moment.transition === 1,
+    isAtEvent: moment.now === moment.frame.lastEventAt && moment.transition === 1,
     claims: subject === null ? [] : chooseCaption(subject, moment).claims,
     text: subject && buildCaptionText(subject, moment),
   }
@@ -36,7 +36,11 @@ function play(scenario: Scenario) {
   const playback = new HeadlessPlayback(scenario)
   const until = Math.max(scenario.steps.at(-1)?.at ?? 0, scenario.script.at(-1)?.at ?? 0) + millis(1400)
   const shown = [captionAt(playback, 0, false)]
-  for (let last = shown[0]; last && last.frame.at < until && last.frame.end === null; last = shown.at(-1))
+  for (
+    let last = shown[0];
+    last && last.frame.lastEventAt < until && last.frame.end === null;
+    last = shown.at(-1)
+  )
     shown.push(captionAt(playback, last.viewingMs + STEP_MS, false))
   return { playback, shown }
 }
@@ -106,8 +110,8 @@ test.for([
     const { schedule, records } = playback
     const stepTo = (eventCount: number) => {
       const frame = playback.frameAt({ kind: 'events', eventCount })
-      const viewingMs = schedule.viewingTimeOf(frame)
-      const moment = createPlaybackMoment({ frame, now: frame.at, viewingMs, records, schedule })
+      const viewingMs = schedule.viewingTimeOf({ eventCount: frame.eventCount, at: frame.lastEventAt })
+      const moment = createPlaybackMoment({ frame, now: frame.lastEventAt, viewingMs, records, schedule })
       const subject = findCaptionSubject(moment, { schedule, isPaused: true })
       expect(subject?.record.event).toBe(eventCount - 1)
       const text = subject && buildCaptionText(subject, moment)

@@ -307,10 +307,10 @@ const formatTechnicalLine = (
 })
 
 /** Describes an event that gets a caption only if playback is paused at it, such as a heartbeat or its reply. */
-function describeRoutineEvent({ what, facts: [fact] }: DisplayedEvent) {
-  // An event without facts is described by its trigger, `what`. A trace lacks triggers, but each of its
+function describeRoutineEvent({ trigger, facts: [fact] }: DisplayedEvent) {
+  // An event without facts is described by its trigger, `trigger`. A trace lacks triggers, but each of its
   // events has a fact.
-  return fact === undefined && what !== undefined
-    ? { sentence: describeEventWithoutFacts(what), statement: listClaimsWithoutFacts(what).statement }
+  return fact === undefined && trigger !== undefined
+    ? { sentence: describeEventWithoutFacts(trigger), statement: listClaimsWithoutFacts(trigger).statement }
     : { sentence: describeFact(fact as Fact), statement: listFactClaims(fact as Fact).statement }
 }

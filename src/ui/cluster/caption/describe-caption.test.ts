@@ -31,7 +31,7 @@ const buildEventCaptionText = (record: FactRecord, frame: Frame) =>
       factCount: 0,
       messages: [],
       statusChanges: [],
-      position: { at: frame.at },
+      position: { at: frame.lastEventAt },
       stages: [],
       hasStages: false,
       request: null,

@@ -93,8 +93,8 @@ function describeEntryLeftBehind(id: ServerId, { servers, inFlightMessages }: Fr
     (other) => other.id !== id && other.lastIndex >= lastIndex && other.lastTerm >= lastTerm,
   )
   const isInFlight = inFlightMessages.some(
-    ({ message, lost }) =>
-      lost === null && message.kind === 'AppendEntries' && message.entries.at(-1)?.index === lastIndex,
+    ({ message, lossReason }) =>
+      lossReason === null && message.kind === 'AppendEntries' && message.entries.at(-1)?.index === lastIndex,
   )
   return isElsewhere || isInFlight ? null : describeOnlyCopy(command)
 }

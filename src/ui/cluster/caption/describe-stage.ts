@@ -206,8 +206,8 @@ function describeCommit(
   const copyCount = fact.storedOn.filter((id) => members.voters.includes(id)).length
   const counted = { ...values, commands, index: fact.last, copyCount, total: members.voters.length }
   const applying = stageClaim('serversApply', { ...values, servers: [fact.server], count: 1 })
-  const { earlier: entriesFromEarlierTerms } = fact
-  if (entriesFromEarlierTerms === 0) return [stageClaim('committedByCount', counted), applying, ...others]
+  const { oldTermEntryCount } = fact
+  if (oldTermEntryCount === 0) return [stageClaim('committedByCount', counted), applying, ...others]
   // An entry from an earlier term is not committed by counting its copies (§5.4.2), so give the count for the
   // leader's own entry.
   return [
@@ -287,8 +287,8 @@ function describeRejection({ server, leader, why }: FactOfKind<'AppendRefused'>)
         server,
         leader,
         index: why.index,
-        term: why.mine,
-        leaderTerm: why.theirs,
+        term: why.ownTerm,
+        leaderTerm: why.leaderTerm,
       }),
     )
   return claims
@@ -341,7 +341,7 @@ function describeDeletion(
   // leader of a later term has committed without this follower.
   const { currentTerm } = frame.servers[server - 1] as ServerViewModel
   const mayBeCommitted =
-    frame.committed >= first && frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)
+    frame.highestCommitIndex >= first && frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)
   const losses = ordinary.filter(({ id }) => id === 'commandWasLost' || id === 'commandsWereLost')
   if (mayBeCommitted || !doGuaranteesHold(frame)) return [headline, ...losses]
   // If the entry was on a majority (Figure 8), say that it was uncommitted all the same.

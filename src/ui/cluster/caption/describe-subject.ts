@@ -46,9 +46,9 @@ export function describeSubject(
   moment: PlaybackMoment,
 ): SubjectSentences {
   // A group's members come from `captionFacts`. The whole run's facts are only used to look up commands.
-  const { facts: runFacts } = moment
+  const { facts } = moment
   const groups = chooseFacts(record, captionFacts).map((chosen) =>
-    groupSimilarFacts(chosen, captionFacts, runFacts),
+    groupSimilarFacts(chosen, captionFacts, facts),
   )
   const descriptions = groups
     .filter((group) => !isImplied(group, groups))

@@ -89,7 +89,7 @@ interface EntryQuery {
 function identifyOnlyEntry(fact: Fact): EntryQuery | null {
   if (!('first' in fact && 'last' in fact) || fact.first !== fact.last) return null
   const index = fact.last
-  if (fact.kind === 'EntriesErased') return { index, term: fact.mine }
+  if (fact.kind === 'EntriesErased') return { index, term: fact.ownTerm }
   const isFirstCommit = fact.kind === 'Committed' && isPlainCommit(fact) && fact.committedBefore === undefined
   return isFirstCommit ? { index, leader: fact.server } : null
 }

@@ -30,12 +30,12 @@ export function explainByRandomTimeouts(
   const didAllTimeOutNaturally = servers.length === headlineFacts.length
   // Chance has picked nobody if all the running servers timed out together.
   const didOnlySomeTimeOut = servers.length < frame.servers.filter(({ state }) => state === 'up').length
-  const { event: eventIndex } = first
+  const { event } = first
   const isFirstRace =
     didAllTimeOutNaturally &&
     didOnlySomeTimeOut &&
-    eventIndex < MAX_EVENTS_BEFORE_FIRST_ELECTION &&
-    findFirstRace(facts)?.event === eventIndex
+    event < MAX_EVENTS_BEFORE_FIRST_ELECTION &&
+    findFirstRace(facts)?.event === event
   return isFirstRace ? describeFirstTimeouts(servers) : null
 }
 
@@ -49,7 +49,7 @@ const isCampaign = (fact: Fact) => fact.kind === 'BecameCandidate' || fact.kind 
 
 /** Whether a campaign began because a timer ran out by itself, and is not the retry of a failed campaign. */
 function isNaturalTimeoutWithoutRetry(fact: FactOfKind<'BecameCandidate' | 'PreVoteStarted'>): boolean {
-  if (fact.again) return false
+  if (fact.isRepeat) return false
   return fact.kind === 'BecameCandidate' ? fact.why === 'TimedOut' : !fact.forced
 }
 

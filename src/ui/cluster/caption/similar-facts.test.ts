@@ -12,7 +12,7 @@ test.for<[fact: FactSketch, differences: object[]]>([
   [{ kind: 'VoteGranted', candidate: 1, term: 1 }, [{ candidate: 2 }, { term: 2 }, { mayHaveVoted: true }]],
   [{ kind: 'VoteRefused', why: { kind: 'LogBehind' } }, [{ candidate: 2 }, { term: 2 }, STALE]],
   [{ kind: 'AppendRefused', why: { kind: 'LogTooShort' } }, [{ leader: 2 }, { staleMatchIndex: 1 }, STALE]],
-  [{ kind: 'EntriesErased', leader: 1, theirs: 2 }, [{ leader: 2 }, { theirs: null }]],
+  [{ kind: 'EntriesErased', leader: 1, leaderTerm: 2 }, [{ leader: 2 }, { leaderTerm: null }]],
   [{ kind: 'EntriesAppended', leader: 1, catchUp: 'complete' }, [{ leader: 2 }, { catchUp: 'partial' }]],
   [{ kind: 'TermAdopted', role: 'candidate', term: 1 }, [{ term: 2 }, { role: 'leader' }]],
   [{ kind: 'YieldedToLeader', leader: 1, term: 1 }, [{ leader: 2 }, { term: 2 }]],

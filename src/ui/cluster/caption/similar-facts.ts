@@ -32,13 +32,13 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
       return [fact.term]
     case 'VoteGranted':
       // A vote that broke a rule, or that may be the server's second in this term, stands alone.
-      return fact.broke?.length || fact.mayHaveVoted ? null : [fact.candidate, fact.term]
+      return fact.bugs?.length || fact.mayHaveVoted ? null : [fact.candidate, fact.term]
     case 'VoteRefused':
       return [fact.candidate, fact.term, fact.why.kind]
     case 'AppendRefused':
       return fact.why.kind === 'StaleTerm' || fact.staleMatchIndex !== undefined ? null : [fact.leader]
     case 'EntriesErased':
-      return fact.theirs === null ? null : [fact.leader]
+      return fact.leaderTerm === null ? null : [fact.leader]
     case 'EntriesAppended':
       return isCatchUp(fact) ? [fact.leader] : null
     case 'TermAdopted':

@@ -46,7 +46,7 @@ test.for<[fact: FactSketch, holdsAfter: Act[], endsWith: Act]>([
   [{ kind: 'VoteGranted', server: 2, term: 1 }, [], timeOut(2)],
   [{ kind: 'YieldedToLeader', server: 2, leader: 1 }, [], crash(1)],
   [{ kind: 'CommandRedirected', server: 2, leader: 1 }, [], timeOut(2)],
-  [{ ...S2_REFUSES, why: { kind: 'StaleTerm', mine: 1, theirs: 0 } }, [], timeOut(2)],
+  [{ ...S2_REFUSES, why: { kind: 'StaleTerm', ownTerm: 1, leaderTerm: 0 } }, [], timeOut(2)],
   [{ ...S2_REFUSES, why: { kind: 'AlreadyVoted', votedFor: 1 } }, [], timeOut(2)],
   [{ ...S2_REFUSES, why: { kind: 'HearsLeader', leader: 1 } }, [], timeOut(2)],
 ])('%j keeps the present tense until an intervention undoes it', ([fact, acts, ending]) => {

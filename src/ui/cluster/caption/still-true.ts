@@ -251,7 +251,7 @@ function voteRefusalHolds(
   const candidate = findServer(frame, fact.candidate)
   switch (reason.kind) {
     case 'StaleTerm':
-      return voter.currentTerm === reason.mine
+      return voter.currentTerm === reason.ownTerm
     case 'AlreadyVoted':
       return voter.votedFor === reason.votedFor
     case 'HearsLeader':
@@ -263,7 +263,9 @@ function voteRefusalHolds(
       return candidate !== undefined && compareLogRecency(voter, candidate) > 0
     case 'LogShorter':
       // Only the deliberate bug that compares logs by length alone gives this reason.
-      return voter.lastIndex > reason.theirs.index && candidate?.lastIndex === reason.theirs.index
+      return (
+        voter.lastIndex > reason.candidateLast.index && candidate?.lastIndex === reason.candidateLast.index
+      )
   }
 }
 
@@ -297,7 +299,7 @@ function appendRefusalHolds(
   if (leader === undefined) return 'unknown'
   if (why.kind === 'StaleTerm') {
     // "S1's term is over" stays true after S1 steps down. It becomes false only if S1 leads in another term.
-    const leadsAgain = leader.role === 'leader' && leader.currentTerm !== why.theirs
+    const leadsAgain = leader.role === 'leader' && leader.currentTerm !== why.leaderTerm
     return !leadsAgain
   }
   if (leader.role !== 'leader' || leader.currentTerm !== follower.currentTerm) return false
@@ -309,14 +311,17 @@ function appendRefusalHolds(
     return trueOrUnknown(isCounted && follower.lastIndex < staleMatchIndex)
   }
   if (why.kind === 'LogTooShort') return follower.lastIndex < why.prevLogIndex
-  const { index: conflictIndex, mine: conflictingTerm } = why
-  return trueOrUnknown(findRecentTerm(follower, conflictIndex) === conflictingTerm)
+  const { index: conflictIndex, ownTerm } = why
+  return trueOrUnknown(findRecentTerm(follower, conflictIndex) === ownTerm)
 }
 
-/** Returns the term of a server's entry, or `undefined` unless the entry is among the last few, which `tail` covers. */
-function findRecentTerm({ tail, lastIndex }: ServerViewModel, index: number): number | undefined {
-  const firstTailIndex = lastIndex - tail.length + 1
-  return tail[index - firstTailIndex]
+/**
+ * Returns the term of a server's entry, or `undefined` unless the entry is among the last few, which `tailTerms`
+ * covers.
+ */
+function findRecentTerm({ tailTerms, lastIndex }: ServerViewModel, index: number): number | undefined {
+  const firstTailIndex = lastIndex - tailTerms.length + 1
+  return tailTerms[index - firstTailIndex]
 }
 
 /** Returns a server's state in a frame, or `undefined` if it has not been added yet. */

@@ -93,7 +93,7 @@ export const getCaptionStore = memoizePerRun((run) => {
 export function getRunSource(run: Run, { record, neighbors }: CaptionSubject): RunSource {
   const lesson = getLessonStore(run).getState()
   return {
-    isTrace: run.isRecorded,
+    isTrace: run.isTrace,
     hasProgram: run.hasProgram,
     isScripted: [record, ...neighbors].some((item) => 'fact' in item && isScriptedTimeout(lesson, item)),
     omitsAdvice: hasInterventionsAhead(run.state.getState()),

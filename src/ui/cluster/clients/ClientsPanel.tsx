@@ -58,14 +58,14 @@ const describeKnownLeader = ({ leader }: ClientViewModel): string =>
 
 /** Lists a client's unfinished operations, followed by the latest finished ones, newest first. */
 function OperationList({ client, emptyText }: { client: ClientViewModel; emptyText: string }) {
-  const { open, done } = client
-  if (open.length + done.length === 0) return <p className="clients-empty">{emptyText}</p>
+  const { pending, done } = client
+  if (pending.length + done.length === 0) return <p className="clients-empty">{emptyText}</p>
   return (
     <ol
       className="clients-operations"
       aria-label={t('Commands from {client}', { client: formatNodeName(client.id) })}
     >
-      {[...open, ...done.slice(-MAX_FINISHED_SHOWN).reverse()].map((operation) => (
+      {[...pending, ...done.slice(-MAX_FINISHED_SHOWN).reverse()].map((operation) => (
         <ClientOperationRow key={operation.serial} client={client.id} operation={operation} />
       ))}
     </ol>

@@ -110,7 +110,7 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
       {board.note !== '' && <p className="decision-note">{board.note}</p>}
       <div className="decision-answer">
         {board.verdict !== null ? (
-          <VerdictCard {...board.verdict} action={formatAnswer(decision.answer)} />
+          <VerdictCard {...board.verdict} action={formatAnswer(decision.rightAnswer)} />
         ) : (
           <>
             {entryPicker !== null && !hasAudience && <p>{entryPicker.hint}</p>}

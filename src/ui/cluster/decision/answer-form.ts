@@ -54,7 +54,7 @@ function offersErasing({ message, server: { log } }: Decision, isPlain: boolean)
   if (message.kind !== 'AppendEntries') return false
   // Erasing on a heartbeat is a classic bug, but offering it would only distract a beginner.
   if (isPlain && message.entries.length === 0) return false
-  return log.length > Math.max(log.base, message.prevLogIndex)
+  return log.length > Math.max(log.lastCompactedIndex, message.prevLogIndex)
 }
 
 const ERASING_FORM: AnswerForm = {

@@ -54,7 +54,7 @@ test('a failed consistency check and a conflict have different reasons (§5.3)',
     .flatMap((seed) => generatePracticeQuestion('append', seed).decision ?? [])
     .filter(({ message, server }) => message.term >= server.currentTerm)
     .map((decision) => {
-      const action = decision.answer === APPEND_ANSWERS.reject ? 'reject' : 'accept'
+      const action = decision.rightAnswer === APPEND_ANSWERS.reject ? 'reject' : 'accept'
       return `${action}: ${findVerdict(decision).reason.replace(/\d+/, 'N')}`
     })
   expect([...new Set(reasons)].sort()).toEqual([
@@ -89,7 +89,7 @@ test('an audience gets buttons for the answers that a learner picks in the log',
 
 const isTelling = (decision: Decision) =>
   JSON.stringify(build(decision, false)) !==
-  JSON.stringify(build({ ...decision, answer: 99, after: decision.server, evaluations: [] }, false))
+  JSON.stringify(build({ ...decision, rightAnswer: 99, after: decision.server, evaluations: [] }, false))
 
 test.for([
   ['vote', 0, false],
@@ -111,13 +111,13 @@ test('in random runs, the verdict agrees with the answer, and an open board does
   tags: 'slow',
 }, () => {
   const decisions = listRandomDecisions(byTestSize({ full: 40, long: 100 }))
-  const isPassed = ({ kind, answer, server }: Decision) =>
+  const isPassed = ({ kind, rightAnswer, server }: Decision) =>
     ({
-      vote: answer === VOTE_ANSWERS.grant,
-      append: answer !== APPEND_ANSWERS.reject,
-      commit: answer > server.commitIndex,
-      reply: answer === REPLY_ANSWERS.use,
-      snapshot: answer === SNAPSHOT_ANSWERS.keep,
+      vote: rightAnswer === VOTE_ANSWERS.grant,
+      append: rightAnswer !== APPEND_ANSWERS.reject,
+      commit: rightAnswer > server.commitIndex,
+      reply: rightAnswer === REPLY_ANSWERS.use,
+      snapshot: rightAnswer === SNAPSHOT_ANSWERS.keep,
     })[kind]
   expect(
     decisions.find((decision) => build(decision, true).verdict?.isPassed !== isPassed(decision)),

@@ -183,7 +183,7 @@ export function listOptions(
   const { accept, reject } = APPEND_ANSWERS
   const { prevLogIndex } = message
   const chosenErasure = chosen !== undefined && getFirstErasedIndex(chosen) !== null ? chosen : undefined
-  const hasEntriesToErase = prevLogIndex >= log.base && prevLogIndex < log.length
+  const hasEntriesToErase = prevLogIndex >= log.lastCompactedIndex && prevLogIndex < log.length
   if (hasAudience && hasEntriesToErase)
     return [accept, chosenErasure ?? acceptAndErase(prevLogIndex + 1), reject]
   return [chosenErasure ?? accept, reject]
@@ -194,17 +194,20 @@ const withoutCommands = (log: StaticLog): StaticLog => ({
   entries: log.entries.map(({ label: _, ...entry }) => entry),
 })
 
-const changesLog = ({ kind, server, after, answer }: Decision): boolean =>
+const changesLog = ({ kind, server, after, rightAnswer }: Decision): boolean =>
   kind === 'snapshot' ||
-  (kind === 'append' && (after.log.length !== server.log.length || getFirstErasedIndex(answer) !== null))
+  (kind === 'append' && (after.log.length !== server.log.length || getFirstErasedIndex(rightAnswer) !== null))
 
-/** Lists a log's entries for drawing. A snapshot appears as one committed entry at its last index, `log.base`. */
+/**
+ * Lists a log's entries for drawing. A snapshot appears as one committed entry at its last index,
+ * `log.lastCompactedIndex`.
+ */
 const listEntries = (log: Log, commitIndex: number): StaticEntry[] =>
-  range(Math.max(1, log.base), log.length + 1).map((index) => ({
+  range(Math.max(1, log.lastCompactedIndex), log.length + 1).map((index) => ({
     index,
     term: termAt(log, logIndex(index)),
-    look: index <= Math.max(commitIndex, log.base) ? 'committed' : 'stored',
-    ...(index === log.base
+    look: index <= Math.max(commitIndex, log.lastCompactedIndex) ? 'committed' : 'stored',
+    ...(index === log.lastCompactedIndex
       ? { isSnapshot: true }
       : { label: formatEntryLabel(entryAt(log, logIndex(index)).command) }),
   }))
@@ -324,7 +327,7 @@ function listCandidateEntries(
 /** Builds the row for the user's log, showing what the selected or the revealed answer commits or erases. */
 function buildOwnLog(decision: Decision, { chosen, isRevealed, hasAudience }: BoardState): StaticLog {
   const { kind, server } = decision
-  const answer = isRevealed ? decision.answer : chosen
+  const answer = isRevealed ? decision.rightAnswer : chosen
   const { id, votedFor, currentTerm, role } = server
   const vote =
     votedFor === null ? t('no vote yet') : t('voted for {server}', { server: formatNodeName(votedFor) })

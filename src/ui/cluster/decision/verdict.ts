@@ -199,7 +199,7 @@ function explainFollowerCommit(decision: Decision): Verdict {
 
 /** A leader commits an entry that is on a majority and from its current term (§5.3, §5.4.2). */
 function explainLeaderCommit(decision: Decision): Verdict {
-  const { server, after: serverAfterReply, answer: newCommitIndex } = decision
+  const { server, after: serverAfterReply, rightAnswer } = decision
   const { index: lastIndexOnMajority, commitIndex } = getRuleValues(decision, 'leader.commit')
   // Explain the last entry on a majority or, if that is committed already, the first uncommitted entry.
   const index = Math.max(lastIndexOnMajority, commitIndex + 1)
@@ -215,7 +215,7 @@ function explainLeaderCommit(decision: Decision): Verdict {
   ] as const
   if (index > lastIndexOnMajority)
     return { checks: [copies], reason: t('That is not a majority'), isPassed: false, ownIndex: index }
-  const isPassed = newCommitIndex > commitIndex
+  const isPassed = rightAnswer > commitIndex
   return {
     checks: [copies, compareTerms(termAt(server.log, lastIndexOnMajority), decision, t('its term'))],
     reason: isPassed ? t('A majority, and from the current term') : t('A majority, but from an earlier term'),

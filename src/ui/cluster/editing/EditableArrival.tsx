@@ -30,14 +30,14 @@ export function EditableArrival({ flight, children }: PropsWithChildren<{ flight
 }
 
 /** Makes a message arrive at `at` µs of simulated time. Returns `null` on success, or an error message. */
-function moveArrival(run: Run, { name, arrivesAt }: InFlightMessage, at: number): string | null {
+function moveArrival(run: Run, { id, arrivesAt }: InFlightMessage, at: number): string | null {
   const now = Math.floor(run.player.now)
   if (at < now)
     return t(/* id: arrivalInPast */ 'That time is in the past. Enter {now} ms or later, or rewind first.', {
       now: `${now / MICROS_PER_MS}`,
     })
   if (at === arrivesAt) return null
-  const message = { from: name.from, to: name.to, n: name.n, copy: name.copy }
+  const message = { from: id.from, to: id.to, n: id.n, copy: id.copy }
   const intervention: Intervention =
     at === now
       ? { kind: 'Deliver', message }

@@ -61,7 +61,7 @@ async function renderAt(ms: number, view: ReactNode, { isInWorkbench = true } = 
   const selectMessage = (kind: Message['kind']) => {
     const flight =
       frame().inFlightMessages.find(({ message }) => message.kind === kind) ?? expect.unreachable()
-    act(() => setSelection(run, { kind: 'message', message: flight.name }))
+    act(() => setSelection(run, { kind: 'message', message: flight.id }))
     return () => frame().inFlightMessages.find(({ serial }) => serial === flight.serial)?.message
   }
   const server = (id: number) => frame().servers[id - 1] as ServerViewModel
@@ -204,7 +204,7 @@ test('a message arrives at the typed time, which may be later, earlier or now', 
   const message = selectMessage('AppendEntries')
   const sent = message()
   const arrival = () =>
-    run.state.getState().frame?.inFlightMessages.find((flight) => dequal(flight.message, sent))?.at
+    run.state.getState().frame?.inFlightMessages.find((flight) => dequal(flight.message, sent))?.endsAt
   await type(ARRIVAL, '400.001')
   expect(arrival()).toBe(400_001)
   await type(ARRIVAL, '185.007 ms')

@@ -107,7 +107,7 @@ function ScrollingRows({ list, frame, playing, setPinnedAt }: ScrollingRowsProps
   const run = useRun()
   const { evicted } = run.records
   // If the slice is truncated, none of its rows is the latest.
-  const { rows, first: firstFactIndex, hasEarlier, hasGap: isPastLoading, isTruncated } = list
+  const { rows, firstFactIndex, hasEarlier, isPastLoading, isTruncated } = list
   const scroller = useRef<HTMLDivElement>(null)
   const { isScrolledAway, setScrolledAway, onScroll, rowsInView } = useAutoScroll(scroller, {
     eventCount: frame.eventCount,
@@ -220,7 +220,7 @@ interface EventRowProps extends Omit<EventListRow, 'key' | 'server'> {
 const EventRow = memo(function EventRow(props: EventRowProps) {
   const run = useRun()
   const { event, at, cause, sentence, color, tense, isLatest, showCauseLink } = props
-  const { name: actorName, rest: sentenceAfterName } = splitLeadingName(sentence)
+  const { name: actorName, rest } = splitLeadingName(sentence)
   const hasCause = cause >= 0
   // `event` is a zero-based index, and `seekToEvent` takes the number of events that have happened.
   const seekToJustAfterEvent = () => seekToEvent(run, event + 1)
@@ -246,7 +246,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
         onClick={seekToJustAfterEvent}
         onKeyDown={moveRowFocus}
       >
-        <NarrationSentenceText parts={sentenceAfterName} />
+        <NarrationSentenceText parts={rest} />
       </button>
       {showCauseLink && hasCause && (
         <button

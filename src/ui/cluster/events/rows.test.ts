@@ -17,7 +17,7 @@ const moved = (server: number): Fact => ({
   kind: 'TermAdopted',
   server: serverId(server),
   rule: '§5.1',
-  was: term(1),
+  oldTerm: term(1),
   term: term(2),
   role: 'follower',
   from: serverId(9),
@@ -47,7 +47,7 @@ const at = (eventCount: number, own: readonly Fact[] = []) => {
   const event = eventCount - 1
   return {
     eventCount,
-    lastEvent: { event, at: event as Micros, cause: event - 1, what: null as never, facts: own },
+    lastEvent: { event, at: event as Micros, cause: event - 1, trigger: null as never, facts: own },
   }
 }
 
@@ -82,7 +82,7 @@ test('expanding the current event adds its routine facts without duplicates', ()
 test('a current event without facts still gets a row', () => {
   const idle = {
     ...at(100),
-    lastEvent: { ...at(100).lastEvent, what: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
+    lastEvent: { ...at(100).lastEvent, trigger: { kind: 'Client', client: WORKLOAD_CLIENT_ID } as never },
   }
   const now = buildEventListSlice(facts, idle, {
     pastFactCount: 100,
@@ -104,17 +104,25 @@ test('narrowed to a server, lists its facts before and after the current event',
 
 test('shows a gap instead of older rows while the preceding facts are loading', () => {
   const known = facts.slice(0, 50)
-  const { rows, hasEarlier, hasGap, isTruncated } = buildEventListSlice(known, at(300, [moved(2), quiet]), {
-    pastFactCount: 50,
-    filter: ALL,
-    expandCurrent: true,
-    isLoading: true,
-  })
+  const { rows, hasEarlier, isPastLoading, isTruncated } = buildEventListSlice(
+    known,
+    at(300, [moved(2), quiet]),
+    {
+      pastFactCount: 50,
+      filter: ALL,
+      expandCurrent: true,
+      isLoading: true,
+    },
+  )
   expect(rows.map(({ event, tense }) => [event, tense])).toEqual([
     [299, 'now'],
     [299, 'now'],
   ])
-  expect({ hasEarlier, hasGap, isTruncated }).toEqual({ hasEarlier: true, hasGap: true, isTruncated: false })
+  expect({ hasEarlier, isPastLoading, isTruncated }).toEqual({
+    hasEarlier: true,
+    isPastLoading: true,
+    isTruncated: false,
+  })
   const held = buildEventListSlice(known, at(300), {
     pastFactCount: 50,
     filter: ALL,
@@ -122,7 +130,7 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
     pinnedFirst: 20,
     isLoading: true,
   })
-  expect([held.rows.length, held.rows.at(-1)?.event, held.hasGap, held.isTruncated]).toEqual([
+  expect([held.rows.length, held.rows.at(-1)?.event, held.isPastLoading, held.isTruncated]).toEqual([
     30,
     49,
     false,
@@ -132,7 +140,7 @@ test('shows a gap instead of older rows while the preceding facts are loading', 
 
 test('a pinned list keeps its first row and is truncated if the current event is far ahead', () => {
   const near = buildEventListSlice(facts, at(100), { pastFactCount: 100, filter: ALL, pinnedFirst: 30 })
-  expect([near.rows[0]?.event, near.first, near.isTruncated]).toEqual([30, 30, false])
+  expect([near.rows[0]?.event, near.firstFactIndex, near.isTruncated]).toEqual([30, 30, false])
   const far = buildEventListSlice(facts, at(300), {
     pastFactCount: 300,
     filter: ALL,

@@ -59,11 +59,11 @@ const MAX_PINNED_FACTS = 240
 export interface EventListSlice {
   readonly rows: readonly EventListRow[]
   /** The index, among the run's recorded facts, of the first fact that the slice covers. */
-  readonly first: number
+  readonly firstFactIndex: number
   /** Whether there are facts before the slice. */
   readonly hasEarlier: boolean
   /** Whether the past rows are left out, because the facts just before the current event are still loading. */
-  readonly hasGap: boolean
+  readonly isPastLoading: boolean
   /** Whether a pinned slice ends before the current event, because it is full or the next facts are still loading. */
   readonly isTruncated: boolean
 }
@@ -93,17 +93,17 @@ export function buildEventListSlice(
   const endIndex = isPinned ? Math.min(pastFactCount, pinnedFirst + MAX_PINNED_FACTS) : pastFactCount
   // While facts are loading, the past rows do not connect to the current event, so only one side is shown. A
   // pinned slice keeps its past rows and stops there. Any other slice leaves its past rows out.
-  const hasGap = isLoading && !isPinned
+  const isPastLoading = isLoading && !isPinned
   const isTruncated = isPinned && (isLoading || endIndex < pastFactCount)
-  const { past, first } = hasGap
+  const { past, first } = isPastLoading
     ? { past: [], first: endIndex }
     : collectPastRows(facts, endIndex, frame.eventCount - 1, options)
-  const hasEarlier = first > 0 || hasGap
-  if (isTruncated) return { rows: past, first, hasEarlier, hasGap, isTruncated }
+  const hasEarlier = first > 0 || isPastLoading
+  if (isTruncated) return { rows: past, firstFactIndex: first, hasEarlier, isPastLoading, isTruncated }
 
   const current = expandCurrent ? currentEventRows(frame) : []
   const rows = [...past, ...current, ...futureRows(facts, pastFactCount, filter)]
-  return { rows, first, hasEarlier, hasGap, isTruncated }
+  return { rows, firstFactIndex: first, hasEarlier, isPastLoading, isTruncated }
 }
 
 /**
@@ -175,7 +175,7 @@ function rowOf(
 function currentEventRows({ lastEvent }: Pick<Frame, 'lastEvent'>): EventListRow[] {
   if (lastEvent === null) return []
   // A trace's events have no trigger.
-  const { event, at, cause, facts, what: trigger } = lastEvent
+  const { event, at, cause, facts, trigger } = lastEvent
   if (facts.length === 0 && trigger !== undefined) {
     const sentence = describeEventWithoutFacts(trigger)
     const server = 'server' in trigger ? trigger.server : null

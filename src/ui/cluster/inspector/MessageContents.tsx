@@ -27,7 +27,7 @@ interface Props {
 export const MessageContents = memo(function MessageContents({ flight, isEditable }: Props) {
   const { message } = flight
   // An edit refers to the message by ID. `n` numbers the messages on a link, and `copy` numbers a message's duplicates.
-  const { from, to, n, copy } = flight.name
+  const { from, to, n, copy } = flight.id
   const id: MessageId = { from, to, n, copy }
   const editableFields: readonly MessageField[] = isEditable ? EDITABLE_MESSAGE_FIELDS[message.kind] : []
   return (

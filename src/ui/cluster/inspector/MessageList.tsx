@@ -43,10 +43,10 @@ export function MessageList() {
 
 const MessageRow = memo(function MessageRow({ flight }: { flight: InFlightMessage }) {
   const run = useRun()
-  const { message, name, at, lost: lossReason } = flight
+  const { message, id, endsAt, lossReason } = flight
   return (
     <li>
-      <button type="button" onClick={() => selectAndOpenSidePanel(run, { kind: 'message', message: name })}>
+      <button type="button" onClick={() => selectAndOpenSidePanel(run, { kind: 'message', message: id })}>
         <MessageIcon flight={flight} />
         <span>
           <b>
@@ -56,7 +56,7 @@ const MessageRow = memo(function MessageRow({ flight }: { flight: InFlightMessag
         </span>
         <small>
           {lossReason === null
-            ? tRich('in {duration}', { duration: <Countdown at={at} /> })
+            ? tRich('in {duration}', { duration: <Countdown at={endsAt} /> })
             : t('will be lost')}
         </small>
       </button>

@@ -47,11 +47,11 @@ export function MessagePanel() {
   }
   if (frame === null) return null
   if (selectedId === null) return <MessageList />
-  const flight = listUndelivered(frame).find((other) => isSameMessageId(other.name, selectedId)) ?? null
+  const flight = listUndelivered(frame).find((other) => isSameMessageId(other.id, selectedId)) ?? null
   if (flight !== null && flight !== remembered) setRemembered(flight)
-  const isSelectedRemembered = remembered !== null && isSameMessageId(remembered.name, selectedId)
+  const isSelectedRemembered = remembered !== null && isSameMessageId(remembered.id, selectedId)
   const lastKnown = isSelectedRemembered ? remembered : null
-  const countAfterSend = flight === null ? null : countEventsThroughSend(flight.cause)
+  const countAfterSend = flight === null ? null : countEventsThroughSend(flight.sentIn)
   return (
     <div className="panel">
       {flight === null ? (
@@ -129,7 +129,7 @@ function RefusalReason({ flight }: { flight: InFlightMessage }) {
 }
 
 function Title({ flight }: { flight: InFlightMessage }) {
-  const { message, name } = flight
+  const { message, id } = flight
   return (
     <header className="panel-title">
       <MessageIcon flight={flight} />
@@ -138,7 +138,7 @@ function Title({ flight }: { flight: InFlightMessage }) {
         {formatNodeName(message.from)} → {formatNodeName(message.to)}
       </span>
       <span>{describeMessageContents(message)}</span>
-      {name.copy > 0 && <span className="chip">{t('copy {copy}', { copy: name.copy })}</span>}
+      {id.copy > 0 && <span className="chip">{t('copy {copy}', { copy: id.copy })}</span>}
     </header>
   )
 }
@@ -171,10 +171,10 @@ function NotInFlightDetails({ id, lastKnown }: { id: MessageId; lastKnown: InFli
   )
 }
 
-function describeDelivery({ sentAt, endsAt, lost, to }: MessageRecord, now: number): string {
+function describeDelivery({ sentAt, endsAt, lossReason, to }: MessageRecord, now: number): string {
   const [sent, end] = [formatTime(sentAt), formatTime(endsAt)]
   if (now < sentAt) return t('It will be sent at {sent}.', { sent })
-  if (lost) return t('It was sent at {sent} and lost at {end}.', { sent, end })
+  if (lossReason) return t('It was sent at {sent} and lost at {end}.', { sent, end })
   return t('It was sent at {sent} and reached {recipient} at {end}.', {
     sent,
     end,
@@ -200,7 +200,7 @@ function SeekButtons({ record }: { record: MessageRecord }) {
         </Button>
       )}
       <Button small onClick={seekToDelivery}>
-        {record.lost ? t('Go to the moment it was lost') : t('Go to the moment it arrived')}
+        {record.lossReason ? t('Go to the moment it was lost') : t('Go to the moment it arrived')}
       </Button>
     </span>
   )
@@ -211,7 +211,7 @@ const formatEndpoints = ({ from, to }: MessageId): string =>
 
 /** Says when a message was sent, and when it will arrive or be lost. Only a time of arrival is editable. */
 function describeSchedule(flight: InFlightMessage): ReactNode {
-  const { sentAt, at: endsAt, lost: lossReason } = flight
+  const { sentAt, endsAt, lossReason } = flight
   const willArrive = lossReason === null
   const mono = (content: ReactNode) => <span className="mono">{content}</span>
   const times = {

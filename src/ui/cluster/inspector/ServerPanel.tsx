@@ -108,7 +108,7 @@ function ServerStatusLine({ frame, server }: { frame: Frame; server: ServerViewM
 /** Combines the server's role and membership status into one label, such as "Candidate, not a member". */
 function describeRole({ servers }: Frame, server: ServerViewModel): string {
   const { id, role } = server
-  const { membership, countedBy } = getMembershipStatus(servers, server)
+  const { membership, recognizedBy } = getMembershipStatus(servers, server)
   const roleTitle =
     role === 'pre-candidate'
       ? t('Pre-candidate: checking whether it could win an election')
@@ -118,6 +118,9 @@ function describeRole({ servers }: Frame, server: ServerViewModel): string {
     return role === 'follower' ? t('Learner (non-voting)') : joinPhrases(roleTitle, t('non-voting'))
   if (membership === 'outside')
     return role === 'follower' ? t('Not a member') : joinPhrases(roleTitle, t('not a member'))
-  if (countedBy.length === 0) return roleTitle
-  return joinPhrases(roleTitle, t('member per {source}', { source: describeMembershipSource(id, countedBy) }))
+  if (recognizedBy.length === 0) return roleTitle
+  return joinPhrases(
+    roleTitle,
+    t('member per {source}', { source: describeMembershipSource(id, recognizedBy) }),
+  )
 }

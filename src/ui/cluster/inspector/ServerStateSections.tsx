@@ -159,8 +159,8 @@ function TermValue({ term }: { term: number }) {
 const nameOrNone = (id: ServerId | null): string => (id === null ? t('none') : formatNodeName(id))
 
 /** Shows the server's snapshot and any snapshot that it is receiving (Raft §7). */
-export function SnapshotSection({ server: { snapshot, incoming } }: { server: ServerViewModel }) {
-  if (snapshot === null && incoming === null) return null
+export function SnapshotSection({ server: { snapshot, incomingSnapshot } }: { server: ServerViewModel }) {
+  if (snapshot === null && incomingSnapshot === null) return null
   return (
     <FieldSection
       title={t('Snapshot')}
@@ -188,11 +188,16 @@ export function SnapshotSection({ server: { snapshot, incoming } }: { server: Se
           <Field name={t('voters')}>{formatServerIdRanges(snapshot.voters)}</Field>
         </>
       )}
-      {incoming !== null && (
+      {incomingSnapshot !== null && (
         <Field name={t('received')}>
-          {t('{received} of {bytes} B', { received: incoming.received, bytes: incoming.bytes })}
+          {t('{received} of {bytes} B', {
+            received: incomingSnapshot.received,
+            bytes: incomingSnapshot.bytes,
+          })}
           <small>
-            {t('of the leader’s snapshot, up to entry {index}', { index: incoming.lastIncludedIndex })}
+            {t('of the leader’s snapshot, up to entry {index}', {
+              index: incomingSnapshot.lastIncludedIndex,
+            })}
           </small>
         </Field>
       )}
@@ -204,7 +209,7 @@ export function SnapshotSection({ server: { snapshot, incoming } }: { server: Se
 export function PendingDiskWriteSection({ server }: { server: ServerViewModel }) {
   const { writing, lastIndex, stalledUntil } = server
   if (writing === null) return null
-  const { until, durableTerm, held: heldMessageCount } = writing
+  const { until, durableTerm, heldMessageCount } = writing
   return (
     <FieldSection title={t('Being written to disk')} note={t('a crash now would lose it')}>
       <Field name={t('done in')}>
@@ -320,11 +325,11 @@ const VoterSetField = ({ name, set }: { name: string; set: readonly ServerId[] }
 export function LeaderStateSection({ server }: { server: ServerViewModel }) {
   const { leaderState } = server
   if (leaderState === null || server.state === 'down') return null
-  const { transfer, leaseUntil, quorumDue, batchDue, batchFrom, reads } = leaderState
+  const { transfer, leaseUntil, quorumDue, batchDue, firstBatchIndex, reads } = leaderState
   const hasTimer = leaseUntil !== null || quorumDue !== NEVER || batchDue !== NEVER
   if (!hasTimer && transfer === null && reads.length === 0) return null
   const timeUntil = (at: Micros) => <Deadline at={at} server={server} />
-  const batchSize = server.lastIndex - batchFrom + 1
+  const batchSize = server.lastIndex - firstBatchIndex + 1
   return (
     <FieldSection title={t('Leader state')} note={t('in memory, leaders only')}>
       {leaseUntil !== null && <Field name={t('lease left')}>{timeUntil(leaseUntil)}</Field>}

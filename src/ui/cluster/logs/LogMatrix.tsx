@@ -58,7 +58,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   const ownScrollState = useState<number | null>(null)
   const scrollState = comparison?.position ?? ownScrollState
   const [scrollOffset] = scrollState
-  const invitesCommand = !useRunState(hasInterventionsAhead) && !run.isRecorded && comparison === undefined
+  const invitesCommand = !useRunState(hasInterventionsAhead) && !run.isTrace && comparison === undefined
   const label = comparison?.label ?? t('Logs')
   const options: LogsSceneOptions = {
     ...size,
@@ -153,7 +153,7 @@ const InteractiveLogs = memo(function InteractiveLogs({ scene, label, scrollStat
   return (
     <>
       <LogsDrawing scene={scene} idPrefix={idPrefix} aria-label={label} ref={scroll.ref} {...interactions} />
-      {scene.columns.maxOffset > 0 && <Scrollbar columns={scene.columns} scrollTo={scroll.scrollTo} />}
+      {scene.columns.maxScrollOffset > 0 && <Scrollbar columns={scene.columns} scrollTo={scroll.scrollTo} />}
       {hasUserScrolled && (
         <Button small className="logs-follow" onClick={() => setScrollOffset(null)}>
           {t('Follow new entries')}
@@ -171,13 +171,13 @@ const OVERSCAN_COLUMNS = 16
  * `OVERSCAN_COLUMNS`, so that it does not change with every scrolled column. `'head'` asks for the newest entries.
  */
 function chooseLogWindow(sceneColumns: LogColumns | undefined): LogWindow {
-  const { offset = 0, maxOffset = 0, visible = 1 } = sceneColumns ?? {}
-  const visibleBlocks = Math.ceil(visible / OVERSCAN_COLUMNS)
+  const { scrollOffset = 0, maxScrollOffset = 0, visibleCount = 1 } = sceneColumns ?? {}
+  const visibleBlocks = Math.ceil(visibleCount / OVERSCAN_COLUMNS)
   // There is one extra block on each side.
   const columns = (visibleBlocks + 2) * OVERSCAN_COLUMNS
-  const isNearEnd = maxOffset - offset <= OVERSCAN_COLUMNS
+  const isNearEnd = maxScrollOffset - scrollOffset <= OVERSCAN_COLUMNS
   if (isNearEnd) return { first: 'head', columns }
-  const firstBlock = Math.round(offset / OVERSCAN_COLUMNS) - 1
+  const firstBlock = Math.round(scrollOffset / OVERSCAN_COLUMNS) - 1
   return { first: logIndex(Math.max(1, firstBlock * OVERSCAN_COLUMNS)), columns }
 }
 
@@ -187,15 +187,18 @@ const PRIMARY_BUTTON = 1
 
 /** A pointer-only scrollbar. Keyboard users scroll through the grid itself. */
 function Scrollbar({ columns, scrollTo }: { columns: LogColumns; scrollTo: (offset: number) => void }) {
-  const { left, right, offset, maxOffset, visible } = columns
+  const { left, right, scrollOffset, maxScrollOffset, visibleCount } = columns
   const width = right - left
-  const thumbWidth = Math.max(MIN_THUMB_PX, Math.round((width * visible) / (visible + maxOffset)))
+  const thumbWidth = Math.max(
+    MIN_THUMB_PX,
+    Math.round((width * visibleCount) / (visibleCount + maxScrollOffset)),
+  )
   const onDrag = (event: PointerEvent<HTMLDivElement>) => {
     if (event.buttons !== PRIMARY_BUTTON) return
     event.currentTarget.setPointerCapture(event.pointerId)
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left
     // Center the thumb on the pointer.
-    scrollTo((maxOffset * (x - thumbWidth / 2)) / Math.max(1, width - thumbWidth))
+    scrollTo((maxScrollOffset * (x - thumbWidth / 2)) / Math.max(1, width - thumbWidth))
   }
   return (
     <div
@@ -205,7 +208,12 @@ function Scrollbar({ columns, scrollTo }: { columns: LogColumns; scrollTo: (offs
       onPointerDown={onDrag}
       onPointerMove={onDrag}
     >
-      <b style={{ width: thumbWidth, left: Math.round((offset / maxOffset) * (width - thumbWidth)) }} />
+      <b
+        style={{
+          width: thumbWidth,
+          left: Math.round((scrollOffset / maxScrollOffset) * (width - thumbWidth)),
+        }}
+      />
     </div>
   )
 }

@@ -66,7 +66,7 @@ test('what a trace does not record is not drawn', () => {
     ...server,
     peers: [],
     leaderState: null,
-    unknown: ['commit' as const],
+    unrecorded: ['commit' as const],
   }))
   const container = draw({ hasStateMachines: false }, { ...moment, frame: { ...moment.frame, servers } })
   expect(container.querySelector('.tally, .logs-machine')).toBeNull()
@@ -121,14 +121,17 @@ test.for([0, 40, 58, 90])('a pane that is only %i pixels wide still gives valid 
   expect(sizes.filter((size) => Number(size) < 0)).toEqual([])
 })
 
-test.for([0, 3.4, 1000.2])('logs that have scrolled by %f columns draw each entry at its box', (offset) => {
-  const scene = buildRunScene(run, moment)
-  render(<LogsDrawing scene={{ ...scene, columns: { ...scene.columns, offset } }} />)
-  const readX = (element?: Element | null) =>
-    Number(element?.getAttribute('transform')?.match(/-?[\d.]+/) ?? 0)
-  const [cell] = cellsOf('S1')
-  expect(readX(cell) + readX(cell?.parentElement)).toBeCloseTo(
-    scene.rows[0]?.cells[0]?.box.x ?? Number.NaN,
-    1,
-  )
-})
+test.for([0, 3.4, 1000.2])(
+  'logs that have scrolled by %f columns draw each entry at its box',
+  (scrollOffset) => {
+    const scene = buildRunScene(run, moment)
+    render(<LogsDrawing scene={{ ...scene, columns: { ...scene.columns, scrollOffset } }} />)
+    const readX = (element?: Element | null) =>
+      Number(element?.getAttribute('transform')?.match(/-?[\d.]+/) ?? 0)
+    const [cell] = cellsOf('S1')
+    expect(readX(cell) + readX(cell?.parentElement)).toBeCloseTo(
+      scene.rows[0]?.cells[0]?.box.x ?? Number.NaN,
+      1,
+    )
+  },
+)

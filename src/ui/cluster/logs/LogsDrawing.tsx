@@ -67,7 +67,7 @@ export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgPro
 const gridAttributes = ({ rows, columns }: LogsScene) => ({
   role: 'grid',
   'aria-rowcount': rows.length + 1,
-  'aria-colcount': Math.ceil(columns.maxOffset + columns.visible) + 2,
+  'aria-colcount': Math.ceil(columns.maxScrollOffset + columns.visibleCount) + 2,
 })
 
 const DECORATION_ATTRIBUTES = { className: 'logs-layer', 'aria-hidden': true } as const

@@ -31,7 +31,7 @@ export function useLogInteractions(
   const [activeCell, setActiveCell] = useState<LogCellPosition | null>(null)
   if (scene === null) return {}
   const servers = scene.rows.map(({ server }) => server)
-  const { first: firstVisibleIndex, last: lastVisibleIndex, visible: visibleColumns } = scene.columns
+  const { firstVisibleIndex, lastVisibleIndex, visibleCount } = scene.columns
 
   const activateTarget = ({ target }: MouseEvent | KeyboardEvent) => {
     const { server, index } = (target as Element).closest<SVGElement>('[data-server]')?.dataset ?? {}
@@ -67,7 +67,7 @@ export function useLogInteractions(
     setActiveCell(cell)
     const margin = event.key === 'End' ? COLUMNS_AFTER_END : 0
     if (cell.index < firstVisibleIndex) scrollTo(cell.index - 1)
-    else if (cell.index > lastVisibleIndex) scrollTo(cell.index - visibleColumns + margin)
+    else if (cell.index > lastVisibleIndex) scrollTo(cell.index - visibleCount + margin)
     return true
   }
   const onKeyDown = (event: KeyboardEvent) => {

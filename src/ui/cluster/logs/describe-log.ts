@@ -17,7 +17,7 @@ export function describeLog(row: DescribedRow): string {
     peer == null
       ? []
       : [`nextIndex ${displayIndex(peer.nextIndex)}`, `matchIndex ${displayIndex(peer.matchIndex)}`]
-  const log = server.unknown?.includes('log')
+  const log = server.unrecorded?.includes('log')
     ? t('log unknown')
     : joinPhrases(describeEntries(server), ...peerIndexes)
   return t('{server}: {log}', { server: describeServer(row), log })
@@ -35,14 +35,14 @@ function describeServer({ server, isLeader, disc }: DescribedRow): string {
   )
 }
 
-function describeEntries({ lastIndex, commitIndex, snapshot, unknown = [] }: ServerViewModel): string {
+function describeEntries({ lastIndex, commitIndex, snapshot, unrecorded = [] }: ServerViewModel): string {
   if (lastIndex === 0) return t('no entries')
   const first = (snapshot?.lastCompactedIndex ?? 0) + 1
   return joinPhrases(
     snapshot !== null && t('snapshot up to {index}', { index: displayIndex(snapshot.lastIncludedIndex) }),
     first <= lastIndex &&
       t('entries {first} to {last}', { first: displayIndex(first), last: displayIndex(lastIndex) }),
-    unknown.includes('commit')
+    unrecorded.includes('commit')
       ? t('commitIndex unknown')
       : t('known to be committed up to {index}', { index: displayIndex(commitIndex) }),
   )

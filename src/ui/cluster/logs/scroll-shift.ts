@@ -8,9 +8,9 @@ import type { LogColumns } from './scene/columns.ts'
 /** The shift wraps around to 0 after this many columns, because large coordinates lose precision. */
 const COLUMNS_PER_SHIFT = 1000
 
-/** Returns the shift in pixels: `offset` scrolled columns of `pitch` pixels each, wrapped around. */
-export const measureScrollShift = ({ offset, pitch }: LogColumns): number =>
-  (offset % COLUMNS_PER_SHIFT) * pitch
+/** Returns the shift in pixels: `scrollOffset` scrolled columns of `pitch` pixels each, wrapped around. */
+export const measureScrollShift = ({ scrollOffset, pitch }: LogColumns): number =>
+  (scrollOffset % COLUMNS_PER_SHIFT) * pitch
 
 /** Returns a cell at its unscrolled position. It is rounded so that floating-point error does not make it vary. */
 export const shiftRight = <Cell extends { readonly box: Box }>(cell: Cell, shiftPx: number): Cell =>

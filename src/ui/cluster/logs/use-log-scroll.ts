@@ -20,17 +20,17 @@ export function useLogScroll(
   columns: LogColumns | undefined,
   [userOffset, setUserOffset]: LogScrollPosition,
 ) {
-  const { pitch: pixelsPerColumn = 1, maxOffset = 0, offset: drawnOffset = 0 } = columns ?? {}
+  const { pitch = 1, maxScrollOffset = 0, scrollOffset = 0 } = columns ?? {}
   const scrollTo = (wantedOffset: number) => {
-    const offset = clamp(wantedOffset, 0, maxOffset)
+    const offset = clamp(wantedOffset, 0, maxScrollOffset)
     // Record the position at once, because the next wheel event may arrive before React renders.
-    latestState.current = { ...latestState.current, left: offset * pixelsPerColumn }
-    setUserOffset(offset >= maxOffset ? null : offset)
+    latestState.current = { ...latestState.current, left: offset * pitch }
+    setUserOffset(offset >= maxScrollOffset ? null : offset)
   }
   const state: LogScrollState = {
-    left: Math.min(maxOffset, userOffset ?? drawnOffset) * pixelsPerColumn,
-    maxLeft: maxOffset * pixelsPerColumn,
-    scrollTo: (left) => scrollTo(left / pixelsPerColumn),
+    left: Math.min(maxScrollOffset, userOffset ?? scrollOffset) * pitch,
+    maxLeft: maxScrollOffset * pitch,
+    scrollTo: (left) => scrollTo(left / pitch),
   }
   // The listeners are attached only once, so they read the state through a ref.
   const latestState = useRef(state)

@@ -142,9 +142,9 @@ function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
     {
       kind: 'command',
       command: 'time.previousIntervention',
-      ...(run.isRecorded && { label: t('Previous crash') }),
+      ...(run.isTrace && { label: t('Previous crash') }),
     },
-    { kind: 'command', command: 'time.nextIntervention', ...(run.isRecorded && { label: t('Next crash') }) },
+    { kind: 'command', command: 'time.nextIntervention', ...(run.isTrace && { label: t('Next crash') }) },
     hasUndo && { kind: 'separator' },
     hasUndo && { kind: 'command', command: 'page.undo' },
     hasUndo && { kind: 'command', command: 'page.redo' },

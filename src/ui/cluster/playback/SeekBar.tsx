@@ -110,7 +110,7 @@ function useUpcomingInterventions(): readonly ScriptItem[] {
   const script = useThrottledRunState(({ scenario }) => scenario.script)
   // How many of the script's items have run, or `null` while the state on screen predates the latest edit.
   const doneCount = useThrottledRunState(({ frame }) =>
-    frame !== null && run.isCurrentFrame(frame) ? frame.scriptDone : null,
+    frame !== null && run.isCurrentFrame(frame) ? frame.interventionCount : null,
   )
   return useMemo(() => {
     if (isWithheld || doneCount === null) return []
@@ -155,7 +155,7 @@ function getKnownViewingTime(run: Run): number {
   const { lesson, opened } = getLessonStore(run).getState()
   const openScenario = opened?.scene
   const stepTimes = lesson.steps.flatMap(({ scene, at }) => (isSameScene(scene, openScenario) ? at : []))
-  const simulatedUntil = records.knownTo
+  const simulatedUntil = records.simulatedTo
   const latestTime = Math.max(simulatedUntil, ...stepTimes)
   return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at: latestTime }))
 }

@@ -22,7 +22,7 @@ export function StepButton({ direction, hideShortcut = false }: Props) {
   const canMove = useRunState(({ frame }) => {
     if (frame === null) return false
     if (direction === -1) return frame.eventCount > 0
-    const hasNextEvent = frame.end === null && frame.until < Infinity
+    const hasNextEvent = frame.end === null && frame.nextEventAt < Infinity
     // In a comparison, time can also pass while the other run continues.
     return hasNextEvent || run.player.canPlayPastEnd()
   })

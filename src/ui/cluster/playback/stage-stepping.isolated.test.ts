@@ -82,7 +82,7 @@ describe('a repair', () => {
   test('shows neither a loss nor a commit before its stage', async () => {
     const stepper = await Stepper.open(createDeposedLeaderRun())
     const countLost = ({ moment }: SeenRest) =>
-      moment.frame.clients[0]?.open.filter((one) => 'lostIn' in one).length
+      moment.frame.clients[0]?.pending.filter((one) => 'lostIn' in one).length
     expect(countLost(await stepToStage(stepper, 'match'))).toBe(0)
     expect(countLost(await stepToStage(stepper, 'delete'))).toBe(2)
     const [copied] = (await stepToStage(stepper, 'copy')).moment.frame.servers
@@ -91,7 +91,7 @@ describe('a repair', () => {
 })
 
 describe('from a rest inside an event', () => {
-  const readLog = ({ moment }: SeenRest) => moment.frame.servers[0]?.tail
+  const readLog = ({ moment }: SeenRest) => moment.frame.servers[0]?.tailTerms
 
   test.for([
     ['an action', (stepper: Stepper) => crashServers(stepper.run, [serverId(1)]), [1, 2, 2], 1],

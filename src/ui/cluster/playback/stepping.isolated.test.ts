@@ -293,7 +293,7 @@ describe('stepping reaches every group for which Auto speed holds, and every vio
     const auto = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
     // If stepping found nothing more, neither may Auto speed for a good while.
     const atLast = auto.frameAt({ kind: 'events', eventCount: last })
-    const later = micros(atLast.at + 40 * atLast.settings.electionTimeoutMax)
+    const later = micros(atLast.lastEventAt + 40 * atLast.settings.electionTimeoutMax)
     const { eventCount, safety } = rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later }) : atLast
     const groups = auto.schedule.keyEventGroups.filter(({ event }) => event < eventCount)
     const told = run.player

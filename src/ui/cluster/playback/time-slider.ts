@@ -28,7 +28,7 @@ export function updateSliderAriaTime(run: Run, slider: HTMLElement, now: number)
   if (slider.ariaValueText === text) return false
   slider.ariaValueText = text
   slider.ariaValueNow = formatMs(now)
-  slider.ariaValueMax = formatMs(Math.max(now, run.records.knownTo))
+  slider.ariaValueMax = formatMs(Math.max(now, run.records.simulatedTo))
   return true
 }
 

@@ -67,12 +67,12 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   const isLessonEdited = useIsLessonSuspended()
   const reportsNetwork = isLessonEdited || !isLesson
   // The servers may run a learner's own program, or the run may be a trace.
-  const { hasProgram: runsLearnersCode, isRecorded: isImportedTrace } = run
-  const hasSafetyChip = !hidesWarnings && !runsLearnersCode && (showsSafe || isFailure)
+  const { hasProgram, isTrace } = run
+  const hasSafetyChip = !hidesWarnings && !hasProgram && (showsSafe || isFailure)
   return (
     <div ref={ref} className="status-chips">
       {safetyChip ?? (hasSafetyChip && <SafetyChip />)}
-      {hasBug && !isImportedTrace && !hidesWarnings && <BugsChip />}
+      {hasBug && !isTrace && !hidesWarnings && <BugsChip />}
       {hasUnsafeEdit && !hidesWarnings && <UnsafeEditChip />}
       {isUnreliable && reportsNetwork && <NetworkChip />}
       {stalled.length > 0 && (
@@ -161,7 +161,7 @@ function describeSafety(frame: Frame | null): { isFailure: boolean; short: strin
   if (frame?.end != null) return { isFailure: true, short: t('Stopped'), full: t('The run cannot continue') }
   // The checkers note a caveat if a command was applied twice without sessions, or if a check was inconclusive.
   // The chip then gives the count instead of saying "Safe".
-  const hasCaveats = frame !== null && frame.safety.notes.length > 0
+  const hasCaveats = frame !== null && frame.safety.findings.length > 0
   return {
     isFailure: false,
     short: hasCaveats ? t('{held} of {total} hold', counts) : t('Safe'),
@@ -172,9 +172,9 @@ function describeSafety(frame: Frame | null): { isFailure: boolean; short: strin
 /** Returns the cluster's highest term and its leaders as text. A value that a recorded trace omits is "?". */
 export function describeLeadership(servers: Frame['servers']): { term: string; leaders: string } {
   const term = Math.max(...servers.map((server) => server.currentTerm))
-  const isTermUnknown = servers.every(({ unknown }) => unknown?.includes('term'))
+  const isTermUnknown = servers.every(({ unrecorded }) => unrecorded?.includes('term'))
   const hasVoterWithUnknownRole = servers.some(
-    ({ id, unknown, members }) => unknown?.includes('role') && members.voters.includes(id),
+    ({ id, unrecorded, members }) => unrecorded?.includes('role') && members.voters.includes(id),
   )
   // If no leader is known, a voter whose role the trace omits might be one.
   const isLeaderUnknown = hasVoterWithUnknownRole && listLeaders(servers).length === 0

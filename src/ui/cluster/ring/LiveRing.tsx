@@ -157,7 +157,7 @@ export function useRingInteraction(
   )
   return useMemo(() => {
     // The outcome of a lesson's goal involves too many servers to highlight them.
-    const highlighted: readonly number[] = subject.isOutcome ? [] : subject.servers
+    const highlighted: readonly number[] = subject.showsGoalOutcome ? [] : subject.servers
     const lookOfOthers = highlighted.length === 0 ? 'plain' : 'dimmed'
     return {
       emphasis: Array.from({ length: serverCount }, (_, i) => {

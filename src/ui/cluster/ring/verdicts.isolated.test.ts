@@ -170,7 +170,7 @@ function checkChipsAndStatus(run: OracleRun, checker: VerdictChecker): VoterSets
   )
   const frame = { ...summarizeCluster(world), servers }
   const { term, leaders } = describeLeadership(frame.servers)
-  const [committed, majority] = [`${frame.committed}`, describeRequiredMajority(frame.servers)]
+  const [committed, majority] = [`${frame.highestCommitIndex}`, describeRequiredMajority(frame.servers)]
   checker.check(
     'term',
     hosts.some(({ server }) => server.currentTerm === +term) &&
@@ -230,26 +230,26 @@ function checkProgress(context: VerdictContext, checker: VerdictChecker): void {
   const { run } = context
   const answer = analyzeClusterProgress(run.forkPoint())
   const text = textOf(explainWhetherClusterCanProgress(answer))
-  const { recoveryPlan: plan } = answer
-  const commits = plan !== null && hasNewCommand(run.replay(plan.future))
+  const { recoveryPlan } = answer
+  const commits = recoveryPlan !== null && hasNewCommand(run.replay(recoveryPlan.future))
   checker.check(
     'progress',
     says(text, 'progressUnaided', 'progressAfterElection', 'progressAfterRemedy') === commits,
     text,
   )
-  checkExplanation(context, checker, text, plan)
+  checkExplanation(context, checker, text, recoveryPlan)
 }
 
 function checkCommit(context: VerdictContext, checker: VerdictChecker, entry: LogEntry): void {
   const { run } = context
   const answer = analyzeEntryCommit(run.forkPoint(), entry)
   const text = textOf(explainHowEntryCanCommit(answer))
-  const { recoveryPlan: plan } = answer
-  const future = () => (plan === null ? run : run.replay(plan.future))
+  const { recoveryPlan } = answer
+  const future = () => (recoveryPlan === null ? run : run.replay(recoveryPlan.future))
   checker.checkSentences(text, ENTRY_ORACLES, { ...context, entry, future })
   const isOpen = says(text, 'majorityOnDisk', 'shortOfQuorumOnDisk')
   checker.check('is open', isOpen === !run.commits.has(entry.index), text)
-  if (isOpen) checkExplanation(context, checker, text, plan)
+  if (isOpen) checkExplanation(context, checker, text, recoveryPlan)
 }
 
 function checkLoss(context: VerdictContext, checker: VerdictChecker, entry: LogEntry): void {

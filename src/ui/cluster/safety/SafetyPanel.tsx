@@ -181,7 +181,10 @@ function ViolationDetails({ frame, playedEventCount }: ViolationDetailsProps) {
           <span aria-hidden="true">✗</span>{' '}
           {isAtPlayhead
             ? name
-            : t('{heading} at {time} ms', { heading: name, time: formatMillisWithoutUnit(frame.at) })}
+            : t('{heading} at {time} ms', {
+                heading: name,
+                time: formatMillisWithoutUnit(frame.lastEventAt),
+              })}
         </h3>
         <ViolationText frame={frame} />
       </div>
@@ -211,7 +214,7 @@ function ViolationDetails({ frame, playedEventCount }: ViolationDetailsProps) {
 }
 
 /** Says what a violation or halt does to playback. */
-function describeConsequence({ end, at, safety }: Frame, isGuaranteed: boolean): string {
+function describeConsequence({ end, lastEventAt, safety }: Frame, isGuaranteed: boolean): string {
   if (end !== null)
     return joinSentences(
       t('The run ends at {time} ms.', { time: formatMillisWithoutUnit(end.at) }),
@@ -222,7 +225,7 @@ function describeConsequence({ end, at, safety }: Frame, isGuaranteed: boolean):
       /* id: playbackContinues */ 'Playback does not stop here, because this property is not guaranteed with these settings.',
     )
   return t('Playback stopped at {time} ms. You can continue to see what happens next.', {
-    time: formatMillisWithoutUnit(at),
+    time: formatMillisWithoutUnit(lastEventAt),
   })
 }
 

@@ -71,5 +71,5 @@ function findNeededPane(group: KeyEventGroup): { pane: PicturePane; isRoutine?: 
 /** Whether a leader crashes, a server starts an election that is not a retry, or a candidate wins. */
 const changesLeadership = (fact: Fact): boolean =>
   (fact.kind === 'ServerCrashed' && fact.wasLeader) ||
-  (fact.kind === 'BecameCandidate' && !fact.again) ||
+  (fact.kind === 'BecameCandidate' && !fact.isRepeat) ||
   fact.kind === 'BecameLeader'

@@ -12,9 +12,9 @@ test('a step is exclusively about what it highlights, if anything', () => {
   expect(getStepSubject(stepWith(null), EVIDENCE)).toMatchObject({
     servers: [1],
     evidence: EVIDENCE,
-    isExclusive: true,
+    isChosenByLesson: true,
   })
-  expect(getStepSubject({ targets: [], question: null }).isExclusive).toBe(false)
+  expect(getStepSubject({ targets: [], question: null }).isChosenByLesson).toBe(false)
 })
 
 test('a prediction hides earlier decisions, and its answer shows the one asked about', () => {
@@ -25,6 +25,6 @@ test('a prediction hides earlier decisions, and its answer shows the one asked a
 
 test('an impossible goal ends on the servers in its reply, and on their refusals', () => {
   const subject = getOutcomeSubject(stepWith({ kind: 'goal', reply: 'S2 refuses S3.', isImpossible: true }))
-  expect(subject).toMatchObject({ servers: [2, 3], isOutcome: true, isExclusive: true })
+  expect(subject).toMatchObject({ servers: [2, 3], showsGoalOutcome: true, isChosenByLesson: true })
   expect(subject?.evidence).toContainEqual(EVIDENCE[0])
 })

@@ -28,12 +28,12 @@ export interface PictureSubject {
    * Whether a lesson's author chose the subject. Labels about anything else are then left out, and the
    * subject's own labels do not fade with age. Any other subject only gets priority.
    */
-  readonly isExclusive: boolean
+  readonly isChosenByLesson: boolean
   /**
    * Set once a lesson's goal, such as "make S3 the leader", is over and the picture shows the result.
    * Messages that have only just been sent are then played down, because they come too late to be part of it.
    */
-  readonly isOutcome?: true
+  readonly showsGoalOutcome?: true
 }
 
 /** What the caption describes at a rest: some of the facts of one group of key events. */
@@ -73,7 +73,7 @@ export const toSubject = (targets: readonly HighlightTarget[]): PictureSubject =
   exchange: null,
   evidence: [],
   caption: null,
-  isExclusive: false,
+  isChosenByLesson: false,
 })
 
 /** The subject of a picture that is about nothing in particular. */
@@ -114,7 +114,7 @@ export function getOutcomeSubject({
   const subject = toSubject(targets)
   if (question?.kind === 'decide') {
     const { server, sender } = question
-    return { ...subject, servers: [server], exchange: { server, sender }, isExclusive: true }
+    return { ...subject, servers: [server], exchange: { server, sender }, isChosenByLesson: true }
   }
   if (question?.kind !== 'goal') return null
   return makeExclusive({
@@ -122,7 +122,7 @@ export function getOutcomeSubject({
     // The reply is an author's text, in which `S3` is the markup for a server, whatever its display name.
     servers: Array.from(question.reply.matchAll(/\bS(\d)\b/g), ([, id]) => serverId(Number(id))),
     entries: subject.entries,
-    isOutcome: true,
+    showsGoalOutcome: true,
     evidence: question.isImpossible ? BLOCKING_REFUSALS : (question.goal.happened ?? []),
   })
 }
@@ -130,5 +130,8 @@ export function getOutcomeSubject({
 /** Makes a subject exclusive, unless it names no server, entry, message or link. */
 function makeExclusive(subject: PictureSubject): PictureSubject {
   const { servers, entries, messages, links } = subject
-  return { ...subject, isExclusive: [servers, entries, messages, links].some(({ length }) => length > 0) }
+  return {
+    ...subject,
+    isChosenByLesson: [servers, entries, messages, links].some(({ length }) => length > 0),
+  }
 }

@@ -48,7 +48,7 @@ export function usePointedSubject(): PictureSubject | null {
 export function useSubject(): PictureSubject {
   const lessonStep = useCurrentStep()
   // What the lesson asserts to have happened by this step, such as a refused vote. The pictures point that out.
-  const evidence = useLessonState((state) => getCurrentStep(state)?.claims.happened)
+  const evidence = useLessonState((state) => getCurrentStep(state)?.assertions.happened)
   const questionPhase = useQuestionPhase()
   const isAtLessonStep = useIsAtStep()
   const isPausedAtStage = useIsPausedAtStage()
@@ -81,9 +81,9 @@ export function useSubject(): PictureSubject {
 
 /** Returns how far the user is with the step's question or goal. */
 function useQuestionPhase(): 'unanswered' | 'pursuing-goal' | 'answered' {
-  return useLessonState(({ attempt: goalAttempt, isAnswerRevealed }) => {
-    const isUserActing = goalAttempt?.phase === 'trying'
-    const isSolutionPlaying = goalAttempt?.phase === 'showing'
+  return useLessonState(({ attempt, isAnswerRevealed }) => {
+    const isUserActing = attempt?.phase === 'trying'
+    const isSolutionPlaying = attempt?.phase === 'showing'
     if (isUserActing || isSolutionPlaying) return 'pursuing-goal'
     return isAnswerRevealed ? 'answered' : 'unanswered'
   })

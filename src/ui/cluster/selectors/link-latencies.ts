@@ -10,11 +10,11 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 export type LatencyRange = Pick<NetworkLinkSettings, 'latencyMin' | 'latencyMax'>
 
 /** The parts of a frame that decide how a link behaves. */
-export type LinkSource = Pick<Frame, 'links' | 'settings' | 'topology'>
+export type LinkSource = Pick<Frame, 'linkOverrides' | 'settings' | 'topology'>
 
 /** Returns the settings of one direction of a link, or `null` if it has none of its own. */
-export const findLinkOverride = ({ links }: LinkSource, from: ServerId, to: ServerId) =>
-  links.find((link) => link.from === from && link.to === to)?.settings ?? null
+export const findLinkOverride = ({ linkOverrides }: LinkSource, from: ServerId, to: ServerId) =>
+  linkOverrides.find((link) => link.from === from && link.to === to)?.settings ?? null
 
 /**
  * Returns what applies to a link without settings of its own: the cluster's settings. If a latency is set between the

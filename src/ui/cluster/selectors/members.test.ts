@@ -83,8 +83,8 @@ describe('membership status', () => {
     [...servers]
       .sort((a, b) => a.id - b.id)
       .map((subject) => {
-        const { membership, countedBy } = getMembershipStatus(servers, subject)
-        const names = countedBy.map((id) => (id === subject.id ? 'itself' : `S${id}`))
+        const { membership, recognizedBy } = getMembershipStatus(servers, subject)
+        const names = recognizedBy.map((id) => (id === subject.id ? 'itself' : `S${id}`))
         return names.length === 0 ? membership : `${membership} to ${names.join(', ')}`
       })
 

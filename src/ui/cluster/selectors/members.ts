@@ -43,16 +43,16 @@ function statusSeenBy({ members, leaderState }: ServerView, id: ServerId): Membe
 }
 
 /**
- * Returns whether a server is a voter, a learner or outside the cluster. If the servers disagree, `countedBy`
+ * Returns whether a server is a voter, a learner or outside the cluster. If the servers disagree, `recognizedBy`
  * lists those that consider it a member. If they agree, whether on a member or a non-member, it is empty.
  */
 export function getMembershipStatus(
   servers: readonly ServerView[],
   server: ServerView,
-): { membership: MembershipStatus; countedBy: readonly ServerId[] } {
+): { membership: MembershipStatus; recognizedBy: readonly ServerId[] } {
   const leaders = listLeaders(servers)
   const authority = findServerWithCurrentMembership(servers)
-  if (authority === null) return { membership: 'voter', countedBy: [] }
+  if (authority === null) return { membership: 'voter', recognizedBy: [] }
   // First ask the authority and any rival leaders.
   const observers = [authority, ...leaders.filter((leader) => leader !== authority)]
   const acceptingObservers = observers.filter((observer) => statusSeenBy(observer, server.id) !== 'outside')
@@ -61,7 +61,7 @@ export function getMembershipStatus(
     const isDisputed = acceptingObservers.length < observers.length
     return {
       membership: statusSeenBy(first, server.id),
-      countedBy: isDisputed ? acceptingObservers.map(({ id }) => id) : [],
+      recognizedBy: isDisputed ? acceptingObservers.map(({ id }) => id) : [],
     }
   }
   // None of them considers the server a member. If one of them has committed a newer configuration than the
@@ -71,12 +71,12 @@ export function getMembershipStatus(
     ({ members }) => members.committed && members.index > ownConfigurationIndex,
   )
   const membership = isRemoved ? 'outside' : statusSeenBy(server, server.id)
-  return { membership, countedBy: membership === 'outside' ? [] : [server.id] }
+  return { membership, recognizedBy: membership === 'outside' ? [] : [server.id] }
 }
 
 /** Names the sources according to which `server` is a member, such as `S3` or `its own log`. */
-export const describeMembershipSource = (server: ServerId, countedBy: readonly ServerId[]): string =>
-  formatList(countedBy.map((id) => (id === server ? t('its own log') : formatServerName(id))))
+export const describeMembershipSource = (server: ServerId, recognizedBy: readonly ServerId[]): string =>
+  formatList(recognizedBy.map((id) => (id === server ? t('its own log') : formatServerName(id))))
 
 /**
  * Describes the quorum, such as `3 of S1–S5 and 2 of S6–S8`. If rival leaders need different quorums, lists

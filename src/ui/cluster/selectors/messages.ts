@@ -36,12 +36,16 @@ function listCauseFacts(facts: readonly FactRecord[], { cause }: ClientOperation
 
 /**
  * Returns how far a message has traveled, from 0 to 1, at simulated time `now` (µs). A message can change
- * speed in flight. Its current *leg*, at constant speed, began at time `legAt` and at progress `legFrom`.
+ * speed in flight. Its current *leg*, at constant speed, began at time `legStartsAt` and at progress
+ * `legStartProgress`.
  */
-export function messageProgressFraction({ legAt, legFrom, arrivesAt }: InFlightMessage, now: number): number {
-  if (arrivesAt <= legAt) return 1
-  const legStart = legFrom / MESSAGE_PROGRESS_AT_ARRIVAL
-  const shareOfLeg = (now - legAt) / (arrivesAt - legAt)
+export function messageProgressFraction(
+  { legStartsAt, legStartProgress, arrivesAt }: InFlightMessage,
+  now: number,
+): number {
+  if (arrivesAt <= legStartsAt) return 1
+  const legStart = legStartProgress / MESSAGE_PROGRESS_AT_ARRIVAL
+  const shareOfLeg = (now - legStartsAt) / (arrivesAt - legStartsAt)
   const fraction = legStart + (1 - legStart) * shareOfLeg
   return Math.max(0, Math.min(1, fraction))
 }
@@ -54,4 +58,4 @@ export const listUndelivered = ({ inFlightMessages, servers }: Frame): InFlightM
 
 /** Returns a message if it is in flight in a frame. */
 export const findFlight = (frame: Frame, message: MessageId): InFlightMessage | undefined =>
-  frame.inFlightMessages.find(({ name }) => isSameMessageId(name, message))
+  frame.inFlightMessages.find(({ id }) => isSameMessageId(id, message))

@@ -9,7 +9,7 @@ export interface NetworkFaults {
   /** The names of the rates in `settings` that are above zero. There is at least one. */
   readonly keys: readonly (typeof FAULT_RATE_KEYS)[number][]
   /** The link that has these settings, or `null` if they are the whole cluster's. */
-  readonly link: Frame['links'][number] | null
+  readonly link: Frame['linkOverrides'][number] | null
 }
 
 /** Returns the cluster's fault rates, or else those of the first link that has any, or `null` if there are none. */
@@ -17,7 +17,7 @@ export function findNetworkFaults(frame: Frame | null): NetworkFaults | null {
   if (frame === null) return null
   const candidates = [
     { settings: frame.settings, link: null },
-    ...frame.links.map((link) => ({ settings: link.settings, link })),
+    ...frame.linkOverrides.map((link) => ({ settings: link.settings, link })),
   ]
   for (const { settings, link } of candidates) {
     const keys = FAULT_RATE_KEYS.filter((key) => settings[key] > 0)

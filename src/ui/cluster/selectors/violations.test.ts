@@ -14,7 +14,7 @@ test('a lost entry is marked where it is missing, and not where it survives', ()
     term: term(1),
     voters: [1, 2, 3].map(serverId),
     holders: [serverId(1)],
-    outside: true,
+    isDataLoss: true,
   }
   expect(serversInViolation(violation)).toEqual([2])
   expect([1, 2, 3, 4].map((id) => logIndexesToMark(violation, id))).toEqual([[], [4], [4], []])

@@ -22,7 +22,7 @@ export function logIndexesInViolation(violation: SafetyViolation): readonly numb
       // Two entries with the same index and term differ either in their commands or in the entries before them.
       return violation.differs === 'Command' ? [violation.index] : [violation.index - 1, violation.index]
     case 'CommitRises':
-      return [violation.was]
+      return [violation.oldIndex]
     case 'IndexOrder':
       return [Math.max(violation.lastApplied, violation.commitIndex)]
     case 'LogTermsRise':

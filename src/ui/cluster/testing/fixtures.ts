@@ -10,5 +10,5 @@ export const IDLE_LEADER_STATE: LeaderViewModel = {
   leaseUntil: null,
   quorumDue: NEVER,
   batchDue: NEVER,
-  batchFrom: logIndex(0),
+  firstBatchIndex: logIndex(0),
 }

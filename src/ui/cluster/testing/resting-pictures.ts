@@ -47,7 +47,7 @@ export function listRestingPictures(steps: readonly LessonStep[]): RestingPictur
     const scenario = step.scene
     if (scenario === null) return []
     const { question } = step
-    const subject = getStepSubject(step, step.claims.happened)
+    const subject = getStepSubject(step, step.assertions.happened)
     const asked = {
       scenario,
       step,
@@ -103,7 +103,7 @@ function restAtStage(scenario: Scenario, step: LessonStep, stage: StepStage) {
   if (rest === null) throw new Error(`the step ${step.id} is not at the stage ${stage}`)
   const moment = playback.momentAt(schedule.viewingTimeOf(rest))
   const caption = findCaptionSubject(moment, { schedule, isPaused: true, stepping: 'keyEvents' })
-  const subject = step.targets.length === 0 ? NO_SUBJECT : getStepSubject(step, step.claims.happened)
+  const subject = step.targets.length === 0 ? NO_SUBJECT : getStepSubject(step, step.assertions.happened)
   return {
     moment,
     subject: { ...subject, caption: caption && toRestCaption(listDescribedFacts(caption), schedule) },

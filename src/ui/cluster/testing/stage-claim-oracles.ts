@@ -284,7 +284,7 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
     return (
       request.prevLogIndex === index &&
       request.prevLogTerm === leaderTerm &&
-      (findEntry(old, index)?.term ?? old.log.baseTerm) === term
+      (findEntry(old, index)?.term ?? old.log.lastCompactedTerm) === term
     )
   },
   expectsMissingEntry: ({ server, index }, evidence) => {
@@ -316,7 +316,7 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
   logsAgree: ({ server, leader, index }, evidence) => {
     const theirs = getLatest(leader, evidence)
     const compared = findTurn(server, evidence).old.entries.filter(
-      (entry) => entry.index > theirs.log.base && entry.index <= index,
+      (entry) => entry.index > theirs.log.lastCompactedIndex && entry.index <= index,
     )
     return compared.every((entry) => dequal(entry, findEntry(theirs, entry.index)))
   },

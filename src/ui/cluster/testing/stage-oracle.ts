@@ -28,7 +28,11 @@ export function watchEvents(setup: SimulationConfig, count: number): WatchedEven
   const copyServers = () =>
     world.snapshot().hosts.map(({ server }) => ({
       ...server,
-      entries: entriesBetween(server.log, logIndex(server.log.base + 1), logIndex(server.log.length)),
+      entries: entriesBetween(
+        server.log,
+        logIndex(server.log.lastCompactedIndex + 1),
+        logIndex(server.log.length),
+      ),
     }))
   const countPaused = () => world.hosts.filter(({ paused }) => paused).length
   const events: WatchedEvent[] = []
@@ -125,7 +129,7 @@ function* listStagesOfRequest({ before, after }: WatchedEvent, request: AppendEn
   if (term < old.currentTerm) return
   if (old.role === 'leader') yield 'stepDown'
   if (term > old.currentTerm) memory.hasRejected = false
-  if (prevLogIndex > old.log.base && findEntry(old, prevLogIndex)?.term !== prevLogTerm) {
+  if (prevLogIndex > old.log.lastCompactedIndex && findEntry(old, prevLogIndex)?.term !== prevLogTerm) {
     memory.hasRejected = true
     yield 'reject'
     return

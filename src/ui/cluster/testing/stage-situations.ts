@@ -77,7 +77,7 @@ export const SITUATIONS: Readonly<Record<string, Situation>> = {
   'a snapshot': (fact, { moment }) =>
     fact.kind === 'CommitLearned' && moment.frame.servers[fact.server - 1]?.snapshot != null,
   'a loss': (_, { caption }) => caption?.stage === 'resend',
-  'an entry from an earlier term': (fact) => fact.kind === 'Committed' && fact.earlier > 0,
+  'an entry from an earlier term': (fact) => fact.kind === 'Committed' && fact.oldTermEntryCount > 0,
 }
 
 /** Names the situations, among those that would make a stage's usual sentence false, that the stage at a rest is in. */

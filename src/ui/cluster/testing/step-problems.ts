@@ -96,7 +96,7 @@ function* findMissingOnRing(
   for (const server of subject.servers)
     if (ring.servers[server - 1] === undefined) yield `S${server} is missing`
   for (const name of isAnswered ? [] : subject.messages) {
-    const message = ring.messages.find(({ flight }) => isSameMessageId(flight.name, name))
+    const message = ring.messages.find(({ flight }) => isSameMessageId(flight.id, name))
     if (message?.label == null || isCovered(message.box)) yield 'the highlighted message cannot be seen'
   }
 

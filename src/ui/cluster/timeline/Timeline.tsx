@@ -49,7 +49,7 @@ export function Timeline({ label = t('Timeline'), children }: Props) {
   const [laneCount, setLaneCount] = useState<number | null>(null)
   const servers = useRunState(({ frame, scenario }) => laneCount ?? frame?.servers.length ?? scenario.servers)
   const presenting = useUiState(isPresenting)
-  const hasFindings = useRunState(({ frame }) => frame !== null && frame.safety.notes.length > 0)
+  const hasFindings = useRunState(({ frame }) => frame !== null && frame.safety.findings.length > 0)
   const layout = computeTimelineLayout(height, servers, presenting)
   useFitWholeRun(presenting)
   useEffect(() => {
@@ -175,7 +175,7 @@ const NO_FINDINGS: readonly NonFatalCheckerFinding[] = []
  */
 function ViolationMarkers({ layout }: { layout: TimelineLayout }) {
   const run = useRun()
-  const findings = useThrottledRunState((state) => state.frame?.safety.notes ?? NO_FINDINGS)
+  const findings = useThrottledRunState((state) => state.frame?.safety.findings ?? NO_FINDINGS)
   const container = useRef<HTMLDivElement>(null)
   useTimelineMarkerPositions(container)
   return (
@@ -185,7 +185,7 @@ function ViolationMarkers({ layout }: { layout: TimelineLayout }) {
         if (finding.kind === 'UndecidedKey') return null
         const { name } = SAFETY_PROPERTY_TEXT[finding.kind]
         // Applying a command twice breaks a guarantee only if a client session should have prevented it.
-        const breaksGuarantee = finding.kind !== 'ExactlyOnce' || finding.promised
+        const breaksGuarantee = finding.kind !== 'ExactlyOnce' || finding.isGuaranteed
         return (
           <button
             key={`${finding.kind} ${finding.event}`}

@@ -28,9 +28,9 @@ export function formatTimelineTooltip(
 }
 
 function describeMessage(record: MessageRecord): string {
-  const { from, to, lost, unseen } = record
+  const { from, to, lossReason, unseen } = record
   const heading = `${formatTitleWithOutcome(record)} ${formatNodeName(from)} → ${formatNodeName(to)}`
-  if (lost) return joinPhrases(heading, t('lost'))
+  if (lossReason) return joinPhrases(heading, t('lost'))
   return joinPhrases(heading, unseen !== undefined && UNSEEN_NOTES[unseen])
 }
 

@@ -111,7 +111,7 @@ export class TimelineController {
 
   /** How far the run has been simulated, in µs. */
   private get simulatedUntil(): number {
-    return this.run.records.knownTo
+    return this.run.records.simulatedTo
   }
 
   private measure(): void {
@@ -176,7 +176,7 @@ export class TimelineController {
       return seekToEvent(this.run, sendingEvent + 1)
     }
     this.selected = serial
-    selectAndOpenSidePanel(this.run, { kind: 'message', message: inFlight.name })
+    selectAndOpenSidePanel(this.run, { kind: 'message', message: inFlight.id })
   }
 
   /** Returns the serial number of the message whose line is at a point, or `null` if there is none. */
@@ -244,7 +244,7 @@ export class TimelineController {
       return
     }
     // Only in-flight messages can be looked up, so keep the previous serial number after delivery.
-    const inFlight = inFlightMessages.find(({ name }) => isMessageSelected(selection, name))
+    const inFlight = inFlightMessages.find(({ id }) => isMessageSelected(selection, id))
     this.selected = inFlight?.serial ?? this.selected
   }
 

@@ -32,7 +32,7 @@ const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = 
   tone: 'plain',
   sentAt: micros(sentAt),
   endsAt: micros(endsAt),
-  lost: null,
+  lossReason: null,
   place: 1_000_000,
   event: 0,
   ...more,
@@ -344,7 +344,7 @@ describe('message lines', () => {
   })
 
   test('a lost message ends where it is lost', () => {
-    const line = computeMessageLine(message(0, 1000, { lost: 'Cut', place: 500_000 }), layout)
+    const line = computeMessageLine(message(0, 1000, { lossReason: 'Cut', place: 500_000 }), layout)
     expect(line.y2).toBeCloseTo((serverLaneY(layout, 1) + serverLaneY(layout, 2)) / 2)
   })
 

@@ -25,7 +25,7 @@ import { ServerHeader, StateTable, useTableSource, ValueCell, VariableHeader } f
  * stop, and the arrow keys move between them.
  */
 export function VariablesTable() {
-  const { isRecorded: isTrace } = useRun()
+  const { isTrace } = useRun()
   const isInSimulatorOrTraceViewer = useIsInWorkbench()
   const presenting = useUiState(isPresenting)
   const canEdit = useCanEditState()

@@ -162,7 +162,7 @@ test.for([
 
 test('what a trace does not record is shown as unknown', () => {
   const frame = openScenario(isolated)(200)
-  const servers = frame.servers.map((server) => ({ ...server, unknown: ['vote'] as const }))
+  const servers = frame.servers.map((server) => ({ ...server, unrecorded: ['vote'] as const }))
   const source = { ...frame, servers, changes: [] }
   const groups = listVariableGroups(source, true)
   const rows = servers.map((server) => buildVariableCells(source, groups, server, true))

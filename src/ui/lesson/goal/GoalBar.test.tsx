@@ -221,7 +221,10 @@ test('only the allowed actions are offered, and the cluster reacts to each', { t
     }),
   )
   await click('Send x←1 to S3')
-  expect([run.state.getState().frame?.committed, getLessonState().attempt?.phase]).toEqual([1, 'trying'])
+  expect([run.state.getState().frame?.highestCommitIndex, getLessonState().attempt?.phase]).toEqual([
+    1,
+    'trying',
+  ])
   await clickServer(3)
   expect(listButtons()).toEqual(['Crash', 'Time out', '', 'Hint'])
   await click('Crash')
@@ -241,7 +244,7 @@ test('a move out of order reminds the user of Reset, and a server offers its onl
     }),
   )
   await actOnServer(3)
-  expect([run.state.getState().frame?.committed, getStatus()]).toEqual([1, sourceText('goalNotYet')])
+  expect([run.state.getState().frame?.highestCommitIndex, getStatus()]).toEqual([1, sourceText('goalNotYet')])
 })
 
 test('a run that a violation has stopped asks for a reset', { tags: 'slow' }, async () => {

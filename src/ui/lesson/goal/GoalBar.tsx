@@ -46,14 +46,14 @@ export function GoalBar() {
   const playing = useRunState((state) => state.playing)
   const question = useCurrentStep()?.question
   const phase = useLessonState(({ attempt }) => attempt?.phase)
-  const isAnimating = useLessonState((state) => state.isAnimating)
+  const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
   const canMakeMoves = useLessonState(getOpenGoal) !== null
   const frame = useThrottledRunState((state) => state.frame)
   // Until the attempt has been set up, the bar has no buttons.
   if (question?.kind !== 'goal' || phase === undefined || frame === null)
     return (
       <div className="action-bar goal-bar">
-        {question?.kind === 'goal' && isAnimating && (
+        {question?.kind === 'goal' && isPlayingToStep && (
           <p className="goal-status">{t('Watch first. Your turn is next.')}</p>
         )}
       </div>
@@ -163,7 +163,7 @@ function GoalControls({ question, frame }: ControlsProps) {
   const server = selection?.kind === 'server' ? frame.servers[selection.server - 1] : undefined
   const serverActions = server === undefined ? [] : listGoalServerActions(run, question, frame, server)
   const message = hasMessageControls(question)
-    ? frame.inFlightMessages.find(({ name }) => isMessageSelected(selection, name))
+    ? frame.inFlightMessages.find(({ id }) => isMessageSelected(selection, id))
     : undefined
   const canCutLinks = question.allow.includes('cut-link')
   const link = useRunState((state) => (canCutLinks ? state.selectedLink : null))
@@ -185,7 +185,7 @@ function GoalControls({ question, frame }: ControlsProps) {
     if (message !== undefined)
       return (
         <SelectionToolbar label={t('Message')} title={formatFlight(message)}>
-          <MessageActions message={message.name} isOffered={(kind) => allowsKind(question, kind)} />
+          <MessageActions message={message.id} isOffered={(kind) => allowsKind(question, kind)} />
         </SelectionToolbar>
       )
     if (link !== null)
@@ -288,7 +288,7 @@ function MessageMenu({ messages }: { messages: readonly InFlightMessage[] }) {
     kind: 'action',
     key: String(message.serial),
     label: formatFlight(message),
-    onSelect: () => setSelection(run, { kind: 'message', message: message.name }),
+    onSelect: () => setSelection(run, { kind: 'message', message: message.id }),
   }))
   return <DropdownMenu trigger={trigger} items={items} side="top" />
 }

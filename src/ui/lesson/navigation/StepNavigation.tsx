@@ -41,7 +41,7 @@ export interface StepNavigationProps {
   /** Whether a solution is shown only after the user has entered an answer. */
   readonly requiresAnswer?: boolean
   /** The index of the last unlocked step, which the progress bar can jump to. By default, all are unlocked. */
-  readonly lastOpenIndex?: number | undefined
+  readonly lastUnlockedIndex?: number | undefined
   /** In a series of one-step exercises, the buttons for that series. They replace Back and the progress bar. */
   readonly seriesButtons?: ReactNode
   /** The shortcut to show for the forward button. */
@@ -50,7 +50,7 @@ export interface StepNavigationProps {
 
 /** A lesson's Back and Next buttons, and its progress. Next also checks or reveals the answer to a question. */
 export function StepNavigation({
-  lastOpenIndex = Number.POSITIVE_INFINITY,
+  lastUnlockedIndex = Number.POSITIVE_INFINITY,
   seriesButtons,
   hasTitleSlide = false,
   ...forwardProps
@@ -60,7 +60,7 @@ export function StepNavigation({
       {seriesButtons ?? (
         <>
           <BackButton hasTitleSlide={hasTitleSlide} />
-          <StepProgress lastOpenIndex={lastOpenIndex} />
+          <StepProgress lastUnlockedIndex={lastUnlockedIndex} />
         </>
       )}
       <ForwardButton {...forwardProps} />
@@ -87,7 +87,7 @@ function BackButton({ hasTitleSlide }: { readonly hasTitleSlide: boolean }) {
   )
 }
 
-type ForwardButtonProps = Omit<StepNavigationProps, 'lastOpenIndex' | 'seriesButtons' | 'hasTitleSlide'>
+type ForwardButtonProps = Omit<StepNavigationProps, 'lastUnlockedIndex' | 'seriesButtons' | 'hasTitleSlide'>
 
 /**
  * Leads through the steps, then to the summary, and then to `endAction`. Each of these is a `Button` in the same
@@ -145,9 +145,9 @@ function useIsAtEnd(): boolean {
   const stepIndex = useStepIndex()
   const isAtStep = useIsAtStep()
   const lastIndex = useLessonState((state) => state.lesson.steps.length - 1)
-  const isAnimating = useLessonState((state) => state.isAnimating)
+  const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
   const hasOpenQuestion = useLessonState(hasUnrevealedAnswer) && isAtStep
-  return stepIndex === lastIndex && !isAnimating && !hasOpenQuestion
+  return stepIndex === lastIndex && !isPlayingToStep && !hasOpenQuestion
 }
 
 /**
@@ -160,10 +160,10 @@ const hasTaskInPicture = (state: LessonState): boolean =>
 
 /** Returns the label of a lesson's forward button, such as "Next", "Check answer" or "Skip ahead". */
 export function getNextLabel(state: LessonState, isAtStep: boolean): string {
-  const { isAnimating, isAnswerRevealed, chosenAnswers } = state
+  const { isPlayingToStep, isAnswerRevealed, chosenAnswers } = state
   const question = getCurrentStep(state)?.question ?? null
   const isGoalSolutionPlaying = state.attempt?.phase === 'showing'
-  if (isAnimating || isGoalSolutionPlaying) return t('Skip ahead')
+  if (isPlayingToStep || isGoalSolutionPlaying) return t('Skip ahead')
   if (!isAtStep || question === null) return t('Next')
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')

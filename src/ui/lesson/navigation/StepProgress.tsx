@@ -10,9 +10,9 @@ import '../question/step-content.css'
 /**
  * A lesson's progress bar. It has a segment for each section of the lesson or, without sections, for each step. A click
  * on a segment jumps to its first step.
- * @param props.lastOpenIndex The index of the last step that can be jumped to. Homework locks the later ones.
+ * @param props.lastUnlockedIndex The index of the last step that can be jumped to. Homework locks the later ones.
  */
-export function StepProgress({ lastOpenIndex }: { lastOpenIndex: number }) {
+export function StepProgress({ lastUnlockedIndex }: { lastUnlockedIndex: number }) {
   const run = useRun()
   const lesson = useLessonState((state) => state.lesson)
   const segments = useMemo(() => listSegments(lesson), [lesson])
@@ -28,9 +28,9 @@ export function StepProgress({ lastOpenIndex }: { lastOpenIndex: number }) {
               type="button"
               aria-label={t('Step {number}', { number: start + 1 })}
               // The title of an unanswered question's step, or of a later one, could give the answer away.
-              title={start < lastOpenIndex ? title : undefined}
+              title={start < lastUnlockedIndex ? title : undefined}
               aria-current={index >= start && index < start + length ? 'step' : undefined}
-              disabled={start > lastOpenIndex}
+              disabled={start > lastUnlockedIndex}
               onClick={() => void jumpToStep(run, start)}
             />
           </li>

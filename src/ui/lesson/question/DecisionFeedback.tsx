@@ -33,14 +33,14 @@ export function DecisionFeedback({ question }: { readonly question: DecisionQues
   if (decision === null) return <Feedback question={question} />
   const explanation = joinSentences(explainDecision(decision), question.reply)
   // The right answer is whatever the real server decided.
-  const answeredQuestion = { ...question, right: decision.answer, reply: explanation }
+  const answeredQuestion = { ...question, right: decision.rightAnswer, reply: explanation }
   return (
     <>
       <Feedback question={answeredQuestion} />
       {showsScoreNotice && (
         <p className="question-hint">{t(/* id: firstAnswerCounts */ 'Only your first answer is scored.')}</p>
       )}
-      {chosen !== undefined && chosen !== decision.answer && (
+      {chosen !== undefined && chosen !== decision.rightAnswer && (
         <div className="button-row question-follow-ups" ref={scrollIntoView}>
           <Button onClick={() => void retryQuestion(run)}>
             <RotateCcw aria-hidden="true" /> {t('Try again')}

@@ -39,7 +39,7 @@ export function useLessonAnswers(
 function useRestoreAnswer(savedAnswer: readonly number[] | undefined): void {
   const run = useRun()
   const isAsking = useLessonState(
-    (state) => !state.isAnswerRevealed && !state.isAnimating && !state.isSeeking,
+    (state) => !state.isAnswerRevealed && !state.isPlayingToStep && !state.isSeeking,
   )
   const isRetry = useLessonState((state) => state.isRetry)
   const hasAudience = useUiState(() => isPresenting())

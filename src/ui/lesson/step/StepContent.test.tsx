@@ -27,13 +27,13 @@ const step = (text: string, question: Question | null = null): ScenarioStep => (
 function renderTransition(...steps: ScenarioStep[]) {
   const run = new Run({ ...DEFAULT_SCENARIO, steps })
   const store = getLessonStore(run)
-  store.setState({ index: 1, isAnimating: true })
+  store.setState({ index: 1, isPlayingToStep: true })
   const { container } = render(
     <RunContext value={run}>
       <StepContent />
     </RunContext>,
   )
-  return { container, arrive: () => act(() => store.setState({ isAnimating: false })) }
+  return { container, arrive: () => act(() => store.setState({ isPlayingToStep: false })) }
 }
 
 test('a step shows its text on the way, and its question only on arrival', () => {

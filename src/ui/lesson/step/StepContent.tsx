@@ -43,7 +43,7 @@ const GoalTask = lazyPane(() => import('../goal/GoalTask.tsx').then((module) => 
  */
 export function StepContent({ controls }: { readonly controls?: ReactNode }) {
   const step = useLessonState(getNarratedStep)
-  const isAnimating = useLessonState((state) => state.isAnimating)
+  const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
   const isAnswerRevealed = useLessonState((state) => state.isAnswerRevealed)
   const familiarTerms = useFamiliarTerms(step)
   if (step === undefined) return null
@@ -56,11 +56,11 @@ export function StepContent({ controls }: { readonly controls?: ReactNode }) {
       {/* A text-only step is drawn in place of the picture, outside this live region, so announce its label here. */}
       {isTextStep(step) && <p className="visually-hidden">{getStepLabel(step)}</p>}
       {!showsElectionResults && !isTextStep(step) && (
-        <p className="step-text" data-animating={isAnimating ? '' : undefined}>
+        <p className="step-text" data-animating={isPlayingToStep ? '' : undefined}>
           <MarkupText text={step.text} />
         </p>
       )}
-      {isAnimating ? controls : questionForm}
+      {isPlayingToStep ? controls : questionForm}
     </FamiliarTermsContext>
   )
 }

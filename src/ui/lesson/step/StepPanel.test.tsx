@@ -104,7 +104,7 @@ function Player({
       hasTitleSlide={hasTitleSlide}
       summary={<p>Well done.</p>}
       requiresAnswer={!permissions.canSkipQuestions}
-      lastOpenIndex={permissions.lastOpenIndex}
+      lastUnlockedIndex={permissions.lastUnlockedIndex}
     />
   )
 }
@@ -213,7 +213,7 @@ describe('moving through a lesson', () => {
   })
 
   test('a step that is locked opens neither by its digit nor from the progress bar', async () => {
-    await renderLesson(LESSON, 0, { lastOpenIndex: 1 })
+    await renderLesson(LESSON, 0, { lastUnlockedIndex: 1 })
     await press('3')
     expect([readStep(), readToast()]).toEqual(['Step 1', STEP_LOCKED_MESSAGE])
     expect([isDisabled('Step 2'), isDisabled('Step 3')]).toEqual([false, true])

@@ -79,7 +79,7 @@ const NEEDED_PARTS = '.step-text, .question h2, .question-option, .question-numb
  */
 function useNeededHeight(isShown: boolean) {
   const ref = useRef<HTMLDivElement>(null)
-  const step = useLessonState((state) => (state.isAnimating ? undefined : getCurrentStep(state)))
+  const step = useLessonState((state) => (state.isPlayingToStep ? undefined : getCurrentStep(state)))
   useLayoutEffect(() => {
     const content = ref.current
     if (content === null || !isShown || step === undefined) return
@@ -116,7 +116,7 @@ function measureNeededHeight(content: HTMLElement): void {
 
 function Step({ isAway }: { isAway: boolean }) {
   const run = useRun()
-  const isAnimating = useLessonState((state) => state.isAnimating)
+  const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
   const hasGoal = useLessonState(isLiveGoalStep)
   const sources = useLessonState(getStepSources)
   const section = useLessonState((state) => getCurrentStep(state)?.section)
@@ -134,7 +134,7 @@ function Step({ isAway }: { isAway: boolean }) {
         </p>
       )}
       <StepContent controls={hasGoal && <GoalBar />} />
-      {!isAnimating && <LazyStepRules />}
+      {!isPlayingToStep && <LazyStepRules />}
       <LessonSources sources={sources} />
     </>
   )

@@ -38,10 +38,10 @@ function renderBlock(block: TextBlock, renderLine: (line: string) => ReactNode):
     case 'list':
       return (
         <Block as="list" data-ordered={block.isOrdered || undefined}>
-          {block.items.map(({ text, children: nestedLines }, i) => (
+          {block.items.map(({ text, children }, i) => (
             <Block key={i} as="listitem">
               {renderLine(text)}
-              {nestedLines.length > 0 && renderBlock(toBulletList(nestedLines), renderLine)}
+              {children.length > 0 && renderBlock(toBulletList(children), renderLine)}
             </Block>
           ))}
         </Block>

@@ -1,23 +1,23 @@
 import type { FactSamples } from './fact-sample-types.ts'
 
 const s5 = { server: 5, rule: '§5.2', term: 4 } as const
-const candidacy = { ...s5, waited: 212_440, again: false } as const
+const candidacy = { ...s5, waited: 212_440, isRepeat: false } as const
 const tally = { votes: 2, needed: 3, joint: null } as const
 const joint = { votes: 2, needed: 3, joint: { votes: 1, needed: 2 } } as const
-const behind = { kind: 'LogBehind', mine: { index: 7, term: 3 } } as const
+const behind = { kind: 'LogBehind', voterLast: { index: 7, term: 3 } } as const
 
 /** Sample facts about terms, votes and elections. */
 export const ELECTION_FACT_SAMPLES = {
   BecameCandidate: [
     { ...candidacy, why: 'TimedOut' },
-    { ...candidacy, again: true, why: 'TimedOut' },
+    { ...candidacy, isRepeat: true, why: 'TimedOut' },
     { ...candidacy, why: 'Forced' },
     { ...candidacy, why: 'PreVotes' },
     { ...candidacy, why: 'FewPreVotes' },
     { ...candidacy, why: 'Transfer' },
     { ...candidacy, why: 'StaleTransfer' },
     { ...candidacy, waited: null, why: 'TimedOut' },
-    { ...candidacy, waited: null, again: true, why: 'TimedOut' },
+    { ...candidacy, waited: null, isRepeat: true, why: 'TimedOut' },
     { ...candidacy, why: 'TimedOut', heldFor: [1, 2] },
   ],
   LeaderHasNoElectionTimer: [s5],
@@ -28,33 +28,33 @@ export const ELECTION_FACT_SAMPLES = {
     { ...s5, rule: 'Thesis §9.6', to: 2 },
   ],
   VoteGranted: [
-    { ...s5, candidate: 1, again: false },
+    { ...s5, candidate: 1, isRepeat: false },
     {
       ...s5,
       candidate: 1,
-      again: false,
-      logs: { mine: { index: 2, term: 1 }, theirs: { index: 3, term: 1 } },
+      isRepeat: false,
+      logs: { voterLast: { index: 2, term: 1 }, candidateLast: { index: 3, term: 1 } },
     },
-    { ...s5, candidate: 1, again: true },
-    { ...s5, candidate: 1, again: true, afterDrop: [1] },
-    { ...s5, candidate: 1, again: false, mayHaveVoted: true },
-    { ...s5, candidate: 1, again: false, mayHaveVoted: true, broke: ['voteWithoutComparing'] },
-    { ...s5, candidate: 1, again: false, broke: ['voteTwice'] },
-    { ...s5, candidate: 1, again: false, broke: ['voteWithoutComparing'] },
-    { ...s5, candidate: 1, again: false, broke: ['voteTwice', 'ignoreSnapshotBoundary'] },
+    { ...s5, candidate: 1, isRepeat: true },
+    { ...s5, candidate: 1, isRepeat: true, afterDrop: [1] },
+    { ...s5, candidate: 1, isRepeat: false, mayHaveVoted: true },
+    { ...s5, candidate: 1, isRepeat: false, mayHaveVoted: true, bugs: ['voteWithoutComparing'] },
+    { ...s5, candidate: 1, isRepeat: false, bugs: ['voteTwice'] },
+    { ...s5, candidate: 1, isRepeat: false, bugs: ['voteWithoutComparing'] },
+    { ...s5, candidate: 1, isRepeat: false, bugs: ['voteTwice', 'ignoreSnapshotBoundary'] },
   ],
   VoteRefused: [
-    { ...s5, rule: '§5.1', candidate: 1, why: { kind: 'StaleTerm', mine: 6 } },
+    { ...s5, rule: '§5.1', candidate: 1, why: { kind: 'StaleTerm', ownTerm: 6 } },
     { ...s5, candidate: 1, why: { kind: 'AlreadyVoted', votedFor: 2 } },
     { ...s5, candidate: 1, why: { kind: 'AlreadyVoted', votedFor: 5 } },
-    { ...s5, rule: '§5.4.1', candidate: 1, why: { ...behind, theirs: { index: 9, term: 2 } } },
-    { ...s5, rule: '§5.4.1', candidate: 1, why: { ...behind, theirs: { index: 5, term: 3 } } },
-    { ...s5, rule: '§5.4.1', candidate: 1, why: { ...behind, theirs: { index: 0, term: 0 } } },
+    { ...s5, rule: '§5.4.1', candidate: 1, why: { ...behind, candidateLast: { index: 9, term: 2 } } },
+    { ...s5, rule: '§5.4.1', candidate: 1, why: { ...behind, candidateLast: { index: 5, term: 3 } } },
+    { ...s5, rule: '§5.4.1', candidate: 1, why: { ...behind, candidateLast: { index: 0, term: 0 } } },
     {
       ...s5,
       rule: '§5.4.1',
       candidate: 1,
-      why: { ...behind, kind: 'LogShorter', theirs: { index: 5, term: 4 } },
+      why: { ...behind, kind: 'LogShorter', candidateLast: { index: 5, term: 4 } },
     },
     { ...s5, rule: 'Thesis §4.2.3', candidate: 1, why: { kind: 'HearsLeader', leader: 3 } },
   ],
@@ -84,9 +84,9 @@ export const ELECTION_FACT_SAMPLES = {
     { ...s5, server: 3, voters: [], servers: 5 },
   ],
   TermAdopted: [
-    { ...s5, rule: '§5.1', was: 2, role: 'leader', from: 3, message: 'AppendEntries' },
-    { ...s5, rule: '§5.1', was: 2, role: 'candidate', from: 3, message: 'RequestVote' },
-    { ...s5, rule: '§5.1', was: 2, role: 'follower', from: 3, message: 'RequestVoteReply' },
+    { ...s5, rule: '§5.1', oldTerm: 2, role: 'leader', from: 3, message: 'AppendEntries' },
+    { ...s5, rule: '§5.1', oldTerm: 2, role: 'candidate', from: 3, message: 'RequestVote' },
+    { ...s5, rule: '§5.1', oldTerm: 2, role: 'follower', from: 3, message: 'RequestVoteReply' },
   ],
   YieldedToLeader: [
     { ...s5, leader: 3 },
@@ -94,13 +94,13 @@ export const ELECTION_FACT_SAMPLES = {
   ],
   PreVoteStarted: [
     { ...candidacy, rule: 'Thesis §9.6', forced: false },
-    { ...candidacy, rule: 'Thesis §9.6', forced: false, again: true },
+    { ...candidacy, rule: 'Thesis §9.6', forced: false, isRepeat: true },
     { ...candidacy, rule: 'Thesis §9.6', forced: true },
-    { ...candidacy, rule: 'Thesis §9.6', forced: false, again: true, waited: null },
+    { ...candidacy, rule: 'Thesis §9.6', forced: false, isRepeat: true, waited: null },
   ],
   PreVoteGranted: [
     { ...s5, rule: 'Thesis §9.6', candidate: 1 },
-    { ...s5, rule: 'Thesis §9.6', candidate: 1, broke: ['voteWithoutComparing'] },
+    { ...s5, rule: 'Thesis §9.6', candidate: 1, bugs: ['voteWithoutComparing'] },
   ],
   PreVoteRefused: [
     { ...s5, rule: 'Thesis §9.6', candidate: 1, why: { kind: 'HearsLeader', leader: 3 } },
@@ -127,7 +127,14 @@ const toS5 = { ...s3, to: 5, first: 5, last: 7 } as const
 const fromS3 = { server: 5, rule: '§5.3', leader: 3, first: 5, last: 7 } as const
 const nextIndex = { ...s3, follower: 5, from: 7, to: 5, conflictTerm: 2 } as const
 const reply = { ...s3, follower: 5, success: false } as const
-const commit = { server: 3, rule: '§5.4.2', first: 7, last: 7, storedOn: [1, 2, 3], earlier: 0 } as const
+const commit = {
+  server: 3,
+  rule: '§5.4.2',
+  first: 7,
+  last: 7,
+  storedOn: [1, 2, 3],
+  oldTermEntryCount: 0,
+} as const
 const held = { server: 3, rule: '§5.4.2', index: 2, entryTerm: 2, term: 4 } as const
 
 /** Sample facts about replication and commitment. */
@@ -156,9 +163,9 @@ export const REPLICATION_FACT_SAMPLES = {
     { server: 1, rule: '§5.3', index: 4, term: 2, text: '' },
   ],
   AppendRefused: [
-    { ...fromS3, rule: '§5.1', why: { kind: 'StaleTerm', mine: 4, theirs: 2 } },
+    { ...fromS3, rule: '§5.1', why: { kind: 'StaleTerm', ownTerm: 4, leaderTerm: 2 } },
     { ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 4 } },
-    { ...fromS3, why: { kind: 'TermDiffers', index: 6, mine: 2, theirs: 3 } },
+    { ...fromS3, why: { kind: 'TermDiffers', index: 6, ownTerm: 2, leaderTerm: 3 } },
     { ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 4 }, heldFor: [3] },
     { ...fromS3, why: { kind: 'LogTooShort', prevLogIndex: 6, lastLogIndex: 0 }, staleMatchIndex: 6 },
     {
@@ -173,8 +180,8 @@ export const REPLICATION_FACT_SAMPLES = {
     { ...fromS3, upTo: 0 },
   ],
   EntriesErased: [
-    { ...fromS3, mine: 2, theirs: 3, wasOnMajority: true },
-    { ...fromS3, mine: 2, theirs: null },
+    { ...fromS3, ownTerm: 2, leaderTerm: 3, wasOnMajority: true },
+    { ...fromS3, ownTerm: 2, leaderTerm: null },
   ],
   EntriesAppended: [fromS3, { ...fromS3, catchUp: 'complete' }],
   EntriesKnown: [
@@ -218,11 +225,11 @@ export const REPLICATION_FACT_SAMPLES = {
   Committed: [
     commit,
     { ...commit, first: 5 },
-    { ...commit, first: 4, earlier: 3, committedBefore: 5 },
+    { ...commit, first: 4, oldTermEntryCount: 3, committedBefore: 5 },
     { ...commit, committedBefore: commit.last },
-    { ...commit, first: 5, earlier: 1 },
-    { ...commit, first: 5, earlier: 2 },
-    { ...commit, first: 6, earlier: 2 },
+    { ...commit, first: 5, oldTermEntryCount: 1 },
+    { ...commit, first: 5, oldTermEntryCount: 2 },
+    { ...commit, first: 6, oldTermEntryCount: 2 },
     { ...commit, storedOn: [1, 3], onMinority: true },
     { ...commit, first: 5, storedOn: [1, 3], onMinority: true },
     { ...commit, afterEdit: true },

@@ -19,9 +19,9 @@ export const CLIENT_FACT_SAMPLES = {
     { ...atS3, leader: null },
   ],
   CommandAnswered: [
-    { ...atS3, index: 7, result: { kind: 'Done' }, skipped: null },
-    { ...atS3, index: 7, result: { kind: 'Done' }, skipped: 'Repeated' },
-    { ...atS3, index: 7, result: { kind: 'SessionExpired' }, skipped: 'SessionExpired' },
+    { ...atS3, index: 7, result: { kind: 'Done' }, skipReason: null },
+    { ...atS3, index: 7, result: { kind: 'Done' }, skipReason: 'Repeated' },
+    { ...atS3, index: 7, result: { kind: 'SessionExpired' }, skipReason: 'SessionExpired' },
   ],
   CommandHeldOff: [{ ...atS3, rule: 'Thesis §3.10', to: 1 }],
   CommandSkipped: [
@@ -74,13 +74,13 @@ export const CLIENT_FACT_SAMPLES = {
   ReadHeld: [{ ...read, term: 4 }],
   LeaseOver: [{ ...read, rule: 'Thesis §6.4.1' }],
   ReadAnswered: [
-    { ...found, way: { kind: 'readIndex', heard: [2, 3] } },
-    { ...found, way: { kind: 'readIndex', heard: [] } },
-    { ...found, rule: 'Thesis §6.4.1', way: { kind: 'lease', left: 90_000 } },
-    { ...found, way: { kind: 'early', readIndex: 9 } },
-    { ...found, value: null, way: { kind: 'local' } },
-    { ...found, server: 3, way: { kind: 'follower', leader: 1, readIndex: 4 } },
-    { ...found, server: 3, way: { kind: 'stale' } },
+    { ...found, method: { kind: 'readIndex', heard: [2, 3] } },
+    { ...found, method: { kind: 'readIndex', heard: [] } },
+    { ...found, rule: 'Thesis §6.4.1', method: { kind: 'lease', left: 90_000 } },
+    { ...found, method: { kind: 'early', readIndex: 9 } },
+    { ...found, value: null, method: { kind: 'local' } },
+    { ...found, server: 3, method: { kind: 'follower', leader: 1, readIndex: 4 } },
+    { ...found, server: 3, method: { kind: 'stale' } },
   ],
   ReadsDropped: [{ ...read, count: 1 }],
   ReadIndexRequested: [{ ...read, server: 3, leader: 1 }],
@@ -102,7 +102,7 @@ const three = { voters: [1, 2, 3], next: null } as const
 const four = { voters: [1, 2, 3, 4], next: null } as const
 const both = { voters: [1, 2, 3], next: [1, 2, 4] } as const
 const one = { voters: [1], next: null } as const
-const changed = { server: 1, rule: '§6', index: 5, was: three } as const
+const changed = { server: 1, rule: '§6', index: 5, oldConfiguration: three } as const
 const change = { server: 1, rule: 'Thesis §4.1' } as const
 const newcomer = { server: 1, rule: 'Thesis §4.2.1', learners: [4] } as const
 const transfer = { server: 1, rule: 'Thesis §3.10', to: 3 } as const
@@ -115,14 +115,18 @@ export const MEMBERSHIP_FACT_SAMPLES = {
     { ...changed, configuration: both },
     { ...changed, configuration: one },
     { ...changed, configuration: { ...three, learners: [4] } },
-    { ...changed, was: { ...three, learners: [4, 5] }, configuration: { ...four, learners: [5] } },
+    {
+      ...changed,
+      oldConfiguration: { ...three, learners: [4, 5] },
+      configuration: { ...four, learners: [5] },
+    },
   ],
   ConfigurationAdopted: [
     { ...changed, server: 2, configuration: one },
     { ...changed, server: 4, configuration: { ...three, learners: [4] } },
   ],
   ConfigurationRolledBack: [
-    { ...changed, was: four, configuration: three },
+    { ...changed, oldConfiguration: four, configuration: three },
     { ...changed, server: 4, configuration: { voters: [], next: null } },
   ],
   ChangeHeld: [
@@ -142,8 +146,8 @@ export const MEMBERSHIP_FACT_SAMPLES = {
   ChangeNeedless: [change],
   CatchUpStarted: [{ ...newcomer, learners: [4, 5], upTo: 5 }],
   CatchUpRoundDone: [
-    { ...newcomer, round: 2, took: 45_000, fast: true },
-    { ...newcomer, round: 2, took: 245_000, fast: false },
+    { ...newcomer, round: 2, took: 45_000, isCaughtUp: true },
+    { ...newcomer, round: 2, took: 245_000, isCaughtUp: false },
   ],
   CatchUpGivenUp: [{ ...newcomer, rounds: 1 }],
   TransferStarted: [
@@ -187,7 +191,7 @@ export const SNAPSHOT_FACT_SAMPLES = {
   ],
   ChunkReceived: [{ ...got, received: 32, total: 45 }],
   SnapshotRefused: [
-    { ...got, why: { kind: 'StaleTerm', mine: 4, theirs: 2 } },
+    { ...got, why: { kind: 'StaleTerm', ownTerm: 4, leaderTerm: 2 } },
     { ...got, why: { kind: 'ChunkMissing', received: 16, offset: 32 } },
   ],
   SnapshotIgnored: [{ ...got, commitIndex: 12 }],

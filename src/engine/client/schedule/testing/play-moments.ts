@@ -58,7 +58,7 @@ export class HeadlessPlayback {
       })
       this.records.applyDelta(frame.recordDelta)
       this.schedule.extend(this.records)
-      if (frame.reached && !frame.recordDelta.unfinished) return frame
+      if (frame.isSeekDone && !frame.recordDelta.unfinished) return frame
     }
   }
 }

@@ -143,11 +143,11 @@ const keepsTimerIn = (name: HandlerCallRecord['handler']) => (call: HandlerCallR
 }
 
 /** `onCommand` may return true only on a leader. It must return true if it has changed the log. */
-function answersCommand({ handler, acceptsCommand: returnsTrue, state, lines }: HandlerCallRecord) {
+function answersCommand({ handler, acceptsCommand, state, lines }: HandlerCallRecord) {
   if (handler !== 'onCommand') return null
   const changesLog = lines.log !== undefined
-  const acceptsAsNonLeader = returnsTrue && state.role !== 'leader'
-  const appendsWithoutAccepting = changesLog && !returnsTrue
+  const acceptsAsNonLeader = acceptsCommand && state.role !== 'leader'
+  const appendsWithoutAccepting = changesLog && !acceptsCommand
   return acceptsAsNonLeader || appendsWithoutAccepting ? { line: lines.last } : null
 }
 

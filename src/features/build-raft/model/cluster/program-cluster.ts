@@ -203,7 +203,7 @@ export class ProgramCluster {
   private sendMessages(
     server: Server,
     call: HandlerCallRecord,
-    { args: requestArgs }: Invocation,
+    { args }: Invocation,
     context: RaftContext,
   ): void {
     const send = (message: Message, invocation: Invocation) => {
@@ -222,7 +222,7 @@ export class ProgramCluster {
       send(toSimulatedReply(message, reply, server.leaderId), {
         handler: `on${message.kind}Reply`,
         // A reply handler takes `(peer, request, reply)`.
-        args: [server.id, ...requestArgs, reply],
+        args: [server.id, ...args, reply],
       })
   }
 }

@@ -107,7 +107,7 @@ function listDecisions(before: Server, { message, reply }: HandlerCallRecord): R
   if (!isGrant) return referenceFacts
   // Build a bare fact for a granted vote. The built-in Raft's fact would make the ring show a comparison of the logs,
   // which the program may not have made.
-  const again = referenceFacts.some((fact) => fact.kind === 'VoteGranted' && fact.again)
+  const isRepeat = referenceFacts.some((fact) => fact.kind === 'VoteGranted' && fact.isRepeat)
   return [
     {
       kind: 'VoteGranted',
@@ -115,7 +115,7 @@ function listDecisions(before: Server, { message, reply }: HandlerCallRecord): R
       server: before.id,
       candidate: message.from,
       term: message.term,
-      again,
+      isRepeat,
     },
   ]
 }

@@ -110,7 +110,7 @@ export class ProgramPlayback implements SimulationChecker<never, never> {
     const { history } = this
     const calls = this.takeNewCalls(hosts)
     const fact = history.lastEvent?.facts.find(isSimulatorFactToShow) ?? null
-    const isIntervention = history.lastEvent?.what.kind === 'Act'
+    const isIntervention = history.lastEvent?.trigger.kind === 'Act'
     const isRoutine =
       !isIntervention && fact?.kind !== 'ClientAnswered' && calls.every((call) => call.isRoutine)
     this.events.push({ calls, fact, isRoutine })

@@ -80,9 +80,9 @@ function holdBack(run: ProgramRun, from: number, matches: (message: Message) => 
   const listMatching = () =>
     run.world.network.inFlight
       .all()
-      .filter(({ message, lost }) => matches(message) && message.from === from && lost === null)
+      .filter(({ message, lossReason }) => matches(message) && message.from === from && lossReason === null)
   run.wait(2 * ROUND_MS, () => listMatching().length > 0)
-  const messages = listMatching().map(({ name }) => name)
+  const messages = listMatching().map(({ id }) => id)
   for (const message of messages) run.intervene({ kind: 'Delay', message, by: millis(HOLD_BACK_MS) })
   return messages.map((message) => ({ kind: 'Deliver', message }))
 }

@@ -51,7 +51,7 @@ export function libraryTest(
     name: title,
     play(start) {
       const run = start({ ...scenario, script: [...scenario.script] })
-      run.wait(Number.POSITIVE_INFINITY, () => run.world.scriptDone === scenario.script.length)
+      run.wait(Number.POSITIVE_INFINITY, () => run.world.interventionCount === scenario.script.length)
       return run
     },
     expectGoal,

@@ -173,7 +173,7 @@ function parseBoard(context: BoardTextContext): LogBoardState {
     indexRow,
     context,
   )
-  const hiddenEntries = Array<ReadEntry>(numberLogsFrom(firstIndex).hidden).fill({ term: term(1) })
+  const hiddenEntries = Array<ReadEntry>(numberLogsFrom(firstIndex).placeholderCount).fill({ term: term(1) })
 
   // 3. Read each server's term, vote and status, and then add the leader and the commit index.
   const leader = findLeader(lines, remarks, names)
@@ -449,8 +449,8 @@ export function findServerByName(name: string, labels: readonly string[]): Serve
 
 /** Formats the log board as editable text, one line per server: `S1: 1 1 2 leader term 4 commit 2`. */
 export function formatClusterLogs(board: LogBoardState): string {
-  const { firstIndex, hidden } = getLogBoardNumbering(board)
-  const columns = Math.max(1, ...board.map(({ log }) => log.length - hidden))
+  const { firstIndex, placeholderCount } = getLogBoardNumbering(board)
+  const columns = Math.max(1, ...board.map(({ log }) => log.length - placeholderCount))
   const indexRow = `index ${Array.from({ length: columns }, (_, i) => firstIndex + i).join(' ')}`
   const lines = board.map((server, s) => formatServerLine(server, s, board))
   return (firstIndex === 1 ? lines : [indexRow, ...lines]).join('\n')

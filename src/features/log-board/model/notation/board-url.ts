@@ -35,11 +35,11 @@ import { listShownEntries, readEntryCommand } from './commands.ts'
  * In commands and labels, anything but an ASCII letter or digit is written as its hexadecimal code between underscores.
  */
 export function encodeClusterLogsForUrl(board: LogBoardState): string {
-  const { firstIndex, hidden, shift } = getLogBoardNumbering(board)
+  const { firstIndex, placeholderCount, shift } = getLogBoardNumbering(board)
   const servers = board.map(
     ({ log: wholeLog, currentTerm, votedFor, up, isLeader, commitIndex, label }, s) => {
       const commands = listShownEntries(board, s).map(({ command }) => escapeText(command))
-      const log = wholeLog.slice(hidden)
+      const log = wholeLog.slice(placeholderCount)
       const terms = log.some((term) => term > 9) ? log.map((term) => `-${term}`).join('') : log.join('')
       return [
         terms || '0',
@@ -126,11 +126,11 @@ interface LabelAndCommands {
 }
 
 function withLabelsAndCommands(board: LogBoardState, extras: readonly LabelAndCommands[]): LogBoardState {
-  const { hidden } = getLogBoardNumbering(board)
+  const { placeholderCount } = getLogBoardNumbering(board)
   return board.map((server, s) => {
     const { label, commands = [] } = extras[s] ?? {}
     // The hidden entries at the start of the log have no commands.
-    const commandByEntry = [...Array<string>(hidden).fill(''), ...commands]
+    const commandByEntry = [...Array<string>(placeholderCount).fill(''), ...commands]
     const entries = server.log.map((term, i) => ({
       term,
       command: readEntryCommand(commandByEntry[i] ?? '')?.command,

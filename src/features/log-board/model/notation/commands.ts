@@ -35,9 +35,9 @@ export function normalizeEntryCommand(text: string): string {
  * entries.
  */
 export function listShownEntries(board: LogBoardState, s: number): { term: number; command: string }[] {
-  const { hidden } = getLogBoardNumbering(board)
-  return (board[s]?.log ?? []).slice(hidden).map((term, i) => {
-    const command = findEntryCommand(board, hidden + i + 1, term)
+  const { placeholderCount } = getLogBoardNumbering(board)
+  return (board[s]?.log ?? []).slice(placeholderCount).map((term, i) => {
+    const command = findEntryCommand(board, placeholderCount + i + 1, term)
     return { term, command: command === undefined ? '' : formatEntryCommand(command) }
   })
 }

@@ -66,8 +66,8 @@ export function describeLeaderAndCommitIndex(board: LogBoardState): string {
 
 /** States what the answers assume about the entries before the first index shown. Empty if there are none. */
 export function describeEarlierEntries(board: LogBoardState): string {
-  const { firstIndex, hidden } = getLogBoardNumbering(board)
-  if (hidden === 0) return ''
+  const { firstIndex, placeholderCount } = getLogBoardNumbering(board)
+  if (placeholderCount === 0) return ''
   return t(
     'The answers assume that every server has the same entries before index {index}. Example runs put them in term 1.',
     { index: firstIndex },
@@ -97,7 +97,7 @@ export function describeLeaderHistory(history: LeaderTermHistory): string {
  * @param voters The other servers whose votes the leader counted.
  */
 export function describeLeaderActionsInTerm(
-  { leader, term, from: lengthAtElection, to: lastIndex, recipients }: ReconstructedLeaderTerm,
+  { leader, term, lengthAtElection, finalLength, recipients }: ReconstructedLeaderTerm,
   voters: readonly ServerId[],
 ): string {
   const sentences = [
@@ -105,16 +105,16 @@ export function describeLeaderActionsInTerm(
   ]
   if (voters.length > 0) sentences.push(t('{voters} voted for it.', { voters: formatServerList(voters) }))
   const firstNewIndex = lengthAtElection + 1
-  if (lastIndex === firstNewIndex) sentences.push(t('It appends entry {index}.', { index: lastIndex }))
-  else if (lastIndex > firstNewIndex)
-    sentences.push(t('It appends entries {first}–{last}.', { first: firstNewIndex, last: lastIndex }))
+  if (finalLength === firstNewIndex) sentences.push(t('It appends entry {index}.', { index: finalLength }))
+  else if (finalLength > firstNewIndex)
+    sentences.push(t('It appends entries {first}–{last}.', { first: firstNewIndex, last: finalLength }))
   // The followers that end up with the same log length share a sentence.
   const lengths = [...new Set(recipients.map(({ length }) => length))].sort((a, b) => b - a)
   for (const index of lengths) {
     const ids = recipients.filter(({ length }) => length === index).map(({ server }) => server)
     const servers = formatServerList(ids.sort((a, b) => a - b))
     sentences.push(
-      index === lastIndex
+      index === finalLength
         ? t('It replicates its log to {servers}.', { servers })
         : t('It replicates its log up to index {index} to {servers}.', { index, servers }),
     )
@@ -250,7 +250,10 @@ function describeEntryLoss({
 export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis): string {
   if (history.length === 0) return describeLeaderHistory(history)
   const elections = history.length
-  const entries = history.reduce((sum, { from, to }) => sum + to - from, 0)
+  const entries = history.reduce(
+    (sum, { lengthAtElection, finalLength }) => sum + finalLength - lengthAtElection,
+    0,
+  )
   return joinSentences(
     describeLeaderHistory(history),
     entries === 0

@@ -130,7 +130,7 @@ function describeLargerClusters(analysis: LogBoardAnalysis, board: LogBoardState
 /** Returns a sentence for each distinct log of the servers after the first `enteredCount`. */
 function describeAddedLogs(board: LogBoardState, enteredCount: number): string[] {
   // Leave out the hidden entries.
-  const { hidden: placeholderCount } = getLogBoardNumbering(board)
+  const { placeholderCount } = getLogBoardNumbering(board)
   const added = board
     .map(({ log }, s) => ({ id: serverId(s + 1), log: log.slice(placeholderCount).join(', ') }))
     .slice(enteredCount)

@@ -70,12 +70,12 @@ export function buildScenarioProducingLogs(board: LogBoardState, replay: LeaderH
  */
 export function buildScenarioStartingFromLogs(
   board: LogBoardState,
-  { disks: persistentStates }: LeaderHistoryReplay,
+  { disks }: LeaderHistoryReplay,
 ): Scenario {
   const names = nameSimulatedServers(board)
   const leader = findLogBoardLeader(board)
   const commit = findLogBoardCommit(board)
-  const initial = persistentStates.map((persistentState, s) => {
+  const initial = disks.map((persistentState, s) => {
     const isLeader = leader?.server === s + 1
     // A leader has every committed entry (§5.4.1), even if the commit index was given for another server.
     const knowsCommit = commit !== null && (isLeader || commit.server === s + 1)
@@ -150,7 +150,7 @@ export function describeSimulatorDifferences(board: LogBoardState): string {
     const label = board[s]?.label
     return label === undefined || label === server ? [] : t('{server} for {label}', { server, label })
   })
-  const { firstIndex, hidden: placeholderCount, shift } = getLogBoardNumbering(board)
+  const { firstIndex, placeholderCount, shift } = getLogBoardNumbering(board)
   return joinSentences(
     renamed.length === 0
       ? ''

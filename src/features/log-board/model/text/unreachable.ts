@@ -198,19 +198,28 @@ function explainWrongVote({
   )
 }
 
-/** Explains a lost election: the `newer` servers had more up-to-date logs, and the `absent` ones never saw the term. */
+/**
+ * Explains a lost election: the `newerLogs` servers had more up-to-date logs, and the `serversBehindTerm` ones never
+ * saw the term.
+ */
 function explainNoMajority(
-  { leader, term, from: lengthAtElection, newer, absent }: UnreachableLogsReason & { kind: 'NoMajority' },
+  {
+    leader,
+    term,
+    lengthAtElection,
+    newerLogs,
+    serversBehindTerm,
+  }: UnreachableLogsReason & { kind: 'NoMajority' },
   board: LogBoardState,
 ): ExplanationWithCitation {
   const sentences = [
     t('{server} cannot have won the election in term {term}.', { server: formatNodeName(leader), term }),
   ]
-  if (newer.length > 0) {
+  if (newerLogs.length > 0) {
     const values = {
       index: toShownIndex(board, lengthAtElection),
-      servers: formatServerList(newer.map(({ server }) => server)),
-      count: newer.length,
+      servers: formatServerList(newerLogs.map(({ server }) => server)),
+      count: newerLogs.length,
     }
     sentences.push(
       lengthAtElection === 0
@@ -224,7 +233,7 @@ function explainNoMajority(
           ),
     )
   }
-  if (absent.length > 0)
-    sentences.push(t('{servers} never reached that term.', { servers: formatServerList(absent) }))
-  return explain(newer.length > 0 ? '§5.4.1' : '§5.2', ...sentences)
+  if (serversBehindTerm.length > 0)
+    sentences.push(t('{servers} never reached that term.', { servers: formatServerList(serversBehindTerm) }))
+  return explain(newerLogs.length > 0 ? '§5.4.1' : '§5.2', ...sentences)
 }

@@ -14,14 +14,14 @@ export interface TraceEvent {
   readonly node: number
   readonly kind: TraceEventKind
   /** Whether the server boots or reboots here: at a `start` line, or at its first line after a crash without one. */
-  readonly starts: boolean
+  readonly isStart: boolean
   /** Microseconds on the server's own clock. A line without a time has that of the line before it. */
   readonly at: number
   /** The state at the server's previous line in this run, even across a restart. Unknown at its first line. */
   readonly before: TraceServerState
   readonly after: TraceServerState
   /** The fields of `after` that the line itself gives in full. The others are derived from `before`. */
-  readonly stated: readonly (keyof TraceServerState)[]
+  readonly statedFields: readonly (keyof TraceServerState)[]
   /** Whether lines of this server may be missing directly before this one. */
   readonly followsGap: boolean
   /** If true, `after` does not include the effects of this line's message yet. They show only on later lines. */
@@ -63,11 +63,11 @@ export interface TraceServerState {
   readonly role: Role | null
   readonly commit: LogIndex | null
   /**
-   * The Raft log. It holds only the entries after the index `log.base`: earlier ones are compacted, or the trace never
-   * showed them. An entry whose term the trace does not show has term 0.
+   * The Raft log. It holds only the entries after the index `log.lastCompactedIndex`: earlier ones are compacted, or
+   * the trace never showed them. An entry whose term the trace does not show has term 0.
    */
   readonly log: Log | null
-  /** The snapshot's lastIncludedIndex, or 0 for no snapshot. Unlike `log.base`, it is never inferred. */
+  /** The snapshot's lastIncludedIndex, or 0 for no snapshot. Unlike `log.lastCompactedIndex`, it is never inferred. */
   readonly snapshot: LogIndex | null
   /**
    * The voters in this server's configuration, as indexes into `ParsedTrace.names`. A voter that never appears in the

@@ -108,7 +108,7 @@ test('only the entries from logFrom on are new', () => {
 
 test('a first entry with a later term than the snapshot is not a dummy', () => {
   const { events } = read([...START, '{"node":1,"event":"state","term":4,"snap":[2,1],"log":[4]}'].join('\n'))
-  expect(events.at(-1)?.after.log).toMatchObject({ base: 2, baseTerm: 1, length: 3 })
+  expect(events.at(-1)?.after.log).toMatchObject({ lastCompactedIndex: 2, lastCompactedTerm: 1, length: 3 })
 })
 
 test('an unreadable line is reported, and the rest is read', () => {

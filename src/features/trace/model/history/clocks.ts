@@ -78,9 +78,9 @@ function hasReceiptBeforeSend(
   { identicalMessages }: SendReceivePairing,
   isInterleaved: boolean,
 ): boolean {
-  return identicalMessages.some(({ sent, received }) => {
-    const firstSend = sent[0]
-    const firstReceipt = received[0]
+  return identicalMessages.some(({ sendEvents, receiveEvents }) => {
+    const firstSend = sendEvents[0]
+    const firstReceipt = receiveEvents[0]
     if (firstSend === undefined || firstReceipt === undefined) return false
     if (isInterleaved) return firstSend > firstReceipt
     return (events[firstSend] as TraceEvent).at > (events[firstReceipt] as TraceEvent).at
@@ -96,8 +96,8 @@ function hasFollowerWithUncheckedClock(
   { identicalMessages }: SendReceivePairing,
   transitions: readonly TraceTransition[],
 ): boolean {
-  const delivered = identicalMessages.filter(({ received }) => received.length > 0)
-  const checkedServers = new Set(delivered.map(({ sent }) => firstEventAmong(sent, events)?.node))
+  const delivered = identicalMessages.filter(({ receiveEvents }) => receiveEvents.length > 0)
+  const checkedServers = new Set(delivered.map(({ sendEvents }) => firstEventAmong(sendEvents, events)?.node))
   return transitions.some(
     ({ received, peer }) =>
       received?.kind === 'AppendEntriesReply' && peer !== null && !checkedServers.has(peer),
@@ -115,9 +115,9 @@ function measureRequestDelays(
   terms: TermRecords,
 ): { readonly transition: TraceTransition; readonly micros: number }[] {
   const sendTimes = new Map(
-    identicalMessages.map(({ sent, received }) => [
-      firstEventAmong(received, events),
-      firstEventAmong(sent, events)?.at,
+    identicalMessages.map(({ sendEvents, receiveEvents }) => [
+      firstEventAmong(receiveEvents, events),
+      firstEventAmong(sendEvents, events)?.at,
     ]),
   )
   const proposals = transitions.filter(({ event }) => event.kind === 'propose')
@@ -129,10 +129,10 @@ function measureRequestDelays(
     ({ received }) => received?.kind === 'RequestVote' || isLeaderRequest(received),
   )
   return requests.map((transition) => {
-    const { peer, messageTerm, coveredIndex: lastAcceptedIndex, event } = transition
+    const { peer, messageTerm, lastAcknowledged, event } = transition
     // A request cannot be sent before its sender is in the term, or before its last entry has been proposed.
     const termStartTime = findEarliestTimeInTerm(terms.get(peer, messageTerm).transitions)
-    const proposalTime = proposalTimes.get(entryKey(messageTerm, lastAcceptedIndex))
+    const proposalTime = proposalTimes.get(entryKey(messageTerm, lastAcknowledged))
     const lowerBounds = [termStartTime, proposalTime, sendTimes.get(event)].filter(
       (time) => time !== undefined,
     )

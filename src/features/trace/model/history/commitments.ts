@@ -34,7 +34,7 @@ function announcedTermAfter({ announcedTerm, term, sent }: TraceTransition): num
 
 /** Returns the latest transition at which the server booted or heard from a current leader. */
 function lastLeaderContactAfter(transition: TraceTransition): TraceTransition | null {
-  const isBoot = transition.event.starts
+  const isBoot = transition.event.isStart
   return isBoot || hearsFromLeader(transition) ? transition : transition.lastLeaderContact
 }
 
@@ -71,10 +71,10 @@ function acknowledgedAfter(transition: TraceTransition): TraceTransition['acknow
 function keepAcknowledged({
   acknowledged,
   followsGap,
-  unchangedLength: keptEntryCount,
+  unchangedLength,
 }: TraceTransition): TraceTransition['acknowledged'] {
   if (followsGap || acknowledged === null) return null
-  return acknowledged.index > keptEntryCount ? { ...acknowledged, index: keptEntryCount } : acknowledged
+  return acknowledged.index > unchangedLength ? { ...acknowledged, index: unchangedLength } : acknowledged
 }
 
 /**
@@ -91,7 +91,7 @@ function findAcceptedRequest(transition: TraceTransition): TraceTransition | nul
 }
 
 /** Returns the index up to which the server acknowledged a request, or 0 if the trace does not show how far. */
-function knownCoveredIndex({ coveredIndex }: TraceTransition): number {
-  // `coveredIndex` is an upper bound, which is `Infinity` if the trace omits the request's indexes.
-  return Number.isFinite(coveredIndex) ? coveredIndex : 0
+function knownCoveredIndex({ lastAcknowledged }: TraceTransition): number {
+  // `lastAcknowledged` is an upper bound, which is `Infinity` if the trace omits the request's indexes.
+  return Number.isFinite(lastAcknowledged) ? lastAcknowledged : 0
 }

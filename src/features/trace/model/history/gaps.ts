@@ -18,8 +18,8 @@ export function createGapTest(
   pairing: SendReceivePairing,
 ): (event: TraceEvent) => boolean {
   const proofs = findProofsOfLoss(events, pairing)
-  const { identicalMessages: groupsOfIdenticalMessages } = pairing
-  const distinctMessageCount = groupsOfIdenticalMessages.length
+  const { identicalMessages } = pairing
+  const distinctMessageCount = identicalMessages.length
   const isLossyThroughout =
     proofs.length >= Math.max(MIN_PROOFS_OF_LOSS, distinctMessageCount / MESSAGES_PER_PROOF_OF_LOSS)
   if (isLossyThroughout) return () => true
@@ -40,8 +40,8 @@ function findProofsOfLoss(
 ): TraceEvent[] {
   const loggedSends = listLoggedSends(events)
   const lastLineTimes = new Map(events.map(({ node, at }) => [node, at]))
-  const neverSent = identicalMessages.filter(({ sent }) => sent.length === 0)
-  const firstReceipts = neverSent.map(({ received }) => events[received[0] as number] as TraceEvent)
+  const neverSent = identicalMessages.filter(({ sendEvents }) => sendEvents.length === 0)
+  const firstReceipts = neverSent.map(({ receiveEvents }) => events[receiveEvents[0] as number] as TraceEvent)
   return firstReceipts.filter(({ peer, message, isLoggedBeforeHandling, at }) => {
     if (isLoggedBeforeHandling) return false
     // Only a recognized message that names a term counts as a proof.

@@ -113,7 +113,7 @@ export class TraceHistory {
   findLeaderTerm(leader: number | null, term: number | null, index: number): number {
     const logs = this.inTerm(leader, term).leaderLogs
     // Use the latest version of the log that had not been compacted past `index`.
-    const usableCount = countLeadingMatches(logs, ({ base }) => base <= index)
+    const usableCount = countLeadingMatches(logs, ({ lastCompactedIndex }) => lastCompactedIndex <= index)
     const log = logs[usableCount - 1]
     if (log === undefined) return UNKNOWN_ENTRY_TERM
     const isFinalLog = log === logs.at(-1)
@@ -155,8 +155,8 @@ export class TraceHistory {
     // A line that changes nothing keeps the same state object.
     const isStateUnchanged = transition.before === transition.after
     if (log === null || isStateUnchanged) return
-    // The log keeps the term of the entry at `base`, but none before it.
-    const lowestIndex = Math.max(1, log.base)
+    // The log keeps the term of its last compacted entry, but none before it.
+    const lowestIndex = Math.max(1, log.lastCompactedIndex)
     const highestIndex = Math.min(commit ?? 0, log.length)
     // Go down from commitIndex until reaching the entries that an earlier line showed as committed.
     for (let index = highestIndex; index >= lowestIndex; index--) {
@@ -243,18 +243,18 @@ function findSendingTransitions(
 
 /** Whether some message was received more often than it was sent. */
 function hasDuplicatedMessage({ identicalMessages }: SendReceivePairing): boolean {
-  return identicalMessages.some(({ sent, received }) => {
+  return identicalMessages.some(({ sendEvents, receiveEvents }) => {
     // Allow one extra receipt of a repeated message: its sender may have been killed before it logged the last copy.
-    const unloggedSends = sent.length > 1 ? 1 : 0
-    return sent.length > 0 && received.length > sent.length + unloggedSends
+    const unloggedSends = sendEvents.length > 1 ? 1 : 0
+    return sendEvents.length > 0 && receiveEvents.length > sendEvents.length + unloggedSends
   })
 }
 
 /** Whether the file shows the nth receipt of some message on an earlier line than its nth send. */
 function logsReceiptBeforeSend({ identicalMessages }: SendReceivePairing): boolean {
-  return identicalMessages.some(({ sent, received }) =>
-    received.some((receiptPosition, n) => {
-      const sendPosition = sent[n]
+  return identicalMessages.some(({ sendEvents, receiveEvents }) =>
+    receiveEvents.some((receiptPosition, n) => {
+      const sendPosition = sendEvents[n]
       return sendPosition !== undefined && receiptPosition < sendPosition
     }),
   )

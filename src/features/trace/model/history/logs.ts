@@ -17,11 +17,15 @@ export const isBeyondLog = (term: number): boolean => term < UNKNOWN_ENTRY_TERM
 
 /** Returns the entry at `index`, or `undefined` if it is compacted or absent. */
 const findEntry = (log: Log, index: number): LogEntry | undefined =>
-  index > log.base && index <= log.length ? log.buffer[index - 1 - log.base] : undefined
+  index > log.lastCompactedIndex && index <= log.length
+    ? log.buffer[index - 1 - log.lastCompactedIndex]
+    : undefined
 
 /** Returns the term of the entry at `index`, or `UNKNOWN_ENTRY_TERM` if it is unknown or absent. */
 export const findTerm = (log: Log, index: number): number =>
-  index === log.base ? log.baseTerm : (findEntry(log, index)?.term ?? UNKNOWN_ENTRY_TERM)
+  index === log.lastCompactedIndex
+    ? log.lastCompactedTerm
+    : (findEntry(log, index)?.term ?? UNKNOWN_ENTRY_TERM)
 
 /** Returns the index and term of the last entry, which may be the snapshot's. */
 export const lastEntryOf = (log: Log): RecordedEntryId => ({
@@ -53,7 +57,7 @@ export function commandOf(log: Log, index: number): string {
 export function countCommonEntries(a: Log, b: Log): number {
   const shorterLength = Math.min(a.length, b.length)
   if (a.buffer === b.buffer) return shorterLength
-  for (let index = Math.max(a.base, b.base, 1); index <= shorterLength; index++)
+  for (let index = Math.max(a.lastCompactedIndex, b.lastCompactedIndex, 1); index <= shorterLength; index++)
     if (termsDiffer(findTerm(a, index), findTerm(b, index))) return index - 1
   return shorterLength
 }

@@ -13,9 +13,9 @@ const CONFIGURATION_COMMAND =
 
 /** Returns the servers that first start after an entry is committed. They may be new members, or just slow. */
 export function findLateServers(transitions: readonly TraceTransition[]): Set<number> {
-  const firstCommitPosition = transitions.findIndex(({ commit, event }) => commit && !event.starts)
+  const firstCommitPosition = transitions.findIndex(({ commit, event }) => commit && !event.isStart)
   if (firstCommitPosition === -1) return new Set()
-  const isFirstStart = ({ previous, event }: TraceTransition) => previous === null && event.starts
+  const isFirstStart = ({ previous, event }: TraceTransition) => previous === null && event.isStart
   const lateStarts = transitions.slice(firstCommitPosition).filter(isFirstStart)
   return new Set(lateStarts.map(({ node }) => node))
 }

@@ -37,8 +37,8 @@ export const isMajorityOf = (count: number, voters: readonly number[]): boolean 
 
 /** Whether a transition's server gets replies in its term that name no sender, so that they cannot be counted. */
 export function hasRepliesFromUnknownPeer(history: TraceHistory, { node, term }: TraceTransition): boolean {
-  const { grants: voteRepliesBySender, replies: followerRepliesBySender } = history.inTerm(node, term)
-  return voteRepliesBySender.has(null) || followerRepliesBySender.has(null)
+  const { grants, replies } = history.inTerm(node, term)
+  return grants.has(null) || replies.has(null)
 }
 
 /** Counts the `voters` who had voted for the server that becomes leader of `term` at `transition`. */
@@ -70,10 +70,10 @@ function tally(
 ): SupportTally {
   // A server that first started after the run's first commit may not have been a member yet. Leave it out if it did
   // not back the decision.
-  const { lateServers: possibleNewcomers } = history
+  const { lateServers } = history
   const counted = voters
     .map((voter) => ({ voter, support: supportOf(voter) }))
-    .filter(({ voter, support }) => !possibleNewcomers.has(voter) || support !== 'none')
+    .filter(({ voter, support }) => !lateServers.has(voter) || support !== 'none')
   const votersWith = (...levels: Support[]) =>
     counted.filter(({ support }) => levels.includes(support)).map(({ voter }) => voter)
   return {
@@ -116,7 +116,7 @@ function findVoteSupport(query: SupportQuery): Support {
  */
 function mayHaveVotedUnseen({ history, transition, term, voter }: SupportQuery): boolean {
   const { recordedKinds } = history
-  if (history.inTerm(voter, term).hasGap) return true
+  if (history.inTerm(voter, term).mayLackLines) return true
 
   // The voter's lines would show a vote if they go on past the election, and include votedFor or the replies it sends.
   const votersLastLine = history.lastTransitions[voter]
@@ -179,7 +179,7 @@ function findArrivedReplies({ history, transition, term, voter }: SupportQuery):
 function mayLackFollowerLines(query: SupportQuery, replies: ArrivedReplies): boolean {
   const { history, transition, term, voter } = query
   const followerRecord = history.inTerm(voter, term)
-  if (followerRecord.hasGap) return true
+  if (followerRecord.mayLackLines) return true
   const sentReplyCount = followerRecord.matchAtReplies.length
   const lastTransition = history.lastTransitions[voter]
   const endsEarly = lastTransition !== undefined && lastTransition.causalPosition < transition.causalPosition

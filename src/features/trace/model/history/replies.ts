@@ -21,7 +21,7 @@ function pairTransitionsOfServer(
 ): void {
   const pending = new PendingRequests(answersLatestRequest)
   for (const transition of transitions) {
-    if (transition.event.starts || transition.followsGap) pending.clear()
+    if (transition.event.isStart || transition.followsGap) pending.clear()
     const hasReplyOnSameLine = transition.event.reply !== null
     if (hasReplyOnSameLine) link(transition, transition)
     else pending.addIfRequest(transition)
@@ -96,7 +96,7 @@ class PendingRequests {
     if (this.answersLatestRequest) return requests.at(-1)
     if (reply.kind === 'AppendEntriesReply' && reply.match !== null)
       return requests.findLast(
-        (request) => request.coveredIndex === reply.match && request.messageTerm === reply.term,
+        (request) => request.lastAcknowledged === reply.match && request.messageTerm === reply.term,
       )
     return isAmbiguous ? undefined : requests.at(-1)
   }

@@ -9,7 +9,7 @@ export class TermHistory {
   /** The transitions after which the server is known to be in this term. */
   readonly transitions: TraceTransition[] = []
   /** Whether some of its lines from this term may be missing. */
-  hasGap = false
+  mayLackLines = false
   hasLed = false
   /** The server's log as leader: the last version before each compaction, and then the final one. */
   readonly leaderLogs: Log[] = []
@@ -91,7 +91,8 @@ export class TermRecords {
     const termAfter = transition.event.after.term ?? transition.messageTerm ?? termBefore
     const lowerTerm = Math.min(termBefore, termAfter)
     const firstTerm = Math.max(lowerTerm, termAfter - MAX_TERMS_IN_GAP)
-    for (let term = firstTerm; term <= termAfter; term++) this.getOrCreate(transition, term).hasGap = true
+    for (let term = firstTerm; term <= termAfter; term++)
+      this.getOrCreate(transition, term).mayLackLines = true
   }
 
   private recordState(transition: TraceTransition): void {
@@ -105,12 +106,11 @@ export class TermRecords {
 
     history.hasLed = true
     if (log === null) return
-    // An equal `base` means that there was no compaction in between.
-    const supersedesLastVersion = history.leaderLogs.at(-1)?.base === log.base
+    const supersedesLastVersion = history.leaderLogs.at(-1)?.lastCompactedIndex === log.lastCompactedIndex
     if (supersedesLastVersion) history.leaderLogs.pop()
     history.leaderLogs.push(log)
-    const { oldLog, unchangedLength: keptEntryCount } = transition
-    const deletesEntries = keptEntryCount < (oldLog?.length ?? 0)
+    const { oldLog, unchangedLength } = transition
+    const deletesEntries = unchangedLength < (oldLog?.length ?? 0)
     if (transition.oldRole === 'leader' && deletesEntries) history.hasRewrittenLog = true
   }
 
@@ -130,8 +130,8 @@ export class TermRecords {
     const term = this.termOfReceived(transition, message)
     const { grants, replies } = this.getOrCreate(transition, term)
     if (message.kind === 'RequestVote' && mayGrantVote(transition)) this.recordVote(transition, term, peer)
-    // Accepting a leader's request makes the logs match up to `coveredIndex`, which is 0 if the server refuses.
-    if (isLeaderRequest(message)) this.recordMatch(transition, term, transition.coveredIndex)
+    // Accepting a leader's request makes the logs match up to `lastAcknowledged`, which is 0 if the server refuses.
+    if (isLeaderRequest(message)) this.recordMatch(transition, term, transition.lastAcknowledged)
     if (mayBeGrant(message) && !grants.has(peer)) grants.set(peer, transition)
     if (isFollowerReply(message)) {
       const fromPeer = replies.get(peer) ?? []

@@ -75,7 +75,9 @@ export class TraceTransition {
     this.followsGap = followsGap
     const staleBefore = followsGap ? ALL_FIELDS : (previous?.staleFields ?? NO_FIELDS)
     this.staleFields =
-      staleBefore.length === 0 ? NO_FIELDS : staleBefore.filter((field) => !event.stated.includes(field))
+      staleBefore.length === 0
+        ? NO_FIELDS
+        : staleBefore.filter((field) => !event.statedFields.includes(field))
     this.after = forgetFields(event.after, this.staleFields)
     this.before = followsGap || previous === null ? UNKNOWN_SERVER_STATE : previous.after
     const oldLog = this.before.log
@@ -219,7 +221,7 @@ export class TraceTransition {
    * entries after prevLogIndex 5 gives 7. Refusing, or receiving no such request, gives 0. If the trace omits the
    * indexes, there is no bound, which gives `Infinity`.
    */
-  get coveredIndex(): number {
+  get lastAcknowledged(): number {
     const reply = this.replyTransition?.sent
     if (!isLeaderRequest(this.received) || this.accepted === false) return 0
     const endOfRequest = lastCoveredIndex(this.received)
@@ -236,8 +238,8 @@ export class TraceTransition {
     for (let lines = 0; lines < MAX_HANDLER_LINES; lines++) {
       const { next } = transition
       if (next === null || next.followsGap) break
-      const { kind, isLoggedBeforeHandling, starts: isServerRestart } = next.event
-      if (isServerRestart) break
+      const { kind, isLoggedBeforeHandling, isStart } = next.event
+      if (isStart) break
       // A line that is written before the next message is handled shows what this handler left behind.
       if (kind === 'recv' && isLoggedBeforeHandling) return next.after
       const mayBeFromSameHandler = kind === 'state' || kind === 'send' || kind === 'apply'
@@ -293,7 +295,7 @@ function stateShowsAcceptance({ before, after, received, peer, unchangedLength }
     return changesSnapshot && after.snapshot === received.last?.index
   }
   if (before.role !== 'follower' || after.log === null) return false
-  // An entry is new if it comes after both the unchanged entries and the compacted ones, which end at `base`.
-  const lastOldIndex = Math.max(unchangedLength, after.log.base)
+  // An entry is new if it comes after both the unchanged entries and the compacted ones.
+  const lastOldIndex = Math.max(unchangedLength, after.log.lastCompactedIndex)
   return after.log.length > lastOldIndex
 }

@@ -11,7 +11,7 @@ import type { RecordedEntryId, RecordedLogEntry } from '../events/parsed-line.ts
 
 /**
  * Builds the `Log` objects of one trace. They share their entry objects, so a long trace uses little memory. The
- * entries up to a log's `base` are compacted, or were never shown.
+ * entries up to a log's `lastCompactedIndex` are compacted, or were never shown.
  */
 export class TraceLogBuilder {
   private readonly entries = new Map<string, LogEntry>()
@@ -21,24 +21,24 @@ export class TraceLogBuilder {
    * entries unless `base` is among those that `log` holds.
    */
   rebase(log: Log | null, base: RecordedEntryId): Log {
-    if (log?.base === base.index && log.baseTerm === base.term) return log
-    if (log === null || base.index <= log.base || base.index > log.length)
+    if (log?.lastCompactedIndex === base.index && log.lastCompactedTerm === base.term) return log
+    if (log === null || base.index <= log.lastCompactedIndex || base.index > log.length)
       return emptyLogAfterSnapshot(logIndex(base.index), toTerm(base.term))
     const compacted = copyLog(log)
     compactLogTo(compacted, logIndex(base.index))
-    compacted.baseTerm = toTerm(base.term)
+    compacted.lastCompactedTerm = toTerm(base.term)
     return compacted
   }
 
   /**
    * Returns a copy of `log` that ends with the entries `first` through `last`, or `log` itself if it already
-   * does. `first` is at most `log.length + 1`. Entries up to `log.base` are skipped.
+   * does. `first` is at most `log.length + 1`. Entries up to `log.lastCompactedIndex` are skipped.
    */
   replaceSuffix(log: Log, first: number, last: number, entryAt: (index: number) => RecordedLogEntry): Log {
     // Skip the entries that the log already has.
-    let index = Math.max(first, log.base + 1)
+    let index = Math.max(first, log.lastCompactedIndex + 1)
     for (; index <= Math.min(last, log.length); index++)
-      if (!isSameEntry(log.buffer[index - 1 - log.base] as LogEntry, entryAt(index))) break
+      if (!isSameEntry(log.buffer[index - 1 - log.lastCompactedIndex] as LogEntry, entryAt(index))) break
     const keptLength = index - 1
     if (index > last && keptLength === log.length) return log
     const changed = { ...log, length: keptLength }

@@ -152,7 +152,7 @@ describe('a log after a snapshot', () => {
   ])('is aligned in the layout %s', (snapshotLayout, log) => {
     const { conventions, events } = parseTraceLines(compaction(log))
     expect(conventions).toMatchObject({ snapshotLayout })
-    expect(events.at(-1)?.after.log).toMatchObject({ base: 3, length: 4 })
+    expect(events.at(-1)?.after.log).toMatchObject({ lastCompactedIndex: 3, length: 4 })
   })
 
   test('is unknown if it keeps some entries from before the snapshot', () => {
@@ -163,7 +163,10 @@ describe('a log after a snapshot', () => {
   })
 
   test('can keep such entries if logFrom says where it starts', () => {
-    expect(lastEvent(compaction([1, 1, 1], { logFrom: 2 }))?.after.log).toMatchObject({ base: 3, length: 4 })
+    expect(lastEvent(compaction([1, 1, 1], { logFrom: 2 }))?.after.log).toMatchObject({
+      lastCompactedIndex: 3,
+      length: 4,
+    })
   })
 })
 

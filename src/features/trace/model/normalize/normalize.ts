@@ -126,7 +126,7 @@ class LineConverter {
   /** The values of `vote` that mean "nobody", unless they name a server. */
   private readonly emptyVotes = new Set(['', '-1', '0'])
   /** The results of `listStatedFields`, cached so that events with the same fields share one array. */
-  private readonly fieldListByMask = new Map<number, TraceEvent['stated']>()
+  private readonly fieldListByMask = new Map<number, TraceEvent['statedFields']>()
 
   constructor(
     lines: readonly NumberedTraceLine[],
@@ -150,7 +150,7 @@ class LineConverter {
    * log then becomes unknown as soon as it may have been compacted.
    */
   convertRun(lines: readonly NumberedTraceLine[], hidesSnapshots: boolean): TraceEvent[] {
-    const { timeUnit, logsBeforeHandling: writesLineBeforeHandling } = this.conventions
+    const { timeUnit, logsBeforeHandling } = this.conventions
     this.logConverter.beginRun()
     const latestByServer: { readonly event: TraceEvent; readonly line: NumberedTraceLine }[] = []
     const leaderByTerm = new Map(
@@ -168,17 +168,17 @@ class LineConverter {
       const trustedLine = isLogUnknown ? { ...line, state: { ...line.state, log: null } } : line
       const after = this.convertState(trustedLine, before, previous?.line)
       // A line that includes the handler's reply can only have been written after the handler ran.
-      const isLoggedBeforeHandling = writesLineBeforeHandling && line.reply === null
+      const isLoggedBeforeHandling = logsBeforeHandling && line.reply === null
       at = line.at ?? at
       const event: TraceEvent = {
         line: line.line,
         node,
         kind: line.event,
-        starts: line.event === 'start' || wasDown,
+        isStart: line.event === 'start' || wasDown,
         at: at * MICROS_PER_UNIT[timeUnit],
         before,
         after,
-        stated: this.listStatedFields(line),
+        statedFields: this.listStatedFields(line),
         followsGap: this.followsGap(line, before, wasDown),
         isLoggedBeforeHandling,
         peer: this.indexByName.get(findPeerName(line, leaderByTerm) ?? '') ?? NO_PEER,
@@ -219,7 +219,7 @@ class LineConverter {
   }
 
   /** Lists the state fields that a line gives in full, as opposed to those that are carried over from earlier lines. */
-  private listStatedFields({ state }: NumberedTraceLine): TraceEvent['stated'] {
+  private listStatedFields({ state }: NumberedTraceLine): TraceEvent['statedFields'] {
     const statesLog = replacesKnownLog(state.log)
     const isStated = (field: keyof TraceServerState) => {
       if (field === 'log') return statesLog

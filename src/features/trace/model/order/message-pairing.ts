@@ -20,8 +20,8 @@ export interface SendReceivePairing {
 
 /** The events that sent and received identical messages on one link, in file order. */
 interface IdenticalMessages {
-  readonly sent: number[]
-  readonly received: number[]
+  readonly sendEvents: number[]
+  readonly receiveEvents: number[]
 }
 
 /** A file that switches between servers at least this many times per server is taken to be in the order of events. */
@@ -34,12 +34,12 @@ export function pairSendsWithReceives(events: readonly TraceEvent[]): SendReceiv
   const identicalMessages = groupIdenticalMessages(events)
   const isInOrder = looksChronological(events) && isCausal(identicalMessages)
   const senders = new Int32Array(events.length).fill(NO_SENDER)
-  for (const { sent, received } of identicalMessages) {
+  for (const { sendEvents, receiveEvents } of identicalMessages) {
     let nextUnpaired = 0
-    for (const receiveEvent of received) {
-      const position = chooseSend(sent, nextUnpaired, receiveEvent, isInOrder)
+    for (const receiveEvent of receiveEvents) {
+      const position = chooseSend(sendEvents, nextUnpaired, receiveEvent, isInOrder)
       if (position === null) continue
-      senders[receiveEvent] = sent[position] as number
+      senders[receiveEvent] = sendEvents[position] as number
       nextUnpaired = position + 1
     }
   }
@@ -78,15 +78,15 @@ function groupIdenticalMessages(events: readonly TraceEvent[]): IdenticalMessage
     const isMatchedByContent = id === null || isReplySentWithoutId
     const identity = isMatchedByContent ? summarize(message, canCompareSuccess) : `#${id}`
     const key = `${from} ${to} ${message.kind} ${identity}`
-    const group = groups.get(key) ?? { sent: [], received: [] }
+    const group = groups.get(key) ?? { sendEvents: [], receiveEvents: [] }
     groups.set(key, group)
     return group
   }
   events.forEach(({ kind, node, peer, message, reply, id }, index) => {
     if (message === null) return
-    if (kind === 'send') groupOf(node, peer, message, id).sent.push(index)
-    if (kind === 'recv') groupOf(peer, node, message, id).received.push(index)
-    if (reply !== null) groupOf(node, peer, reply, null).sent.push(index)
+    if (kind === 'send') groupOf(node, peer, message, id).sendEvents.push(index)
+    if (kind === 'recv') groupOf(peer, node, message, id).receiveEvents.push(index)
+    if (reply !== null) groupOf(node, peer, reply, null).sendEvents.push(index)
   })
   return [...groups.values()]
 }
@@ -106,8 +106,12 @@ function looksChronological(events: readonly TraceEvent[]): boolean {
 
 /** Whether nearly all sends precede their receives, among the messages that are sent once and received once. */
 function isCausal(identicalMessages: readonly IdenticalMessages[]): boolean {
-  const unique = identicalMessages.filter(({ sent, received }) => sent.length === 1 && received.length === 1)
-  const reversed = unique.filter(({ sent, received }) => (sent[0] ?? 0) > (received[0] ?? 0))
+  const unique = identicalMessages.filter(
+    ({ sendEvents, receiveEvents }) => sendEvents.length === 1 && receiveEvents.length === 1,
+  )
+  const reversed = unique.filter(
+    ({ sendEvents, receiveEvents }) => (sendEvents[0] ?? 0) > (receiveEvents[0] ?? 0),
+  )
   return 100 * reversed.length <= MAX_REVERSED_PERCENT * unique.length
 }
 

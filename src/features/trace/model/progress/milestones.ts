@@ -148,10 +148,10 @@ const winsElection = ({ role, event }: TraceTransition): boolean =>
  * heartbeats, so a request that arrives is enough.
  */
 function findReachedFollower(transition: TraceTransition): { leader: number; follower: number } | null {
-  const { node, peer, received, role, isInOwnTerm: isMessageOfCurrentTerm } = transition
+  const { node, peer, received, role, isInOwnTerm } = transition
   // A message with term 0 is taken to have left its term field unset.
   const isMessageTermUnset = transition.messageTerm === 0
-  if (peer === null || !(isMessageOfCurrentTerm || isMessageTermUnset)) return null
+  if (peer === null || !(isInOwnTerm || isMessageTermUnset)) return null
   if (isLeaderRequest(received)) return { leader: peer, follower: node }
   return received?.kind === 'AppendEntriesReply' && role === 'leader'
     ? { leader: node, follower: peer }

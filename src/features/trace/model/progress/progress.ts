@@ -232,7 +232,7 @@ function createLeaderlessStall(end: RunEnd): Stall {
   if (blocksMajority(end, isDown)) return { ...stall, symptom: 'majorityDown', mayBeIntended: true }
 
   // The stall is not lasting if a server started recently, since the others may have been waiting for that server.
-  const lastStart = end.history.transitions.findLast(({ event }) => event.starts) ?? since
+  const lastStart = end.history.transitions.findLast(({ event }) => event.isStart) ?? since
   if (!stall.isLasting || end.waitSince(lastStart).timeouts < LONG_WAIT_TIMEOUTS)
     return { ...stall, isLasting: false }
   const symptom = diagnoseLackOfLeader(since, end)
@@ -325,9 +325,9 @@ function findInterruptedApply(last: TraceTransition, end: RunEnd): TraceTransiti
 function findOverdueApply(last: TraceTransition, { history }: RunEnd): TraceTransition | null {
   const unapplied = findUnappliedEntry(last, history)
   if (!unapplied?.isOverdue) return null
-  const { mayLackLines: mayHaveLostApplyLine, transitionsWhileDue: transitionsSinceCommit } = unapplied
-  if (mayHaveLostApplyLine) return null
-  return transitionsSinceCommit[0] ?? null
+  const { mayLackLines, transitionsWhileDue } = unapplied
+  if (mayLackLines) return null
+  return transitionsWhileDue[0] ?? null
 }
 
 /**
@@ -363,7 +363,7 @@ function findStraggler(last: TraceTransition, { leader }: MajorityContact, end: 
  */
 function findLastTimeWithLeader(last: TraceTransition): TraceTransition {
   const isInContact = ({ event, received, role, oldRole }: TraceTransition) =>
-    event.starts || isLeaderRequest(received) || (oldRole === 'leader' && role !== 'leader')
+    event.isStart || isLeaderRequest(received) || (oldRole === 'leader' && role !== 'leader')
   let transition = last
   while (transition.previous !== null && !isInContact(transition)) transition = transition.previous
   return transition
@@ -377,12 +377,12 @@ function findMissedCommit(
 ): TraceTransition | null {
   const leaderCommit = history.lastTransitions[leader]?.commit ?? null
   if (last.commit === null || leaderCommit === null) return null
-  const commit = Math.max(last.commit, last.log?.base ?? 0)
+  const commit = Math.max(last.commit, last.log?.lastCompactedIndex ?? 0)
   if (commit >= leaderCommit) return null
   const firstMissedCommit = milestones.commits.find((transition) => (transition.commit ?? 0) > commit)
   if (firstMissedCommit === undefined) return null
   const lastChange = listTransitionsSince(firstMissedCommit, last).findLast(
-    (transition) => transition.event.starts || transition.commit !== transition.oldCommit,
+    (transition) => transition.event.isStart || transition.commit !== transition.oldCommit,
   )
   return lastChange ?? firstMissedCommit
 }

@@ -49,7 +49,7 @@ export function findUnappliedEntry(end: TraceTransition, history: TraceHistory):
 function findLastApplied(end: TraceTransition): { lastApplied: number; transitionsSince: TraceTransition[] } {
   const latestFirst: TraceTransition[] = []
   let transition = end
-  while (transition.previous !== null && transition.appliedIndex === 0 && !transition.event.starts) {
+  while (transition.previous !== null && transition.appliedIndex === 0 && !transition.event.isStart) {
     latestFirst.push(transition)
     transition = transition.previous
   }
@@ -62,7 +62,7 @@ function findNextToApply(
   lastApplied: number,
   history: TraceHistory,
 ): number {
-  let index = Math.max(lastApplied, log.base) + 1
+  let index = Math.max(lastApplied, log.lastCompactedIndex) + 1
   while (index <= Math.min(commit, log.length) && mayBeNoOp(log, index, history)) index++
   return index
 }

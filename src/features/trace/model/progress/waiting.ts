@@ -78,4 +78,4 @@ const countTimeouts = (transitions: readonly TraceTransition[]): number =>
  * Returns the µs since the server's previous line. It is 0 at a start, since a restarted server may have a new clock.
  */
 const measurePause = ({ event, previous }: TraceTransition): number =>
-  previous === null || event.starts ? 0 : event.at - previous.event.at
+  previous === null || event.isStart ? 0 : event.at - previous.event.at

@@ -28,8 +28,8 @@ export function deriveReplayFacts(replay: TraceReplay, eventIndex: number): read
   const event = replay.timeline.events[eventIndex]
   if (event === undefined) return []
   const server = nodeIndexToServerId(event.node)
-  const { before, after, kind, starts: isStartOrRestart } = event
-  if (kind === 'crash' || isStartOrRestart) {
+  const { before, after, kind, isStart } = event
+  if (kind === 'crash' || isStart) {
     if (after.log === null) return []
     const lastIndex = logIndex(after.log.length)
     // A trace does not show what had yet to reach the disk at a crash, so `unwritten` is `null`.
@@ -96,8 +96,8 @@ function grantedVoteFacts(event: ReplayedEvent): ServerFact[] {
   const { server, peer, after, message } = event
   const term = after.term ?? message?.term ?? null
   if (term === null) return []
-  const vote = { server, candidate: nodeIndexToServerId(peer), term: toTerm(term), again: false }
-  return [{ ...vote, kind: 'VoteGranted', rule: '§5.2', broke: BUGS_THAT_HIDE_VOTE_REASONS }]
+  const vote = { server, candidate: nodeIndexToServerId(peer), term: toTerm(term), isRepeat: false }
+  return [{ ...vote, kind: 'VoteGranted', rule: '§5.2', bugs: BUGS_THAT_HIDE_VOTE_REASONS }]
 }
 
 /** Returns a fact if the request that the event accepts is a heartbeat with a known prevLogIndex. */
@@ -131,7 +131,7 @@ function referenceFacts(event: ReplayedEvent, kinds: readonly Fact['kind'][]): S
     ...initialState,
     currentTerm,
     log,
-    commitIndex: before.commit ?? log.base,
+    commitIndex: before.commit ?? log.lastCompactedIndex,
     votedFor: replay.votedFor(before),
   }
   return listReferenceFacts(state, message).filter(({ kind }) => kinds.includes(kind))
@@ -152,4 +152,4 @@ function markRepeatedCommit(fact: ServerFact, { after: { log }, replay, eventInd
 /** Whether two logs have an entry of the same term at `index`. A compacted entry counts as the same. */
 const haveSameEntry = (a: Log, b: Log, index: LogIndex): boolean =>
   index <= Math.min(a.length, b.length) &&
-  (index < Math.max(a.base, b.base) || termAt(a, index) === termAt(b, index))
+  (index < Math.max(a.lastCompactedIndex, b.lastCompactedIndex) || termAt(a, index) === termAt(b, index))

@@ -10,18 +10,18 @@ export interface ReplayMessage {
   readonly from: number
   readonly to: number
   /** The message's content. */
-  readonly said: TraceMessage
+  readonly content: TraceMessage
   /** For a reply that is recorded on the `recv` line of its request: that request. Otherwise `null`. */
   readonly request: TraceMessage | null
   /** The index of the event that sent the message, or `NOT_LOGGED`. */
-  readonly sent: number
+  readonly sendEvent: number
   /** The index of the event that received the message, or `NOT_LOGGED`. */
-  readonly arrived: number
+  readonly arrivalEvent: number
   /** When the message appears, and when it arrives or disappears, in µs. */
   readonly sentAt: number
   readonly endsAt: number
   /** The index of the event after which the message is in flight, or -1 if it is in flight before the first one. */
-  readonly after: number
+  readonly departureEvent: number
 }
 
 /** Stands for an end of a message that has no line in the trace. */
@@ -36,7 +36,7 @@ const MAX_LATENCY_SAMPLES = 1000
  * receive time is estimated.
  */
 export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] {
-  const { events, times, senders: sendEventIndexes } = timeline
+  const { events, times, sendEvents } = timeline
   const messages: ReplayMessage[] = []
   const isReceived = new Uint8Array(events.length)
   const receiptsWithoutSend: number[] = []
@@ -45,15 +45,15 @@ export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] 
   events.forEach((event, eventIndex) => {
     const { kind, node, peer, message } = event
     if (kind !== 'recv' || message === null || peer === NO_PEER || !canDraw(message)) return
-    const sent = sendEventIndexes[eventIndex] as number
-    if (sent === NO_SENDER) receiptsWithoutSend.push(eventIndex)
+    const sendEvent = sendEvents[eventIndex] as number
+    if (sendEvent === NO_SENDER) receiptsWithoutSend.push(eventIndex)
     else {
-      isReceived[sent] = 1
-      const sentAt = times[sent] as number
+      isReceived[sendEvent] = 1
+      const sentAt = times[sendEvent] as number
       const endsAt = times[eventIndex] as number
-      const request = requestOf(events[sent])
-      const flight = { sent, arrived: eventIndex, sentAt, endsAt, after: sent }
-      messages.push({ from: peer, to: node, said: message, request, ...flight })
+      const request = requestOf(events[sendEvent])
+      const flight = { sendEvent, arrivalEvent: eventIndex, sentAt, endsAt, departureEvent: sendEvent }
+      messages.push({ from: peer, to: node, content: message, request, ...flight })
     }
   })
 
@@ -71,15 +71,15 @@ export function collectReplayMessages(timeline: TraceTimeline): ReplayMessage[] 
     const sentAt = times[eventIndex] as number
     const { node: from, peer: to } = event
     const flight = {
-      sent: eventIndex,
-      arrived: NOT_LOGGED,
+      sendEvent: eventIndex,
+      arrivalEvent: NOT_LOGGED,
       sentAt,
       endsAt: sentAt + halfLatency,
-      after: eventIndex,
+      departureEvent: eventIndex,
     }
-    messages.push({ from, to, said: message, request: requestOf(event), ...flight })
+    messages.push({ from, to, content: message, request: requestOf(event), ...flight })
   })
-  return messages.sort((a, b) => a.after - b.after || a.sentAt - b.sentAt)
+  return messages.sort((a, b) => a.departureEvent - b.departureEvent || a.sentAt - b.sentAt)
 }
 
 /** Returns the message that an event receives, as if it had been sent `halfLatency` µs earlier. */
@@ -97,13 +97,13 @@ function estimateSending(
   return {
     from,
     to,
-    said: message as TraceMessage,
+    content: message as TraceMessage,
     request: null,
-    sent: NOT_LOGGED,
-    arrived: eventIndex,
+    sendEvent: NOT_LOGGED,
+    arrivalEvent: eventIndex,
     sentAt,
     endsAt,
-    after: eventCountBeforeFlight - 1,
+    departureEvent: eventCountBeforeFlight - 1,
   }
 }
 

@@ -69,12 +69,14 @@ test('a replayed trace matches the original run’s state at all times', () => {
 
 test('reconstructs message timing and marks undelivered messages', () => {
   const { messages } = replayOf(traceOf(400))
-  const toS3 = messages.filter(({ from, to, said }) => from === 0 && to === 2 && said.kind === 'RequestVote')
+  const toS3 = messages.filter(
+    ({ from, to, content }) => from === 0 && to === 2 && content.kind === 'RequestVote',
+  )
   expect(toS3).toHaveLength(1)
   expect(toS3[0]).toMatchObject({ sentAt: 1000 })
-  expect(toS3[0]?.arrived).toBeGreaterThan(toS3[0]?.sent ?? 0)
+  expect(toS3[0]?.arrivalEvent).toBeGreaterThan(toS3[0]?.sendEvent ?? 0)
   // S1 is cut off from 150 ms on.
-  const lost = messages.filter(({ from, arrived }) => from === 0 && arrived < 0)
+  const lost = messages.filter(({ from, arrivalEvent }) => from === 0 && arrivalEvent < 0)
   expect(lost.length).toBeGreaterThan(3)
   expect(Math.min(...lost.map(({ sentAt }) => sentAt))).toBeGreaterThan(130_000)
 })
@@ -82,8 +84,8 @@ test('reconstructs message timing and marks undelivered messages', () => {
 test('keeps messages whose send line is missing', () => {
   const lines = traceOf(100).filter((line) => !line.includes('"event":"send"'))
   const { messages } = replayOf(lines)
-  expect(messages.filter(({ sent }) => sent >= 0)).toEqual(
-    messages.filter(({ said }) => said.kind.endsWith('Reply')),
+  expect(messages.filter(({ sendEvent }) => sendEvent >= 0)).toEqual(
+    messages.filter(({ content }) => content.kind.endsWith('Reply')),
   )
   expect(messages.every(({ sentAt, endsAt }) => sentAt <= endsAt)).toBe(true)
 })

@@ -68,7 +68,8 @@ export class TraceReplay {
   /** The median message latency in µs, or 0 if no message has both a send and a receive line. */
   get medianLatency(): number {
     const paired = this.messages.filter(
-      ({ sent, arrived }, i) => i < MAX_LATENCY_SAMPLES && sent !== NOT_LOGGED && arrived !== NOT_LOGGED,
+      ({ sendEvent, arrivalEvent }, i) =>
+        i < MAX_LATENCY_SAMPLES && sendEvent !== NOT_LOGGED && arrivalEvent !== NOT_LOGGED,
     )
     const latencies = paired.map(({ sentAt, endsAt }) => endsAt - sentAt).sort((a, b) => a - b)
     return latencies[Math.floor(latencies.length / 2)] ?? 0
@@ -153,7 +154,7 @@ export class TraceReplay {
     return this.idsOf((node) => {
       const serverLog = this.serverAt(node, eventCount).state.log
       if (serverLog === null || index > serverLog.length) return false
-      const isCompacted = index <= serverLog.base
+      const isCompacted = index <= serverLog.lastCompactedIndex
       return isCompacted || findEntry(serverLog, index)?.term === entry?.term
     })
   }
@@ -244,7 +245,7 @@ export class TraceReplay {
 }
 
 /** Returns a log's entry at `index`, if it has one. */
-const findEntry = (log: Log, index: LogIndex) => log.buffer[index - 1 - log.base]
+const findEntry = (log: Log, index: LogIndex) => log.buffer[index - 1 - log.lastCompactedIndex]
 
 /** Returns the term that a message proves to have begun, or 0. A PreVote names a term that has not begun. */
 function termShownBy(message: TraceEvent['message']): number {

@@ -8,7 +8,7 @@ export interface TraceTimeline {
   /** Each event's time in microseconds from the start, nondecreasing. */
   readonly times: readonly number[]
   /** For each event, the event that sent its message, or `NO_SENDER`. */
-  readonly senders: Int32Array
+  readonly sendEvents: Int32Array
   /** The first event of each run in the file. */
   readonly starts: readonly number[]
   /** Whether the trace has real timestamps. Without them, events are spaced 1 ms apart. */
@@ -29,7 +29,7 @@ const EVENT_SPACING_MICROS = 1000
 export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
   const events: TraceEvent[] = []
   const times: number[] = []
-  const senders = new Int32Array(runs.reduce((sum, run) => sum + run.events.length, 0))
+  const sendEvents = new Int32Array(runs.reduce((sum, run) => sum + run.events.length, 0))
   const starts: number[] = []
   let endMicros = 0
   let totalRunMicros = 0
@@ -47,17 +47,17 @@ export function buildTraceTimeline(runs: readonly TraceRun[]): TraceTimeline {
     const nearest = nearestSenders(pairs)
     order.forEach((fileIndex, i) => {
       const sender = nearest[fileIndex] as number
-      senders[first + i] = sender === NO_SENDER ? NO_SENDER : (timelineIndexes[sender] as number)
+      sendEvents[first + i] = sender === NO_SENDER ? NO_SENDER : (timelineIndexes[sender] as number)
     })
     const beginMicros = first === 0 ? 0 : endMicros + RUN_GAP_MICROS
-    endMicros = assignTimes(events, senders, times, first, beginMicros)
+    endMicros = assignTimes(events, sendEvents, times, first, beginMicros)
     totalRunMicros += endMicros - beginMicros
   }
   const hasClock = totalRunMicros >= MIN_MICROS_PER_EVENT * events.length
   return {
     events,
     times: hasClock ? times : times.map((_, eventIndex) => eventIndex * EVENT_SPACING_MICROS),
-    senders,
+    sendEvents,
     starts,
     hasClock,
   }
@@ -71,13 +71,13 @@ function nearestSenders({ senders, identicalMessages, isInOrder }: SendReceivePa
   // This compares positions in the file, which say nothing about time unless the file is chronological.
   if (!isInOrder) return senders
   const nearest = senders.slice()
-  for (const { sent, received } of identicalMessages) {
-    let nextSend = sent.length - 1
-    for (let i = received.length - 1; i >= 0; i--) {
-      const receipt = received[i] as number
-      while (nextSend >= 0 && (sent[nextSend] as number) >= receipt) nextSend--
+  for (const { sendEvents, receiveEvents } of identicalMessages) {
+    let nextSend = sendEvents.length - 1
+    for (let i = receiveEvents.length - 1; i >= 0; i--) {
+      const receipt = receiveEvents[i] as number
+      while (nextSend >= 0 && (sendEvents[nextSend] as number) >= receipt) nextSend--
       if (nextSend < 0) break
-      nearest[receipt] = sent[nextSend] as number
+      nearest[receipt] = sendEvents[nextSend] as number
       nextSend--
     }
   }

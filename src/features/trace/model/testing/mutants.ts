@@ -101,7 +101,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     [
       'a heartbeat erases what follows',
       'if (conflict === undefined) return',
-      'const last = Math.max(indexOfLastNewEntry(request), log.base)\n  if (conflict === undefined) return last < log.length ? deleteEntriesFrom(server, request, last + 1, context) :',
+      'const last = Math.max(indexOfLastNewEntry(request), log.lastCompactedIndex)\n  if (conflict === undefined) return last < log.length ? deleteEntriesFrom(server, request, last + 1, context) :',
     ],
     ['entries are not saved', 'context.out.persist(server)', '{}'],
     [
@@ -170,7 +170,7 @@ const IN: Readonly<Record<string, readonly (readonly [name: string, from: string
     [
       'a stale snapshot is installed',
       'request.lastIncludedIndex <= server.commitIndex',
-      'request.lastIncludedIndex <= server.log.base',
+      'request.lastIncludedIndex <= server.log.lastCompactedIndex',
     ],
     ['entries stay whatever the snapshot ends with', ') === snapshot.lastIncludedTerm', ') !== null'],
     [

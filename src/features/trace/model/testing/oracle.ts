@@ -94,7 +94,7 @@ export class MutationTestOracle extends InMemoryTraceWriter {
   private noteCommitted({ server: { log, commitIndex } }: Host): void {
     if (this.what !== null) return
     for (let index = this.committed.length; index <= commitIndex; index++)
-      this.committed.push(log.buffer[index - 1 - log.base]?.term ?? 0)
+      this.committed.push(log.buffer[index - 1 - log.lastCompactedIndex]?.term ?? 0)
   }
 
   /**
@@ -110,8 +110,13 @@ export class MutationTestOracle extends InMemoryTraceWriter {
       // Stepping down within a term is optional.
       return (goesOn ? right.currentTerm === currentTerm : isElected) ? 'leads' : null
     }
-    if (commitIndex <= right.commitIndex || commitIndex <= log.base || !isSameLog(log, right.log)) return null
-    const entry = log.buffer[commitIndex - 1 - log.base]
+    if (
+      commitIndex <= right.commitIndex ||
+      commitIndex <= log.lastCompactedIndex ||
+      !isSameLog(log, right.log)
+    )
+      return null
+    const entry = log.buffer[commitIndex - 1 - log.lastCompactedIndex]
     if (entry === undefined) return null
     const holders = hosts.filter((host) => hasEntry(host.server.log, entry)).length
     const isHeld = server.role === 'leader' && entry.term === currentTerm && 2 * holders > hosts.length
@@ -200,7 +205,7 @@ function bugIn(
   if (now.commitIndex > right.commitIndex) return `commit ${now.commitIndex}, not ${right.commitIndex}`
   if (now.commitIndex < Math.min(was.commitIndex, right.commitIndex)) return 'lower commit'
   if (now.lastApplied > right.lastApplied) return 'applied'
-  if (now.log.base > Math.max(right.log.base, now.commitIndex)) return 'snapshot'
+  if (now.log.lastCompactedIndex > Math.max(right.log.lastCompactedIndex, now.commitIndex)) return 'snapshot'
   for (const message of sent) {
     const other = rightly.find(({ to, kind }) => to === message.to && kind === message.kind)
     if (isLie(message, other, right)) return `sent ${message.kind}`
@@ -218,10 +223,17 @@ function isLie(message: Message, other: Message | undefined, { log, commitIndex 
     case 'AppendEntriesReply':
       return message.success && !(other?.kind === 'AppendEntriesReply' && other.success)
     case 'AppendEntries': {
-      const { prevLogIndex: prev, prevLogTerm, entries, leaderCommit } = message
-      if (leaderCommit > commitIndex || prev > log.length) return true
-      if (prev > 0 && prev >= log.base && termAt(log, prev) !== prevLogTerm) return true
-      return entries.some(({ term }, i) => log.buffer[prev + i - log.base]?.term !== term)
+      const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message
+      if (leaderCommit > commitIndex || prevLogIndex > log.length) return true
+      if (
+        prevLogIndex > 0 &&
+        prevLogIndex >= log.lastCompactedIndex &&
+        termAt(log, prevLogIndex) !== prevLogTerm
+      )
+        return true
+      return entries.some(
+        ({ term }, i) => log.buffer[prevLogIndex + i - log.lastCompactedIndex]?.term !== term,
+      )
     }
     default:
       return false
@@ -230,12 +242,18 @@ function isLie(message: Message, other: Message | undefined, { log, commitIndex 
 
 const hasEntry = (log: Log, entry: LogEntry | undefined): boolean =>
   entry !== undefined &&
-  (entry.index <= log.base ||
-    (entry.index <= log.length && log.buffer[entry.index - 1 - log.base]?.term === entry.term))
+  (entry.index <= log.lastCompactedIndex ||
+    (entry.index <= log.length && log.buffer[entry.index - 1 - log.lastCompactedIndex]?.term === entry.term))
 
 function isSameLog(a: Log, b: Log): boolean {
   if (a.length !== b.length) return false
-  for (let index = Math.max(a.base, b.base) + 1; index <= a.length; index++)
-    if (a.buffer[index - 1 - a.base]?.term !== b.buffer[index - 1 - b.base]?.term) return false
-  return a.base > b.length || b.base > a.length || a.base !== b.base || a.baseTerm === b.baseTerm
+  for (let index = Math.max(a.lastCompactedIndex, b.lastCompactedIndex) + 1; index <= a.length; index++)
+    if (a.buffer[index - 1 - a.lastCompactedIndex]?.term !== b.buffer[index - 1 - b.lastCompactedIndex]?.term)
+      return false
+  return (
+    a.lastCompactedIndex > b.length ||
+    b.lastCompactedIndex > a.length ||
+    a.lastCompactedIndex !== b.lastCompactedIndex ||
+    a.lastCompactedTerm === b.lastCompactedTerm
+  )
 }

@@ -69,7 +69,7 @@ function describeItem(trace: ParsedTrace, unchecked: UncheckedRules): ReportedUn
 function lacksStateThroughout({ events }: ParsedTrace, missing: MissingEvidence): boolean {
   const field = (['term', 'vote', 'role', 'commit', 'log'] as const).find((name) => name === missing)
   if (field === undefined || events.some(({ after }) => after[field] !== null)) return false
-  return events.some(({ stated: stateFieldsOnLine }) => stateFieldsOnLine.length > 0)
+  return events.some(({ statedFields }) => statedFields.length > 0)
 }
 
 /** Suggests which of the program's fields to map to the missing ones, or returns `null` if it has no suggestion. */

@@ -80,7 +80,7 @@ function describeStatus(
     return { status: 'stalled', sentence, since: [{ line: stallStart.event.line, sentence: onset }] }
   }
   // Only `crash` lines show when a run ended. Without them, it may have gone on with every server blocked.
-  const { leader, commitIndex, showsEnd: isEndOfRunLogged, stragglers } = progress
+  const { leader, commitIndex, showsEnd, stragglers } = progress
   return {
     status: stragglers.length > 0 ? 'partial' : 'progressing',
     sentence: joinSentences(
@@ -90,9 +90,7 @@ function describeStatus(
       commitIndex > 0
         ? t('Entries were committed through index {index}.', { index: format.index(commitIndex) })
         : '',
-      isEndOfRunLogged
-        ? ''
-        : t('A deadlock that silenced all servers after their last lines would not show.'),
+      showsEnd ? '' : t('A deadlock that silenced all servers after their last lines would not show.'),
     ),
     since: stragglers.map((straggler) => ({
       line: straggler.since.event.line,

@@ -69,8 +69,8 @@ export class TraceWriter implements SimulationObserver {
   }
 
   /** Called when a message is sent. */
-  sent({ message, name: messageId }: InFlightMessage): void {
-    const isCopy = messageId.copy > 0 // Duplicated by the network.
+  sent({ message, id }: InFlightMessage): void {
+    const isCopy = id.copy > 0 // Duplicated by the network.
     if (!isCopy && isServer(message.from) && isServer(message.to)) this.sends.push(message)
   }
 
@@ -107,7 +107,7 @@ export class TraceWriter implements SimulationObserver {
   /** Writes a `propose` line if a server that has received a client's command is the leader and has appended it. */
   private writeProposal(id: ServerId): void {
     const { log, role } = (this.world.hosts[id - 1] as Host).server
-    const lastEntry = log.buffer[log.length - 1 - log.base]
+    const lastEntry = log.buffer[log.length - 1 - log.lastCompactedIndex]
     const hasLogGrown = log.length > (this.written[id - 1]?.log.length ?? 0)
     if (role === 'leader' && lastEntry !== undefined && hasLogGrown)
       this.writeLine(id, 'propose', {
@@ -197,13 +197,14 @@ const isSameLog = (current: StoredLog, before: StoredLog): boolean =>
 
 /** Returns the fields that give a whole log. `logFrom` is needed if the log keeps entries that the snapshot covers. */
 function serializeWholeLog({ log, snapshot }: StoredLog): object {
-  const entries = log.buffer.slice(0, log.length - log.base).map(serializeLogEntry)
+  const entries = log.buffer.slice(0, log.length - log.lastCompactedIndex).map(serializeLogEntry)
   if (snapshot === null) return { log: entries }
   const { lastIncludedIndex, lastIncludedTerm } = snapshot
   // Write the log's own base and term rather than the snapshot's. They are what the server compares with prevLogTerm,
   // even if a bug has made them wrong.
-  if (log.base >= lastIncludedIndex) return { snap: [log.base, log.baseTerm], log: entries }
-  return { snap: [lastIncludedIndex, lastIncludedTerm], logFrom: log.base + 1, log: entries }
+  if (log.lastCompactedIndex >= lastIncludedIndex)
+    return { snap: [log.lastCompactedIndex, log.lastCompactedTerm], log: entries }
+  return { snap: [lastIncludedIndex, lastIncludedTerm], logFrom: log.lastCompactedIndex + 1, log: entries }
 }
 
 /** Returns only the appended entries if the log merely grew, and otherwise the whole log. */
@@ -214,6 +215,8 @@ function serializeLogChange(current: StoredLog, before: StoredLog): object {
     return serializeWholeLog(current)
   return {
     logFrom: oldLog.length + 1,
-    log: log.buffer.slice(oldLog.length - oldLog.base, log.length - log.base).map(serializeLogEntry),
+    log: log.buffer
+      .slice(oldLog.length - oldLog.lastCompactedIndex, log.length - log.lastCompactedIndex)
+      .map(serializeLogEntry),
   }
 }

@@ -58,7 +58,7 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
   const cluster: Cluster = {
     frame,
     members: servers.filter(({ id }) => memberIds.includes(id)),
-    reference: leader ?? (greatest(servers, compareLogRecency) as ServerViewModel),
+    mostUpToDate: leader ?? (greatest(servers, compareLogRecency) as ServerViewModel),
     isSound: !hasProgram && doGuaranteesHold(frame),
   }
   const problems = addMissingReplies(
@@ -96,28 +96,28 @@ function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undef
 
 /** Says who leads, and with which faults the cluster is coping. */
 function describeQuietCluster(cluster: Cluster): Caption[] {
-  const { frame, members, reference: leader } = cluster
+  const { frame, members, mostUpToDate } = cluster
   const leadership = describeLeadership(frame)
   if (runningLeaders(frame.servers).length > 1) return [{ claims: [leadership] }]
   const absence = describeStoppedMembers(cluster)
   const faults = listToleratedFaults(cluster)
   if (faults.length > 0) return faults.map((claims) => ({ claims: [absence ?? leadership, ...claims] }))
   const explanation = stateClaim(members.length === 1 ? 'isOwnMajority' : 'heartbeatsResetTimers', {
-    server: leader.id,
+    server: mostUpToDate.id,
   })
   const claims = absence
-    ? [absence, stateClaim('majorityRemains', { leader: leader.id })]
+    ? [absence, stateClaim('majorityRemains', { leader: mostUpToDate.id })]
     : [leadership, explanation]
   return [{ claims: [...claims, INVITATION], isIdle: true }]
 }
 
 /** Says who leads and who is paused, or else who is down. `null` if every member is running. */
-function describeStoppedMembers({ members, reference: leader }: Cluster): Claim | null {
+function describeStoppedMembers({ members, mostUpToDate }: Cluster): Claim | null {
   const state = members.some((server) => server.state === 'paused') ? 'paused' : 'down'
   const servers = members.filter((server) => server.state === state)
   return servers.length === 0
     ? null
-    : stateClaim('serversStopped', { ...nameServers(servers), leader: leader.id, state })
+    : stateClaim('serversStopped', { ...nameServers(servers), leader: mostUpToDate.id, state })
 }
 
 /** Returns the leader that can reach a quorum, unless it is about to be deposed. */

@@ -61,7 +61,7 @@ export function describeObstacle({ kind, missed, server, to }: ElectionObstacle)
 export function describeStandingCause(cause: StandingCause, frame: Frame): Problem | null {
   // Messages from `from` to `to` were missed. `server` is the leader or the candidate, or else the server that was
   // removed or whose clock drifts.
-  const { server, from, to, link: linkSettings } = cause
+  const { server, from, to, linkSettings } = cause
   const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
   const needsLongerTimeouts = (finding: Claim): Problem => ({
     ...describeRepetition(finding, suggestTimeouts(frame)),
@@ -110,9 +110,9 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Probl
 }
 
 /** Says that the network loses messages, or else that its worst link does. Empty if there is no loss. */
-export function describeLoss({ settings, links }: Frame): Claim[] {
+export function describeLoss({ settings, linkOverrides }: Frame): Claim[] {
   if (settings.loss > 0) return [stateClaim('networkLoses', { percent: settings.loss / PPM_PER_PERCENT })]
-  const worst = greatest(links, (link) => link.settings.loss)
+  const worst = greatest(linkOverrides, (link) => link.settings.loss)
   if (worst === undefined || worst.settings.loss === 0) return []
   const percent = worst.settings.loss / PPM_PER_PERCENT
   return [stateClaim('linkLoses', { sender: worst.from, recipient: worst.to, percent })]
@@ -128,10 +128,7 @@ const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
  * Explains elections that repeat because messages from `from` do not reach `to`. Two servers that cannot hear
  * each other and keep winning get their own headline. Returns `null` if `to` hears everyone again.
  */
-function describeCutLink(
-  { from, to, winners: recentWinners }: StandingCause,
-  { cuts }: Frame,
-): Problem | null {
+function describeCutLink({ from, to, recentWinners }: StandingCause, { cuts }: Frame): Problem | null {
   const unheardServers = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
   if (unheardServers.length === 0) return null
   const pair = { servers: [from, to].sort((a, b) => a - b) }

@@ -36,9 +36,9 @@ export function describeLeadership(frame: Frame): Claim {
 
 /** Explains a cluster in which no leader can commit, so that every unanswered command has to wait. */
 export function describeLackOfLeader(cluster: Cluster): Problem {
-  const { frame, members, reference: mostUpToDateServer } = cluster
+  const { frame, members, mostUpToDate } = cluster
   // Say which members lack committed entries, and which have entries beyond them.
-  const committedLength = Math.min(frame.committed, mostUpToDateServer.lastIndex)
+  const committedLength = Math.min(frame.highestCommitIndex, mostUpToDate.lastIndex)
   const logs = describeLogs(members, cluster, committedLength)
   return {
     headline: describeLeadership(frame),

@@ -12,28 +12,28 @@ interface LogDifferences {
 }
 
 /**
- * Compares the logs of `servers` with the first `length` entries of the log of `Cluster.reference`. Says which of those
- * entries they lack, and which other entries they have.
+ * Compares the logs of `servers` with the first `length` entries of the log of `Cluster.mostUpToDate`. Says which of
+ * those entries they lack, and which other entries they have.
  * @param length At least the number of committed entries, because any other entries are called uncommitted.
  */
 export function describeLogs(
   servers: readonly ServerViewModel[],
-  { frame, reference, isSound }: Cluster,
+  { frame, mostUpToDate, isSound }: Cluster,
   length: number,
 ): LogDifferences {
   // If Raft's invariants may be broken, equal terms no longer prove that entries are equal, so name no entries.
   // A different last term or length still proves that two logs differ, so name those servers.
   if (!isSound) {
-    const differing = servers.filter((server) => compareLogRecency(server, reference) !== 0)
-    const values = { ...nameServers(differing), server: reference.id }
+    const differing = servers.filter((server) => compareLogRecency(server, mostUpToDate) !== 0)
+    const values = { ...nameServers(differing), server: mostUpToDate.id }
     const finding = stateClaim('logsDiffer', values)
     return { findings: differing.length === 0 ? [] : [finding], commands: [] }
   }
-  const uncommitted = listExtraEntries(servers, reference, length)
+  const uncommitted = listExtraEntries(servers, mostUpToDate, length)
   return {
     findings: [
       ...uncommitted.map((set) => describeUncommitted(set, frame)),
-      ...listMissingEntries(servers, reference, length).map((set) => describeMissing(set, frame)),
+      ...listMissingEntries(servers, mostUpToDate, length).map((set) => describeMissing(set, frame)),
     ],
     commands: uncommitted.flatMap(({ entries }) => listCommands(entries)),
   }

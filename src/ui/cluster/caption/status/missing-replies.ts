@@ -12,11 +12,12 @@ import { type CommandOutcome, getCommandOutcome } from './unsettled.ts'
 /**
  * Returns `problems` with the user's unanswered commands added. If a problem blocks a command, the command is mentioned
  * there. If several do, the problem with the fewest findings gets it. The other commands become new problems, one for
- * each outcome, such as "lost". Outcomes are read from the log of `reference`, a server that has all committed entries.
+ * each outcome, such as "lost". Outcomes are read from the log of `mostUpToDate`, a server that has all committed
+ * entries.
  */
 export function addMissingReplies(
   problems: readonly Problem[],
-  { frame, reference, isSound }: Cluster,
+  { frame, mostUpToDate, isSound }: Cluster,
 ): Problem[] {
   const unanswered = listUnansweredCommands(frame.clients)
   const findBlockingProblem = (command: ClientCommand) =>
@@ -37,7 +38,7 @@ export function addMissingReplies(
       // A command marked `once` is not resent when no reply comes, so its outcome is read from the logs. Those
       // cannot be trusted if Raft's invariants may be broken.
       if (operation.once && !isSound) return 'unknown'
-      return getCommandOutcome(operation, reference, frame)
+      return getCommandOutcome(operation, mostUpToDate, frame)
     },
   )
   return [

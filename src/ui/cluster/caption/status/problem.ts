@@ -39,7 +39,7 @@ export interface Cluster {
    * The leader that has a quorum, or else the server with the most up-to-date log. It has all the committed
    * entries.
    */
-  readonly reference: ServerViewModel
+  readonly mostUpToDate: ServerViewModel
   /** False if a bug, an edit, a lost disk or the user's own program may have broken Raft's invariants. */
   readonly isSound: boolean
 }

@@ -90,9 +90,9 @@ function listRepairsForConnectivity(frame: Frame): RepairKind[] {
 
 /** Lists the repairs for the faults that can depose a leader although it reaches every member. */
 function listRepairsForLeader(frame: Frame): RepairKind[] {
-  const { settings, links } = frame
+  const { settings, linkOverrides } = frame
   const kinds: RepairKind[] = []
-  const lossRates = [settings.loss, ...links.map((link) => link.settings.loss)]
+  const lossRates = [settings.loss, ...linkOverrides.map((link) => link.settings.loss)]
   if (lossRates.some((loss) => loss > HARMLESS_LOSS_PPM)) kinds.push('stopLoss')
   const areCandidatesIgnored = settings.preVote || settings.checkQuorum
   if (!areCandidatesIgnored && (hasRemovedCandidate(frame) || isRemovalPending(frame)))
@@ -144,15 +144,14 @@ function suggestRepairs(kinds: readonly RepairKind[], frame: Frame): Claim | nul
 function hasRemovedCandidate({ servers }: Frame): boolean {
   const clusterMembers = listMembers(clusterConfiguration(servers))
   return servers.some(
-    ({ id, state, members: ownConfiguration }) =>
-      state === 'up' && !clusterMembers.includes(id) && isVoter(ownConfiguration, id),
+    ({ id, state, members }) => state === 'up' && !clusterMembers.includes(id) && isVoter(members, id),
   )
 }
 
 /** Whether a client is still asking to remove a running server, which will happen once the cluster can commit. */
 const isRemovalPending = ({ clients, servers }: Frame): boolean =>
   clients
-    .flatMap(({ open: unfinishedOperations }) => unfinishedOperations)
+    .flatMap(({ pending }) => pending)
     .some(
       ({ command }) =>
         command.kind === 'ChangeMembers' && command.remove.some((id) => servers[id - 1]?.state === 'up'),

@@ -23,11 +23,11 @@ import { type EntrySet, listEntriesToName, listExtraEntries, listMissingEntries 
 
 /**
  * Lists the problems that remain although a leader has a quorum, most important first: entries that are not yet copied
- * or committed, and servers that are cut off, down or paused. `cluster.reference` must be the leader. Unless the
+ * or committed, and servers that are cut off, down or paused. `cluster.mostUpToDate` must be the leader. Unless the
  * cluster `isSound`, nothing is predicted about the logs.
  */
 export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
-  const { frame, members, reference: leader } = cluster
+  const { frame, members, mostUpToDate: leader } = cluster
   const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))
   const cutOff = members.filter((server) => server.state === 'up' && !connected.includes(server))
   return [
@@ -41,14 +41,14 @@ export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
   ]
 }
 
-const describeWorkload = ({ reference, isSound }: Cluster): Problem => ({
-  headline: stateClaim('workload', { leader: reference.id, client: WORKLOAD_CLIENT_ID }),
+const describeWorkload = ({ mostUpToDate, isSound }: Cluster): Problem => ({
+  headline: stateClaim('workload', { leader: mostUpToDate.id, client: WORKLOAD_CLIENT_ID }),
   remedy: isSound ? remark('Each write is appended, copied to a majority, and only then committed.') : null,
 })
 
 /** Lists the problems among the leader and the followers that it reaches. */
 function listReplicationProblems(connected: readonly ServerViewModel[], cluster: Cluster): Problem[] {
-  const { frame, reference: leader, isSound } = cluster
+  const { frame, mostUpToDate: leader, isSound } = cluster
   const hasUncommittedOwnEntry =
     leader.lastTerm === leader.currentTerm && leader.commitIndex < leader.lastIndex
   const isReplicating = listMissingEntries(connected, leader).length > 0 || hasUncommittedOwnEntry
@@ -59,7 +59,7 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
     ]
   const headline = describeLeadership(frame)
   // Replication is under way, so compare the logs only with the committed part of the leader's.
-  const { findings, commands } = describeLogs(connected, cluster, frame.committed)
+  const { findings, commands } = describeLogs(connected, cluster, frame.highestCommitIndex)
   if (!isSound) return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
   const stalls = describeStalledDisks(connected)
   if (hasStuckWrite(frame, leader))
@@ -81,7 +81,7 @@ function listReplicationProblems(connected: readonly ServerViewModel[], cluster:
  * Explains *stray* entries, which followers have beyond the end of the leader's log. They stay because a
  * follower deletes an entry only when it conflicts with one of the leader's (§5.3).
  */
-function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cluster): Problem {
+function describeStrayEntries(strays: EntrySet, { frame, mostUpToDate: { id } }: Cluster): Problem {
   const values = { ...nameEntrySet(strays, frame), leader: id }
   const canListCommands = strays.entries.length > 0
   return {
@@ -96,10 +96,10 @@ function describeStrayEntries(strays: EntrySet, { frame, reference: { id } }: Cl
  * Explains entries from an earlier term at the end of the leader's log, which it can commit only along with
  * an entry of its own (§5.4.2). Empty if the leader knows its whole log to be committed.
  */
-function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Problem[] {
-  // Entries up to `frame.committed` are committed, even if this leader does not know it.
-  const isWholeLogCommitted = leader.lastIndex <= frame.committed
-  const afterIndex = isWholeLogCommitted ? leader.commitIndex : frame.committed
+function describeEntriesOfEarlierTerm({ frame, mostUpToDate: leader }: Cluster): Problem[] {
+  // Entries up to `frame.highestCommitIndex` are committed, even if this leader does not know it.
+  const isWholeLogCommitted = leader.lastIndex <= frame.highestCommitIndex
+  const afterIndex = isWholeLogCommitted ? leader.commitIndex : frame.highestCommitIndex
   const entries = listEntriesToName(leader, afterIndex, leader.lastIndex)
   // `null` means that the leader has no entry after that index.
   if (entries === null) return []
@@ -121,7 +121,7 @@ function describeEntriesOfEarlierTerm({ frame, reference: leader }: Cluster): Pr
 
 /** Describes the running members that cannot exchange messages with the leader, as one problem or none. */
 function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Cluster): Problem[] {
-  const { frame, reference: leader } = cluster
+  const { frame, mostUpToDate: leader } = cluster
   if (servers.length === 0) return []
   const values = { ...nameServers(servers), leader: leader.id }
   const oneWay = findOneWayLinksTo(frame, leader.id, values.servers)
@@ -155,7 +155,7 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
  * differs from the leader's, or if it still considers itself the leader.
  */
 function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Problem[] {
-  const { members, reference: leader, isSound } = cluster
+  const { members, mostUpToDate: leader, isSound } = cluster
   const hasOtherLog = (server: ServerViewModel) => compareLogRecency(server, leader) !== 0
   const servers = members.filter(
     (server) => server.state === state && (hasOtherLog(server) || server.role === 'leader'),
@@ -175,7 +175,7 @@ function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Pro
 function suggestBringingBack(
   servers: readonly ServerViewModel[],
   state: 'down' | 'paused',
-  { frame, reference: leader }: Cluster,
+  { frame, mostUpToDate: leader }: Cluster,
 ): Claim | null {
   const isLinkToLeaderCut = frame.cuts.some(
     (link) => link.includes(leader.id) && servers.some(({ id }) => link.includes(id)),

@@ -44,9 +44,9 @@ export function chooseTimeouts(frame: Frame): { timeout: number; longestTimeout:
 const getRoundTrip = (frame: Frame): number => 2 * getLongestDelay(frame)
 
 /** Returns the time for a write on the slowest disk, followed by a message on the slowest link. */
-function getLongestDelay({ settings, servers, links, topology }: Frame): number {
+function getLongestDelay({ settings, servers, linkOverrides, topology }: Frame): number {
   const betweenSites = topology.latencies.flat().map((mean) => ({ ...settings, ...toLatencyRange(mean) }))
-  const allLinks = [settings, ...betweenSites, ...links.map((link) => link.settings)]
+  const allLinks = [settings, ...betweenSites, ...linkOverrides.map((link) => link.settings)]
   const slowestDisk = Math.max(...servers.map(({ diskLatency }) => diskLatency ?? settings.diskLatency))
   return slowestDisk + Math.max(...allLinks.map(getLongestLatency))
 }

@@ -49,8 +49,8 @@ function describeCutLinks({ frame, members }: Cluster): Claim[] {
   ]
 }
 
-function describeLatency({ settings, links }: Frame): Claim[] {
-  const slowest = greatest(links, (link) => link.settings.latencyMax)
+function describeLatency({ settings, linkOverrides }: Frame): Claim[] {
+  const slowest = greatest(linkOverrides, (link) => link.settings.latencyMax)
   const delay = Math.max(settings.latencyMax, slowest?.settings.latencyMax ?? 0)
   if (delay < NOTABLE_DELAY) return []
   return slowest === undefined || delay === settings.latencyMax

@@ -1,6 +1,6 @@
 // Queries for the caption that explains a cluster's open problems: where the logs differ, who is about to time out, and
 // what became of commands without a reply. They read a frame, which has only part of each log: a window of entries, and
-// the terms of the last few (`tail`).
+// the terms of the last few.
 
 import { dequal } from 'dequal'
 import { listUserOperations } from '#analysis/queries/clients.ts'
@@ -98,9 +98,9 @@ const isKnownConflict = (term: number | undefined, otherTerm: number | undefined
   term !== undefined && otherTerm !== undefined && term !== otherTerm
 
 /** Returns the term of an entry, or `undefined` if it is not among the log's last few. */
-function findTermAt({ tail, lastIndex }: ServerViewModel, index: number): number | undefined {
-  const firstTailIndex = lastIndex - tail.length + 1
-  return tail[index - firstTailIndex]
+function findTermAt({ tailTerms, lastIndex }: ServerViewModel, index: number): number | undefined {
+  const firstTailIndex = lastIndex - tailTerms.length + 1
+  return tailTerms[index - firstTailIndex]
 }
 
 /** Lists the running voters that no leader's heartbeats reach, and whose timers will therefore run out. */
@@ -115,7 +115,7 @@ export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
 /** Whether a voter without a leader will time out within one election timeout. A slow clock can take longer. */
 export const isElectionDue = (frame: Frame): boolean =>
   listVotersWithoutLeader(frame).some(
-    ({ electionDue }) => electionDue <= frame.at + frame.settings.electionTimeoutMax,
+    ({ electionDue }) => electionDue <= frame.lastEventAt + frame.settings.electionTimeoutMax,
   )
 
 /** What the simulator knows about a command that has no reply. */
@@ -128,7 +128,7 @@ export type CommandOutcome = 'committed' | 'lost' | 'undelivered' | 'retrying' |
 export function getCommandOutcome(
   { command, once, state }: ClientOperation,
   reference: ServerViewModel,
-  { committed, clients }: Frame,
+  { highestCommitIndex, clients }: Frame,
 ): CommandOutcome {
   // The client retries an ordinary command until it gives up. It resends a command marked `once` only after a
   // server has rejected it, never for lack of a reply.
@@ -142,7 +142,9 @@ export function getCommandOutcome(
       ? { ...entry, isLost: lostIn !== undefined }
       : [],
   )
-  if (appended.some(({ index, term }) => index <= committed && findTermAt(reference, index) === term))
+  if (
+    appended.some(({ index, term }) => index <= highestCommitIndex && findTermAt(reference, index) === term)
+  )
     return 'committed'
   // The simulator tracks entries only for commands that are sent once. An entry that is not lost may yet be
   // committed.

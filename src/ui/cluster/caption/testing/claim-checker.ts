@@ -60,11 +60,11 @@ export class ClaimChecker {
     const recorded: FactRecord[] = []
     const events: ObservedEvent[] = []
     for (const event of history.observe(limit)) {
-      const { after, what } = event
+      const { after, trigger } = event
       const { facts = [], cause = -1 } = history.lastEvent ?? {}
       this.where = `${name}, event ${after.eventCount - 1} at ${after.now / 1000} ms`
       if (facts.length === 0) {
-        const { statement, explanation = [] } = listClaimsWithoutFacts(what)
+        const { statement, explanation = [] } = listClaimsWithoutFacts(trigger)
         this.check(
           [statement, ...explanation],
           event,
@@ -318,11 +318,11 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
       for (const { server } of world.hosts)
         for (let index = committedTerms.length + 1; index <= server.commitIndex; index++) {
           // A server that applies uncommitted entries may also have compacted them.
-          if (index < server.log.base) return
+          if (index < server.log.lastCompactedIndex) return
           committedTerms.push(termAt(server.log, logIndex(index)))
           committedCommands.push(commandIn(server, index))
         }
-      const { what, inputs } = this.lastEvent
+      const { trigger, inputs } = this.lastEvent
       const after = world.snapshot()
       const { flights, lost } = this
       if (after.settings !== before.settings) settingsSoFar.push(after.settings)
@@ -332,10 +332,12 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
           return events.slice(0, after.eventCount - 1)
         },
         instant,
-        instantActs: world.setup.script.slice(instant[0]?.scriptDone, after.scriptDone).map(({ act }) => act),
+        instantActs: world.setup.script
+          .slice(instant[0]?.interventionCount, after.interventionCount)
+          .map(({ act }) => act),
         before,
         after,
-        what,
+        trigger,
         inputs,
         flights,
         lost,
@@ -348,7 +350,7 @@ class ObservedHistory extends SimulationHistory<SafetyViolation, NonFatalChecker
       }
       events.push(event)
       yield event
-      if (this.notes.some(({ kind }) => kind === 'LeaderCompleteness')) return
+      if (this.findings.some(({ kind }) => kind === 'LeaderCompleteness')) return
       const old = before.clients.flatMap(({ done }) => done)
       for (const operation of after.clients.flatMap(({ done }) => done))
         if (operation.state === 'answered' && !old.includes(operation))

@@ -28,7 +28,7 @@ export type OracleResult = ClaimValues | boolean | null | undefined
 export type Oracles = Partial<Record<EventClaimId, Oracle>>
 
 /** One event of a run, as seen from outside the servers. */
-export interface ObservedEvent extends Pick<ExecutedEvent, 'what' | 'inputs'> {
+export interface ObservedEvent extends Pick<ExecutedEvent, 'trigger' | 'inputs'> {
   readonly before: WorldState
   readonly after: WorldState
   /** The state before each event of this instant so far, ending with `before`. */
@@ -113,23 +113,24 @@ export class Evidence {
   act<Kind extends Intervention['kind']>(
     ...kinds: Kind[]
   ): Extract<Intervention, { kind: Kind }> | undefined {
-    const { what } = this.event
-    return what.kind === 'Act' && hasKind(what.item.act, kinds) ? what.item.act : undefined
+    const { trigger } = this.event
+    return trigger.kind === 'Act' && hasKind(trigger.item.act, kinds) ? trigger.item.act : undefined
   }
 
   /** Returns the message that the subject handled, if it is of one of the given kinds, or of any if none is given. */
   got<Kind extends MessageKind>(...kinds: Kind[]): MessageOfKind<Kind> | undefined {
-    const { what, before } = this.event
+    const { trigger, before } = this.event
     const hurried = this.act('Deliver')
-    const message = (what.kind === 'Arrival' ? what.flight : hurried && before.network.find(hurried.message))
-      ?.message
+    const message = (
+      trigger.kind === 'Arrival' ? trigger.flight : hurried && before.network.find(hurried.message)
+    )?.message
     return message?.to === this.subject && hasKind(message, kinds) ? message : undefined
   }
 
   /** Lists the subject's messages that entered the network. */
   sent<Kind extends MessageKind>(...kinds: Kind[]): MessageOfKind<Kind>[] {
     return this.event.flights
-      .filter(({ name }) => name.from === this.subject && name.copy === 0)
+      .filter(({ id }) => id.from === this.subject && id.copy === 0)
       .map(({ message }) => message)
       .filter((message) => hasKind(message, kinds))
   }
@@ -151,7 +152,9 @@ export class Evidence {
   /** Returns the term of an entry, or -1 if the log ends before it. A compacted entry is the committed one. */
   termIn({ log }: { readonly log: Log }, index: number): number {
     if (index > log.length) return -1
-    return index < log.base ? (this.event.committedTerms[index - 1] ?? 0) : termAt(log, logIndex(index))
+    return index < log.lastCompactedIndex
+      ? (this.event.committedTerms[index - 1] ?? 0)
+      : termAt(log, logIndex(index))
   }
 
   /** Whether an entry with the index and term of the server's had been committed before the event. */
@@ -186,14 +189,16 @@ export class Evidence {
   agreeUpTo(a: { readonly log: Log }, b: { readonly log: Log }, last: number): boolean {
     return (
       last <= Math.min(a.log.length, b.log.length) &&
-      range(Math.max(a.log.base, b.log.base, 1), last).every((index) => this.agree(a, b, index))
+      range(Math.max(a.log.lastCompactedIndex, b.log.lastCompactedIndex, 1), last).every((index) =>
+        this.agree(a, b, index),
+      )
     )
   }
 }
 
 /** Returns the command at an index, or `undefined` if the entry is compacted or missing. */
 export const commandIn = ({ log }: { readonly log: Log }, index: number) =>
-  index > log.base && index <= log.length ? entryAt(log, logIndex(index)).command : undefined
+  index > log.lastCompactedIndex && index <= log.length ? entryAt(log, logIndex(index)).command : undefined
 
 const mayBeSameCommand = (a: LogEntry['command'] | undefined, b: LogEntry['command'] | undefined) =>
   a === b || a === undefined || b === undefined || isSamePayload(a, b)

@@ -216,7 +216,7 @@ function listActions(world: World, random: RandomSequence): Act[][] {
   const leader = world.hosts.find(({ server }) => server.role === 'leader')?.id ?? 1
   const server = random.chance(50) ? leader : random.pick(ids)
   const peer = (server % ids.length) + 1
-  const command = [send(leader, world.scriptDone)]
+  const command = [send(leader, world.interventionCount)]
   const onServer: Act[] = [
     crash(server),
     restart(server),
@@ -226,7 +226,7 @@ function listActions(world: World, random: RandomSequence): Act[][] {
     isolate(server),
     setClock(server, random.pick([250, 500, 2000, 4000])),
     disk(server, random.pick([20, 200])),
-    send(server, world.scriptDone),
+    send(server, world.interventionCount),
     { kind: 'Command', server, command: { kind: 'Get', key: 'x' } },
     { kind: 'Heartbeat', server: leader },
     { kind: 'Transfer', server: leader, to: peer },
@@ -255,7 +255,7 @@ function listActions(world: World, random: RandomSequence): Act[][] {
     [lossyLink(server, peer, 70)],
     [{ kind: 'Partition', groups: [[server, peer]] }],
   ]
-  const onMessage = world.network.inFlight.first(1).flatMap(({ name: message }): Act[] => [
+  const onMessage = world.network.inFlight.first(1).flatMap(({ id: message }): Act[] => [
     { kind: 'Drop', message },
     { kind: 'Duplicate', message },
     { kind: 'Deliver', message },

@@ -51,17 +51,20 @@ export class StateEvidence {
 
   /** Returns a copy of the run in which `acts` have just happened, in place of the rest of the script. */
   after(...acts: readonly Act[]): StateEvidence {
-    const { setup, scriptDone, now } = this.world
+    const { setup, interventionCount, now } = this.world
     const added = acts.map((act) => ({ at: micros(now + 1), skip: 0, act: act as Intervention }))
-    const copy = new StateEvidence({ ...setup, script: [...setup.script.slice(0, scriptDone), ...added] })
+    const copy = new StateEvidence({
+      ...setup,
+      script: [...setup.script.slice(0, interventionCount), ...added],
+    })
     copy.world.restore(this.world.snapshot())
-    copy.reaches(({ world }) => world.scriptDone === world.setup.script.length)
+    copy.reaches(({ world }) => world.interventionCount === world.setup.script.length)
     return copy
   }
 
   /** The interventions so far. */
   get acts(): Intervention[] {
-    return this.world.setup.script.slice(0, this.world.scriptDone).map(({ act }) => act)
+    return this.world.setup.script.slice(0, this.world.interventionCount).map(({ act }) => act)
   }
 
   /** The latest configuration of the most up-to-date log. */
@@ -122,8 +125,8 @@ export class StateEvidence {
   }
 
   entries(id: ServerId) {
-    const { buffer, length, base } = this.server(id).log
-    return buffer.slice(0, length - base)
+    const { buffer, length, lastCompactedIndex } = this.server(id).log
+    return buffer.slice(0, length - lastCompactedIndex)
   }
 
   has(id: ServerId, { index, term }: EntryId): boolean {
@@ -131,8 +134,10 @@ export class StateEvidence {
   }
 
   isCommitted({ index, term }: EntryId): boolean {
-    const { committed, committedTerms } = this.world
-    return index <= committed && committedTerms.findLast((first) => first.index <= index)?.term === term
+    const { highestCommitIndex, committedTerms } = this.world
+    return (
+      index <= highestCommitIndex && committedTerms.findLast((first) => first.index <= index)?.term === term
+    )
   }
 
   private advance(): boolean {

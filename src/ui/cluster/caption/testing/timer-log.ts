@@ -64,8 +64,10 @@ export class TimerLog {
 
   /** A vote request that resets a timer may arrive after the candidate's other requests have been lost. */
   private listFlightsAlongsideReset({ server, flights }: Timer): Flight[] {
-    const reset = flights.findLast(({ at, message }) => at === this.world.now && message.to === server)
-    return reset?.message.kind === 'RequestVote' ? flights.filter(({ at }) => at >= reset.sentAt) : []
+    const reset = flights.findLast(
+      ({ endsAt, message }) => endsAt === this.world.now && message.to === server,
+    )
+    return reset?.message.kind === 'RequestVote' ? flights.filter(({ endsAt }) => endsAt >= reset.sentAt) : []
   }
 
   private expire(timer: Timer, { role, currentTerm }: Server): void {

@@ -54,8 +54,8 @@ export function readCheck(frame: Frame, { fact }: FactRecord): Check | null {
       server,
       leader,
       index: why.index,
-      leaderTerm: why.theirs,
-      followerTerm: why.mine,
+      leaderTerm: why.leaderTerm,
+      followerTerm: why.ownTerm,
       matches: false,
     }
   // The follower's log ends before prevLogIndex.

@@ -17,7 +17,12 @@ test.for([
   { screen: '1920 × 1080', servers: 5, width: 1056, height: 855 },
 ])('a dozen commands of $servers servers fit at $screen', ({ servers, width, height }) => {
   const { columns } = buildLastScene(12, { width, height }, servers)
-  expect(columns).toMatchObject({ first: 1, last: 12, maxOffset: 0, hasLabels: true })
+  expect(columns).toMatchObject({
+    firstVisibleIndex: 1,
+    lastVisibleIndex: 12,
+    maxScrollOffset: 0,
+    hasLabels: true,
+  })
 })
 
 test.for([
@@ -32,31 +37,38 @@ test.for([
 
 test('logs that show only their terms narrow further before they scroll', () => {
   const { columns } = buildLastScene(15, { initialLength: 12 })
-  expect(columns).toMatchObject({ first: 1, maxOffset: 0, hasLabels: false })
+  expect(columns).toMatchObject({ firstVisibleIndex: 1, maxScrollOffset: 0, hasLabels: false })
 })
 
 test('logs that are wanted whole give up their commands instead of scrolling', () => {
   const pane = { width: 520, height: 640, plannedLength: 23 }
-  expect(buildLastScene(12, pane).columns.first).toBeGreaterThan(1)
+  expect(buildLastScene(12, pane).columns.firstVisibleIndex).toBeGreaterThan(1)
   expect(buildLastScene(12, { ...pane, prefersWholeLogs: true }).columns).toMatchObject({
-    first: 1,
-    last: 12,
+    firstVisibleIndex: 1,
+    lastVisibleIndex: 12,
   })
 })
 
 test('a slide with eight entries keeps their commands on a phone', () => {
   const options = { width: 390, height: 340, initialLength: 8, plannedLength: 8, omitted: ['ring'] } as const
-  expect(buildLastScene(8, options).columns).toMatchObject({ first: 1, last: 8, hasLabels: true })
+  expect(buildLastScene(8, options).columns).toMatchObject({
+    firstVisibleIndex: 1,
+    lastVisibleIndex: 8,
+    hasLabels: true,
+  })
 })
 
 test('growing logs move smoothly, and hide no entry beside an empty column', { tags: 'slow' }, () => {
   const run = growingRun(20, 3)
-  let before: { offset: number; visible: number } | undefined
+  let before: { scrollOffset: number; visibleCount: number } | undefined
   for (const moment of playRun(run, 25)) {
     const { columns } = buildRunScene(run, moment)
-    const { offset, visible } = before ?? columns
-    expect(Math.abs(columns.offset - offset) + Math.abs(columns.visible - visible)).toBeLessThan(0.2)
-    if (columns.first > 1) expect(columns.last).toBeLessThanOrEqual(moment.frame.servers[0]?.lastIndex ?? 0)
+    const { scrollOffset, visibleCount } = before ?? columns
+    expect(
+      Math.abs(columns.scrollOffset - scrollOffset) + Math.abs(columns.visibleCount - visibleCount),
+    ).toBeLessThan(0.2)
+    if (columns.firstVisibleIndex > 1)
+      expect(columns.lastVisibleIndex).toBeLessThanOrEqual(moment.frame.servers[0]?.lastIndex ?? 0)
     before = columns
   }
 })
@@ -69,7 +81,7 @@ test('a pause at an append shows the entry, even if no viewing time has passed',
   playback.frameAt({ kind: 'events', eventCount: append.event + 1 })
   const moment = { ...playback.momentAt(playback.schedule.viewingTimeOfEvent(append) + 1), transition: 1 }
   const subject = toSubject(findHighlightTargetsForFact(append.fact))
-  expect(buildRunScene(run, moment, { subject }).columns.last).toBe(13)
+  expect(buildRunScene(run, moment, { subject }).columns.lastVisibleIndex).toBe(13)
 })
 
 test('nextIndex stays marked when the logs fill every column', () => {

@@ -88,15 +88,15 @@ export interface LogColumns {
   /** Whether the cells are wide enough for commands. */
   readonly hasLabels: boolean
   /** How many columns are scrolled out on the left, and the most that can be. Both may be fractional. */
-  readonly offset: number
-  readonly maxOffset: number
+  readonly scrollOffset: number
+  readonly maxScrollOffset: number
   /** How many columns fit. */
-  readonly visible: number
+  readonly visibleCount: number
   /** The first and last log index that are at least partly visible. */
-  readonly first: number
-  readonly last: number
+  readonly firstVisibleIndex: number
+  readonly lastVisibleIndex: number
   /** Where the state machines are, or `null` if they are left out. */
-  readonly machines: { readonly x: number; readonly width: number } | null
+  readonly stateMachines: { readonly x: number; readonly width: number } | null
 }
 
 interface Inputs {
@@ -131,18 +131,18 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const visible = Math.min(maxVisible, columnsForLogs)
   const pitch = width / visible
   const cellWidth = measureCellWidth(pitch)
-  const maxOffset = Math.max(0, longest - maxVisible)
-  const offset = clamp(chooseOffset(inputs, { maxOffset, visible }), 0, maxOffset)
+  const maxScrollOffset = Math.max(0, longest - maxVisible)
+  const scrollOffset = clamp(chooseOffset(inputs, { maxScrollOffset, visible }), 0, maxScrollOffset)
   return {
     ...areas,
     pitch,
     cellWidth,
     hasLabels: cellWidth >= MIN_LABELED_WIDTH_EM * labelSize,
-    offset,
-    maxOffset,
-    visible,
-    first: Math.ceil(offset + 1 - MAX_OVERHANG),
-    last: Math.floor(offset + visible + MAX_OVERHANG),
+    scrollOffset,
+    maxScrollOffset,
+    visibleCount: visible,
+    firstVisibleIndex: Math.ceil(scrollOffset + 1 - MAX_OVERHANG),
+    lastVisibleIndex: Math.floor(scrollOffset + visible + MAX_OVERHANG),
   }
 }
 
@@ -210,27 +210,27 @@ export function measurePlannedWidthEm(length: number): number {
 
 /** Returns the width that a slide needs to show its logs whole, in ems. */
 export function measureSlideWidthEm(options: LogsSceneOptions): number {
-  const { plannedLength: length = MAX_LABELED_LENGTH } = options
+  const { plannedLength = MAX_LABELED_LENGTH } = options
   const { margin, afterName } = SPACING_EM.narrow
   const name = omits(options, 'ring') ? DISC_EM.name + DISC_EM.afterName : NAME_EM.usual + afterName
   const machine = omits(options, 'stateMachines') ? 0 : MACHINE_GAP_EM.min + MACHINE_WIDTH.preferredEm
-  const pitch = length <= MAX_LABELED_LENGTH ? PITCH_EM.commands : PITCH_EM.roomyTerms
-  return 2 * (margin + EXTRA_MARGIN_EM.slide) + name + length * pitch + machine
+  const pitch = plannedLength <= MAX_LABELED_LENGTH ? PITCH_EM.commands : PITCH_EM.roomyTerms
+  return 2 * (margin + EXTRA_MARGIN_EM.slide) + name + plannedLength * pitch + machine
 }
 
 /** Whether the column of a log index is at least partly visible. */
-export const isInView = ({ first, last }: LogColumns, index: number): boolean =>
-  index >= first && index <= last
+export const isInView = ({ firstVisibleIndex, lastVisibleIndex }: LogColumns, index: number): boolean =>
+  index >= firstVisibleIndex && index <= lastVisibleIndex
 
 /** Returns the left edge of the cells at a log index, which may be fractional. */
-export const columnX = ({ left, offset, pitch }: LogColumns, index: number): number =>
-  left + (index - 1 - offset) * pitch
+export const columnX = ({ left, scrollOffset, pitch }: LogColumns, index: number): number =>
+  left + (index - 1 - scrollOffset) * pitch
 
 /** Returns 1 for a visible column, and less for one that is scrolling in or out. */
-export function columnOpacity({ offset, visible }: LogColumns, index: number): number {
+export function columnOpacity({ scrollOffset, visibleCount }: LogColumns, index: number): number {
   // How far the column sticks out of the area on each side, in columns. Negative if it does not.
-  const leftOverhang = offset + 1 - index
-  const rightOverhang = index - offset - visible
+  const leftOverhang = scrollOffset + 1 - index
+  const rightOverhang = index - scrollOffset - visibleCount
   return 1 - smoothstep(Math.max(leftOverhang, rightOverhang) / MAX_OVERHANG)
 }
 
@@ -279,7 +279,7 @@ function divideWidth({ frame, options, fontSize }: Inputs, length: number) {
     nameWidth: name * fontSize,
     left: left * fontSize,
     right: (left + logs) * fontSize,
-    machines: hasMachines ? { x: (left + logs + gap) * fontSize, width: machine * fontSize } : null,
+    stateMachines: hasMachines ? { x: (left + logs + gap) * fontSize, width: machine * fontSize } : null,
   }
 }
 
@@ -336,25 +336,25 @@ function measureErasedOpenFraction(timing: SceneTiming, record: FactRecord): num
  */
 function chooseOffset(
   { repairs, options, timing }: Inputs,
-  { maxOffset, visible }: Record<'maxOffset' | 'visible', number>,
+  { maxScrollOffset, visible }: Record<'maxScrollOffset' | 'visible', number>,
 ): number {
   const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const repairColumn = visible >= MANY_COLUMNS ? REPAIR_COLUMN.wide : REPAIR_COLUMN.narrow
   // A visible stage is treated like a repair.
   const stages = timing.repairStages.map(({ opacity, index }) => ({ focus: opacity, index }))
-  let offset = maxOffset
+  let offset = maxScrollOffset
   // Each repair pulls the view from the end of the logs toward its index, by its share of the focus (0 to 1).
   for (const { focus, index } of [...repairs, ...stages]) {
-    const repairOffset = clamp(index - repairColumn, 0, maxOffset)
-    offset -= focus * (maxOffset - repairOffset)
+    const repairOffset = clamp(index - repairColumn, 0, maxScrollOffset)
+    offset -= focus * (maxScrollOffset - repairOffset)
   }
   const highlighted = timing.subject.entries.map(({ index }) => index)
   if (highlighted.length === 0) return offset
   // Pausing highlights the entries of the last event, which should not scroll the logs if some are in view. Entries
   // that the author of a lesson chose are always scrolled into view.
   const isPartlyShown = highlighted.some((index) => index > offset && index <= offset + visible)
-  if (isPartlyShown && !timing.subject.isExclusive) return offset
+  if (isPartlyShown && !timing.subject.isChosenByLesson) return offset
   const leastOffsetForLast = Math.max(...highlighted) - Math.ceil(visible)
   const greatestOffsetForFirst = Math.min(...highlighted) - 1
   // If the highlighted entries do not all fit, the first ones win.

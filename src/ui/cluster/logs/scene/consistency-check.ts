@@ -73,7 +73,7 @@ export function buildConsistencyCheck(layout: LogsLayout): ConsistencyCheck | nu
 
 /** Builds the fading entries of the request that has just arrived, except those that slide into the log. */
 function buildFadingEntries(layout: LogsLayout, repair: RepairLane, arrival: FactRecord): Shape[] {
-  const trigger = layout.frame.lastEvent?.what
+  const trigger = layout.frame.lastEvent?.trigger
   const opacity = 1 - layout.timing.transitionOf(arrival, PHASES.fade)
   if (opacity === 0 || trigger?.kind !== 'Arrival' || trigger.flight.message.kind !== 'AppendEntries')
     return []

@@ -45,7 +45,7 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
   )
   return leaders.flatMap((leader) => {
     // A lesson may be asking what an entry still needs, and the usual count would give the answer away.
-    const isWithheld = layout.options.hasOpenQuestion === true && layout.timing.subject.isExclusive
+    const isWithheld = layout.options.hasOpenQuestion === true && layout.timing.subject.isChosenByLesson
     const count =
       countSubjectCopies(layout, leader) ??
       (isWithheld ? undefined : followCaption(layout, leader, chooseCopyCount(layout, leader)))
@@ -78,15 +78,15 @@ const fadeInInSecondHalf = (progress: number): number => Math.max(0, 2 * progres
 function isLeftOut(layout: LogsLayout, { leader, index }: CopyCount): boolean {
   const { timing } = layout
   if (timing.subject.entries.length === 0) return timing.isLeftOut({ server: leader })
-  return timing.subject.isExclusive && !isSubjectEntry(layout, leader, index)
+  return timing.subject.isChosenByLesson && !isSubjectEntry(layout, leader, index)
 }
 
 /** Whether a lesson step is about a leader's entry, or about a copy of it in another log. */
 function isSubjectEntry({ frame, timing }: LogsLayout, leader: number, index: number): boolean {
   const termOn = (server: number) =>
     frame.servers[server - 1]?.entries.find((entry) => entry.index === index)?.term
-  const { isExclusive, entries } = timing.subject
-  if (!isExclusive) return false
+  const { isChosenByLesson, entries } = timing.subject
+  if (!isChosenByLesson) return false
   return entries.some((target) => {
     if (target.index !== index) return false
     // A target that names no server means this index in every log. Equal terms at an index mean the same entry.
@@ -113,7 +113,9 @@ function countSubjectCopies(layout: LogsLayout, leader: ServerViewModel): CopyCo
   if (entry.term === leader.currentTerm) return count
   // The entry is from an earlier term. An earlier leader may have committed it without this one knowing, and `held`
   // would then be wrong.
-  return hasMajority(count) && entry.index > frame.committed ? { ...count, status: 'held' } : undefined
+  return hasMajority(count) && entry.index > frame.highestCommitIndex
+    ? { ...count, status: 'held' }
+    : undefined
 }
 
 /**
@@ -169,7 +171,9 @@ function countCommit(
  * committed the entry without this one knowing.
  */
 const countHeldEntry = (layout: LogsLayout, leader: ServerViewModel, index: number): CopyCount | undefined =>
-  index > layout.frame.committed ? { ...countCopies(layout, leader, index), status: 'held' } : undefined
+  index > layout.frame.highestCommitIndex
+    ? { ...countCopies(layout, leader, index), status: 'held' }
+    : undefined
 
 /**
  * Whether a count can be shown without distracting from the caption. A caption about the command x←1 allows only
@@ -262,7 +266,7 @@ function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCo
   if (current !== undefined && hasFollowerCopy(current)) return current
   const held = waiting
     // An earlier leader may have committed an entry without this one knowing.
-    .filter(({ index, term }) => term < leader.currentTerm && index > layout.frame.committed)
+    .filter(({ index, term }) => term < leader.currentTerm && index > layout.frame.highestCommitIndex)
     .map(({ index }) => countCopies(layout, leader, index))
     .findLast(hasMajority)
   return held === undefined ? current : { ...held, status: 'held' }

@@ -63,13 +63,13 @@ export function describeErasure(id: number, { fact }: FactRecord): string[] {
   // No leader erased these entries. For example, the disk lost them.
   if (fact.kind !== 'EntriesErased') return [t('lost by {server}', { server }), t('lost')]
   // The note cites a conflict only if the leader sent an entry for the first erased index, and its term differs.
-  if (fact.theirs === null || fact.theirs === fact.mine) return plain
+  if (fact.leaderTerm === null || fact.leaderTerm === fact.ownTerm) return plain
   const values = {
     server,
     leader: formatServerName(fact.leader),
     index: displayIndex(fact.first),
-    leaderTerm: displayTerm(fact.theirs),
-    followerTerm: displayTerm(fact.mine),
+    leaderTerm: displayTerm(fact.leaderTerm),
+    followerTerm: displayTerm(fact.ownTerm),
   }
   return [
     t('erased from {server}: {leader} has term {leaderTerm} at index {index}, not {followerTerm}', values),

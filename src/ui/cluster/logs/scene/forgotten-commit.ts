@@ -25,10 +25,10 @@ export interface ForgottenCommit {
  * commit is forgotten, or if the note is unwanted or does not fit.
  */
 export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null {
-  const { frame, columns, options, timing, fontSize, tallyY: bottomLineY } = layout
-  const { committed: index, servers, violation } = frame
+  const { frame, columns, options, timing, fontSize, tallyY } = layout
+  const { highestCommitIndex: index, servers, violation } = frame
   // A short pane has no line below the rows.
-  if (bottomLineY === null) return null
+  if (tallyY === null) return null
   // The note could give away the answer to a lesson's question, or mention commitment before the lesson does.
   if (options.hasOpenQuestion || omits(options, 'commitment')) return null
   const hasViolatedSafety = violation !== null
@@ -41,7 +41,7 @@ export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null
   // The note fades out as the picture turns to the repair of a follower's log.
   const repairVisibility = sumFocus(layout.repairs)
   const opacity = 1 - repairVisibility
-  const anchor = { x: columnX(columns, index), y: bottomLineY, align: 'left' } as const
+  const anchor = { x: columnX(columns, index), y: tallyY, align: 'left' } as const
   // The note uses the first of these names with which it fits.
   const entryNames = [nameEntry(layout, index, entry?.command), nameByIndex(index)]
   const note = entryNames
@@ -55,7 +55,8 @@ export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null
 /** Whether some log reaches the committed `index`, but no running server's commitIndex does. */
 function isForgotten({ servers }: Frame, index: number): boolean {
   // An imported trace may not record the commit indexes or the logs.
-  if (servers.some(({ unknown }) => unknown?.includes('commit') || unknown?.includes('log'))) return false
+  if (servers.some(({ unrecorded }) => unrecorded?.includes('commit') || unrecorded?.includes('log')))
+    return false
   const isRemembered = servers.some(({ state, commitIndex }) => state !== 'down' && commitIndex >= index)
   return !isRemembered && servers.some(({ lastIndex }) => lastIndex >= index)
 }

@@ -37,7 +37,7 @@ export function measureGutters(
   erasures: readonly Erasure[],
 ): Gutters[] {
   const gutters: Gutter[] = []
-  const hasLessonSubject = timing.subject.isExclusive
+  const hasLessonSubject = timing.subject.isChosenByLesson
   // An empty gutter closes, whatever the repair's focus.
   const ongoingRepairs = repairs.map((repair) => ({
     ...repair,
@@ -86,7 +86,7 @@ const sumOpenings = (gutters: readonly Gutter[]): number =>
  */
 function measureGutterUse(frame: Frame, timing: SceneTiming, repair: RepairLane): number {
   const arrival = findLastArrival(repair)
-  const incomingSnapshot = frame.servers[repair.server - 1]?.incoming
+  const incomingSnapshot = frame.servers[repair.server - 1]?.incomingSnapshot
   if (incomingSnapshot) return 1
   const useByRequests = Math.max(0, ...repair.requests.map((flight) => easeInRequest(timing, flight)))
   if (arrival === undefined) return useByRequests

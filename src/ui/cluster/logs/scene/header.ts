@@ -49,12 +49,12 @@ export interface IndexHeading {
 /** Builds the heading of each visible column. */
 export function buildIndexes(layout: LogsLayout): IndexHeading[] {
   const { columns, headingY: y, minFontSize } = layout
-  const { first, last, pitch, cellWidth } = columns
-  const widthEm = estimateLabelWidth(String(displayIndex(last)), 1) + INDEX_GAP_EM
+  const { firstVisibleIndex, lastVisibleIndex, pitch, cellWidth } = columns
+  const widthEm = estimateLabelWidth(String(displayIndex(lastVisibleIndex)), 1) + INDEX_GAP_EM
   const fontSize = clamp(pitch / widthEm, minFontSize, layout.fontSize)
   // If an index is wider than its column, only every second or third column gets a label.
   const labelInterval = Math.ceil((widthEm * minFontSize) / pitch)
-  return range(first, last + 1).map((index) => {
+  return range(firstVisibleIndex, lastVisibleIndex + 1).map((index) => {
     const anchor = { x: columnX(columns, index) + cellWidth / 2, y }
     const opacity =
       hasNumbers(layout.options) && index % labelInterval === 0 ? columnOpacity(columns, index) : 0
@@ -89,8 +89,8 @@ function buildHeadings(layout: LogsLayout): TextShape[] {
 
 /** Says how many entries are scrolled out on the left. An exported picture has no scrollbar to show that. */
 function buildEarlierCount(layout: LogsLayout): TextShape[] {
-  const { start, left, first } = layout.columns
-  const count = first - 1
+  const { start, left, firstVisibleIndex } = layout.columns
+  const count = firstVisibleIndex - 1
   if (count === 0) return []
   const texts = [t('« {count} more', { count }), `« +${count}`, '«']
   const maxX = left + measureIndexInset(layout)
@@ -103,8 +103,8 @@ function buildEarlierCount(layout: LogsLayout): TextShape[] {
  */
 function buildLaterCount(layout: LogsLayout, maxX: number): TextShape[] {
   const { columns, frame, headingY: y } = layout
-  const { right, last, pitch, cellWidth, offset: scrollOffset, maxOffset: maxScrollOffset } = columns
-  const count = Math.max(...frame.servers.map(({ lastIndex }) => lastIndex)) - last
+  const { right, lastVisibleIndex, pitch, cellWidth, scrollOffset, maxScrollOffset } = columns
+  const count = Math.max(...frame.servers.map(({ lastIndex }) => lastIndex)) - lastVisibleIndex
   if (count <= 0 || scrollOffset === maxScrollOffset) return []
   const texts = [t('{count} more »', { count }), `+${count} »`, `+${count}`, '»']
   const cellGap = pitch - cellWidth
@@ -118,7 +118,7 @@ const fitCount = ({ minFontSize }: LogsLayout, texts: readonly string[], anchor:
 
 /** Returns how far a count of hidden entries may reach into the outermost column without crowding its index. */
 function measureIndexInset({ columns, fontSize }: LogsLayout): number {
-  const indexWidth = estimateLabelWidth(String(displayIndex(columns.last)), fontSize)
+  const indexWidth = estimateLabelWidth(String(displayIndex(columns.lastVisibleIndex)), fontSize)
   return (columns.cellWidth - indexWidth) / 2 - COUNT_GAP_EM * fontSize
 }
 
@@ -134,13 +134,13 @@ const anchorBeforeIndexes = ({ columns, options, fontSize, headingY: y }: LogsLa
 
 /** Builds the heading of the logs, such as “index”, and that of the state machines. */
 function buildColumnNames(layout: LogsLayout): TextShape[] {
-  const { columns, frame, headingY: y, fontSize, minFontSize } = layout
-  const { left, right, machines } = columns
+  const { columns, frame, headingY, fontSize, minFontSize } = layout
+  const { left, right, stateMachines } = columns
   const hasOneServer = frame.servers.length === 1
   const place = (texts: readonly string[], x: number, width: number) =>
     fitTextIn(
       texts,
-      { x, y: y - fontSize / 2, width, height: fontSize },
+      { x, y: headingY - fontSize / 2, width, height: fontSize },
       { fontSize, minFontSize, style: 'note' },
     )
   const buildLogHeading = (): TextShape[] => {
@@ -152,9 +152,9 @@ function buildColumnNames(layout: LogsLayout): TextShape[] {
     return rightOf(label.box) <= left ? [label] : []
   }
   const logHeading = buildLogHeading()
-  if (machines === null) return logHeading
+  if (stateMachines === null) return logHeading
   const names = [hasOneServer ? t('State machine') : t('State machines'), t('State')]
-  return [...logHeading, ...place(names, machines.x, machines.width)]
+  return [...logHeading, ...place(names, stateMachines.x, stateMachines.width)]
 }
 
 /** A label of the legend, and how to build its symbol around a point. */

@@ -54,7 +54,7 @@ type FoundRepair = Omit<RepairLane, 'focus'>
  * selected server, or else the one with the most to do.
  */
 export function listRepairLanes(frame: Frame, timing: SceneTiming, selected: number | null): RepairLane[] {
-  const { isExclusive: hasLessonSubject, isOutcome: showsReachedGoal } = timing.subject
+  const { isChosenByLesson, showsGoalOutcome } = timing.subject
   const facts = group(
     timing.facts.filter((record) => isFactInLane(timing, record)),
     (record) => timing.findRepairOf(record)?.follower,
@@ -62,9 +62,9 @@ export function listRepairLanes(frame: Frame, timing: SceneTiming, selected: num
   const ranked = frame.servers
     .flatMap((server) => findLane(frame, timing, server, facts.get(server.id) ?? []) ?? [])
     // If a lesson step names what it is about, other repairs are left out.
-    .filter((repair) => !hasLessonSubject || isLessonSubject(frame, timing, repair))
+    .filter((repair) => !isChosenByLesson || isLessonSubject(frame, timing, repair))
     // When a lesson shows that the user has reached its goal, a repair that has yet to begin is left out.
-    .filter((repair) => !showsReachedGoal || repair.facts.length > 0)
+    .filter((repair) => !showsGoalOutcome || repair.facts.length > 0)
     .sort((a, b) => b.size - a.size)
   const selectedFirst = [
     ...ranked.filter(({ server }) => server === selected),
@@ -124,7 +124,7 @@ function isLessonSubject(
   return (
     timing.isSubject({ server }) ||
     links.some(({ from, to }) => (from === leader && to === server) || (from === server && to === leader)) ||
-    requests.some(({ name }) => messages.some((id) => isSameMessageId(id, name))) ||
+    requests.some(({ id: name }) => messages.some((id) => isSameMessageId(id, name))) ||
     entries.some((entry) => entry.server === server && isConflict(entry.index))
   )
 }
@@ -206,7 +206,7 @@ function findLane(
   }
   // The ‹ and › buttons can pause playback when a request has barely left the leader. That request is not
   // drawn yet, unless a lesson step names what to show.
-  const hasLessonSubject = timing.subject.isExclusive
+  const hasLessonSubject = timing.subject.isChosenByLesson
   const isDrawn = (flight: InFlightMessage) => hasLessonSubject || !timing.hasJustLeftAtRest(flight)
   const requests = frame.inFlightMessages.filter(
     (flight) => willHaveEffect(server, flight) && hasLane(flight) && isDrawn(flight),
@@ -238,16 +238,16 @@ function findLane(
  */
 export function easeInRequest(timing: SceneTiming, flight: InFlightMessage): number {
   const reconnection = timing.facts.findLast(
-    ({ event, fact }) => event > flight.cause && RECONNECTIONS.includes(fact.kind),
+    ({ event, fact }) => event > flight.sentIn && RECONNECTIONS.includes(fact.kind),
   )
   return timing.easeDuring(flight) * (reconnection === undefined ? 1 : timing.easeAfter(reconnection))
 }
 
 /** Whether a request will reach `server`, and no other request has done its work since it was sent. */
-function willHaveEffect(server: ServerViewModel, { message, lost }: InFlightMessage): boolean {
+function willHaveEffect(server: ServerViewModel, { message, lossReason }: InFlightMessage): boolean {
   if (message.kind !== 'AppendEntries' && message.kind !== 'InstallSnapshot') return false
-  if (message.to !== server.id || lost !== null || server.state !== 'up') return false
-  if (message.term < server.currentTerm || server.unknown?.includes('log')) return false
+  if (message.to !== server.id || lossReason !== null || server.state !== 'up') return false
+  if (message.term < server.currentTerm || server.unrecorded?.includes('log')) return false
   if (message.kind === 'InstallSnapshot') return message.lastIncludedIndex > server.commitIndex
   const last = indexOfLastNewEntry(message)
   return (
@@ -261,12 +261,12 @@ const termsDiffer = (a: number, b: number): boolean => a !== b && a > UNKNOWN_TE
 
 /**
  * Returns the term of a server's entry, or `UNKNOWN_TERM`. A frame has only a window of each log in
- * `entries`, and the terms of the last few entries in `tail`.
+ * `entries`, and the terms of the last few entries in `tailTerms`.
  */
-function findTerm({ entries, tail, lastIndex }: ServerViewModel, index: number): number {
+function findTerm({ entries, tailTerms, lastIndex }: ServerViewModel, index: number): number {
   const windowStart = entries[0]?.index ?? 0
-  const tailStart = lastIndex - tail.length + 1
-  return entries[index - windowStart]?.term ?? tail[index - tailStart] ?? UNKNOWN_TERM
+  const tailStart = lastIndex - tailTerms.length + 1
+  return entries[index - windowStart]?.term ?? tailTerms[index - tailStart] ?? UNKNOWN_TERM
 }
 
 /**

@@ -51,7 +51,7 @@ describe('between two frames, no entry jumps or vanishes', () => {
         for (const [name, { box, index, server, opacity }] of before) {
           const next = after.get(name)?.box
           const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
-          const isAtEdge = index <= scene.columns.first || index >= scene.columns.last
+          const isAtEdge = index <= scene.columns.firstVisibleIndex || index >= scene.columns.lastVisibleIndex
           if (
             next === undefined
               ? opacity > 0.2 && !isCompacted && !isAtEdge
@@ -156,7 +156,7 @@ test.for([
     })
     expect(fontSize).toBeGreaterThan(1.25 * ordinary.fontSize)
     expect(indexes).toHaveLength(terms.length)
-    expect(pane.width - (columns.machines?.x ?? 0) - (columns.machines?.width ?? 0)).toBeCloseTo(
+    expect(pane.width - (columns.stateMachines?.x ?? 0) - (columns.stateMachines?.width ?? 0)).toBeCloseTo(
       columns.start,
     )
   },

@@ -122,8 +122,8 @@ test.for<[number | null, RegExp]>([
   [3, /term 3 at index 5, not 2/],
   [2, /S4$/],
   [null, /S4$/],
-])('an erasure of term 2 cites a conflict only with another term (%s)', ([theirs, expected]) => {
-  const fact = { kind: 'EntriesErased', leader: 1, first: 5, mine: 2, theirs }
+])('an erasure of term 2 cites a conflict only with another term (%s)', ([leaderTerm, expected]) => {
+  const fact = { kind: 'EntriesErased', leader: 1, first: 5, ownTerm: 2, leaderTerm }
   expect(describeErasure(4, { fact } as unknown as FactRecord)[0]).toMatch(expected)
 })
 

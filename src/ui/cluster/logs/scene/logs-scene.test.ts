@@ -47,7 +47,8 @@ const STEPS_PER_LAYOUT = byTestSize({ quick: 24, full: 4 })
 
 const entryShapes = (shapes: readonly Shape[], look: EntryShape['look']) =>
   shapes.filter((shape): shape is EntryShape => shape.kind === 'entry' && shape.look === look)
-const isShown = ({ columns }: LogsScene, index: number) => index >= columns.first && index <= columns.last
+const isShown = ({ columns }: LogsScene, index: number) =>
+  index >= columns.firstVisibleIndex && index <= columns.lastVisibleIndex
 const hostOf = ({ world }: LogOracle, id: number) => world.hosts[id - 1] as Host
 
 afterEach(() => activateCatalog(SOURCE_CATALOG))
@@ -129,14 +130,16 @@ function checkRows(scene: LogsScene, oracle: LogOracle): void {
     cells: entriesOf(log)
       .filter(({ index }) => isShown(scene, index))
       .map(({ index, term }) => [index, term, index <= commitIndex]),
-    snapshot: log.base > scene.columns.offset + 1 ? log.base : drawn[i]?.snapshot,
-    store: up && scene.columns.machines !== null ? [...store] : null,
+    snapshot:
+      log.lastCompactedIndex > scene.columns.scrollOffset + 1 ? log.lastCompactedIndex : drawn[i]?.snapshot,
+    store: up && scene.columns.stateMachines !== null ? [...store] : null,
   }))
   expect(drawn).toEqual(expected)
   for (const { server, cells, machine } of scene.rows) {
     const { disk, server: state } = hostOf(oracle, server.id)
     const onDisk = ({ index, term }: { index: number; term: number }) =>
-      index <= disk.log.base || entriesOf(disk.log)[index - disk.log.base - 1]?.term === term
+      index <= disk.log.lastCompactedIndex ||
+      entriesOf(disk.log)[index - disk.log.lastCompactedIndex - 1]?.term === term
     expect(cells.filter(({ look, entry }) => look !== 'unwritten' && !onDisk(entry))).toEqual([])
     for (const pair of machine?.texts.flatMap(({ text }) => text.split(', ')) ?? []) {
       const [key = '', value] = pair.split(/ ?= ?/)
@@ -163,7 +166,7 @@ function checkSnapshots({ rows, request, minFontSize }: LogsScene, oracle: LogOr
 }
 
 function checkTallies(scene: LogsScene, oracle: LogOracle): void {
-  for (const { leader, index, status, shapes, tallies: counts } of scene.tallies) {
+  for (const { leader, index, status, shapes, tallies } of scene.tallies) {
     const namesIndex = shapes.some((shape) => shape.kind === 'text' && shape.text.includes(`Entry ${index}`))
     expect(isShown(scene, index) || namesIndex, 'the counted entry can be found').toBe(true)
     const { server } = hostOf(oracle, leader)
@@ -177,20 +180,22 @@ function checkTallies(scene: LogsScene, oracle: LogOracle): void {
       granted: set.filter(hasCopy).length,
       needed: Math.floor(set.length / 2) + (oracle.world.settings.countMinority ? 0 : 1),
     }))
-    expect(counts).toMatchObject(expected)
+    expect(tallies).toMatchObject(expected)
     expect(server.role).toBe('leader')
     expect(status === 'committed').toBe(index <= server.commitIndex)
     if (status !== 'held') continue
-    expect(index).toBeGreaterThan(oracle.world.committed)
+    expect(index).toBeGreaterThan(oracle.world.highestCommitIndex)
     expect(expected.every(({ granted, needed }) => granted >= needed)).toBe(true)
-    expect(entriesOf(server.log)[index - server.log.base - 1]?.term).toBeLessThan(server.currentTerm)
+    expect(entriesOf(server.log)[index - server.log.lastCompactedIndex - 1]?.term).toBeLessThan(
+      server.currentTerm,
+    )
   }
 }
 
 function checkForgottenCommit({ forgottenCommit }: LogsScene, { world }: LogOracle): void {
   if (forgottenCommit === null) return
   const { index, entry } = forgottenCommit
-  expect(index).toBe(world.committed)
+  expect(index).toBe(world.highestCommitIndex)
   expect(world.hosts.filter(({ up, server }) => up && server.commitIndex >= index)).toEqual([])
   if (entry !== undefined) expect(entry.term).toBe(world.committedTerms.at(-1)?.term)
 }

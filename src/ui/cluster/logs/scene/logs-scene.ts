@@ -115,7 +115,7 @@ export function createLogsSceneBuilder(): typeof buildLogsScene {
   let cached: CachedScene | undefined
   return (moment, options) => {
     const { frame } = moment
-    const ageMs = moment.ageOf({ event: frame.eventCount - 1, at: frame.at })
+    const ageMs = moment.ageOf({ event: frame.eventCount - 1, at: frame.lastEventAt })
     if (cached === undefined || !canReuse(cached, moment, options, ageMs))
       cached = { moment, options, ageMs, scene: buildLogsScene(moment, options) }
     return cached.scene
@@ -165,8 +165,14 @@ export function listShapeGroups(scene: LogsScene): { key: string; shapes: readon
 
 /** Builds the note that fills the picture while all logs are empty and no client is waiting for a reply. */
 function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }: LogsLayout): Shape[] {
-  const hasEntries = frame.servers.some(({ lastIndex, unknown }) => lastIndex > 0 || unknown?.includes('log'))
-  if (options.emptyText === undefined || hasEntries || frame.clients.some(({ open }) => open.length > 0))
+  const hasEntries = frame.servers.some(
+    ({ lastIndex, unrecorded }) => lastIndex > 0 || unrecorded?.includes('log'),
+  )
+  if (
+    options.emptyText === undefined ||
+    hasEntries ||
+    frame.clients.some(({ pending }) => pending.length > 0)
+  )
     return []
   const showsTermsAndIndexes = hasNumbers(options)
   if (!showsTermsAndIndexes) return []

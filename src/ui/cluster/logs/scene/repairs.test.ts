@@ -43,7 +43,11 @@ test.for([
   { width: 590, height: 520, minFontSize: 20 },
 ])('all of Figure 7 fits into $width × $height', { tags: 'slow' }, (size) => {
   expect(
-    watchScenes(libraryRun('figure-7'), ({ columns }) => columns.first === 1 && columns.last >= 12, size),
+    watchScenes(
+      libraryRun('figure-7'),
+      ({ columns }) => columns.firstVisibleIndex === 1 && columns.lastVisibleIndex >= 12,
+      size,
+    ),
   ).toEqual([true])
 })
 
@@ -75,7 +79,7 @@ test('a commit that only the crashed leader knew of is explained, unless a trace
     if (forgottenCommit === null) continue
     indexes.add(forgottenCommit.index)
     expect(buildRunScene(run, moment, { hasOpenQuestion: true }).forgottenCommit).toBeNull()
-    const servers = moment.frame.servers.map((server) => ({ ...server, unknown: ['commit' as const] }))
+    const servers = moment.frame.servers.map((server) => ({ ...server, unrecorded: ['commit' as const] }))
     expect(buildRunScene(run, { ...moment, frame: { ...moment.frame, servers } }).forgottenCommit).toBeNull()
   }
   expect([...indexes]).toEqual([1])

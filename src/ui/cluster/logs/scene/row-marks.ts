@@ -66,7 +66,7 @@ export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
 export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
   const row = rowOf(layout, server)
   const hasNumberedColumns = hasNumbers(layout.options)
-  const box = hasNumberedColumns ? null : prefixBox(layout, row, layout.columns.last)
+  const box = hasNumberedColumns ? null : prefixBox(layout, row, layout.columns.lastVisibleIndex)
   if (box === null) return []
   // A tray has the same margin as an outline around its entries, or less if it would touch the next tray.
   const maxMargin = Math.min(row.above.height, row.below.height) - TRAY_GAP_PX / 2
@@ -81,18 +81,18 @@ export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
  */
 export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { frame, columns, timing, repairs } = layout
-  const { id, state, currentTerm, lastIndex, lastTerm, unknown } = server
+  const { id, state, currentTerm, lastIndex, lastTerm, unrecorded } = server
   const [shownRepair] = repairs
-  if (state !== 'up' || unknown?.includes('log') || shownRepair?.server === id) return []
+  if (state !== 'up' || unrecorded?.includes('log') || shownRepair?.server === id) return []
   const outlines = new Map<number, Shape>()
-  for (const { message, lost, cause, sentAt } of frame.inFlightMessages) {
-    if (message.kind !== 'AppendEntries' || message.to !== id || lost !== null) continue
+  for (const { message, lossReason, sentIn, sentAt } of frame.inFlightMessages) {
+    if (message.kind !== 'AppendEntries' || message.to !== id || lossReason !== null) continue
     const continuesLog = message.prevLogIndex === lastIndex && message.prevLogTerm === lastTerm
     if (message.term < currentTerm || !continuesLog) continue
     for (const { index, term } of message.entries) {
       if (outlines.has(index) || !isInView(columns, index) || timing.isLeftOut({ server: id, index }))
         continue
-      const fadeInAfterSending = timing.easeAfter({ event: cause, at: sentAt })
+      const fadeInAfterSending = timing.easeAfter({ event: sentIn, at: sentAt })
       const fadeOutForStages = 1 - timing.repairStageOpacity
       const opacity = fadeInAfterSending * columnOpacity(columns, index) * fadeOutForStages
       outlines.set(index, {
@@ -130,7 +130,7 @@ export function buildSurvivalNote(
   const cell = cellBox(layout, rowOf(layout, id), longest)
   const [, afterLogs] = anchorsBeside(cell, fontSize)
   // The note ends before the state machines, if they are shown.
-  const maxX = columns.machines?.x ?? columns.right
+  const maxX = columns.stateMachines?.x ?? columns.right
   const opacity = timing.transitionOf(crash)
   const longestThatFits = texts
     .map((text) => textShape(text, afterLogs, { fontSize, style: 'note', opacity }))
@@ -155,7 +155,7 @@ export function buildIndexMarkers(layout: LogsLayout): Shape[] {
   // A lesson may not have introduced the variable names of Figure 2 yet.
   if (omits(options, 'names')) return []
   if (markedLeader !== undefined) return markedLeader.peers.flatMap((peer) => buildPeerMarkers(layout, peer))
-  const hasLessonSubject = timing.subject.isExclusive
+  const hasLessonSubject = timing.subject.isChosenByLesson
   return shownRepair !== undefined && hasLessonSubject ? buildLabeledNextIndex(layout, shownRepair) : []
 }
 
@@ -230,11 +230,11 @@ export function buildRowNote(
   check: ConsistencyCheck | null,
 ): Shape[] {
   const { columns, minFontSize: fontSize } = layout
-  const { id, lastIndex, unknown } = server
+  const { id, lastIndex, unrecorded } = server
   const gap = buildSnapshotGap(layout, server)
   if (gap.length > 0) return gap
-  const isUnknown = unknown?.includes('log') === true
-  if (!isUnknown && (lastIndex === 0 || lastIndex >= columns.first)) return []
+  const isUnknown = unrecorded?.includes('log') === true
+  if (!isUnknown && (lastIndex === 0 || lastIndex >= columns.firstVisibleIndex)) return []
   const text = isUnknown
     ? t('log unknown')
     : t('← ends with entry {index}', { index: displayIndex(lastIndex) })
@@ -251,5 +251,5 @@ function findNextIndexPosition({ timing, frame }: LogsLayout, { id, nextIndex }:
   const before = typeof change?.before === 'number' ? change.before : nextIndex
   return before === nextIndex
     ? before
-    : lerp(before, nextIndex, timing.transitionOf({ event: frame.eventCount - 1, at: frame.at }))
+    : lerp(before, nextIndex, timing.transitionOf({ event: frame.eventCount - 1, at: frame.lastEventAt }))
 }

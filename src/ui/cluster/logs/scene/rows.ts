@@ -145,7 +145,7 @@ export function buildRows(layout: LogsLayout): LogRow[] {
 
 /** Lists the places beyond the end of a log that a lesson step or a safety violation points to. */
 function listMissingEntries(layout: LogsLayout, { id, lastIndex }: ServerViewModel): LogRow['missing'] {
-  const { entries, isExclusive: isChosenByLesson } = layout.timing.subject
+  const { entries, isChosenByLesson } = layout.timing.subject
   const lessonEntries = isChosenByLesson ? entries : []
   const highlighted = lessonEntries.filter(({ server }) => server === id).map(({ index }) => index)
   const violated = logIndexesToMark(layout.frame.violation, id)
@@ -201,10 +201,10 @@ export function getEntryLook(server: ServerViewModel, index: number): EntryLook 
   return index <= server.commitIndex ? 'committed' : 'stored'
 }
 
-function getStatus({ commitIndex, pendingTruncationIndex, unknown }: ServerViewModel, index: number) {
+function getStatus({ commitIndex, pendingTruncationIndex, unrecorded }: ServerViewModel, index: number) {
   if (index <= commitIndex) return 'committed'
   if (pendingTruncationIndex !== null && index >= pendingTruncationIndex) return 'doomed'
-  return unknown?.includes('commit') ? 'unknown' : 'open'
+  return unrecorded?.includes('commit') ? 'unknown' : 'open'
 }
 
 /**

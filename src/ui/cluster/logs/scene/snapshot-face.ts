@@ -37,7 +37,7 @@ const PADDING_PX = 4
 
 /** Lays out a block of the given size. If the title and the state do not both fit, the title is shown alone. */
 export function layOutSnapshotFace(
-  { lastIncludedIndex: index, store }: Contents,
+  { lastIncludedIndex, store }: Contents,
   { width, height }: Size,
   minFontSize: number,
 ): SnapshotFace {
@@ -47,7 +47,7 @@ export function layOutSnapshotFace(
     2 * minFontSize,
   )
   if (height < MIN_HEIGHT_EM.oneLine * fontSize) return { title: null, state: null }
-  const range = { first: displayIndex(1), index: displayIndex(index) }
+  const range = { first: displayIndex(1), index: displayIndex(lastIncludedIndex) }
   const titles = [
     t('snapshot of entries {first}–{index}', range),
     t('snapshot {first}–{index}', range),

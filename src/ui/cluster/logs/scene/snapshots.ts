@@ -160,10 +160,10 @@ interface Transfer {
 /** Returns the transfer that a server is receiving in chunks, or else the one whose first message is in flight. */
 function findTransfer(
   { timing }: LogsLayout,
-  { incoming }: ServerViewModel,
+  { incomingSnapshot }: ServerViewModel,
   repair: RepairLane | undefined,
 ): Transfer | null {
-  if (incoming !== null) return { ...incoming, isChunked: true, opacity: 1 }
+  if (incomingSnapshot !== null) return { ...incomingSnapshot, isChunked: true, opacity: 1 }
   const flight = repair?.requests[0]
   if (flight?.message.kind !== 'InstallSnapshot') return null
   const { lastIncludedIndex, snapshot, done } = flight.message

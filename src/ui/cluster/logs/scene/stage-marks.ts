@@ -90,7 +90,7 @@ function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
       const appliesLastEntry = findAppliedIndex(record, follower, layout.timing) === stage.index
       if (!appliesLastEntry) return { shapes: [], texts: [t('committed')] }
       // In the `apply` stage, the arrow to the state machine makes a note unnecessary.
-      const { machines: stateMachines, last: lastVisibleIndex } = layout.columns
+      const { stateMachines, lastVisibleIndex } = layout.columns
       const hasArrow = stateMachines !== null && stage.index + APPLY_ARROW_COLUMNS <= lastVisibleIndex
       return { shapes: [], texts: hasArrow ? [] : [t('committed and applied')] }
     }
@@ -244,7 +244,7 @@ function placeNote(
   texts: readonly string[],
   { tone, opacity }: { readonly tone: LabelTone | undefined; readonly opacity: number },
 ): Shape[] {
-  const { frame, columns, options, fontSize, tallyY: bottomLineY } = layout
+  const { frame, columns, options, fontSize, tallyY } = layout
   const build = (text: string, anchor: Anchor) =>
     tone === undefined
       ? textShape(text, anchor, { fontSize, style: kind === 'delete' ? 'loss' : 'strong', opacity })
@@ -256,10 +256,10 @@ function placeNote(
   const lastDeletedIndex = findRemoval(record)?.entries.at(-1)?.index ?? 0
   const lastDrawnIndex = Math.max(lastIndex, index, lastDeletedIndex)
   const [, afterEntries] = anchorsBeside(cellBox(layout, row, lastDrawnIndex), fontSize)
-  const isLogScrolledOut = lastIndex !== 0 && lastIndex < columns.first
+  const isLogScrolledOut = lastIndex !== 0 && lastIndex < columns.firstVisibleIndex
   // The arrow to the state machine, or the note about a log that has scrolled out, takes the rest of the row.
   const isRowFree = kind !== 'apply' && !isLogScrolledOut
-  const maxX = columns.machines?.x ?? options.width
+  const maxX = columns.stateMachines?.x ?? options.width
   const maxHeight = row.height + row.above.height + row.below.height
   const fitsInRow = ({ box }: { box: Box }) =>
     box.x >= columns.left && rightOf(box) <= maxX && box.height <= maxHeight
@@ -272,9 +272,7 @@ function placeNote(
     kind === 'delete'
       ? texts
       : texts.map((text) => t('{server}: {text}', { server: formatServerName(follower), text }))
-  const belowRows = (
-    bottomLineY === null ? [] : textsWithServer.map((text) => build(text, { x, y: bottomLineY }))
-  )
+  const belowRows = (tallyY === null ? [] : textsWithServer.map((text) => build(text, { x, y: tallyY })))
     .filter(({ box }) => box.width < options.width)
     .map((shape) => keepInside(shape, options))
 

@@ -49,9 +49,9 @@ export interface StateMachineBox {
 
 /** Returns the box of a server's state machine, or `null` if the layout leaves them out. */
 export function machineBox(layout: LogsLayout, server: number): Box | null {
-  const { machines } = layout.columns
+  const { stateMachines } = layout.columns
   const { y, height } = rowOf(layout, server)
-  return machines && { ...machines, y, height }
+  return stateMachines && { ...stateMachines, y, height }
 }
 
 /** Builds a server's state machine, or returns `null` if the layout leaves them out. */
@@ -72,7 +72,7 @@ export function buildStateMachine(layout: LogsLayout, server: ServerViewModel): 
 export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { columns, timing, fontSize, minFontSize } = layout
   const change = findLastChange(layout, server)
-  if (columns.machines === null || change === undefined || server.state === 'down') return []
+  if (columns.stateMachines === null || change === undefined || server.state === 'down') return []
   const { record, index } = change
   // If the same event also erases entries, the user should look at those instead.
   if (layout.erasures.some((erasure) => erasure.record.event === record.event)) return []
@@ -80,7 +80,7 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
 
   const cell = cellBox(layout, rowOf(layout, server.id), index)
   const start = rightOf(cell) + PADDING_PX
-  const end = columns.machines.x - PADDING_PX
+  const end = columns.stateMachines.x - PADDING_PX
   if (opacity === 0 || !isInView(columns, index) || end - start < fontSize) return []
 
   const growth = timing.transitionOf(record, PHASES.grow)

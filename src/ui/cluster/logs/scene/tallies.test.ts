@@ -45,7 +45,7 @@ test.for([
       for (const width of [390, 745]) {
         const { tallies, columns } = buildLogsScene(moment, { width, height: 420, scrollOffset })
         for (const { index, shapes } of tallies) {
-          const isHidden = index < columns.first || index > columns.last
+          const isHidden = index < columns.firstVisibleIndex || index > columns.lastVisibleIndex
           expect(shapes.some((shape) => shape.kind === 'text' && shape.text.includes(pointer(index)))).toBe(
             isHidden,
           )

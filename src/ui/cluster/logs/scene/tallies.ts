@@ -86,8 +86,8 @@ export const nameByIndex = (index: number): string => t('Entry {index}', { index
 
 /** Returns a name such as “« Entry 3” for an entry that is scrolled out of view, and `null` for any other. */
 function nameIfOutOfView({ columns }: LogsLayout, index: number): string | null {
-  if (index < columns.first) return `« ${nameByIndex(index)}`
-  return index > columns.last ? `${nameByIndex(index)} »` : null
+  if (index < columns.firstVisibleIndex) return `« ${nameByIndex(index)}`
+  return index > columns.lastVisibleIndex ? `${nameByIndex(index)} »` : null
 }
 
 /** Returns a tally's label in each length. Each says where the entry is if it is scrolled out of view. */

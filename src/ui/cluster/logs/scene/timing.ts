@@ -130,7 +130,7 @@ export class SceneTiming {
   /** Rises from 0 when a message is sent. It reaches 1 after `EASE_MS`, or when the message is halfway if sooner. */
   easeDuring(flight: InFlightMessage): number {
     return Math.max(
-      this.easeAfter({ event: flight.cause, at: flight.sentAt }),
+      this.easeAfter({ event: flight.sentIn, at: flight.sentAt }),
       this.flightOf(flight, [0, 1 / 2]),
     )
   }
@@ -181,16 +181,16 @@ export class SceneTiming {
     return isOfPreviousCaption ? 1 - this.easeAfter(caption.start) : 0
   }
 
-  /** Whether a lesson's author chose what to emphasize (`isExclusive`), and included this server or entry. */
+  /** Whether a lesson's author chose what to emphasize (`isChosenByLesson`), and included this server or entry. */
   isSubject({ server, index }: Topic): boolean {
-    const { isExclusive, servers, entries } = this.subject
+    const { isChosenByLesson, servers, entries } = this.subject
     const isEntry = entries.some((entry) => (entry.server ?? server) === server && entry.index === index)
-    return isExclusive && (isEntry || servers.some((id) => id === server))
+    return isChosenByLesson && (isEntry || servers.some((id) => id === server))
   }
 
   /** Whether to hide the marks on a server or entry, because a lesson's author chose to emphasize others. */
   isLeftOut(topic: Topic): boolean {
-    return this.subject.isExclusive && !this.isSubject(topic)
+    return this.subject.isChosenByLesson && !this.isSubject(topic)
   }
 
   /** Whether stepping has stopped with a message barely out of its sender. Callers leave such a message out. */
@@ -206,7 +206,7 @@ export class SceneTiming {
   findReplyTime({ event, at }: EventTime, server: number): EventTime {
     const reply = findFirstMessageSince(this.moment, event)
     const isReply = reply?.event === event && reply.from === server
-    const arrives = isReply && !reply.lost && reply.unseen === undefined
+    const arrives = isReply && !reply.lossReason && reply.unseen === undefined
     return { event, at: arrives ? reply.endsAt : at }
   }
 
@@ -221,7 +221,8 @@ export class SceneTiming {
   findLostMessage({ fact, at }: FactRecord): MessageRecord | undefined {
     if (fact.kind !== 'MessageLost') return undefined
     return this.moment.messages.findLast(
-      ({ lost, endsAt, from, to }) => lost && endsAt === at && from === fact.from && to === fact.to,
+      ({ lossReason, endsAt, from, to }) =>
+        lossReason && endsAt === at && from === fact.from && to === fact.to,
     )
   }
 

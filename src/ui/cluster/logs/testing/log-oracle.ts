@@ -43,7 +43,9 @@ export class LogOracle {
     if (message.kind !== 'AppendEntries' || log === undefined) return
     const { prevLogIndex, prevLogTerm, to } = message
     const ownTerm =
-      prevLogIndex === log.base ? log.baseTerm : (log.buffer[prevLogIndex - log.base - 1]?.term ?? null)
+      prevLogIndex === log.lastCompactedIndex
+        ? log.lastCompactedTerm
+        : (log.buffer[prevLogIndex - log.lastCompactedIndex - 1]?.term ?? null)
     this.received.set(to, [...(this.received.get(to) ?? []), { prevLogIndex, prevLogTerm, ownTerm }])
   }
 
@@ -52,7 +54,9 @@ export class LogOracle {
     if (log === undefined) return
     const kept = entriesOf(log)
     const erased = before.buffer.filter(
-      (entry) => entry.index > log.base && !dequal(kept[entry.index - log.base - 1], entry),
+      (entry) =>
+        entry.index > log.lastCompactedIndex &&
+        !dequal(kept[entry.index - log.lastCompactedIndex - 1], entry),
     )
     if (erased.length === 0) return
     this.erased.set(server, erased)

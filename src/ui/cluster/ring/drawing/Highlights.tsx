@@ -49,7 +49,7 @@ interface OutlinesProps {
 /** Outlines those of `messages` whose ID is among `names`. */
 export function MessageOutlines({ messages, names, className }: OutlinesProps) {
   return messages
-    .filter(({ flight }) => names.some((name) => isSameMessageId(name, flight.name)))
+    .filter(({ flight }) => names.some((name) => isSameMessageId(name, flight.id)))
     .map(({ flight, box, mayBeCovered }) => {
       const outline = inflate(box, mayBeCovered ? OUTLINE_GAP_PX.shape : OUTLINE_GAP_PX.label)
       const rx = Math.min(MAX_CORNER_RADIUS_PX, outline.height / 2)

@@ -67,10 +67,8 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
       <MessageTrails messages={messages} hasArrows={scene.hasArrows} fontSize={layout.fontSize} />
       <LossMarks losses={scene.losses} fontSize={layout.fontSize} />
       {scene.clients.map(
-        ({ id, tether: lineToServer, opacity }) =>
-          lineToServer && (
-            <path key={id} className="client-tether" opacity={opacity} d={formatPath(lineToServer)} />
-          ),
+        ({ id, tether, opacity }) =>
+          tether && <path key={id} className="client-tether" opacity={opacity} d={formatPath(tether)} />,
       )}
       {/* A server is drawn as a disc with its timers. A leader has a crown above its disc. */}
       {servers.map(({ disc, timers, crown, opacity }) => (
@@ -111,7 +109,7 @@ function Labels({ scene }: { readonly scene: RingScene }) {
   const { layout, servers, clients, sides, decisions, regionOpacity } = scene
   return (
     <>
-      {sides.map(({ share: majorityStatus, accessibleName, placed }) => (
+      {sides.map(({ majorityStatus, accessibleName, placed }) => (
         <g
           key={accessibleName}
           className={`partition-side ${majorityStatus}`}
@@ -203,14 +201,14 @@ interface ClientProps {
 
 /** Draws a client as a rounded box with its label in the center. */
 const ClientGlyph = memo(function ClientGlyph({
-  client: { box, label, accessibleName, isStale: hasReadOutdatedValue, opacity },
+  client: { box, label, accessibleName, hasStaleRead, opacity },
   layout,
   onPick,
 }: ClientProps) {
   const { width, height } = layOutLabel(label, layout.fontSize)
   return (
     <g
-      className={hasReadOutdatedValue ? 'client stale' : 'client'}
+      className={hasStaleRead ? 'client stale' : 'client'}
       transform={formatSvgTransform(box)}
       opacity={opacity}
       aria-label={accessibleName}

@@ -102,7 +102,7 @@ function locateTarget({ layout, messages }: RingScene, target: PictureTarget): P
   if (target.kind === 'server') return getNodePosition(layout, target.server)
   if (target.kind === 'link')
     return lerpPoint(getNodePosition(layout, target.link[0]), getNodePosition(layout, target.link[1]), 0.5)
-  const message = messages.find(({ flight }) => isSameMessageId(flight.name, target.message))
+  const message = messages.find(({ flight }) => isSameMessageId(flight.id, target.message))
   return message === undefined ? null : centerOf(message.box)
 }
 

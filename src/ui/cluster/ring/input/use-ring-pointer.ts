@@ -93,7 +93,7 @@ export function useRingPointer(
     const at = locatePointer(event)
     if (at === null) return findServerTarget(event.target)
     const flight = catchMessage(at)
-    if (flight !== null) return { kind: 'message', message: flight.name }
+    if (flight !== null) return { kind: 'message', message: flight.id }
     const link = findLink(at)
     return link && { kind: 'link', link }
   }
@@ -104,9 +104,9 @@ export function useRingPointer(
     return scene.current?.layout.sites.find(({ outline }) => isInsidePolygon(at, outline))?.name ?? null
   }
 
-  const selectMessage = ({ name }: InFlightMessage) => {
+  const selectMessage = ({ id }: InFlightMessage) => {
     if (pausesOnMessage && !isPickingHighlights(run)) pauseUntilNextEdit(run)
-    selectTarget(run, { kind: 'message', message: name })
+    selectTarget(run, { kind: 'message', message: id })
   }
 
   // The topmost thing takes the press: a message, a link, or else a site or the background.

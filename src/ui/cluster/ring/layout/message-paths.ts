@@ -133,11 +133,14 @@ export function findBarFraction(layout: RingLayout, from: number, to: number): n
 export interface Track {
   readonly path: MessagePath
   /** The fraction of the path at which the box has just left the sender. */
-  readonly first: number
-  /** The fraction at which the box reaches the recipient. It is below `first` if the box does not fit in between. */
-  readonly last: number
+  readonly startFraction: number
+  /**
+   * The fraction at which the box reaches the recipient. It is below `startFraction` if the box does not fit in
+   * between.
+   */
+  readonly endFraction: number
   /** The fractions at which the path meets a wall, in ascending order. */
-  readonly crossings: readonly number[]
+  readonly wallFractions: readonly number[]
   /** The fraction at which a cut stops a message: at the first wall, at the link's bar, or halfway to a client. */
   readonly cutAt: number
 }
@@ -189,13 +192,13 @@ function computeTrack(layout: RingLayout, { from, to, crowned }: Route, size: Si
     // `fraction` is now the last place that covers the node, so the exit is one stride farther.
     return clamp(fraction + fineStride, 0, 1)
   }
-  const crossings = listWallCrossings(layout.walls, path)
+  const wallFractions = listWallCrossings(layout.walls, path)
   return {
     path,
-    first: findExit(from, 0, TRACK_PRECISION),
-    last: findExit(to, 1, -TRACK_PRECISION),
-    crossings,
-    cutAt: crossings[0] ?? (hasClientEnd(layout, from, to) ? 0.5 : findBarFraction(layout, from, to)),
+    startFraction: findExit(from, 0, TRACK_PRECISION),
+    endFraction: findExit(to, 1, -TRACK_PRECISION),
+    wallFractions,
+    cutAt: wallFractions[0] ?? (hasClientEnd(layout, from, to) ? 0.5 : findBarFraction(layout, from, to)),
   }
 }
 
@@ -203,8 +206,8 @@ function computeTrack(layout: RingLayout, { from, to, crowned }: Route, size: Si
  * Returns the fraction of its path that a message has reached at a `progress` from 0 (sent) to 1 (arrived). A message
  * that does not fit between its nodes stays midway.
  */
-export const fractionOnTrack = ({ first, last }: Track, progress: number): number =>
-  first > last ? (first + last) / 2 : lerp(first, last, progress)
+export const fractionOnTrack = ({ startFraction, endFraction }: Track, progress: number): number =>
+  startFraction > endFraction ? (startFraction + endFraction) / 2 : lerp(startFraction, endFraction, progress)
 
 /** A curved path is searched as this many straight segments. */
 const SEGMENTS = 12

@@ -32,15 +32,15 @@ test.for([
   'on %s, everything is drawn inside its own site and no other',
   { tags: 'slow' },
   ([, width, height, minFontSize]) => {
-    for (const servers of [1, 2, 3, 5, 9])
+    for (const serverCount of [1, 2, 3, 5, 9])
       for (const siteCount of [1, 2, 3, 5]) {
-        const topology = createTopology(servers, siteCount)
-        const layout = layOutRing({ servers, topology }, { width, height, minFontSize })
+        const topology = createTopology(serverCount, siteCount)
+        const layout = layOutRing({ serverCount, topology }, { width, height, minFontSize })
         const sitesAt = (point: { x: number; y: number }) =>
           layout.sites.flatMap(({ name, outline }) => (isInsidePolygon(point, outline) ? [name] : [])).join()
         const siteOf = (id: number) =>
           topology.sites.find((site) => site.servers.includes(serverId(id)))?.name
-        const context = `${servers} servers in ${siteCount} sites`
+        const context = `${serverCount} servers in ${siteCount} sites`
         expect(layout.servers.map(sitesAt), context).toEqual(layout.servers.map((_, i) => siteOf(i + 1)))
         expect(
           layout.sites.map(({ label }) => sitesAt(label)),
@@ -66,7 +66,7 @@ test.for([
 test('a client without a place is drawn outside all sites', () => {
   const topology = { ...createTopology(5, 2), clients: {} }
   const { clients, sites } = layOutRing(
-    { servers: 5, topology },
+    { serverCount: 5, topology },
     { width: 390, height: 484, minFontSize: 11 },
   )
   expect(clients.filter((at) => sites.some(({ outline }) => isInsidePolygon(at, outline)))).toEqual([])
@@ -78,7 +78,7 @@ test('a client at a site that a partition divides stands on neither side, and no
   const topology = createTopology(5, 2)
   const apart = topology.sites.flatMap(({ servers }) => servers.slice(0, 1))
   const sides = [apart, topology.sites.flatMap(({ servers }) => servers.slice(1))]
-  const layout = layOutRing({ servers: 5, topology, sides }, { width: 390, height: 150, minFontSize: 11 })
+  const layout = layOutRing({ serverCount: 5, topology, sides }, { width: 390, height: 150, minFontSize: 11 })
   const wallX = layout.walls[0]?.a.x ?? expect.unreachable()
   expect(layout.clients[0]?.x).toBe(wallX)
   expect(layout.sites.map(({ label }) => Math.abs(label.x - wallX) > label.width / 2)).toEqual([

@@ -33,7 +33,7 @@ import { getChipCorner, getStatusHomes, listSideLabelBoxes } from './spots.ts'
 /** The parts of the cluster's state that determine where things are on the ring. */
 export interface RingContents {
   /** The number of servers. */
-  readonly servers: number
+  readonly serverCount: number
   readonly topology: Topology
   /** The servers on each side of a partition. Absent or empty if there is none. */
   readonly sides?: Sides
@@ -177,9 +177,9 @@ const SITE_MARGIN_PX = 2
  * Puts the servers on the ring in the order of their sites. A site without servers gets one empty slot. Clients
  * without a place go in a gutter, outside all sites.
  */
-function layOutServers({ servers: count, topology }: RingContents, pane: PaneSize): ServerLayout {
+function layOutServers({ serverCount, topology }: RingContents, pane: PaneSize): ServerLayout {
   const hasSites = topology.sites.length > 0
-  const ids = range(1, count + 1)
+  const ids = range(1, serverCount + 1)
   const slotIds = hasSites ? listSlotIds(topology.sites) : ids
   const client = getSmallClientSize(computeRingLayout(slotIds.length, pane).fontSize)
   const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)

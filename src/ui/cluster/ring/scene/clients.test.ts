@@ -10,7 +10,7 @@ import { buildRingScene } from './ring-scene.ts'
 test('a client names or counts every command that has had no reply', () => {
   let mostOpen = 0
   for (const moment of stepThrough(getLibraryScenario('minority-leader'), 200)) {
-    const open = moment.frame.clients[0]?.open ?? []
+    const open = moment.frame.clients[0]?.pending ?? []
     const [client] = buildRingScene(moment, { width: 620, height: 480 }).clients
     const texts = (client?.label.rows.flat() ?? []).flatMap((part) => ('text' in part ? part.text : []))
     const named = open.filter(({ command }) => texts.some((text) => text.includes(formatCommand(command))))

@@ -30,7 +30,7 @@ export interface SceneClient {
   /** The forms of a status that does not fit in the box, longest first. One of them may be drawn beside the box. */
   readonly overflow: readonly Label[]
   /** Whether its last finished command was a read that returned an outdated value. */
-  readonly isStale: boolean
+  readonly hasStaleRead: boolean
   /** Below 1 while it appears. See `getClientOpacity`. */
   readonly opacity?: number
   /** The line from the client to a server, or `null` if there is none. See `findTetheredServer`. */
@@ -59,7 +59,7 @@ export function listClients(
       box: boxAround(centerAndSize, centerAndSize),
       accessibleName: describeForScreenReader(activity, place),
       ...chooseLabel(labels, centerAndSize, layout),
-      isStale: activity.staleRead !== null,
+      hasStaleRead: activity.staleRead !== null,
       tether: placeTether(client.id, findTetheredServer(activity, place, frame), layout),
     }
   })
@@ -77,8 +77,11 @@ interface ClientActivity {
   readonly staleRead: ClientOperation | null
 }
 
-function chooseActivity({ id, open, done }: ClientViewModel, facts: readonly FactRecord[]): ClientActivity {
-  const pending = open.filter(isOwnCommand)
+function chooseActivity(
+  { id, pending: operations, done }: ClientViewModel,
+  facts: readonly FactRecord[],
+): ClientActivity {
+  const pending = operations.filter(isOwnCommand)
   const finished = done.filter(isOwnCommand).map((operation) => markIfExpired(operation, facts))
   const last = finished.at(-1)
   const staleRead = last !== undefined && isStaleRead(facts, id, last) ? last : null
@@ -93,13 +96,13 @@ const markIfExpired = (operation: ClientOperation, facts: readonly FactRecord[])
   wasSessionExpired(facts, operation) ? { ...operation, result: { kind: 'SessionExpired' } } : operation
 
 /**
- * Picks the command to spell out, which is the latest of the `open` (pending) and `done` ones, and lists the
+ * Picks the command to spell out, which is the latest of the `pending` and `done` ones, and lists the
  * other open ones. If too many are open to list, picks the last open one and lists no others.
  */
-export function pickShownOperation(open: ClientViewModel['open'], done: ClientViewModel['done']) {
-  if (open.length > MAX_LISTED_COMMANDS) return { shown: open.at(-1), others: [] }
-  const shown = greatest([...open, ...done], ({ serial }) => serial)
-  return { shown, others: open.filter((other) => other !== shown) }
+export function pickShownOperation(pending: ClientViewModel['pending'], done: ClientViewModel['done']) {
+  if (pending.length > MAX_LISTED_COMMANDS) return { shown: pending.at(-1), others: [] }
+  const shown = greatest([...pending, ...done], ({ serial }) => serial)
+  return { shown, others: pending.filter((other) => other !== shown) }
 }
 
 /** With more commands pending than this, a client only counts them. */
@@ -165,8 +168,8 @@ function listBoxLabels(
   // A single earlier command is spelled out above the latest. Both need their longest forms, which name the
   // command, or else one command's outcome could be read as the other's.
   const pendingCount = 1
-  const isStale = false
-  const earlierStatus = describeOperation(markIfStranded(earlier, frame), pendingCount, isStale)
+  const hasStaleRead = false
+  const earlierStatus = describeOperation(markIfStranded(earlier, frame), pendingCount, hasStaleRead)
   const longestOfEarlier = toParts(earlierStatus).slice(0, 1)
   const longestOfLatest = latestForms.slice(0, 1)
   const spelledOut = others.length === 1 ? combine(longestOfEarlier, longestOfLatest) : []
@@ -238,12 +241,12 @@ const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined
  * Describes a command's outcome, or says that the client is waiting for it, from the longest form to the
  * shortest.
  * @param pendingCount How many commands the client has pending in all.
- * @param isStale Whether the command is a read that returned an outdated value.
+ * @param hasStaleRead Whether the command is a read that returned an outdated value.
  */
 export function describeOperation(
   operation: ClientOperation,
   pendingCount: number,
-  isStale: boolean,
+  hasStaleRead: boolean,
 ): StatusLine {
   const { result, state } = operation
   const command = formatCommand(operation.command)
@@ -254,14 +257,14 @@ export function describeOperation(
   })
   if (result?.kind === 'Found' && readKey !== null) {
     const value = `${readKey} ${formatResult(result)}`
-    return isStale
+    return hasStaleRead
       ? {
           texts: [t('{command}: {outcome}', { command: value, outcome: t('stale') }), t('stale')],
           color: 'refused',
         }
       : { texts: [value, t('done')], color: 'granted' }
   }
-  if (isStale && result !== null) return ended(t('stale'), 'refused')
+  if (hasStaleRead && result !== null) return ended(t('stale'), 'refused')
   if (result !== null) return ended(formatResult(result), isSuccess(result) ? 'granted' : 'refused')
   if (isLost(operation)) return ended(t('lost'), 'refused')
   // This is only a warning, because the command may still be committed.
@@ -324,7 +327,7 @@ function placeTether(client: ClientId, server: number | null, layout: RingLayout
   // Find where a message of no size would leave the client and reach the server, ignoring leaders' crowns.
   const pointSize = { width: 0, height: 0 }
   const track = getTrack(layout, { from: client, to: server, crowned: [] }, pointSize)
-  return slicePath(track.path, track.first, track.last)
+  return slicePath(track.path, track.startFraction, track.endFraction)
 }
 
 /** A new client is opaque after two thirds of its event's animation. */
@@ -336,12 +339,12 @@ const FADE_IN_SPEED = 1.5
  */
 export function getClientOpacity(id: ClientId, { frame, transition }: PlaybackMoment): number {
   if (transition === 1 || frame.topology.clients[id] !== undefined) return 1
-  const { open = [], done = [] } = frame.clients.find((client) => client.id === id) ?? {}
+  const { pending = [], done = [] } = frame.clients.find((client) => client.id === id) ?? {}
   const startsCommand = (fact: Fact) =>
     (fact.kind === 'ClientNeedsSession' || (fact.kind === 'ClientSent' && fact.attempt === 1)) &&
     fact.client === id
   const justStartedCount = frame.lastEvent?.facts.filter(startsCommand).length ?? 0
   // The client is new if it has finished nothing, and all of its open commands began in this event.
-  const isNew = done.length === 0 && justStartedCount >= open.length
+  const isNew = done.length === 0 && justStartedCount >= pending.length
   return isNew ? smoothstep(FADE_IN_SPEED * transition) : 1
 }

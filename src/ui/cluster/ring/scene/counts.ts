@@ -93,8 +93,8 @@ export const hidesLatestMajority = ({ kind }: Fact): boolean =>
  */
 function getWinningAnswers(fact: Fact, lateVoters: readonly ServerId[]): Answers | null {
   if (fact.kind === 'BecameLeader') return { of: 'votes', granted: [...fact.voters, ...lateVoters] }
-  if (fact.kind === 'ReadAnswered' && fact.way.kind === 'readIndex')
-    return { of: 'confirmations', granted: [fact.server, ...fact.way.heard] }
+  if (fact.kind === 'ReadAnswered' && fact.method.kind === 'readIndex')
+    return { of: 'confirmations', granted: [fact.server, ...fact.method.heard] }
   if (fact.kind === 'ReadIndexGranted' && fact.heard !== undefined)
     return { of: 'confirmations', granted: [fact.server, ...fact.heard] }
   return null

@@ -3,11 +3,11 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import { listCards } from './decision-cards.ts'
 
 /** The candidate's last entry and the voter's, each as its term and index. */
-const logs = (theirs: number[], mine: number[]) => ({
-  theirs: { term: theirs[0], index: theirs[1] },
-  mine: { term: mine[0], index: mine[1] },
+const logs = (candidateLast: number[], voterLast: number[]) => ({
+  candidateLast: { term: candidateLast[0], index: candidateLast[1] },
+  voterLast: { term: voterLast[0], index: voterLast[1] },
 })
-const grant = (compared: object, broke?: string[]) => ({ kind: 'VoteGranted', logs: compared, broke })
+const grant = (compared: object, bugs?: string[]) => ({ kind: 'VoteGranted', logs: compared, bugs })
 const refusal = (kind: string, details: object) => ({ kind: 'VoteRefused', why: { kind, ...details } })
 
 /** Reads the color and words of the longest card for a decision that S2 made about S1 in term 4. */
@@ -31,17 +31,21 @@ test.for<[string, object, RegExp]>([
   ['a bug that counts only length', refusal('LogShorter', logs([3, 1], [2, 5])), /1 < 5 breaks/],
   ['a bug that ignores the logs', grant(logs([1, 1], [2, 2]), ['bug']), /^warning.*1 < 2.*anyway/],
   ['a bug that votes twice', grant(logs([2, 2], [2, 2]), ['bug']), /^warning.*S1 breaks/],
-  ['a stale candidate', refusal('StaleTerm', { mine: 6 }), /4 < 6 S1.*stale/],
+  ['a stale candidate', refusal('StaleTerm', { ownTerm: 6 }), /4 < 6 S1.*stale/],
   ['a vote for another', refusal('AlreadyVoted', { votedFor: 3 }), /S1.*voted for S3/],
   ['a rival', refusal('AlreadyVoted', { votedFor: 2 }), /myself/],
   ['a voter with a leader', refusal('HearsLeader', { leader: 3 }), /hears S3/],
-  ['a stale leader', { kind: 'AppendRefused', why: { kind: 'StaleTerm', theirs: 1, mine: 2 } }, /1 < 2 S1/],
-  ['a deposed leader', { kind: 'TermAdopted', role: 'leader', was: 3 }, /3 < 4 steps down/],
-  ['a follower’s new term', { kind: 'TermAdopted', role: 'follower', was: 3 }, /^none/],
+  [
+    'a stale leader',
+    { kind: 'AppendRefused', why: { kind: 'StaleTerm', leaderTerm: 1, ownTerm: 2 } },
+    /1 < 2 S1/,
+  ],
+  ['a deposed leader', { kind: 'TermAdopted', role: 'leader', oldTerm: 3 }, /3 < 4 steps down/],
+  ['a follower’s new term', { kind: 'TermAdopted', role: 'follower', oldTerm: 3 }, /^none/],
   ['a removed leader', { kind: 'SteppedDown', why: { kind: 'Removed' } }, /not a member/],
   ['a won pre-vote', { kind: 'BecameCandidate', why: 'PreVotes' }, /^granted.*majority/],
-  ['a lease read', { kind: 'ReadAnswered', way: { kind: 'lease' } }, /^granted.*lease/],
-  ['a local read', { kind: 'ReadAnswered', way: { kind: 'local' } }, /^warning/],
+  ['a lease read', { kind: 'ReadAnswered', method: { kind: 'lease' } }, /^granted.*lease/],
+  ['a local read', { kind: 'ReadAnswered', method: { kind: 'local' } }, /^warning/],
 ])('the card for %s', ([, fact, expected]) => {
   expect(readCard(fact)).toMatch(expected)
 })

@@ -18,9 +18,9 @@ export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
 })
 
 /** Returns the card of a server that follows the leader of a newer term. Only a repair's request gives it one. */
-export const listFollowingCards = memoizeByObject(({ was, term, from }: FactOfKind<'TermAdopted'>) =>
+export const listFollowingCards = memoizeByObject(({ oldTerm, term, from }: FactOfKind<'TermAdopted'>) =>
   listVariants({
-    reasonRow: compareTerms(was, term),
+    reasonRow: compareTerms(oldTerm, term),
     outcomes: [t('follows {leader}', { leader: formatServerName(from) })],
     tone: 'granted',
   }),
@@ -77,7 +77,11 @@ function describeDecision(fact: Fact): Decision | null {
       return { ...describeRefusal(fact), tone: 'refused', isHypothetical: fact.kind === 'PreVoteRefused' }
     case 'TermAdopted':
       if (fact.role !== 'leader') return null
-      return { reasonRow: compareTerms(fact.was, fact.term), outcomes: [t('steps down')], tone: 'refused' }
+      return {
+        reasonRow: compareTerms(fact.oldTerm, fact.term),
+        outcomes: [t('steps down')],
+        tone: 'refused',
+      }
     case 'SteppedDown': {
       const why = fact.why.kind === 'Removed' ? t('not a member') : t('hears no majority')
       return { reasonRow: [words(why)], outcomes: [t('steps down')], tone: 'refused' }
@@ -94,7 +98,7 @@ function describeDecision(fact: Fact): Decision | null {
       return describeRead(fact)
     case 'AppendRefused':
       if (fact.why.kind !== 'StaleTerm') return null
-      return { ...describeStaleTerm(fact.leader, fact.why.theirs, fact.why.mine), tone: 'refused' }
+      return { ...describeStaleTerm(fact.leader, fact.why.leaderTerm, fact.why.ownTerm), tone: 'refused' }
     default:
       return null
   }
@@ -106,10 +110,10 @@ function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGran
   if (logs === undefined) return null
   const candidate = formatServerName(grant.candidate)
   // Two empty logs decide nothing, so the reason is that the vote was still free.
-  const areEmpty = logs.theirs.index === 0 && logs.mine.index === 0
+  const areEmpty = logs.candidateLast.index === 0 && logs.voterLast.index === 0
   const compared = areEmpty ? describeFreeVote(grant.term, candidate) : compareLogs(logs, candidate)
   const isHypothetical = grant.kind === 'PreVoteGranted'
-  const dependsOnNoBug = grant.broke === undefined
+  const dependsOnNoBug = grant.bugs === undefined
   if (dependsOnNoBug) return { ...compared, tone: 'granted', isHypothetical }
   // A deliberate bug granted the vote, either to a log that is behind or in breach of another rule.
   const reason = isBehind(logs)
@@ -119,8 +123,8 @@ function describeGrant(grant: Extract<Fact, { kind: 'VoteGranted' | 'PreVoteGran
 }
 
 /** A read gets a card only if the server answered it without asking another. */
-function describeRead({ way: readMethod }: Extract<Fact, { kind: 'ReadAnswered' }>): Decision | null {
-  switch (readMethod.kind) {
+function describeRead({ method }: Extract<Fact, { kind: 'ReadAnswered' }>): Decision | null {
+  switch (method.kind) {
     case 'lease':
       return { reasonRow: [words(t('lease is valid'))], outcomes: [t('reads at once')], tone: 'granted' }
     case 'local':
@@ -142,7 +146,7 @@ function describeRefusal(refusal: VoteRefusal): Reason {
       // Only a deliberate bug refuses a vote by the length of the logs alone.
       return { reasonRow: compareLengths(why), outcomes: [t('breaks a rule')] }
     case 'StaleTerm':
-      return describeStaleTerm(refusal.candidate, term, why.mine)
+      return describeStaleTerm(refusal.candidate, term, why.ownTerm)
     case 'AlreadyVoted':
       return {
         reasonRow: [words(t('no vote for {candidate}', { candidate }))],
@@ -173,40 +177,42 @@ const describeStaleTerm = (sender: ServerId, theirs: number, mine: number): Reas
 })
 
 /** Whether the candidate's log is less up-to-date than the voter's (§5.4.1). */
-export const isBehind = ({ theirs, mine }: ComparedLogs): boolean =>
-  theirs.term === mine.term ? theirs.index < mine.index : theirs.term < mine.term
+export const isBehind = ({ candidateLast, voterLast }: ComparedLogs): boolean =>
+  candidateLast.term === voterLast.term
+    ? candidateLast.index < voterLast.index
+    : candidateLast.term < voterLast.term
 
 /** Compares two logs by their last terms and, only if those are equal, by their lengths (§5.4.1). */
-function compareLogs({ theirs, mine }: ComparedLogs, candidate: string): Reason {
-  const outcomes = isBehind({ theirs, mine })
+function compareLogs({ candidateLast, voterLast }: ComparedLogs, candidate: string): Reason {
+  const outcomes = isBehind({ candidateLast, voterLast })
     ? [t('{candidate}’s log is behind', { candidate })]
     : [t('{candidate}’s log is up-to-date', { candidate }), t('log is up-to-date')]
   // An empty log has no last term to compare. Use words instead, since a row with only the lengths would
   // suggest that length matters more than the last term.
-  if (theirs.index === 0)
+  if (candidateLast.index === 0)
     return { reasonRow: [words(t('{server}’s log is empty', { server: candidate }))], outcomes }
-  if (mine.index === 0) return { reasonRow: [words(t('my log is empty'))], outcomes }
+  if (voterLast.index === 0) return { reasonRow: [words(t('my log is empty'))], outcomes }
   const heading = [words(t('{candidate}’s log vs. mine', { candidate }))]
   const terms = comparisonRow(
     t('last term'),
-    termChip(theirs.term),
-    theirs.term - mine.term,
-    termChip(mine.term),
+    termChip(candidateLast.term),
+    candidateLast.term - voterLast.term,
+    termChip(voterLast.term),
   )
-  const lengths = compareLengths({ theirs, mine })
+  const lengths = compareLengths({ candidateLast, voterLast })
   const shortPreamble = [heading]
   const longPreamble = [heading, terms]
-  return theirs.term === mine.term
+  return candidateLast.term === voterLast.term
     ? { reasonRow: lengths, preambles: [longPreamble, shortPreamble], outcomes }
     : { reasonRow: terms, preambles: [shortPreamble], outcomes }
 }
 
-const compareLengths = ({ theirs, mine }: ComparedLogs): LabelPart[] =>
+const compareLengths = ({ candidateLast, voterLast }: ComparedLogs): LabelPart[] =>
   comparisonRow(
     t('length'),
-    strong(String(theirs.index)),
-    theirs.index - mine.index,
-    strong(String(mine.index)),
+    strong(String(candidateLast.index)),
+    candidateLast.index - voterLast.index,
+    strong(String(voterLast.index)),
   )
 
 /** Builds a row such as "length 2 < 3". `difference` is the left value minus the right one. */

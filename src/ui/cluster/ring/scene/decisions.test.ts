@@ -33,7 +33,7 @@ test('of several like votes, the card goes to the subject', () => {
     frame.servers.every(({ votedFor }) => votedFor === 1),
   )
   for (const server of [2, 3, 4, 5]) {
-    const subject = { ...toSubject(highlightServers(server)), isExclusive: true }
+    const subject = { ...toSubject(highlightServers(server)), isChosenByLesson: true }
     const scene = buildRingScene(voted ?? expect.unreachable(), { ...PANE, subject })
     expect(readCards(scene)).toEqual([`S${server}: can vote for S1`])
   }

@@ -75,11 +75,11 @@ export function placeDecisions(
       fact.kind === 'TermAdopted' && fact.role !== 'leader' ? listFollowingCards(fact) : listCards(fact)
     const searchSpace = keepReplyClear(spaceWithoutCards, fact)
     const placements = searchSpace.find([server], longestFirst, 'note')
-    // A subject that a lesson's author chose (`isExclusive`) gets the longest card, even in a worse spot.
-    if (subject.isExclusive)
+    // A subject that a lesson's author chose gets the longest card, even in a worse spot.
+    if (subject.isChosenByLesson)
       placements.sort((a, b) => longestFirst.indexOf(a.label) - longestFirst.indexOf(b.label))
     const mayCoverStatus =
-      placed.length === 0 && (subject.isExclusive || isUserStepping(subject) || moment.request !== null)
+      placed.length === 0 && (subject.isChosenByLesson || isUserStepping(subject) || moment.request !== null)
     const card =
       placements.find(({ box }) => space.isFree(box)) ??
       (mayCoverStatus ? spaceOverStatuses.find([server], longestFirst, 'note')[0] : undefined)
@@ -101,12 +101,12 @@ function chooseDecisions(
   { subject, isAtRest }: CardOptions,
 ): ShownDecision[] {
   const { frame } = moment
-  const { servers, exchange: question, caption: steppingCaption, isExclusive } = subject
+  const { servers, exchange, caption, isChosenByLesson } = subject
 
   // A lesson has asked what a server does with a message. Show only that server's answer.
-  if (question !== null) {
+  if (exchange !== null) {
     const answer = recent.find(({ fact, event }) => event === frame.eventCount - 1 && hasCard(fact))?.fact
-    const isFromAskedServer = answer !== undefined && hasCard(answer) && answer.server === question.server
+    const isFromAskedServer = answer !== undefined && hasCard(answer) && answer.server === exchange.server
     return isFromAskedServer ? [{ fact: answer, opacity: 1 }] : []
   }
 
@@ -135,7 +135,7 @@ function chooseDecisions(
 
   // The user is stepping. Show only the decisions of the subject's servers and of the caption.
   const bySubjectServers = latest.filter(({ fact }) => servers.includes(fact.server))
-  if (steppingCaption !== null) return [...bySubjectServers, ...listCaptionDecisions(recent, steppingCaption)]
+  if (caption !== null) return [...bySubjectServers, ...listCaptionDecisions(recent, caption)]
 
   // Otherwise, show three groups in this order:
   // 1. Votes that broke a rule, but only if playback has stopped and the subject is not a particular message.
@@ -143,7 +143,7 @@ function chooseDecisions(
   // 3. All other decisions, unless the subject excludes them.
   const showsWrongGrantsFirst = isAtRest && subject.messages.length === 0
   const wrongGrants = showsWrongGrantsFirst ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
-  const others = isExclusive ? [] : latest
+  const others = isChosenByLesson ? [] : latest
   return [...wrongGrants, ...bySubjectServers, ...others]
 }
 
@@ -207,7 +207,7 @@ function listLatestDecisions(
  * Lists facts with the opacity of their cards, newest first. Stops before the first fact that has faded or
  * that clears earlier cards.
  */
-function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: PictureSubject) {
+function listCurrentFacts(recent: readonly RecentFact[], { isChosenByLesson }: PictureSubject) {
   const current: { item: RecentFact; opacity: number }[] = []
   // The loop goes back in time. Once it has passed an election victory, all older cards fade with that victory's
   // age. Until then the age is 0, for which `fadeOut` returns full opacity.
@@ -216,7 +216,7 @@ function listCurrentFacts(recent: readonly RecentFact[], { isExclusive }: Pictur
     const { fact, ageMs, transition } = item
     const opacity = Math.min(
       fadeIn(transition),
-      isExclusive ? 1 : fadeOut(ageMs, MARK_DURATION_MS.decision),
+      isChosenByLesson ? 1 : fadeOut(ageMs, MARK_DURATION_MS.decision),
       fadeOut(victoryAgeMs, AFTER_VICTORY_MS),
     )
     if (opacity < MIN_OPACITY || clearsEarlierCards(fact)) break
@@ -273,8 +273,7 @@ function isNotWorthCard(
 
 /** Whether a granted vote broke a rule. In a trace, only the compared logs can show that. */
 const isWrongGrant = (fact: Fact): boolean =>
-  fact.kind === 'VoteGranted' &&
-  (fact.broke !== undefined || (fact.logs !== undefined && isBehind(fact.logs)))
+  fact.kind === 'VoteGranted' && (fact.bugs !== undefined || (fact.logs !== undefined && isBehind(fact.logs)))
 
 /** Whether Raft would not have done this by itself, so that every instance deserves a card. */
 const isAbnormal = (fact: Fact): boolean => isWrongGrant(fact) || isForcedTimeout(fact)
@@ -314,7 +313,7 @@ function keepReplyClear(space: LabelSpace, fact: ServerFact): LabelSpace {
   // Reserve the size of the smallest reply, a check mark or cross without words.
   const size = measureLabel({ text: '', tone: 'granted', fontSize: space.layout.fontSize })
   // Leaders' crowns are ignored here, so none are listed in `crowned`.
-  const { path, first: startFraction } = getTrack(space.layout, { from: fact.server, to, crowned: [] }, size)
+  const { path, startFraction } = getTrack(space.layout, { from: fact.server, to, crowned: [] }, size)
   const replyStart = pointOnPath(path, startFraction)
   const copy = space.copy()
   copy.take(boxAround(replyStart, size))

@@ -41,7 +41,7 @@ const CUT_MARK_REACH_PX = { oneWay: 24, bothWays: 12 } as const
  * ways.
  */
 export function placeLinkLabels(source: LinkLabelSource, layout: RingLayout): SceneLinkLabel[] {
-  const hasLinkWithOwnSettings = source.links.length > 0
+  const hasLinkWithOwnSettings = source.linkOverrides.length > 0
   if (!hasLinkWithOwnSettings) return []
   const links = listLinks(source, layout)
   // Keep clear of the mark on each cut link. Between two sides of a partition, a wall replaces those marks.

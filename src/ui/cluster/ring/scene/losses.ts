@@ -31,11 +31,11 @@ const MAX_LOSSES = 12
 
 /** Marks the latest lost message in each direction of each link. The message that was sent last comes first. */
 export function listLosses(moment: PlaybackMoment, layout: RingLayout): SceneLoss[] {
-  const lost = listLostMessages(moment).filter(
+  const lossReason = listLostMessages(moment).filter(
     (record) => deservesMark(record, moment.frame) && !isUnsent(record, moment),
   )
   const named = listNamedLosses(moment)
-  const shown = named.length > 0 ? named : chooseLatestPerLink(lost, moment)
+  const shown = named.length > 0 ? named : chooseLatestPerLink(lossReason, moment)
   return shown.map((loss) => placeLoss(loss, layout))
 }
 
@@ -48,13 +48,13 @@ function listNamedLosses({ stages: [stage], messages }: PlaybackMoment): ShownLo
 /** Lists the recent messages that have been lost by now, the last one sent first. */
 function listLostMessages({ frame, messages, now }: PlaybackMoment): MessageRecord[] {
   const sentCount = countLeadingMatches(messages, ({ event }) => event < frame.eventCount)
-  // `now` is the playback clock, and `frame.at` is the time of the cluster state that is drawn. Several events
+  // `now` is the playback clock, and `frame.lastEventAt` is the time of the cluster state that is drawn. Several events
   // can share a time, so a loss that is due by the clock may not have happened in that state yet.
   const isStillInFlight = ({ endsAt, serial }: MessageRecord) =>
-    endsAt >= frame.at && frame.inFlightMessages.some((flight) => flight.serial === serial)
+    endsAt >= frame.lastEventAt && frame.inFlightMessages.some((flight) => flight.serial === serial)
   return messages
     .slice(Math.max(0, sentCount - MAX_SEARCHED_MESSAGES), sentCount)
-    .filter((record) => record.lost !== null && record.endsAt <= now && !isStillInFlight(record))
+    .filter((record) => record.lossReason !== null && record.endsAt <= now && !isStillInFlight(record))
     .reverse()
 }
 
@@ -83,8 +83,8 @@ function isUnsent(
  * mark, because all of them are lost there. Any other message is marked only until the link heals or the
  * server restarts, since a mark that stayed would suggest that messages are still being lost.
  */
-function deservesMark({ lost, routine, from, to }: MessageRecord, { cuts, servers }: Frame): boolean {
-  switch (lost) {
+function deservesMark({ lossReason, routine, from, to }: MessageRecord, { cuts, servers }: Frame): boolean {
+  switch (lossReason) {
     case 'Cut':
       return !routine && cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
     case 'ServerDown':
@@ -97,12 +97,12 @@ function deservesMark({ lost, routine, from, to }: MessageRecord, { cuts, server
 
 type ShownLoss = Pick<SceneLoss, 'record' | 'opacity'>
 
-/** Keeps one loss for each direction of a link: the first in `lost` whose mark has not faded. */
-function chooseLatestPerLink(lost: readonly MessageRecord[], moment: PlaybackMoment): ShownLoss[] {
+/** Keeps one loss for each direction of a link: the first in `lossReason` whose mark has not faded. */
+function chooseLatestPerLink(lossReason: readonly MessageRecord[], moment: PlaybackMoment): ShownLoss[] {
   const shown: ShownLoss[] = []
   // Once one mark has faded, so have those of all earlier losses, whose ages then need not be computed.
   let latestFadedAt: number | null = null
-  for (const record of lost) {
+  for (const record of lossReason) {
     if (latestFadedAt !== null && record.endsAt < latestFadedAt) continue
     if (shown.some((loss) => isSameLink(loss.record, record))) continue
     const opacity = fadeOut(getLossAgeMs(record, moment), MARK_DURATION_MS.loss)
@@ -141,12 +141,12 @@ function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout): SceneLos
   const em = layout.fontSize
   // The crowns that are drawn above leaders are ignored here, so none are listed in `crowned`.
   const track = getTrack(layout, { from: record.from, to: record.to, crowned: [] }, { width: em, height: em })
-  const { path, first: trailStart } = track
+  const { path, startFraction } = track
   const distanceTraveled = record.place
   const progressWhenLost = distanceTraveled / MESSAGE_PROGRESS_AT_ARRIVAL
   const reached = fractionOnTrack(track, progressWhenLost)
   // At a cut, the cross stays one em short of the wall or bar that marks the cut, on the sender's side.
   const setback = em / distanceBetween(path.start, path.end)
-  const fraction = record.lost === 'Cut' ? track.cutAt - setback : reached
-  return { record, at: pointOnPath(path, fraction), trail: slicePath(path, trailStart, fraction), opacity }
+  const fraction = record.lossReason === 'Cut' ? track.cutAt - setback : reached
+  return { record, at: pointOnPath(path, fraction), trail: slicePath(path, startFraction, fraction), opacity }
 }

@@ -10,16 +10,24 @@ const SERVERS = [
     role: 'leader',
     currentTerm: 2,
     peers: [{ id: 2, matchIndex: 3 }],
-    leaderState: { reads: [{ index: 2, after: 7, confirmedBy: [] }] },
+    leaderState: { reads: [{ index: 2, afterRpcId: 7, confirmedBy: [] }] },
   },
-  { id: 2, role: 'follower', state: 'up', currentTerm: 2, lastIndex: 3, tail: [1, 1, 2], commitIndex: 2 },
+  {
+    id: 2,
+    role: 'follower',
+    state: 'up',
+    currentTerm: 2,
+    lastIndex: 3,
+    tailTerms: [1, 1, 2],
+    commitIndex: 2,
+  },
   { id: 3, role: 'candidate', state: 'up', currentTerm: 2 },
   { id: 4, state: 'down' },
 ] as unknown as ServerViewModel[]
 
 /** Reads a message's longest label, in which ▪ is an entry. A routine message has none. */
 function readLabel(message: object): string | undefined {
-  const flight = { message, lost: null } as unknown as InFlightMessage
+  const flight = { message, lossReason: null } as unknown as InFlightMessage
   const [label] = listMessageLabels(flight, { servers: SERVERS, facts: [] })
   const parts = label?.rows.flat().flatMap((part) => {
     if (part.kind === 'pill' && part.tone !== 'plain') return `${part.tone}: ${part.text}`

@@ -64,7 +64,7 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
     case 'AppendEntries':
       if (message.entries.length > 0) return describeEntries(message.entries)
       // A heartbeat that a cut link will stop changes nothing, so it is routine unless a read depends on it.
-      if (flight.lost === 'Cut' && !opensReadRound(message, context)) return []
+      if (flight.lossReason === 'Cut' && !opensReadRound(message, context)) return []
       return describeHeartbeat(message, context)
     case 'AppendEntriesReply':
       return describeAppendReply(message, context)
@@ -215,7 +215,7 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
   const receiver = servers[message.to - 1]
   if (receiver === undefined || receiver.state === 'down') return []
   // A trace may lack some of the receiver's variables. Without them, the heartbeat's effect cannot be predicted.
-  if (receiver.unknown !== undefined && receiver.unknown.length > 0) return []
+  if (receiver.unrecorded !== undefined && receiver.unrecorded.length > 0) return []
   if (isConfirmingRead(servers[message.from - 1], message.to, message.rpcId))
     return noticeLabels(t('Still leader?'), term)
   if (term !== receiver.currentTerm || receiver.role !== 'follower')
@@ -233,14 +233,14 @@ function describeHeartbeat(message: AppendEntries, { servers }: MessageContext):
 
 /**
  * Whether the receiver lacks the entry at prevLogIndex, or has one from another term (§5.3). Only the terms
- * of its last few entries are known here, in `tail`. An entry before those is assumed to match.
+ * of its last few entries are known here. An entry before those is assumed to match.
  */
 function failsConsistencyCheck(
   { prevLogIndex, prevLogTerm }: AppendEntries,
   receiver: ServerViewModel,
 ): boolean {
   if (prevLogIndex > receiver.lastIndex) return true
-  const lastTerms = receiver.tail
+  const lastTerms = receiver.tailTerms
   const distanceFromEnd = receiver.lastIndex - prevLogIndex
   const receiverTerm = lastTerms.at(-1 - distanceFromEnd)
   return receiverTerm !== undefined && receiverTerm !== prevLogTerm
@@ -252,8 +252,8 @@ function failsConsistencyCheck(
  */
 const isConfirmingRead = (leader: ServerViewModel | undefined, peer: ServerId, rpcId: number): boolean =>
   (leader?.leaderState?.reads ?? []).some(
-    ({ index: readIndex, after: lastRpcIdBeforeRead, confirmedBy }) =>
-      readIndex !== null && rpcId > lastRpcIdBeforeRead && !confirmedBy.includes(peer),
+    ({ index: readIndex, afterRpcId, confirmedBy }) =>
+      readIndex !== null && rpcId > afterRpcId && !confirmedBy.includes(peer),
   )
 
 /**
@@ -290,15 +290,15 @@ function describeAppendReply(message: AppendEntriesReply, { servers }: MessageCo
 }
 
 function describeSnapshot(message: InstallSnapshot): Label[] {
-  const { lastIncludedIndex, lastIncludedTerm: term, offset, bytes, snapshot } = message
+  const { lastIncludedIndex, lastIncludedTerm, offset, bytes, snapshot } = message
   const icon: LabelPart = { kind: 'snapshot' }
   const range = words(`#${displayIndex(1)}–${displayIndex(lastIncludedIndex)}`)
   const percent = Math.round((100 * (offset + bytes)) / snapshot.bytes)
   const detail = bytes < snapshot.bytes ? [range, words(`${percent}%`)] : [range]
   return [
-    card(term, [icon, strong(t('Snapshot'))], detail),
-    card(term, [icon, range]),
-    { ...row(icon), color: term },
+    card(lastIncludedTerm, [icon, strong(t('Snapshot'))], detail),
+    card(lastIncludedTerm, [icon, range]),
+    { ...row(icon), color: lastIncludedTerm },
   ]
 }
 

@@ -56,7 +56,7 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
   const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event))
   const comesFirst = ({ flight, rank }: RankedMessage) =>
-    rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.cause))
+    rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.sentIn))
   return flights
     .map((flight) => {
       if (isSubjectMessage(subject, flight, frame))
@@ -75,7 +75,7 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
 
 /** Whether a message's label would draw the eye away from what the caption describes. */
 function distractsFromCaption(
-  { message, cause, sentAt }: InFlightMessage,
+  { message, sentIn, sentAt }: InFlightMessage,
   moment: PlaybackMoment,
   { caption }: PictureSubject,
 ): boolean {
@@ -85,7 +85,7 @@ function distractsFromCaption(
   // caption describes that reply.
   if (stage?.kind === 'commit' && message.kind === 'ClientReply') return sentAt === moment.now
   // Beside the request that a follower is handling, only its rejection may have a label.
-  if (moment.request !== null) return cause !== moment.frame.eventCount - 1
+  if (moment.request !== null) return sentIn !== moment.frame.eventCount - 1
   // Playback can also stop partway through one event. If it has just shown a server's change of role there, only
   // vote requests keep their labels.
   const stageInsideEvent = moment.position.stage
@@ -94,7 +94,7 @@ function distractsFromCaption(
   // The records of what the caption describes. Outside a stage, they are known only while the user is stepping.
   const captionFacts = stage?.facts ?? caption?.facts
   if (captionFacts === undefined) return false
-  const wasSentByCaptionEvent = captionFacts.some(({ event }) => event === cause)
+  const wasSentByCaptionEvent = captionFacts.some(({ event }) => event === sentIn)
   if (wasSentByCaptionEvent) return false
 
   // The message comes from some other event. Outside a log repair, it keeps its label unless it is a refusal of
@@ -112,8 +112,8 @@ function distractsFromCaption(
 }
 
 /** Whether a message was sent by the latest event, the one that led to the state in `frame`. */
-export const wasJustSent = ({ cause }: InFlightMessage, frame: Frame): boolean =>
-  cause === frame.eventCount - 1
+export const wasJustSent = ({ sentIn }: InFlightMessage, frame: Frame): boolean =>
+  sentIn === frame.eventCount - 1
 
 /**
  * Whether a message is itself the subject. The subject may list its ID. Or the subject may be an `exchange`, in
@@ -124,7 +124,7 @@ function isSubjectMessage(
   flight: InFlightMessage,
   frame: Frame,
 ): boolean {
-  const messageId = flight.name
+  const messageId = flight.id
   const isReply =
     messageId.from === exchange?.server && messageId.to === exchange.sender && wasJustSent(flight, frame)
   return isReply || messages.some((id) => isSameMessageId(id, messageId))
@@ -138,9 +138,10 @@ const isReplyToFormerLeader = ({ message }: InFlightMessage, { servers }: Frame)
 function distractsFromSubject(subject: PictureSubject, flight: InFlightMessage, frame: Frame): boolean {
   // The picture of a goal's outcome plays down the messages that have only just been sent, and the replies to a former
   // leader.
-  if (subject.isOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame))) return true
+  if (subject.showsGoalOutcome && (wasJustSent(flight, frame) || isReplyToFormerLeader(flight, frame)))
+    return true
   // A subject that a lesson's author chose is exclusive: unrelated messages get no labels.
-  return subject.isExclusive && !isPartOf(subject, flight)
+  return subject.isChosenByLesson && !isPartOf(subject, flight)
 }
 
 /**
@@ -163,9 +164,9 @@ function isPartOf(subject: PictureSubject, flight: InFlightMessage): boolean {
   )
 }
 
-function rankMessage({ message, lost }: InFlightMessage, { servers }: Frame): number {
+function rankMessage({ message, lossReason }: InFlightMessage, { servers }: Frame): number {
   if (message.kind === 'AppendEntries' && message.entries.length === 0) return MESSAGE_RANK.routine
-  if (lost === 'Cut' || servers[message.to - 1]?.state === 'down') return MESSAGE_RANK.undeliverable
+  if (lossReason === 'Cut' || servers[message.to - 1]?.state === 'down') return MESSAGE_RANK.undeliverable
   switch (message.kind) {
     case 'RequestVoteReply':
     case 'PreVoteReply':

@@ -266,7 +266,7 @@ interface Sprite {
   readonly flight: InFlightMessage
   readonly label: Label | null
   readonly size: Size
-  /** Its path, and the fractions of that path (`first` to `last`) between which it covers neither end. */
+  /** Its path, and the fractions of that path between which it covers neither end. */
   readonly track: Track
   /** How far it is drawn ahead of its true position, as a fraction of its path. */
   readonly shift: number
@@ -319,10 +319,10 @@ class MessagePlacer {
   addAtRecipient(flight: InFlightMessage, labels: readonly Label[]): Placement {
     const sprites = labels.flatMap((label) => {
       const sprite = this.createSprite(flight, label)
-      const { path, last } = sprite.track
+      const { path, endFraction } = sprite.track
       const room =
         (ARROW_ROOM_EM * this.options.space.layout.fontSize) / distanceBetween(path.start, path.end)
-      const track = { ...sprite.track, last: last - room }
+      const track = { ...sprite.track, endFraction: endFraction - room }
       return RECIPIENT_SHIFTS.map((shift) => ({ ...sprite, track, shift }))
     })
     const sprite = sprites.find((one) => this.fits(one, this.moment.now))
@@ -347,12 +347,12 @@ class MessagePlacer {
 
   /** Whether a message's label covers nothing at a simulated time, in µs. */
   private fits(sprite: Sprite, time: number): boolean {
-    const isTooLargeForLink = sprite.track.first > sprite.track.last
+    const isTooLargeForLink = sprite.track.startFraction > sprite.track.endFraction
     if (isTooLargeForLink) return false
     const box = this.boxAt(sprite, time)
     const padded = inflate(box, LABEL_GAP_PX)
     const isInTheWay = (other: Sprite) => {
-      const { sentAt, at: endsAt } = other.flight
+      const { sentAt, endsAt } = other.flight
       const isOnRing = time === this.moment.now || (sentAt <= time && time <= endsAt)
       return isOnRing && boxesOverlap(padded, this.boxAt(other, time))
     }
@@ -368,7 +368,7 @@ class MessagePlacer {
       label === null
         ? { width: DOT_SIZE_EM * fontSize, height: DOT_SIZE_EM * fontSize }
         : layOutLabel(label, fontSize)
-    const { from, to } = flight.name
+    const { from, to } = flight.id
     const size = { width, height }
     return { flight, label, size, shift: 0, track: getTrack(space.layout, { from, to, crowned }, size) }
   }
@@ -376,7 +376,7 @@ class MessagePlacer {
   /** Returns the fraction of its path, from 0 to 1, at which a message is drawn at a simulated time. */
   private fractionAt(sprite: Sprite, time: number): number {
     const { flight, label, track, shift } = sprite
-    const isQueued = this.moment.frame.servers[flight.name.to - 1]?.waiting.includes(flight) === true
+    const isQueued = this.moment.frame.servers[flight.id.to - 1]?.waiting.includes(flight) === true
     if (isQueued) return fractionOnTrack(track, 1)
     const trueProgress = messageProgressFraction(flight, time)
     const headStart = label !== null && BROADCAST_KINDS.has(flight.message.kind) ? HEAD_START : 0
@@ -387,7 +387,7 @@ class MessagePlacer {
     if (!this.isOnCutLink(flight)) return fractionOnTrack(track, drawnProgress)
     // A cut stops a message halfway through its flight. One that was past halfway when its link was cut still
     // arrives, so it is drawn beyond the cut.
-    const isBeforeCut = flight.lost === 'Cut' || trueProgress < 0.5
+    const isBeforeCut = flight.lossReason === 'Cut' || trueProgress < 0.5
     return isBeforeCut ? fractionBeforeCut(sprite, drawnProgress) : fractionBeyondCut(sprite, drawnProgress)
   }
 
@@ -395,8 +395,8 @@ class MessagePlacer {
    * The frame lists only the cut links between servers, so a client's link counts as cut if the message will
    * be lost at a cut.
    */
-  private isOnCutLink({ message: { from, to }, lost }: InFlightMessage): boolean {
-    if (!isServer(from) || !isServer(to)) return lost === 'Cut'
+  private isOnCutLink({ message: { from, to }, lossReason }: InFlightMessage): boolean {
+    if (!isServer(from) || !isServer(to)) return lossReason === 'Cut'
     return this.moment.frame.cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
   }
 
@@ -406,21 +406,21 @@ class MessagePlacer {
 
   private getTrail(sprite: Sprite): SceneMessage['trail'] {
     // Use the track of a dot, so that the ends of the trail do not depend on the size of the label.
-    const {
-      path,
-      first,
-      last,
-      crossings: wallFractions,
-      cutAt,
-    } = this.createSprite(sprite.flight, null).track
+    const { path, startFraction, endFraction, wallFractions, cutAt } = this.createSprite(
+      sprite.flight,
+      null,
+    ).track
     const fraction = this.fractionAt(sprite, this.moment.now)
-    const end = sprite.flight.lost === 'Cut' ? Math.max(fraction, cutAt - CUT_SETBACK) : last
+    const end = sprite.flight.lossReason === 'Cut' ? Math.max(fraction, cutAt - CUT_SETBACK) : endFraction
     // The trail behind starts at the last wall that the message has passed. A trail through the wall would
     // make the link look open.
     const passedWall = this.isOnCutLink(sprite.flight)
       ? wallFractions.findLast((at) => at < fraction)
       : undefined
-    return { behind: slicePath(path, passedWall ?? first, fraction), ahead: slicePath(path, fraction, end) }
+    return {
+      behind: slicePath(path, passedWall ?? startFraction, fraction),
+      ahead: slicePath(path, fraction, end),
+    }
   }
 }
 
@@ -433,17 +433,17 @@ const addHeadStart = (progress: number, headStart: number): number =>
 
 /** Maps the first half of a flight onto the path from the sender to just before the cut. */
 function fractionBeforeCut(sprite: Sprite, progress: number): number {
-  const { first, cutAt } = sprite.track
-  const stop = Math.max(first, cutAt - getCutClearance(sprite))
-  return lerp(first, stop, Math.min(1, 2 * progress))
+  const { startFraction, cutAt } = sprite.track
+  const stop = Math.max(startFraction, cutAt - getCutClearance(sprite))
+  return lerp(startFraction, stop, Math.min(1, 2 * progress))
 }
 
 /** Maps the second half of a flight onto the path from just beyond the cut to the receiver. */
 function fractionBeyondCut(sprite: Sprite, progress: number): number {
-  const { last, crossings: wallFractions, cutAt } = sprite.track
+  const { endFraction, wallFractions, cutAt } = sprite.track
   const cutEndsAt = wallFractions.at(-1) ?? cutAt
-  const start = Math.min(last, cutEndsAt + getCutClearance(sprite))
-  return lerp(start, last, Math.max(0, 2 * progress - 1))
+  const start = Math.min(endFraction, cutEndsAt + getCutClearance(sprite))
+  return lerp(start, endFraction, Math.max(0, 2 * progress - 1))
 }
 
 /**
@@ -455,13 +455,13 @@ const getCutClearance = ({ size, track: { path } }: Sprite): number =>
 
 /**
  * Returns the times, in µs, of the start, middle and end of the stretch that a message is on. The stretches
- * divide the time from `legAt`, when the message took on its current speed, to `at`, when it arrives or is
+ * divide the time from `legStartsAt`, when the message took on its current speed, to `endsAt`, when it arrives or is
  * lost. Once that time is over, returns only the start of the last stretch.
  */
-function listStretchTimes({ legAt, at }: InFlightMessage, now: number): number[] {
-  if (now >= at) return [lerp(legAt, at, 1 - 1 / STRETCHES)]
-  const stretch = Math.floor((STRETCHES * Math.max(0, now - legAt)) / (at - legAt))
-  return [0, 0.5, 1].map((part) => lerp(legAt, at, (stretch + part) / STRETCHES))
+function listStretchTimes({ legStartsAt, endsAt }: InFlightMessage, now: number): number[] {
+  if (now >= endsAt) return [lerp(legStartsAt, endsAt, 1 - 1 / STRETCHES)]
+  const stretch = Math.floor((STRETCHES * Math.max(0, now - legStartsAt)) / (endsAt - legStartsAt))
+  return [0, 0.5, 1].map((part) => lerp(legStartsAt, endsAt, (stretch + part) / STRETCHES))
 }
 
 /** Lists the messages that are drawn over the servers' statuses and decision cards, the topmost first. */

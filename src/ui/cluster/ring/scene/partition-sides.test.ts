@@ -238,8 +238,9 @@ describe.for<[string, Step[]]>([
       )
       const verdicts = scenes.flatMap((scene) =>
         scene.messages.map(
-          ({ flight: { name, lost }, box }) =>
-            isWallBetween(scene, centerOf(box), getNodePosition(scene.layout, name.to)) === (lost === 'Cut'),
+          ({ flight: { id, lossReason }, box }) =>
+            isWallBetween(scene, centerOf(box), getNodePosition(scene.layout, id.to)) ===
+            (lossReason === 'Cut'),
         ),
       )
       expect(new Set(verdicts)).toEqual(new Set([true]))
@@ -274,7 +275,7 @@ test.for(['1', '12', '14', '123'])(
 test('a new leader’s votes leave the picture when the network splits', () => {
   const countTallies = (...steps: Step[]) => {
     const moments = [...stepThrough(createRun(5, [1, timeOut(1)], ...steps), 30)]
-    const moment = moments.find(({ frame }) => frame.at >= millis(35)) ?? expect.unreachable()
+    const moment = moments.find(({ frame }) => frame.lastEventAt >= millis(35)) ?? expect.unreachable()
     const { servers } = buildRingScene(moment, PANES.laptop)
     expect(moment.frame.servers[0]?.role).toBe('leader')
     return servers[0]?.status?.label.rows.flat().filter(({ kind }) => kind === 'tally').length

@@ -17,14 +17,14 @@ import type { LabelSpace, PlacedLabel } from './label-space.ts'
 
 /** The label of one side of a partition. */
 export interface SceneSide {
-  readonly share: PartitionSide['share']
+  readonly majorityStatus: PartitionSide['majorityStatus']
   readonly accessibleName: string
   /** Says whether the side is a majority. `null` if the side is too narrow for any words. */
   readonly placed: PlacedLabel | null
 }
 
-const SHARE_LABELS = { majority: t('Majority'), minority: t('Minority'), neither: t('No majority') } as const
-const SHARE_STYLES: Record<PartitionSide['share'], Pick<Label, 'color'>> = {
+const STATUS_LABELS = { majority: t('Majority'), minority: t('Minority'), neither: t('No majority') } as const
+const STATUS_STYLES: Record<PartitionSide['majorityStatus'], Pick<Label, 'color'>> = {
   majority: { color: 'granted' },
   minority: { color: 'warning' },
   neither: { color: 'warning' },
@@ -44,35 +44,37 @@ export function placePartitionSides(frame: Frame, space: LabelSpace, hidesMajori
  * @param hidesMajority Gives only the side's size, so as not to reveal the answer to a lesson's question.
  */
 export function labelSide(frame: Frame, servers: readonly ServerId[], hidesMajority: boolean) {
-  const sidesWithShares = hidesMajority ? [] : listPartitionSides(frame)
+  const knownSides = hidesMajority ? [] : listPartitionSides(frame)
   // `listPartitionSides` omits a majority that has a broken link between two of its voters, since it may have no
   // quorum. An omitted side gets no answer. Sides do not overlap, so the first server identifies a side.
-  const side: PartitionSide = sidesWithShares.find((other) => other.servers[0] === servers[0]) ?? {
+  const side: PartitionSide = knownSides.find((other) => other.servers[0] === servers[0]) ?? {
     servers,
-    share: 'disputed',
+    majorityStatus: 'disputed',
     voters: null,
   }
   const { accessibleName, texts } = describeSide(side, frame)
-  const variants = texts.map((text): Label => ({ ...SHARE_STYLES[side.share], rows: [[pill(text)]] }))
-  return { share: side.share, accessibleName, variants }
+  const variants = texts.map(
+    (text): Label => ({ ...STATUS_STYLES[side.majorityStatus], rows: [[pill(text)]] }),
+  )
+  return { majorityStatus: side.majorityStatus, accessibleName, variants }
 }
 
 /** Returns what a screen reader says about a side, and the text of its label from the longest form to the shortest. */
-function describeSide({ servers, share, voters: voterCounts }: PartitionSide, frame: Frame) {
+function describeSide({ servers, majorityStatus, voters: voterCounts }: PartitionSide, frame: Frame) {
   const names = servers.map(formatServerName).join(', ')
-  if (share === 'disputed')
+  if (majorityStatus === 'disputed')
     return {
       accessibleName: names,
       texts: [t('{count, plural, one {# server} other {# servers}}', { count: servers.length })],
     }
-  const name = SHARE_LABELS[share]
+  const name = STATUS_LABELS[majorityStatus]
   const nameWithCounts =
     voterCounts === null ? name : t('{share}: {running} of {total}', { share: name, ...voterCounts })
   const accessibleName = t('{servers}. {share}', { servers: names, share: nameWithCounts })
   const areAllRunning = servers.every((id) => frame.servers[id - 1]?.state === 'up')
   // A side with 4 of 5 servers is a minority if two of them are down. The bare word "Minority" would look wrong
   // there, so a side with crashed or paused servers says "No majority" in its short form.
-  const short = areAllRunning || share === 'majority' ? name : SHARE_LABELS.neither
+  const short = areAllRunning || majorityStatus === 'majority' ? name : STATUS_LABELS.neither
   if (voterCounts === null || voterCounts.running === 0) return { accessibleName, texts: [short] }
   const long = areAllRunning
     ? nameWithCounts

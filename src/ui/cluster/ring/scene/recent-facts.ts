@@ -90,12 +90,12 @@ const MAX_FACTS_BEFORE_REPLY = 200
  */
 export function findVoteRefusal(
   facts: readonly FactRecord[],
-  { message, cause }: InFlightMessage,
+  { message, sentIn }: InFlightMessage,
 ): VoteRefusal | null {
   if ((message.kind !== 'RequestVoteReply' && message.kind !== 'PreVoteReply') || message.voteGranted)
     return null
   const kind = message.kind === 'PreVoteReply' ? 'PreVoteRefused' : 'VoteRefused'
-  const countUpToReply = countLeadingMatches(facts, ({ event }) => event <= cause)
+  const countUpToReply = countLeadingMatches(facts, ({ event }) => event <= sentIn)
   const oldestSearched = Math.max(0, countUpToReply - MAX_FACTS_BEFORE_REPLY)
   for (let i = countUpToReply - 1; i >= oldestSearched; i--) {
     const { fact } = facts[i] as FactRecord

@@ -137,7 +137,7 @@ test.for(SERVER_COUNTS)(
       for (const [name, pane] of Object.entries(PANES)) {
         const scene = buildRingScene(moment, pane)
         expect(findDefects(scene), name).toEqual([])
-        if (moment.frame.links.length < script.length) continue
+        if (moment.frame.linkOverrides.length < script.length) continue
         for (const { ends, label, box } of scene.linkLabels) {
           const [a, b] = ends
           const [from, to] = [getNodePosition(scene.layout, a), getNodePosition(scene.layout, b)]
@@ -245,9 +245,11 @@ test('the way ahead of a message ends at the cut that will stop it', () => {
   const moments = playMoments(getLibraryScenario('minority-leader'), { stepMs: 400, until: millis(700) })
   const shares = Array.from(moments, (moment) => buildRingScene(moment, LAPTOP)).flatMap(
     ({ layout, messages }) =>
-      messages.flatMap(({ flight: { lost, name }, trail }) => {
-        const [start, [wall]] = [getNodePosition(layout, name.from), layout.walls]
-        return lost === 'Cut' && trail && wall ? (trail.ahead.end.x - start.x) / (wall.a.x - start.x) : []
+      messages.flatMap(({ flight: { lossReason, id }, trail }) => {
+        const [start, [wall]] = [getNodePosition(layout, id.from), layout.walls]
+        return lossReason === 'Cut' && trail && wall
+          ? (trail.ahead.end.x - start.x) / (wall.a.x - start.x)
+          : []
       }),
   )
   expect(shares.length).toBeGreaterThan(0)
@@ -376,6 +378,6 @@ test('a message that is dropped halfway leaves a cross, although its link is not
   ]
   const moment = [...stepThrough({ ...DEFAULT_SCENARIO, settings, script }, 2)].at(-1) ?? expect.unreachable()
   expect(buildRingScene(moment, LAPTOP).losses).toMatchObject([
-    { record: { lost: 'Dropped', place: 500_000 } },
+    { record: { lossReason: 'Dropped', place: 500_000 } },
   ])
 })

@@ -70,7 +70,7 @@ test.for<[string, number, Step[], [granted: number, refused: number] | undefined
 })
 
 test('a candidate’s own vote counts only if it was cast and is on disk', () => {
-  const writing = { until: 9, durableIndex: 0, durableTerm: 1, durableVote: null, held: 0 }
+  const writing = { until: 9, durableIndex: 0, durableTerm: 1, durableVote: null, heldMessageCount: 0 }
   const cases: Changes[] = [{ writing, currentTerm: 1 }, { writing, currentTerm: 2 }, { lacksOwnVote: true }]
   const votes = cases.map((changes) => collectVotes(createServer({ ...changes, role: 'candidate' })).granted)
   expect(votes).toEqual([[1], [], []])
@@ -124,7 +124,7 @@ describe('a status', () => {
   })
 
   test('shows the last six entries, and which of those are committed', () => {
-    const log = { tail: [1, 1, 1, 2, 2, 2, 3], lastIndex: 10, commitIndex: 8 }
+    const log = { tailTerms: [1, 1, 1, 2, 2, 2, 3], lastIndex: 10, commitIndex: 8 }
     expect(buildStatus(log, { showsLog: true })?.rows[0]).toMatchObject([
       { text: '…' },
       { terms: [1, 1, 2, 2, 2, 3], committed: 4 },

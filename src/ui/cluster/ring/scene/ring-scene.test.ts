@@ -100,11 +100,11 @@ class RingOracle {
   step(scene: RingScene, labelsOf: (serial: number) => readonly Label[]): void {
     const { world } = this
     const before = world.hosts.map(({ server }) => copyServer(server))
-    const [next, scriptDone] = [world.network.inFlight.peek(), world.scriptDone]
+    const [next, interventionCount] = [world.network.inFlight.peek(), world.interventionCount]
     world.advance()
-    const hasLanded = next?.lost === null && !world.network.inFlight.all().includes(next)
+    const hasLanded = next?.lossReason === null && !world.network.inFlight.all().includes(next)
     const host = next && isServer(next.message.to) ? world.hostOf(next.message.to) : undefined
-    const wasHandled = hasLanded && scriptDone === world.scriptDone && host?.up && !host.paused
+    const wasHandled = hasLanded && interventionCount === world.interventionCount && host?.up && !host.paused
     const receiver = host && before[host.id - 1]
     // An edit can lower a term, so that a server stands in it again.
     for (const [i, { id, server }] of world.hosts.entries())
@@ -194,7 +194,8 @@ class RingOracle {
     const pendingRead = leads ? server.reads.find(({ index }) => index !== null) : undefined
     const acked = (voter: ServerId) => server.peers.find((peer) => peer.id === voter)?.ackedRpc ?? Infinity
     if (isUp && role === 'candidate') expectTallies(hasVoted, 'votes')
-    else if (pendingRead !== undefined) expectTallies((voter) => acked(voter) > pendingRead.after, 'read')
+    else if (pendingRead !== undefined)
+      expectTallies((voter) => acked(voter) > pendingRead.afterRpcId, 'read')
     else if (leads && was?.role === 'candidate') expectTallies(hasVoted, 'victory')
     else if (leads && /votes? wins?/.test(read(status?.label))) expectTallies(hasVoted, 'victory')
     else if (role === 'follower') expect(tallies ?? []).toEqual([])
@@ -356,7 +357,7 @@ test('a leader that is cut off is seen asking each follower once to confirm a re
   for (const { frame, facts } of stepThrough(getLibraryScenario('stale-read-read-index'), 200))
     for (const flight of frame.inFlightMessages) {
       const [label] = listMessageLabels(flight, { servers: frame.servers, facts })
-      if (flight.lost === 'Cut' && flight.message.from === 1 && read(label) === 'Still leader?')
+      if (flight.lossReason === 'Cut' && flight.message.from === 1 && read(label) === 'Still leader?')
         receivers.set(flight.serial, flight.message.to)
     }
   expect([...receivers.values()].sort()).toEqual([2, 3, 4, 5])

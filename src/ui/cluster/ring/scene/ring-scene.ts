@@ -71,7 +71,7 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
 
   // If the event added servers, the others first move apart to make space.
   const earlierLayout = getLayout(earlier, pane)
-  if (earlier.servers < contents.servers) {
+  if (earlier.serverCount < contents.serverCount) {
     const movingApart = interpolateRingLayout(
       earlierLayout,
       layout,
@@ -102,7 +102,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
   // A lesson's step may assert that, say, a vote was refused. Once that refusal has happened, the labels of
   // decisions and messages treat the subject as exclusive: unrelated ones are left out.
   const hasAssertedDecision = findEvidence(moment, subject).length > 0
-  const labelSubject = hasAssertedDecision ? { ...subject, isExclusive: true } : subject
+  const labelSubject = hasAssertedDecision ? { ...subject, isChosenByLesson: true } : subject
 
   // Work out what each server shows. The arrays are indexed by server ID − 1.
   const { frame, now } = moment
@@ -174,8 +174,8 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
   return isAtRest ? removeFades(scene) : scene
 }
 
-const isOnlyAboutMessages = ({ isExclusive, messages }: PictureSubject): boolean =>
-  isExclusive && messages.length > 0
+const isOnlyAboutMessages = ({ isChosenByLesson, messages }: PictureSubject): boolean =>
+  isChosenByLesson && messages.length > 0
 
 /**
  * Returns the facts that the counts are drawn from. When the picture is about a message or a caption, older
@@ -283,7 +283,7 @@ function getServerOpacity(id: number, { frame, transition }: PlaybackMoment): nu
 /** Returns the parts of the cluster's state that decide the layout. */
 const getContents = memoizeByObject(
   ({ servers, topology, cuts }: Frame): Required<RingContents> => ({
-    servers: servers.length,
+    serverCount: servers.length,
     topology,
     sides: getSides({ servers, cuts }),
   }),
@@ -303,7 +303,7 @@ function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Require
   const addedCount = records.filter(({ fact }) => fact.kind === 'ServerAdded').length
   if (addedCount > 0 && frame.topology.sites.length > 0) return contents
   const sides = records.find(({ sidesBefore }) => sidesBefore)?.sidesBefore ?? contents.sides
-  return { ...contents, servers: contents.servers - addedCount, sides }
+  return { ...contents, serverCount: contents.serverCount - addedCount, sides }
 }
 
 const MAX_CACHED_LAYOUTS = 8

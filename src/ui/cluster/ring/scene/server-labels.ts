@@ -12,11 +12,11 @@ export interface ServerLabelSource {
   readonly server: ServerViewModel
   readonly membership: MembershipStatus
   /** The servers that regard this one as a cluster member. Empty unless the servers disagree. */
-  readonly countedBy: readonly ServerId[]
+  readonly recognizedBy: readonly ServerId[]
   /** Which round of replication the leader is in while it brings new servers up to date (Thesis §4.2.1). */
   readonly round: number
   /** The candidate that this server voted for, while that election is undecided. Otherwise `null`. */
-  readonly vote: ServerId | null
+  readonly undecidedVote: ServerId | null
 }
 
 /** Lists a running server's role and special conditions, most important first. */
@@ -27,15 +27,15 @@ export function listServerStatusLabels(source: ServerLabelSource): string[] {
 
 /** Describes a server for screen readers, such as `S1, leader, term 2, empty log`. */
 export function describeServerForScreenReader(source: ServerLabelSource): string {
-  const { server, membership, vote } = source
-  const { id, currentTerm, state, unknown = [] } = server
+  const { server, membership, undecidedVote } = source
+  const { id, currentTerm, state, unrecorded = [] } = server
   const { phrase, notes } = describeRole(source)
   return joinPhrases(
     formatServerName(id),
     ...(state === 'down' ? [t('crashed'), membership === 'learner' && t('learner')] : [phrase, ...notes]),
-    vote !== null && t('voted for {candidate}', { candidate: formatServerName(vote) }),
+    undecidedVote !== null && t('voted for {candidate}', { candidate: formatServerName(undecidedVote) }),
     VOTER_SET_LABELS[membership] ?? false,
-    unknown.includes('term') ? t('term unknown') : t('term {term}', { term: displayTerm(currentTerm) }),
+    unrecorded.includes('term') ? t('term unknown') : t('term {term}', { term: displayTerm(currentTerm) }),
     describeLog(server),
   )
 }
@@ -46,10 +46,10 @@ const VOTER_SET_LABELS: Partial<Readonly<Record<MembershipStatus, string>>> = {
   both: t('votes in both the old and new configurations'),
 }
 
-function describeLog({ lastIndex, commitIndex, unknown = [] }: ServerViewModel): string {
-  if (unknown.includes('log')) return t('log unknown')
+function describeLog({ lastIndex, commitIndex, unrecorded = [] }: ServerViewModel): string {
+  if (unrecorded.includes('log')) return t('log unknown')
   if (lastIndex === 0) return t('empty log')
-  return unknown.includes('commit')
+  return unrecorded.includes('commit')
     ? t('log ends at {lastIndex}, commitIndex unknown', { lastIndex: displayIndex(lastIndex) })
     : t('log ends at {lastIndex}, known to be committed to {commitIndex}', {
         lastIndex: displayIndex(lastIndex),
@@ -67,12 +67,7 @@ interface RoleDescription {
   readonly notes: readonly string[]
 }
 
-function describeRole({
-  server,
-  membership,
-  countedBy: recognizedBy,
-  round,
-}: ServerLabelSource): RoleDescription {
+function describeRole({ server, membership, recognizedBy, round }: ServerLabelSource): RoleDescription {
   const { id, role, state } = server
   const notes = [...(state === 'paused' ? [t('paused')] : []), ...listServerBacklogLabels(server)]
   // A follower's membership takes the place of its role. Any other role matters more, so membership becomes a note.
@@ -99,8 +94,11 @@ function describeRole({
 }
 
 /** Describes a server as a follower, candidate or leader, whatever its membership. */
-const describeRaftRole = ({ role, unknown }: ServerViewModel, notes: readonly string[]): RoleDescription =>
-  unknown?.includes('role')
+const describeRaftRole = (
+  { role, unrecorded }: ServerViewModel,
+  notes: readonly string[],
+): RoleDescription =>
+  unrecorded?.includes('role')
     ? { title: t('Role unknown'), phrase: t('role unknown'), notes }
     : { title: ROLE_TITLES[role], phrase: ROLE_NAMES[role], notes }
 
@@ -120,15 +118,15 @@ export function listServerBacklogLabels({
 >): string[] {
   const pending = stalledUntil === null ? [] : [t('disk stalled')]
   if (leaderState !== null) {
-    const { transfer, reads, batchDue: batchSendTime, batchFrom: firstBatchIndex } = leaderState
+    const { transfer, reads, batchDue, firstBatchIndex } = leaderState
     if (transfer !== null) pending.push(t('commands held'))
     if (reads.length > 0) pending.push(formatWaitingReads(reads.length))
     // Without a batch of commands to send, the time is Infinity.
-    const isCollectingBatch = batchSendTime < Infinity
+    const isCollectingBatch = batchDue < Infinity
     if (isCollectingBatch) pending.push(t('batch of {count}', { count: lastIndex - firstBatchIndex + 1 }))
   } else if (followerReads.length > 0) pending.push(formatWaitingReads(followerReads.length))
   // Outgoing messages are held until the disk write in progress has finished.
-  const heldMessages = writing?.held ?? 0
+  const heldMessages = writing?.heldMessageCount ?? 0
   if (heldMessages > 0) {
     if (stalledUntil === null) pending.push(t('writing to disk'))
     pending.push(t('{count, plural, one {# message waits} other {# messages wait}}', { count: heldMessages }))

@@ -15,7 +15,7 @@ const writing = {
   durableIndex: logIndex(3),
   durableTerm: term(1),
   durableVote: null,
-  held: 0,
+  heldMessageCount: 0,
 }
 const IDLE = {
   state: 'up',
@@ -67,7 +67,7 @@ test.for([
     listServerLabelSources(frame).slice(1),
   )
   const bound = standings.flat().filter(({ server }) => server.currentTerm === 1)
-  expect(new Set(bound.map(({ vote }) => vote))).toEqual(new Set([1]))
+  expect(new Set(bound.map(({ undecidedVote }) => undecidedVote))).toEqual(new Set([1]))
   // The next election has a winner.
-  expect(standings.at(-1)?.map(({ vote }) => vote)).toEqual([null, null, null, null])
+  expect(standings.at(-1)?.map(({ undecidedVote }) => undecidedVote)).toEqual([null, null, null, null])
 })

@@ -37,7 +37,7 @@ export const listServerLabelSources = ({ servers }: Frame): ServerLabelSource[] 
     ...getMembershipStatus(servers, server),
     // The leader brings new servers up to date in numbered rounds (Thesis §4.2.1). 0 if there is no such change.
     round: findServerWithCurrentMembership(servers)?.leaderState?.change?.round ?? 0,
-    vote: findVoteInUndecidedElection(server, servers),
+    undecidedVote: findVoteInUndecidedElection(server, servers),
   }))
 
 /**
@@ -51,27 +51,24 @@ function findVoteInUndecidedElection(voter: ServerViewModel, servers: Frame['ser
   const candidate = servers[votedFor - 1]
   const isCampaigning =
     candidate?.role === 'candidate' && candidate.state !== 'down' && candidate.currentTerm === currentTerm
-  // A trace, which `unknown` indicates, does not show who knows of a leader, so a term whose leader is gone would
+  // A trace does not show who knows of a leader, so a term whose leader is gone would
   // wrongly seem undecided.
-  const isSimulated = voter.unknown === undefined
+  const isSimulated = voter.unrecorded === undefined
   const isUndecided = isSimulated && !servers.some((server) => knowsOfLeader(server, currentTerm))
   return isCampaigning || isUndecided ? votedFor : null
 }
 
 /** Whether a server leads a term, follows its leader, or has a recent entry from it. */
-const knowsOfLeader = (
-  { role, leaderId, currentTerm, tail: termsOfLastEntries }: ServerViewModel,
-  term: Term,
-): boolean =>
-  (currentTerm === term && (role === 'leader' || leaderId !== null)) || termsOfLastEntries.includes(term)
+const knowsOfLeader = ({ role, leaderId, currentTerm, tailTerms }: ServerViewModel, term: Term): boolean =>
+  (currentTerm === term && (role === 'leader' || leaderId !== null)) || tailTerms.includes(term)
 
 type DiscSize = Pick<RingLayout, 'radius' | 'minFontSize'>
 
 /** Describes a server's disc. */
 export function describeDisc(source: ServerLabelSource, { violation }: Frame, layout: DiscSize): ServerDisc {
-  const { id, state, role, currentTerm: term, unknown } = source.server
+  const { id, state, role, currentTerm: term, unrecorded } = source.server
   const name = formatServerName(id)
-  const termText = unknown?.includes('term') ? '?' : String(displayTerm(term))
+  const termText = unrecorded?.includes('term') ? '?' : String(displayTerm(term))
   // The second line, in a long and a short form. Even the short one has a "T", since a number alone could be
   // read as a log index.
   const texts =
@@ -197,7 +194,7 @@ function findFallenCrown({ id }: ServerViewModel, recent: readonly RecentFact[])
 function getFallenCrownTerm(fact: Fact): number | null {
   switch (fact.kind) {
     case 'TermAdopted':
-      return fact.role === 'leader' ? fact.was : null
+      return fact.role === 'leader' ? fact.oldTerm : null
     case 'SteppedDown':
       return fact.term
     case 'VariableEdited':

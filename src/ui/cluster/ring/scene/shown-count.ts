@@ -63,8 +63,8 @@ export function getShownCount(
 }
 
 function showCandidateCount(candidate: ServerViewModel, facts: readonly RecentFact[]): ShownAnswers {
-  // A trace, which `unknown` indicates, does not show the votes.
-  const isRecordedElsewhere = candidate.unknown !== undefined
+  // A trace does not show the votes.
+  const isRecordedElsewhere = candidate.unrecorded !== undefined
   if (isRecordedElsewhere) return NO_ANSWERS
   const start = facts.find(({ fact }) => fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
   const opacity = start === undefined ? 1 : smoothstep(start.transition / VOTES_FADE_IN_SHARE)

@@ -28,7 +28,7 @@ interface StatusSource extends ServerLabelSource {
  * undecided. If the candidate wins, the vote stays until the voter hears from the new leader.
  */
 export function findOpenVote(source: ServerLabelSource, { servers }: Frame): ServerId | null {
-  const { server, vote: undecidedVote } = source
+  const { server, undecidedVote } = source
   const { role, votedFor, leaderId, currentTerm } = server
   // A trace does not show when a follower hears from its leader.
   const hasYetToHearFromLeader = role === 'follower' && leaderId === null && !isFromTrace(server)
@@ -38,8 +38,8 @@ export function findOpenVote(source: ServerLabelSource, { servers }: Frame): Ser
   return hasCandidateWon ? votedFor : undecidedVote
 }
 
-/** Whether a server is from a trace. Only such a server has `unknown`. */
-const isFromTrace = (server: ServerViewModel): boolean => server.unknown !== undefined
+/** Whether a server is from a trace. Only such a server has `unrecorded`. */
+const isFromTrace = (server: ServerViewModel): boolean => server.unrecorded !== undefined
 
 /** One line of a label. */
 type Row = LabelPart[]
@@ -167,9 +167,9 @@ function describeRunning(source: StatusSource): LabelPart[] {
 /** Shows what a crashed server will restart with (Figure 2, "Persistent state"). A trace does not show its disk. */
 function describeCrashed(server: ServerViewModel): LabelPart[] {
   if (isFromTrace(server)) return []
-  const { currentTerm: term, votedFor } = server
+  const { currentTerm, votedFor } = server
   return [
-    words(t('disk: term {term}', { term: displayTerm(term) })),
+    words(t('disk: term {term}', { term: displayTerm(currentTerm) })),
     ...(votedFor === null ? [] : [words(formatVote(votedFor))]),
   ]
 }
@@ -180,9 +180,9 @@ const formatVote = (candidate: ServerId): string =>
 const MAX_TAIL_ENTRIES = 6
 
 /** Returns a row with the last entries of a server's log, after an ellipsis if there are earlier ones. */
-function describeLogTail({ tail, lastIndex, commitIndex, unknown }: ServerViewModel): Row[] {
-  if (tail.length === 0 || unknown?.includes('log')) return []
-  const terms = tail.slice(-MAX_TAIL_ENTRIES)
+function describeLogTail({ tailTerms, lastIndex, commitIndex, unrecorded }: ServerViewModel): Row[] {
+  if (tailTerms.length === 0 || unrecorded?.includes('log')) return []
+  const terms = tailTerms.slice(-MAX_TAIL_ENTRIES)
   const hiddenCount = lastIndex - terms.length
   return [
     [...(hiddenCount > 0 ? [words('…')] : []), { kind: 'log', terms, committed: commitIndex - hiddenCount }],

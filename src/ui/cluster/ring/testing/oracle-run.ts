@@ -36,13 +36,16 @@ export class OracleRun {
   /** Whether a committed entry has given way to another after log tails were lost. The oracles cannot follow that. */
   hasLostCommit = (): boolean =>
     this.world.hosts.some(({ hasLostLogTail }) => hasLostLogTail) &&
-    (this.world.committed < this.commits.size || [...this.commits.values()].some(({ length }) => length > 1))
+    (this.world.highestCommitIndex < this.commits.size ||
+      [...this.commits.values()].some(({ length }) => length > 1))
 
   lacksCommitted = ({ server: { log } }: Host): boolean =>
     [...this.commits.values()]
       .flat()
       .some((entry) =>
-        entry.index === log.base ? entry.term !== log.baseTerm : entry.index > log.base && !has(log, entry),
+        entry.index === log.lastCompactedIndex
+          ? entry.term !== log.lastCompactedTerm
+          : entry.index > log.lastCompactedIndex && !has(log, entry),
       )
 
   reachesMajority = (id: ServerId): boolean => {
@@ -74,7 +77,7 @@ export class OracleRun {
 
   act(act: Intervention): void {
     this.isSafe &&= !['RestartWithout', 'RestartWithoutTail', 'ForceConfiguration'].includes(act.kind)
-    this.script.push({ at: this.world.now, skip: this.world.eventCountNow, act })
+    this.script.push({ at: this.world.now, skip: this.world.eventCountAtTime, act })
     this.step()
   }
 
@@ -94,8 +97,12 @@ export class OracleRun {
       id,
       server: { log, commitIndex },
     } of this.world.hosts) {
-      for (let index = Math.max(log.base, this.commitIndexes[id] ?? 0) + 1; index <= commitIndex; index++) {
-        const entry = log.buffer[index - 1 - log.base] as LogEntry
+      for (
+        let index = Math.max(log.lastCompactedIndex, this.commitIndexes[id] ?? 0) + 1;
+        index <= commitIndex;
+        index++
+      ) {
+        const entry = log.buffer[index - 1 - log.lastCompactedIndex] as LogEntry
         const known = this.commits.get(index) ?? []
         // A server with a wiped disk can reuse an index and a term for another command.
         if (!known.some((other) => dequal(other, entry))) this.commits.set(index, [...known, entry])
@@ -114,7 +121,8 @@ export const configurationsIn = (entries: readonly LogEntry[]) =>
   entries.flatMap(({ command }) => (command.kind === 'Configuration' ? [setsOf(command.configuration)] : []))
 export const isMajority = (sets: VoterSets, agrees: (id: ServerId) => boolean) =>
   sets.every((set) => set.filter(agrees).length > set.length / 2)
-export const entriesOf = ({ buffer, length, base }: Log) => buffer.slice(0, length - base)
+export const entriesOf = ({ buffer, length, lastCompactedIndex }: Log) =>
+  buffer.slice(0, length - lastCompactedIndex)
 export const has = (log: Log, entry: LogEntry) =>
   entriesOf(log).some((other) => other.index === entry.index && isSame(other, entry))
 export const isRunningLeader = ({ up, paused, server }: Host) => up && !paused && server.role === 'leader'

@@ -48,7 +48,7 @@ export function randomIntervention({ world, random }: OracleRun, disksLoseData: 
   } as const
   const restart = { kind: 'Restart', server: prefer(({ up }) => !up) } as const
   const resume = { kind: 'Resume', server: prefer(({ paused }) => paused) } as const
-  const message = world.network.inFlight.peek()?.name
+  const message = world.network.inFlight.peek()?.id
   return random.pick<Intervention>([
     ...[put, put, put, put, put, restart, restart, restart, resume, resume],
     { kind: 'Heal' },

@@ -75,9 +75,9 @@ export function* stepThrough(scenario: Scenario, maxEvents: number): Generator<P
   const until = (scenario.script.at(-1)?.at ?? 0) + millis(500)
   for (let eventCount = 1; eventCount <= maxEvents; eventCount++) {
     const frame = playback.frameAt({ kind: 'events', eventCount })
-    if (frame.eventCount < eventCount || frame.at > until) return
+    if (frame.eventCount < eventCount || frame.lastEventAt > until) return
     const { records, schedule } = playback
-    const viewingMs = schedule.viewingTimeOf({ at: frame.at, eventCount })
-    yield createPlaybackMoment({ frame, now: frame.at, viewingMs, records, schedule })
+    const viewingMs = schedule.viewingTimeOf({ at: frame.lastEventAt, eventCount })
+    yield createPlaybackMoment({ frame, now: frame.lastEventAt, viewingMs, records, schedule })
   }
 }

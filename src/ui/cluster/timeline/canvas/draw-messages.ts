@@ -68,7 +68,7 @@ export function drawMessageLines(
       // Cross out the ends of the lost messages.
       context.globalAlpha = Math.max(alpha, MIN_CROSS_ALPHA)
       context.lineWidth = CROSS_LINE_WIDTH_PX
-      strokeSegments(context, batch.filter(({ record }) => record.lost).flatMap(toCross))
+      strokeSegments(context, batch.filter(({ record }) => record.lossReason).flatMap(toCross))
     }
   }
   context.globalAlpha = 1

@@ -60,14 +60,14 @@ const followerCommitIndex = defineRule({
 function findTrustedSnapshotIndex(transition: TraceTransition, history: TraceHistory): number {
   const mayBeOwnSnapshot = isStateLineWithoutInstall(transition, history) && !isEtcdStyle(transition)
   const { snapshot, log } = mayBeOwnSnapshot ? transition.before : transition.after
-  return Math.max(snapshot ?? 0, log?.base ?? 0)
+  return Math.max(snapshot ?? 0, log?.lastCompactedIndex ?? 0)
 }
 
 /** Whether a transition is a `state` line that certainly installs no snapshot from another server. */
 function isStateLineWithoutInstall(transition: TraceTransition, history: TraceHistory): boolean {
   const { event, log, oldLog } = transition
   if (event.kind !== 'state' || oldLog === null) return false
-  const snapshotIsWithinOldLog = (log?.base ?? 0) <= oldLog.length
+  const snapshotIsWithinOldLog = (log?.lastCompactedIndex ?? 0) <= oldLog.length
   return snapshotIsWithinOldLog && findSnapshotRequest(transition, history) === undefined
 }
 

@@ -31,12 +31,7 @@ const consistencyCheck = defineRule({
   when: (transition) => receivesCheckableAppendEntries(transition) && transition.accepted !== false,
   needs: ['accepted', 'entryId', 'log', 'peer'],
   check(transition) {
-    const {
-      entryId: prev,
-      coveredIndex: lastAcknowledged,
-      decidingTransition: acceptingLine,
-      peer,
-    } = transition
+    const { entryId: prev, lastAcknowledged, decidingTransition, peer } = transition
     const logAfter = findLogAfterHandling(transition)
     if (logAfter === null) return holds()
     const acknowledgesPrev = lastAcknowledged >= prev.index
@@ -49,7 +44,7 @@ const consistencyCheck = defineRule({
     return violates(
       { peer, prev, ownTerm, length: logBefore.length },
       {
-        at: acceptingLine,
+        at: decidingTransition,
         isSafeVariant: isHeartbeatWithoutEffect(transition, logBefore, logAfter),
       },
     )
@@ -70,7 +65,7 @@ function mayHaveGainedPrevUnseen(transition: TransitionWith<'entryId'>, logAfter
   const { entryId: prev, event, oldRole, oldTerm } = transition
   if (lacksEntry(logAfter, prev)) return false
   // A snapshot may have been installed in the background.
-  const isInSnapshot = logAfter.base >= prev.index
+  const isInSnapshot = logAfter.lastCompactedIndex >= prev.index
   // The server may have been leader until this line, and have appended its term's no-op in the background.
   const mayBeOwnNoOp = oldRole !== 'follower' && prev.term === oldTerm
   const mayShowOutdatedLog = event.isLoggedBeforeHandling
@@ -107,20 +102,20 @@ const acceptsMatchingEntries = defineRule({
     transition.role !== 'candidate',
   needs: ['entryId', 'messageTerm', 'peer', 'isAfterHandling'],
   check(transition, history): RuleResult<NeedlessRefusal> {
-    const { entryId: prev, messageTerm, peer, oldLog, log, decidingTransition: refusingLine } = transition
+    const { entryId: prev, messageTerm, peer, oldLog, log, decidingTransition } = transition
     if (isFromEarlierTerm(transition)) return holds()
 
     if (oldLog !== null && log !== null) {
       if (!certainlyMatches(oldLog, prev)) return holds()
       if (startsAmongCommitted(transition, log)) return holds()
-      return violates({ peer, prev, acknowledgedIndex: null }, { at: refusingLine })
+      return violates({ peer, prev, acknowledgedIndex: null }, { at: decidingTransition })
     }
 
     // The highest index that the follower had acknowledged before this line, with the term of that leader.
     const { acknowledged } = transition
     const hasAcknowledgedPrev = acknowledged?.term === messageTerm && prev.index <= acknowledged.index
     if (!hasAcknowledgedPrev || mayHaveDroppedAcknowledged(history)) return unchecked('log')
-    return violates({ peer, prev, acknowledgedIndex: acknowledged.index }, { at: refusingLine })
+    return violates({ peer, prev, acknowledgedIndex: acknowledged.index }, { at: decidingTransition })
   },
 })
 
@@ -142,7 +137,7 @@ function certainlyMatches(log: Log, prev: RecordedEntryId): boolean {
  * programs refuse it without looking at their log.
  */
 function startsAmongCommitted({ entryId: prev, commit }: TransitionWith<'entryId'>, log: Log): boolean {
-  return prev.index < Math.max(log.base, commit ?? 0)
+  return prev.index < Math.max(log.lastCompactedIndex, commit ?? 0)
 }
 
 /**

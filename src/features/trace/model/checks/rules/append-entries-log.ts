@@ -97,7 +97,7 @@ function describeDeletion(transition: TransitionWith<'log' | 'oldLog'>, history:
 
 /** Returns the first deleted index beyond the new snapshot or, if there is none, the old log's last index. */
 function findDeletedIndex({ unchangedLength, log, oldLog }: TransitionWith<'log' | 'oldLog'>): number {
-  const lastKept = Math.max(unchangedLength, log.base)
+  const lastKept = Math.max(unchangedLength, log.lastCompactedIndex)
   return Math.min(lastKept + 1, oldLog.length)
 }
 
@@ -180,7 +180,7 @@ type DeletionTrigger = 'installSnapshot' | 'compaction' | 'appendEntries' | 'ele
 /** Names what a server was doing when it deleted entries. */
 function nameTrigger({ transition, requestLine }: Deletion): DeletionTrigger {
   if (requestLine?.received?.kind === 'InstallSnapshot') return 'installSnapshot'
-  if (transition.log.base > transition.oldLog.base) return 'compaction'
+  if (transition.log.lastCompactedIndex > transition.oldLog.lastCompactedIndex) return 'compaction'
   if (requestLine !== undefined) return 'appendEntries'
   return transition.role === 'leader' ? 'election' : 'other'
 }
@@ -218,7 +218,7 @@ const storesEntries = defineRule({
     if (missing !== undefined)
       return violates({ peer, entry: missing, fault: 'missing' }, { at: acceptingLine })
 
-    const lastAcknowledged = transition.coveredIndex
+    const lastAcknowledged = transition.lastAcknowledged
     const keepsLaterEntries = log.length > lastAcknowledged
     if (!keepsLaterEntries || !replacesEntryUpTo(transition, lastAcknowledged)) return holds()
     const firstKept = { index: lastAcknowledged + 1, term: findTerm(log, lastAcknowledged + 1) }
@@ -245,7 +245,7 @@ const appendsOnlyLeaderEntries = defineRule({
   needs: ['log', 'oldLog', 'role', 'oldRole', 'isAfterHandling'],
   check(transition, history) {
     const { index, term } = lastEntryOf(transition.log)
-    const appendsEntries = index > Math.max(transition.oldLog.length, transition.log.base)
+    const appendsEntries = index > Math.max(transition.oldLog.length, transition.log.lastCompactedIndex)
     if (!appendsEntries) return holds()
     if (transition.event.kind === 'propose') return violates({ index, term, isProposal: true })
     if (mayHaveAppendedAsLeader(transition, term, history)) return holds()
@@ -278,7 +278,7 @@ function mayHaveAppendedAsLeader(
  * later entries, in an AppendEntries without entries.
  */
 function mayHaveComeWithSnapshot({ log, oldLog, entries }: TransitionWith<'log' | 'oldLog'>): boolean {
-  return log.base > oldLog.length && entries?.length === 0
+  return log.lastCompactedIndex > oldLog.length && entries?.length === 0
 }
 
 /** The rules about how a follower's log changes. */

@@ -50,7 +50,7 @@ function isFromBeforeRestart({ event, previous }: TraceTransition): boolean {
   let earlierLine = previous
   for (let i = 0; i < MAX_LINES_SINCE_RESTART; i++) {
     if (earlierLine === null || earlierLine.event.at <= event.at) return false
-    if (earlierLine.event.starts) return true
+    if (earlierLine.event.isStart) return true
     earlierLine = earlierLine.previous
   }
   return false
@@ -100,7 +100,7 @@ function isAheadOfCommit({ appliedIndex, commit, after }: TraceTransition): bool
  */
 function isStillUncommittedAt(next: TraceTransition | null, index: number): boolean {
   if (next === null || next.commit === null) return false
-  if (next.event.starts || next.event.kind === 'crash' || next.followsGap) return false
+  if (next.event.isStart || next.event.kind === 'crash' || next.followsGap) return false
   // A handler can write several lines, and may raise commitIndex only on a later one.
   const commitAfterHandler = next.stateAfterHandler.commit ?? 0
   return index > Math.max(next.commit, commitAfterHandler)
@@ -111,7 +111,7 @@ function acceptsAsUncommitted(transition: TraceTransition | null, index: number)
   // If the line is a reply, look at the line that received the request.
   const request = transition?.requestTransition ?? transition
   if (request === null || request.leaderCommit === null) return false
-  const lastAcknowledged = request.coveredIndex
+  const lastAcknowledged = request.lastAcknowledged
   return lastAcknowledged >= index && request.leaderCommit < index
 }
 
@@ -139,7 +139,7 @@ function mayBelongToNextHandler(apply: TraceTransition, history: TraceHistory): 
 const appliesInOrder = defineRule({
   section: 'Fig. 2',
   severity: 'problem',
-  when: (transition) => transition.event.starts || appliesEntry(transition),
+  when: (transition) => transition.event.isStart || appliesEntry(transition),
   needs: [],
   check(transition, history) {
     const lastApplies = lastAppliesByServer(history)
@@ -196,7 +196,7 @@ function mayHideRestart(
   appliedIndex: number,
 ): boolean {
   if (commit === null || oldCommit === null || commit >= oldCommit) return false
-  const isCommitBeyondSnapshot = log !== null && commit > log.base
+  const isCommitBeyondSnapshot = log !== null && commit > log.lastCompactedIndex
   const resumesAfterCommitIndex = isCommitBeyondSnapshot && appliedIndex === commit + 1
   const copiesLeaderCommit = commit === leaderCommit
   return !(copiesLeaderCommit && resumesAfterCommitIndex)

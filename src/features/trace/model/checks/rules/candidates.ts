@@ -70,7 +70,7 @@ const votesForItself = defineRule({
   when: (transition) => transition.role === 'candidate' && changes(transition, 'term'),
   needs: ['term', 'vote', 'isAfterHandling'],
   check({ node, term }, history) {
-    const { transitions, hasGap: mayLackLines } = history.inTerm(node, term)
+    const { transitions, mayLackLines } = history.inTerm(node, term)
     if (transitions.some(({ vote }) => vote === node) || candidatesAskThemselves(history)) return holds()
     const asksForVotes = voteRequests(history).get(node)?.has(term) ?? false
     // The server's lines for this term may end after the one that raises the term, before the vote is logged.
@@ -162,7 +162,7 @@ const electedByMajority = defineRule({
  * win before the replies that led to it. So this is certain only if the line itself has just handled a reply.
  */
 function areCountedVotesLogged(transition: TraceTransition, history: TraceHistory): boolean {
-  const mayLackLines = history.inTerm(transition.node, transition.term).hasGap
+  const mayLackLines = history.inTerm(transition.node, transition.term).mayLackLines
   return receives(transition, 'RequestVoteReply') && !transition.event.isLoggedBeforeHandling && !mayLackLines
 }
 

@@ -111,7 +111,7 @@ const serverReceivesMessages = defineRule({
 /** Returns a server's latest transition up to `end` that receives a message or starts it, or else its first. */
 function findLastReceiptOrStart(end: TraceTransition): TraceTransition {
   let transition = end
-  while (transition.previous !== null && transition.received === null && !transition.event.starts)
+  while (transition.previous !== null && transition.received === null && !transition.event.isStart)
     transition = transition.previous
   return transition
 }

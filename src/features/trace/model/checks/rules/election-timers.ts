@@ -180,7 +180,7 @@ function mayResetTimer(transition: TraceTransition): boolean {
   const startsElection =
     event.kind === 'timeout' || (role === 'candidate' && transition.term !== transition.oldTerm)
   const changesRoleByItself = event.kind === 'state' && role !== oldRole
-  const hasNoKnownTimer = event.starts || transition.followsGap || role === 'leader' || oldRole === 'leader'
+  const hasNoKnownTimer = event.isStart || transition.followsGap || role === 'leader' || oldRole === 'leader'
   const heedsRequest = received !== null && !received.kind.endsWith('Reply') && !refusesRequest(transition)
   return startsElection || changesRoleByItself || hasNoKnownTimer || heedsRequest
 }

@@ -28,9 +28,9 @@ const followerLearnsCommit = defineRule({
   when: acceptsRequestWithPrevLogIndex,
   needs: ['commit', 'leaderCommit', 'log', 'isAfterHandling'],
   check(transition, history) {
-    const { commit, leaderCommit, log, coveredIndex: lastAcknowledged } = transition
+    const { commit, leaderCommit, log, lastAcknowledged } = transition
     const allowedCommit = Math.min(leaderCommit, lastAcknowledged)
-    if (allowedCommit <= Math.max(commit, log.base)) return holds()
+    if (allowedCommit <= Math.max(commit, log.lastCompactedIndex)) return holds()
     const mayAwaitCurrentTerm = findTerm(log, allowedCommit) !== transition.term
     if (mayAwaitCurrentTerm) return holds()
 
@@ -118,7 +118,7 @@ const followerCatchesUp = defineRule({
     if (first === undefined || !isStuck(requests, MIN_FRUITLESS_REQUESTS, history)) return holds()
     if (history.hasTimestamps && mayBeOneBurst(requests, history)) return holds()
     const leaderLog = history.inTerm(first.peer, end.term).leaderLogs.at(-1)
-    const needsSnapshot = leaderLog !== undefined && leaderLog.base > end.log.length
+    const needsSnapshot = leaderLog !== undefined && leaderLog.lastCompactedIndex > end.log.length
     const obstacle = nameObstacle(requests, needsSnapshot)
     return violates({ leader: first.peer, count: requests.length, obstacle }, { at: first })
   },
@@ -195,7 +195,7 @@ const leaderSendsCommit = defineRule({
   when: ({ next, role }) => next === null && role === 'follower',
   needs: ['term', 'commit', 'log'],
   check({ node: follower, term, commit, log }, history) {
-    const index = Math.max(commit, log.base) + 1
+    const index = Math.max(commit, log.lastCompactedIndex) + 1
     const committed = history.committed.get(index)
     const wasCommittedInThisTerm = committed !== undefined && committed.transition.term === term
     if (!wasCommittedInThisTerm) return holds()

@@ -37,8 +37,8 @@ const snapshotIsCommitted = defineRule({
   needs: ['log', 'oldLog', 'commit', 'isAfterHandling'],
   check(transition, history): RuleResult<SnapshotFault> {
     const { log, oldLog, commit } = transition
-    const index: number = log.base
-    const term: number = log.baseTerm
+    const index: number = log.lastCompactedIndex
+    const term: number = log.lastCompactedTerm
     const termInOldLog = findTerm(oldLog, index)
     const request = findSnapshotRequest(transition, history)
     const isFromLeader = request !== undefined
@@ -65,8 +65,8 @@ export function findSnapshotRequest(
   transition: TraceTransition,
   history: TraceHistory,
 ): TraceTransition | undefined {
-  const snapshotIndex = transition.log?.base
-  const keepsSnapshot = snapshotIndex === transition.oldLog?.base
+  const snapshotIndex = transition.log?.lastCompactedIndex
+  const keepsSnapshot = snapshotIndex === transition.oldLog?.lastCompactedIndex
   if (keepsSnapshot && !receives(transition, 'InstallSnapshot')) return undefined
 
   const nearby = transition.possibleCauses.find((cause) => mayOfferSnapshot(cause, snapshotIndex))

@@ -21,7 +21,8 @@ const appendsInOwnTerm = defineRule({
   when: (transition) => changes(transition, 'log') && transition.role === 'leader',
   needs: ['log', 'oldLog', 'term', 'oldTerm', 'isAfterHandling'],
   check({ log, oldLog, term, oldTerm }, history) {
-    const hasAppendedInThisTerm = term === oldTerm && log.length > Math.max(oldLog.length, log.base)
+    const hasAppendedInThisTerm =
+      term === oldTerm && log.length > Math.max(oldLog.length, log.lastCompactedIndex)
     if (!hasAppendedInThisTerm) return holds()
     const entryTerm = findTerm(log, log.length)
     if (entryTerm === UNKNOWN_ENTRY_TERM && !showsEntryTerms(history)) return unchecked('entries')
@@ -51,8 +52,8 @@ const onlyLeaderSendsRequests = defineRule({
   check(transition, history) {
     const { messageTerm: term } = transition
     const sender = transition.received ? transition.peer : transition.node
-    const { transitions, hasGap: mayLackLines } = history.inTerm(sender, term)
-    const wasDeposedByTerm = transitions[0]?.oldRole === 'leader' && !transitions[0].event.starts
+    const { transitions, mayLackLines } = history.inTerm(sender, term)
+    const wasDeposedByTerm = transitions[0]?.oldRole === 'leader' && !transitions[0].event.isStart
     if (!wasDeposedByTerm || !transitions.every(({ role }) => role === 'follower')) return holds()
     if (mayLackLines) return unchecked('previousLine')
     return violates({ term, kind: transition.event.message?.kind }, { server: sender })
@@ -73,7 +74,7 @@ const requestMatchesLeader = defineRule({
     const { received, messageTerm } = transition
     const leader = received ? transition.peer : transition.node
     const follower = received ? transition.node : transition.peer
-    const { hasLed, hasRewrittenLog, hasGap: mayLackLines } = history.inTerm(leader, messageTerm)
+    const { hasLed, hasRewrittenLog, mayLackLines } = history.inTerm(leader, messageTerm)
     const isLeadersLogKnown = hasLed && !hasRewrittenLog
     const isCheckedAtSender = received !== null && history.recordedKinds.has(`send ${received.kind}`)
     if (!isLeadersLogKnown || isCheckedAtSender) return holds()
@@ -92,18 +93,16 @@ interface ForeignEntry {
   readonly fault: 'entry'
   readonly index: number
   /** The entry's term in the request. */
-  readonly value: number
+  readonly termInRequest: number
   /** The entry's term in the leader's own log, or `BEYOND_LOG` if that log is too short. */
-  readonly own: number
+  readonly termInLog: number
 }
 
-/** The request's leaderCommit, `index`, is higher than the leader's `own` commitIndex can have been. */
+/** The request's leaderCommit, `index`, is higher than the leader's commitIndex can have been. */
 interface ExcessiveCommit {
   readonly fault: 'commit'
   readonly index: number
-  /** Always 0. */
-  readonly value: number
-  readonly own: number
+  readonly highestCommit: number
 }
 
 /** Describes the first entry that the request carries or refers to but the leader's log lacks, if there is one. */
@@ -116,7 +115,8 @@ function findForeignEntry(
     const termInLeaderLog = history.findLeaderTerm(leader, leaderTerm, index)
     // The leader may have appended entries that none of its lines show, but only with its own term.
     const expectedTerm = isBeyondLog(termInLeaderLog) ? leaderTerm : termInLeaderLog
-    if (termsDiffer(term, expectedTerm)) return { fault: 'entry', index, value: term, own: termInLeaderLog }
+    if (termsDiffer(term, expectedTerm))
+      return { fault: 'entry', index, termInRequest: term, termInLog: termInLeaderLog }
   }
   return null
 }
@@ -128,19 +128,18 @@ function findExcessiveCommit(
 ): RequestMismatch | null {
   const leaderCommit = transition.leaderCommit ?? 0
   const highestCommit = findHighestPossibleCommit(transition, history)
-  if (leaderCommit > highestCommit)
-    return { fault: 'commit', index: leaderCommit, value: 0, own: highestCommit }
+  if (leaderCommit > highestCommit) return { fault: 'commit', index: leaderCommit, highestCommit }
   return null
 }
 
 /** Returns how high the leader's commitIndex can have been when it built the request, which may be `Infinity`. */
 function findHighestPossibleCommit(transition: TransitionWith<'messageTerm'>, history: TraceHistory): number {
   const { sender: leader, messageTerm, received } = transition
-  const { transitions, highestCommit: highestInTerm } = history.inTerm(leader, messageTerm)
+  const { transitions, highestCommit } = history.inTerm(leader, messageTerm)
 
   if (isBuiltOnThisLine(transition, history)) {
-    const commitAtSend = transition.commit ?? highestInTerm
-    return includeBackgroundCommit(commitAtSend, findNextTransitionBeforeCrash(transition), highestInTerm)
+    const commitAtSend = transition.commit ?? highestCommit
+    return includeBackgroundCommit(commitAtSend, findNextTransitionBeforeCrash(transition), highestCommit)
   }
 
   // The request may date from any time in the leader's term.
@@ -148,7 +147,7 @@ function findHighestPossibleCommit(transition: TransitionWith<'messageTerm'>, hi
   const next = findNextTransitionBeforeCrash(lastAsLeader)
   // If only the receiver has logged the request, the leader may have built it after its own last line.
   if (next === null && received !== null) return Number.POSITIVE_INFINITY
-  return includeBackgroundCommit(highestInTerm, next, highestInTerm)
+  return includeBackgroundCommit(highestCommit, next, highestCommit)
 }
 
 /**
@@ -172,7 +171,7 @@ function includeBackgroundCommit(
 /** Returns the server's next transition, or `null` if there is none or it is a crash or a restart. */
 function findNextTransitionBeforeCrash(transition: TraceTransition | undefined): TraceTransition | null {
   const next = transition?.next ?? null
-  if (next === null || next.event.starts || next.event.kind === 'crash') return null
+  if (next === null || next.event.isStart || next.event.kind === 'crash') return null
   return next
 }
 
@@ -304,7 +303,7 @@ function checkCopies(
  * for granted, because some programs log a new commitIndex before the replies that led to it.
  */
 function areCountedRepliesLogged(transition: TraceTransition, history: TraceHistory): boolean {
-  const mayLackLines = history.inTerm(transition.node, transition.term).hasGap
+  const mayLackLines = history.inTerm(transition.node, transition.term).mayLackLines
   if (transition.event.isLoggedBeforeHandling || mayLackLines) return false
   return (
     receives(transition, 'AppendEntriesReply', 'InstallSnapshotReply') ||

@@ -201,7 +201,7 @@ interface StalledEntry {
 
 /** Returns the index of the first entry of `term` beyond both `afterIndex` and the snapshot, if there is one. */
 function findEntryOfTerm(log: Log, term: number, afterIndex: number): number | null {
-  for (let index = Math.max(afterIndex, log.base) + 1; index <= log.length; index++)
+  for (let index = Math.max(afterIndex, log.lastCompactedIndex) + 1; index <= log.length; index++)
     if (findTerm(log, index) === term) return index
   return null
 }
@@ -241,7 +241,7 @@ function listWaitingFollowers({ term, index, voters }: StalledEntry, history: Tr
       .inTerm(voter, term)
       .transitions.findLast((transition) => receives(transition, 'AppendEntries'))
     const isHeartbeat = lastRequest?.entries?.length === 0
-    const lastAcknowledged = lastRequest?.coveredIndex
+    const lastAcknowledged = lastRequest?.lastAcknowledged
     return isHeartbeat && lastAcknowledged === index - 1
   })
 }
@@ -275,8 +275,8 @@ function listSuccessfulReplies({ leader, term, index }: StalledEntry, history: T
  */
 function certainlyAcknowledges(reply: Reply, { term, index }: StalledEntry, history: TraceHistory): boolean {
   // For each reply that the follower sent, in order, the last index at which its log may have agreed with the leader's.
-  const { matchAtReplies: storedIndexPerReply } = history.inTerm(reply.follower, term)
-  const sentWithoutEntry = countLeadingMatches(storedIndexPerReply, (storedIndex) => storedIndex < index)
+  const { matchAtReplies } = history.inTerm(reply.follower, term)
+  const sentWithoutEntry = countLeadingMatches(matchAtReplies, (storedIndex) => storedIndex < index)
   // The same index by the time that this reply arrives. It is `Infinity` if the trace omits where a request ended.
   const storedIndexNow = history.findMatch(reply.follower, term, reply.transition)
   const storesEntry = Number.isFinite(storedIndexNow) && storedIndexNow >= index

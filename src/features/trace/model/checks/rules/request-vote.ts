@@ -34,12 +34,12 @@ const requestVoteMatchesLog = defineRule({
   when: ({ event }) => event.message?.kind === 'RequestVote',
   needs: ['messageTerm', 'entryId', 'peer'],
   check(transition, history) {
-    const { messageTerm: term, entryId: claimed } = transition
+    const { messageTerm, entryId: claimed } = transition
     const candidate = transition.received ? transition.peer : transition.node
-    const argumentsKey = `${term} ${claimed.index} ${claimed.term}`
+    const argumentsKey = `${messageTerm} ${claimed.index} ${claimed.term}`
     const earlierSenders = recordRequest(history, argumentsKey, candidate)
     if (earlierSenders.includes(candidate)) return holds()
-    const candidacy = findOnlyCandidacy(candidate, term, history)
+    const candidacy = findOnlyCandidacy(candidate, messageTerm, history)
     if (candidacy === null) return holds()
     if (candidacy.log === null) return unchecked('log')
     if (!claimsTermForEmptyLog(transition) && matchesSomeLogOfCandidate(transition, history)) return holds()
@@ -62,9 +62,9 @@ type VoteRequestTransition = TransitionWith<'messageTerm' | 'entryId'>
  * server may have campaigned in that term twice, with different logs.
  */
 function findOnlyCandidacy(candidate: number, term: number, history: TraceHistory): TraceTransition | null {
-  const { transitions, hasGap } = history.inTerm(candidate, term)
+  const { transitions, mayLackLines } = history.inTerm(candidate, term)
   const [first] = transitions
-  if (first?.role !== 'candidate' || hasGap) return null
+  if (first?.role !== 'candidate' || mayLackLines) return null
   // A server whose term falls afterward has lost this term in a crash, so it can reach the term again.
   const followingTerm = transitions.at(-1)?.next?.term ?? term
   const losesTerm = followingTerm < term
@@ -222,12 +222,12 @@ function grantsVoteInOwnTerm(transition: TraceTransition): boolean {
  * term for a second time.
  */
 function mayHaveCrashedInTerm({ node, term }: TraceTransition, history: TraceHistory): boolean {
-  const { transitions, hasGap } = history.inTerm(node, term)
-  if (hasGap) return true
+  const { transitions, mayLackLines } = history.inTerm(node, term)
+  if (mayLackLines) return true
   return transitions.some(({ event, previous }, i) => {
     if (i === 0) return false
     const returnsFromAnotherTerm = previous !== transitions[i - 1]
-    const restarts = event.starts
+    const restarts = event.isStart
     return restarts || returnsFromAnotherTerm
   })
 }
@@ -351,7 +351,7 @@ const recordsVote = defineRule({
  * votedFor proves nothing, since the logged value may be out of date.
  */
 export const showsVotes = oncePerRun(({ transitions }) =>
-  transitions.some(({ vote, event }) => !event.starts && namesCandidate(vote)),
+  transitions.some(({ vote, event }) => !event.isStart && namesCandidate(vote)),
 )
 
 /**

@@ -79,14 +79,14 @@ export function changes(
   { before, after, event, previous }: TraceTransition,
   field: keyof TraceTransition['after'],
 ): boolean {
-  if (previous === null || event.starts || event.kind === 'crash' || event.kind === 'apply') return false
+  if (previous === null || event.isStart || event.kind === 'crash' || event.kind === 'apply') return false
   // Selecting a transition with an unknown field lets the rule be reported as not checked there.
   const isUnknown = after[field] === null
   return isUnknown || after[field] !== before[field]
 }
 
 /** Whether a server starts again at a transition. */
-export const restarts = ({ event, previous }: TraceTransition): boolean => event.starts && previous !== null
+export const restarts = ({ event, previous }: TraceTransition): boolean => event.isStart && previous !== null
 
 /** Whether a server becomes leader at a transition. As with `changes`, an unknown role or term counts as a match. */
 export const becomesLeader = (transition: TraceTransition): boolean =>

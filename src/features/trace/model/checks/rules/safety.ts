@@ -81,10 +81,10 @@ const leaderAppendOnly = defineRule({
     changes(transition, 'log') && (transition.role === null || transition.role === 'leader'),
   needs: ['log', 'oldLog', 'role', 'oldRole'],
   check(transition, history) {
-    const { oldRole, oldLog, unchangedLength: keptLength } = transition
-    if (oldRole !== 'leader' || keptLength >= oldLog.length) return holds()
+    const { oldRole, oldLog, unchangedLength } = transition
+    if (oldRole !== 'leader' || unchangedLength >= oldLog.length) return holds()
     if (mayHaveRestartedUnseen(transition, history)) return holds()
-    return violates({ first: keptLength + 1, last: oldLog.length })
+    return violates({ first: unchangedLength + 1, last: oldLog.length })
   },
 })
 
@@ -93,8 +93,8 @@ const leaderAppendOnly = defineRule({
  * and win a new term between two lines, and lose the entries that it had not committed.
  */
 function mayHaveRestartedUnseen(transition: TraceTransition, history: TraceHistory): boolean {
-  const { oldCommit, unchangedLength: keptLength } = transition
-  const keepsCommittedEntries = oldCommit !== null && keptLength >= oldCommit
+  const { oldCommit, unchangedLength } = transition
+  const keepsCommittedEntries = oldCommit !== null && unchangedLength >= oldCommit
   const winsNewTermAsOnlyVoter = history.electsItself(transition)
   return winsNewTermAsOnlyVoter && keepsCommittedEntries
 }
@@ -106,7 +106,8 @@ function mayHaveRestartedUnseen(transition: TraceTransition, history: TraceHisto
 const logMatching = defineRule({
   section: 'Fig. 3',
   severity: 'consequence',
-  when: (transition) => transition.previous === null || transition.event.starts || changes(transition, 'log'),
+  when: (transition) =>
+    transition.previous === null || transition.event.isStart || changes(transition, 'log'),
   needs: ['log'],
   check(transition, history) {
     const { log } = transition
@@ -131,7 +132,7 @@ function recordLog({ node, log }: TransitionWith<'log'>, history: TraceHistory):
   const previousLog = latestLogsByServer(history).get(node)
   latestLogsByServer(history).set(node, log)
   const knownLength = previousLog === undefined ? 0 : countCommonEntries(previousLog, log)
-  return Math.max(knownLength, log.base) + 1
+  return Math.max(knownLength, log.lastCompactedIndex) + 1
 }
 
 /** The transition whose log first held each entry, keyed by index and term. */
@@ -235,8 +236,8 @@ function checkCommittedEntries(transition: TraceTransition, history: TraceHistor
   const comparedLength = Math.min(comparedLengths(history).get(node) ?? 0, unchangedLength)
   const committedLength = Math.min(commit, log.length)
   comparedLengths(history).set(node, committedLength)
-  // The entry at `base` is compacted, but the log keeps its term, which is all that this comparison needs.
-  const firstIndex = Math.max(log.base, comparedLength + 1)
+  // The log keeps the term of its last compacted entry, which is all that this comparison needs.
+  const firstIndex = Math.max(log.lastCompactedIndex, comparedLength + 1)
   for (let index = firstIndex; index <= committedLength; index++) {
     const term = findTerm(log, index)
     const first = history.committed.get(index)

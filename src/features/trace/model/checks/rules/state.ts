@@ -24,20 +24,20 @@ const termIncreases = defineRule({
   check(transition, history) {
     const { term, announcedTerm, event } = transition
     const oldTerm = transition.oldTerm ?? 0
-    const details = { term, oldTerm: Math.max(announcedTerm, oldTerm), isRestart: event.starts }
+    const details = { term, oldTerm: Math.max(announcedTerm, oldTerm), isRestart: event.isStart }
     if (fallsBelowAnnouncedTerm(transition)) return violates(details)
     const isAllowedToFall = mayHaveLostUnsavedTerm(transition, history)
     if (isAllowedToFall) return holds()
     if (fallsAcrossMissingLines(transition)) return unchecked('previousLine')
     const falls = term < oldTerm
-    return falls ? violates(details, { isSafeVariant: event.starts }) : holds()
+    return falls ? violates(details, { isSafeVariant: event.isStart }) : holds()
   },
 })
 
 /** Whether the server is now in a lower term than one of its earlier messages had. */
 function fallsBelowAnnouncedTerm({ term, announcedTerm, event }: TransitionWith<'term'>): boolean {
   // etcd logs a message when it is queued, before the term is saved. A crash can then keep it from being sent.
-  const mayHaveCrashedBeforeSending = event.starts && event.isLoggedBeforeHandling
+  const mayHaveCrashedBeforeSending = event.isStart && event.isLoggedBeforeHandling
   return term < announcedTerm && !mayHaveCrashedBeforeSending
 }
 
@@ -62,7 +62,7 @@ function wasUnannouncedCandidate(transition: TraceTransition, { recordedKinds }:
 
 /** Whether a transition is a `start` line or lowers commitIndex, which only a restart should do. */
 function seemsRestarted({ event, commit, oldCommit }: TraceTransition): boolean {
-  return event.starts || (commit !== null && commit < (oldCommit ?? 0))
+  return event.isStart || (commit !== null && commit < (oldCommit ?? 0))
 }
 
 /** Whether the term is lower after a gap in the trace. The missing lines may include a restart that explains it. */
@@ -83,7 +83,7 @@ const voteIsKept = defineRule({
     if (!clearsVoteWithinTerm) return holds()
     if (!mustHaveSavedVote(transition, candidate, history)) return allowLossOfUnsentState(history)
     return violates(
-      { term, candidate, isRestart: event.starts },
+      { term, candidate, isRestart: event.isStart },
       { isSafeVariant: canDoWithoutVote(transition, candidate, history) },
     )
   },
@@ -117,7 +117,7 @@ function canDoWithoutVote(transition: TraceTransition, candidate: number, histor
   const isUnusedOwnVote =
     candidate === transition.node && !history.inTerm(transition.node, transition.term).hasLed
   if (isUnusedOwnVote) return true
-  if (transition.event.starts) return mayHaveStoppedWhileSaving(transition, 'vote', history)
+  if (transition.event.isStart) return mayHaveStoppedWhileSaving(transition, 'vote', history)
   if (transition.role === 'leader') return true
   const leaderRequests = [...transition.possibleCauses, transition.lastLeaderContact]
   return leaderRequests.some(
@@ -176,22 +176,22 @@ const logIsKept = defineRule({
   when: restarts,
   needs: ['log', 'oldLog', 'isAfterHandling'],
   check(transition, history) {
-    const { unchangedLength: keptLength, oldLog } = transition
-    if (keptLength === oldLog.length) return holds()
+    const { unchangedLength, oldLog } = transition
+    if (unchangedLength === oldLog.length) return holds()
     const mustHaveSaved = losesAcknowledgedEntry(transition) || history.habits.repliesAtOnce
     if (!mustHaveSaved) return allowLossOfUnsentState(history)
     const mayHaveCountedTowardMajority = losesCountedEntry(transition)
     const isSafeVariant =
       !mayHaveCountedTowardMajority || mayHaveStoppedWhileSaving(transition, 'log', history)
     return violates(
-      { first: keptLength + 1, last: oldLog.length, isCounted: mayHaveCountedTowardMajority },
+      { first: unchangedLength + 1, last: oldLog.length, isCounted: mayHaveCountedTowardMajority },
       { isSafeVariant },
     )
   },
 })
 
-function losesAcknowledgedEntry({ unchangedLength: keptLength, acknowledged }: TraceTransition): boolean {
-  return keptLength < (acknowledged?.index ?? 0)
+function losesAcknowledgedEntry({ unchangedLength, acknowledged }: TraceTransition): boolean {
+  return unchangedLength < (acknowledged?.index ?? 0)
 }
 
 /** Whether a transition loses an acknowledged or committed entry, which a leader may have counted toward a majority. */
@@ -265,8 +265,8 @@ const adoptsHigherTerm = defineRule({
     received !== null && received.kind !== 'Other' && !received.kind.startsWith('PreVote'),
   needs: ['term', 'messageTerm', 'peer'],
   check(transition, history) {
-    const { term, messageTerm, peer, received, ignoresTerm: staysInLowerTerm } = transition
-    if (!staysInLowerTerm) return holds()
+    const { term, messageTerm, peer, received, ignoresTerm } = transition
+    if (!ignoresTerm) return holds()
     if (mayDropOutdatedReply(transition, history) || mayIgnoreCandidate(transition, history)) return holds()
     return violates(
       { peer, kind: received?.kind, term, messageTerm },

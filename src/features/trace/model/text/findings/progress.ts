@@ -214,7 +214,7 @@ export const PROGRESS_FINDINGS = {
   },
   FollowerCatchesUp: {
     name: t('followers catch up'),
-    hint: ({ obstacle: reason }) =>
+    hint: ({ obstacle }) =>
       ({
         snapshotIgnored: t(
           'Snapshots kept arriving without changing the log. Check when the follower installs one, and that the leader then moves nextIndex past it.',
@@ -231,7 +231,7 @@ export const PROGRESS_FINDINGS = {
         entriesNotSent: t(
           'The follower was not rejecting them. Unless messages were lost, check which entries the leader sends, and that it sends them again until they are acknowledged.',
         ),
-      })[reason],
+      })[obstacle],
     describe: (server, { leader, count }, format) => [
       t('{server} never caught up with its leader, {leader}.', { server, leader: format.server(leader) }),
       t('It lacked a committed entry, and its last {count} requests left its log unchanged.', { count }),

@@ -232,8 +232,8 @@ export const REPLICATION_FINDINGS = {
     describe: (server, details, format) => {
       const follower = format.server(details.peer)
       if (details.fault === 'entry') {
-        const { index, value: termInRequest, own: termInLeaderLog } = details
-        const isMissingFromLeaderLog = termInLeaderLog < 0
+        const { index, termInRequest, termInLog } = details
+        const isMissingFromLeaderLog = termInLog < 0
         return [
           t(
             '{server}’s request to {follower} refers to {entry}, which was not in {server}’s log while it was leader.',
@@ -242,11 +242,11 @@ export const REPLICATION_FINDINGS = {
           isMissingFromLeaderLog
             ? t('Its log had no entry at that index.')
             : t('The leader’s entry at that index was from term {term}.', {
-                term: format.term(termInLeaderLog),
+                term: format.term(termInLog),
               }),
         ]
       }
-      const { index: leaderCommit, own: highestPossibleCommit } = details
+      const { index: leaderCommit, highestCommit } = details
       return [
         t(
           '{server} sent {follower} a leaderCommit of {index}, though its own commitIndex was at most {commitIndex}.',
@@ -254,7 +254,7 @@ export const REPLICATION_FINDINGS = {
             server,
             follower,
             index: format.commitIndex(leaderCommit),
-            commitIndex: format.commitIndex(highestPossibleCommit),
+            commitIndex: format.commitIndex(highestCommit),
           },
         ),
         t('{follower} may apply entries that a later leader replaces.', { follower }),

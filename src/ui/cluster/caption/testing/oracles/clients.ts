@@ -88,7 +88,7 @@ export const CLIENT_ORACLES = {
   },
   needsSession: (e) => listChanged(e, 'no session').map(({ command }) => ({ command })),
   clientTimedOut: (e) =>
-    clientIn(e, e.event.before).open.map(
+    clientIn(e, e.event.before).pending.map(
       ({ state, serial, server, command, sentAt }) =>
         state === 'waiting' &&
         e.sent('ClientRequest').some((request) => request.serial === serial) && {
@@ -102,9 +102,11 @@ export const CLIENT_ORACLES = {
   duplicateHasSession: (e) => listDuplicates(e).some(({ session }) => session > 0),
   duplicateLacksSession: (e) => listDuplicates(e).some(({ session }) => session === 0),
   commandWasLost(e) {
-    const { open, done } = clientIn(e, e.now)
-    const stored = e.now.hosts.flatMap(({ server: { log } }) => log.buffer.slice(0, log.length - log.base))
-    return [...open, ...done].map(
+    const { pending, done } = clientIn(e, e.now)
+    const stored = e.now.hosts.flatMap(({ server: { log } }) =>
+      log.buffer.slice(0, log.length - log.lastCompactedIndex),
+    )
+    return [...pending, ...done].map(
       ({ serial, command, result, entry }) =>
         result === null &&
         entry !== undefined &&
@@ -144,7 +146,7 @@ export const CLIENT_ORACLES = {
       reply && findAnswered(e) === findOperation(e, e.event.after, reply.serial) && { server: reply.from }
     )
   },
-  sentNoCommand: (e) => e.sent().length === 0 && clientIn(e, e.now).open.length > 0,
+  sentNoCommand: (e) => e.sent().length === 0 && clientIn(e, e.now).pending.length > 0,
 } satisfies Oracles
 
 /** Oracles for reads that bypass the log. */
@@ -258,7 +260,7 @@ function findSkipReason(
 const clientIn = (e: Evidence, { clients }: WorldState) =>
   clients.find(({ id }) => id === e.subject) as Client
 const findOperation = (e: Evidence, state: WorldState, serial: number | undefined) =>
-  clientIn(e, state).open.find((operation) => operation.serial === serial)
+  clientIn(e, state).pending.find((operation) => operation.serial === serial)
 const findAnswered = (e: Evidence) => findOperation(e, e.event.before, e.got('ClientReply')?.serial)
 
 /**
@@ -285,8 +287,8 @@ function listNewerValues(e: Evidence) {
 /** Lists the client's operations that entered a state in this event. */
 function listChanged(e: Evidence, state: ClientOperation['state']): ClientOperation[] {
   const [before, after] = [clientIn(e, e.event.before), clientIn(e, e.event.after)]
-  const old = [...before.open, ...before.done]
-  return [...after.open, ...after.done].filter(
+  const old = [...before.pending, ...before.done]
+  return [...after.pending, ...after.done].filter(
     (operation) =>
       operation.state === state &&
       !old.some(({ serial, cause }) => serial === operation.serial && cause === operation.cause),
@@ -320,7 +322,9 @@ const listConfirmations = (e: Evidence) =>
           (read) => read.client === client && read.serial === serial && read.follower === follower,
         ),
     )
-    .map((read) => e.was.reads.find((old) => old === read && old.index !== null)?.after ?? e.was.lastRpcId)
+    .map(
+      (read) => e.was.reads.find((old) => old === read && old.index !== null)?.afterRpcId ?? e.was.lastRpcId,
+    )
     .map((after) =>
       votersOf(currentConfiguration(e.is)).filter((id) => (peerOf(e.is, id)?.ackedRpc ?? 0) > after),
     )
@@ -342,14 +346,14 @@ function findLeaseLeft(e: Evidence): number {
 /** Lists the newly committed entries that repeat a request of the client, or a command that it had sent only once. */
 function listDuplicates(e: Evidence) {
   const { before, after } = e.event
-  const { open, done } = clientIn(e, after)
-  const sentOnce = [...open, ...done].filter(({ once }) => once).map(({ serial }) => serial)
+  const { pending, done } = clientIn(e, after)
+  const sentOnce = [...pending, ...done].filter(({ once }) => once).map(({ serial }) => serial)
   return after.hosts.flatMap(({ server: { log, commitIndex } }) => {
     const own = log.buffer.filter(
       ({ index, request }) => index <= commitIndex && request?.client === e.subject,
     )
     return own.flatMap(({ index, command, request }, i) => {
-      if (index <= before.committed || !isKeyValueCommand(command)) return []
+      if (index <= before.highestCommitIndex || !isKeyValueCommand(command)) return []
       const serials = own
         .slice(0, i)
         .filter((other) => isSamePayload(other.command, command))

@@ -45,7 +45,7 @@ export const CANDIDATE_ORACLES = {
       new Set(before.flatMap(({ votedFor }) => votedFor ?? [])).size > 1 &&
       before.every(({ role }) => role !== 'leader') &&
       start !== undefined &&
-      start.what.kind !== 'Act' &&
+      start.trigger.kind !== 'Act' &&
       serverIn(start.after, e.id).currentTerm === term
     )
   },

@@ -27,7 +27,7 @@ export const FAULT_ORACLES = {
   onlyCopyIsOnDisk(e) {
     const { log } = e.hostNow.disk
     const index = logIndex(log.length)
-    const command = index > log.base ? entryAt(log, index).command : undefined
+    const command = index > log.lastCompactedIndex ? entryAt(log, index).command : undefined
     const isAlone = e.now.hosts.every(({ id, server }) => id === e.id || !e.agree(server, e.current, index))
     return isAlone && command !== undefined && isKeyValueCommand(command) && { command }
   },
@@ -83,10 +83,12 @@ export const FAULT_ORACLES = {
     return lost.length > 0 && { entries: { first: Math.min(...lost), last: Math.max(...lost) } }
   },
   forcingLostWrites(e) {
-    const { acked, hosts } = e.event.before
-    const entries = hosts.flatMap(({ server: { log } }) => log.buffer.slice(0, log.length - log.base))
+    const { ackedIndexByKey, hosts } = e.event.before
+    const entries = hosts.flatMap(({ server: { log } }) =>
+      log.buffer.slice(0, log.length - log.lastCompactedIndex),
+    )
     const writes = listLostCommits(e).flatMap((index) => {
-      const key = [...acked].find(([, at]) => at === index)?.[0]
+      const key = [...ackedIndexByKey].find(([, at]) => at === index)?.[0]
       const command = entries.find(
         (entry) => entry.index === index && entry.term === e.event.committedTerms[index - 1],
       )?.command
@@ -94,7 +96,7 @@ export const FAULT_ORACLES = {
         ? []
         : [{ index: logIndex(index), key, command: command && isKeyValueCommand(command) ? command : null }]
     })
-    return writes.length > 0 && { writes: writes }
+    return writes.length > 0 && { writes }
   },
 
   timerDidNothing: (e) => e.input?.kind === 'Tick' && e.made().length === 0 && e.is.role === e.was.role,
@@ -128,7 +130,7 @@ export const NO_EFFECT_ORACLES = {
   noEffectNoCommand(e) {
     const act = e.act('ClientTimeOut')
     const client = e.now.clients.find(({ id }) => id === act?.client)
-    return client?.open.every(({ serial }) => serial !== act?.serial) && { client: client.id }
+    return client?.pending.every(({ serial }) => serial !== act?.serial) && { client: client.id }
   },
 } satisfies Oracles
 

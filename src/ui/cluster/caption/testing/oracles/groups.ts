@@ -65,7 +65,9 @@ export const GROUP_ORACLES = {
 
 /** A follower deletes the first entry that conflicts and all that follow it, even one that the same request restores. */
 function describeDeletion(e: Evidence) {
-  const first = range(e.was.log.base + 1, e.was.log.length).find((index) => !e.agree(e.was, e.is, index))
+  const first = range(e.was.log.lastCompactedIndex + 1, e.was.log.length).find(
+    (index) => !e.agree(e.was, e.is, index),
+  )
   const deleted = first === undefined ? [] : range(first, e.was.log.length)
   return deleted.length > 0 && { commands: deleted.flatMap((index) => listCommand(findEntry(e.was, index))) }
 }
@@ -74,7 +76,7 @@ function describeDeletion(e: Evidence) {
 function describeCatchUp(e: Evidence) {
   const request = e.got('AppendEntries')
   const first = request?.entries.find(
-    ({ index, term }) => index >= e.was.log.base && e.termIn(e.was, index) !== term,
+    ({ index, term }) => index >= e.was.log.lastCompactedIndex && e.termIn(e.was, index) !== term,
   )
   if (request === undefined || first === undefined) return false
   const last = e.is.log.length
@@ -93,7 +95,7 @@ const listVoteReplies = (e: Evidence, isGranted: boolean) =>
     .map(({ voteGranted }) => voteGranted === isGranted && { candidate: e.got('RequestVote')?.from ?? e.id })
 
 const findEntry = ({ log }: Server, index: number): LogEntry | undefined =>
-  index > log.base && index <= log.length ? entryAt(log, logIndex(index)) : undefined
+  index > log.lastCompactedIndex && index <= log.length ? entryAt(log, logIndex(index)) : undefined
 
 /** An entry can be compacted in the event that commits it, which for a lone server is the one that appends it. */
 function listCommittedCommands(e: Evidence) {

@@ -46,18 +46,18 @@ export const NETWORK_ORACLES = {
     )
   },
 
-  lostInTransit: findLoss((e, { lost }) => e.event.what.kind === 'Loss' && lost === 'Loss'),
-  lostAtCut: findLoss((e, { lost }) => e.event.what.kind === 'Loss' && lost === 'Cut'),
+  lostInTransit: findLoss((e, { lossReason }) => e.event.trigger.kind === 'Loss' && lossReason === 'Loss'),
+  lostAtCut: findLoss((e, { lossReason }) => e.event.trigger.kind === 'Loss' && lossReason === 'Cut'),
   lostAtDownServer: findLoss(
-    (e, { name }) => e.event.what.kind !== 'Loss' && e.event.before.hosts[name.to - 1]?.up === false,
+    (e, { id }) => e.event.trigger.kind !== 'Loss' && e.event.before.hosts[id.to - 1]?.up === false,
   ),
   lostInCrash: findLoss(
-    (e, flight) => e.event.before.hosts[flight.name.to - 1]?.inbox.includes(flight) === true,
+    (e, flight) => e.event.before.hosts[flight.id.to - 1]?.inbox.includes(flight) === true,
   ),
   messageWasDropped: findLoss((e) => e.act('Drop') !== undefined),
   messageAwaitsResume: ({ event: { before, after } }) =>
     after.hosts.flatMap(({ id, inbox }) => inbox.slice(hostIn(before, id).inbox.length).map(describeFlight)),
-  messageWasDuplicated: (e) => e.event.flights.filter(({ name }) => name.copy > 0).map(describeFlight),
+  messageWasDuplicated: (e) => e.event.flights.filter(({ id }) => id.copy > 0).map(describeFlight),
   messageWasDeliveredAtOnce(e) {
     const flight = findTargetFlight(e, e.event.before)
     return e.act('Deliver') && flight && describeFlight(flight)

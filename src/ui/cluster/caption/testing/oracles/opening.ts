@@ -17,6 +17,8 @@ function commitsWithout(server: ServerId, run: StateEvidence): boolean {
   const rest = run.after(crash(server))
   return (
     rest.reaches(({ leaders }) => leaders.length > 0) &&
-    rest.after(put(rest.leaders[0])).reaches(({ world }) => world.committed > rest.world.committed)
+    rest
+      .after(put(rest.leaders[0]))
+      .reaches(({ world }) => world.highestCommitIndex > rest.world.highestCommitIndex)
   )
 }

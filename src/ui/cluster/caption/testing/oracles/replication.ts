@@ -118,7 +118,7 @@ export const LEADER_ORACLES = {
 /** Oracles for a server that handles AppendEntries. */
 export const FOLLOWER_ORACLES = {
   erasedEntryWasOnMajority: (e) =>
-    range(e.was.log.base + 1, e.was.log.length).map((index) => {
+    range(e.was.log.lastCompactedIndex + 1, e.was.log.length).map((index) => {
       const term = e.termIn(e.was, index)
       const wasCommitted = index <= e.event.committedBefore && e.event.committedTerms[index - 1] === term
       const wasOnMajority = [...e.event.earlier, e.event].some(({ before: { hosts } }) => {
@@ -143,7 +143,7 @@ export const FOLLOWER_ORACLES = {
   appendedEntries(e) {
     const request = findAccepted(e)
     const first = request?.entries.find(
-      ({ index, term }) => index >= e.was.log.base && e.termIn(e.was, index) !== term,
+      ({ index, term }) => index >= e.was.log.lastCompactedIndex && e.termIn(e.was, index) !== term,
     )
     return (
       request && first && { leader: request.from, entries: { first: first.index, last: e.is.log.length } }
@@ -203,7 +203,7 @@ export const PERFORMANCE_ORACLES = {
   startedBatch: ({ was, is }) => was.batchDue === Infinity && is.batchDue < Infinity,
   finishedBatch: ({ was, is, clock }) =>
     was.batchDue <= clock &&
-    is.batchDue === Infinity && { entries: { first: was.batchFrom, last: was.log.length } },
+    is.batchDue === Infinity && { entries: { first: was.firstBatchIndex, last: was.log.length } },
   pipelineIsFull: ({ is, settings }) =>
     is.peers.map(({ id, mode, inFlight }) => {
       const count = inFlight.filter(({ last }) => last > 0).length
@@ -222,12 +222,15 @@ export const PERFORMANCE_ORACLES = {
   wasUnanswered: (e) => e.was.peers.some(({ id }) => isRetryDue(e, id)),
   pipeliningIsOff: (e) => e.settings.pipeline === 0,
   finishedWriting: ({ hostBefore, input }) =>
-    hostBefore.writing.content !== null && input?.kind === 'Written',
-  logIsOnDisk: ({ hostBefore: { writing } }) => writing.content && { index: writing.content.disk.log.length },
+    hostBefore.writing.currentWrite !== null && input?.kind === 'Written',
+  logIsOnDisk: ({ hostBefore: { writing } }) =>
+    writing.currentWrite && { index: writing.currentWrite.disk.log.length },
 } satisfies Oracles
 
 const listAppended = ({ was, is }: Evidence) =>
-  is.log.buffer.slice(0, is.log.length - is.log.base).filter(({ index }) => index > was.log.length)
+  is.log.buffer
+    .slice(0, is.log.length - is.log.lastCompactedIndex)
+    .filter(({ index }) => index > was.log.length)
 
 const describeEntries = ({ to, prevLogIndex, entries }: AppendEntries) =>
   entries.length > 0 && {
@@ -342,11 +345,15 @@ function hadEntries(e: Evidence) {
 
 function hadTerms(e: Evidence) {
   const request = findAccepted(e)
-  if (!request?.entries.every(({ index, term }) => index < e.was.log.base || e.termIn(e.was, index) === term))
+  if (
+    !request?.entries.every(
+      ({ index, term }) => index < e.was.log.lastCompactedIndex || e.termIn(e.was, index) === term,
+    )
+  )
     return false
   const described = describeEntries(request)
   return described && { leader: request.from, entries: described.entries }
 }
 
 const findFirstDeleted = (e: Evidence) =>
-  range(e.was.log.base + 1, e.was.log.length).find((index) => !e.agree(e.was, e.is, index))
+  range(e.was.log.lastCompactedIndex + 1, e.was.log.length).find((index) => !e.agree(e.was, e.is, index))

@@ -29,7 +29,7 @@ export const REPORT_ORACLES: Readonly<Record<ReportClaimId, Oracle<Fact>>> = {
   transferNeedsLeader: (fact) => fact.kind === 'TransferRefused' && fact.why === 'NotLeader',
   timeoutNowReachedLeader: (fact) => fact.kind === 'TimeoutNowIgnored' && fact.why === 'Leader',
   runStopped: ({ kind }) => kind === 'TooManyMessages' || kind === 'TooLong',
-  tooManyMessages: (fact) => fact.kind === 'TooManyMessages' && { limit: fact.most },
+  tooManyMessages: (fact) => fact.kind === 'TooManyMessages' && { limit: fact.limit },
   runIsTooLong: ({ kind }) => kind === 'TooLong',
   tooManyEvents: limit('events'),
   tooManyEntries: limit('entries'),
@@ -43,8 +43,8 @@ function violation<Kind extends InvariantViolation['kind']>(
 ): Oracle<Fact> {
   return (fact) =>
     fact.kind === 'Impossible' &&
-    fact.what.kind === kind &&
-    describe(fact.what as Extract<InvariantViolation, { kind: Kind }>)
+    fact.invariant.kind === kind &&
+    describe(fact.invariant as Extract<InvariantViolation, { kind: Kind }>)
 }
 
 function haltAfter(assumption: BrokenAssumption): Oracle<Fact> {
@@ -52,5 +52,5 @@ function haltAfter(assumption: BrokenAssumption): Oracle<Fact> {
 }
 
 function limit(what: Extract<Fact, { kind: 'TooLong' }>['what']): Oracle<Fact> {
-  return (fact) => fact.kind === 'TooLong' && fact.what === what && { limit: fact.most }
+  return (fact) => fact.kind === 'TooLong' && fact.what === what && { limit: fact.limit }
 }

@@ -7,15 +7,15 @@ export const SNAPSHOT_ORACLES = {
   tookSnapshot: ({ was, is }) =>
     is.snapshot !== was.snapshot && is.snapshot && { index: is.snapshot.lastIncludedIndex },
   compactedLog: ({ was, is: { snapshot, log } }) =>
-    snapshot?.lastIncludedIndex === log.base &&
-    log.base > was.log.base && {
+    snapshot?.lastIncludedIndex === log.lastCompactedIndex &&
+    log.lastCompactedIndex > was.log.lastCompactedIndex && {
       bytes: snapshot.bytes,
-      entries: { first: (was.snapshot?.lastIncludedIndex ?? 0) + 1, last: log.base },
+      entries: { first: (was.snapshot?.lastIncludedIndex ?? 0) + 1, last: log.lastCompactedIndex },
     },
   retainedEntries: ({ current: { snapshot, log } }) =>
     snapshot &&
-    log.base < snapshot.lastIncludedIndex && {
-      entries: { first: log.base + 1, last: snapshot.lastIncludedIndex },
+    log.lastCompactedIndex < snapshot.lastIncludedIndex && {
+      entries: { first: log.lastCompactedIndex + 1, last: snapshot.lastIncludedIndex },
     },
 
   sentSnapshot: (e) => e.sent('InstallSnapshot').map(describeChunk),
@@ -47,7 +47,10 @@ export const SNAPSHOT_ORACLES = {
   nextEntryIsCompacted: (e) =>
     e
       .sent('InstallSnapshot')
-      .map(({ to }) => (peerOf(e.is, to)?.nextIndex ?? Infinity) <= e.is.log.base && { follower: to }),
+      .map(
+        ({ to }) =>
+          (peerOf(e.is, to)?.nextIndex ?? Infinity) <= e.is.log.lastCompactedIndex && { follower: to },
+      ),
   snapshotWasAcknowledged(e) {
     const reply = e.got('InstallSnapshotReply')
     return reply?.done && { follower: reply.from, index: reply.lastIncludedIndex }
@@ -63,8 +66,12 @@ export const SNAPSHOT_ORACLES = {
     return reply && !(e.is.role === 'leader' && isCurrent && reply.rpcId === peer?.unackedRpcId)
   },
 
-  receivedChunk: ({ is: { incoming } }) =>
-    incoming && { leader: incoming.leader, received: incoming.received, total: incoming.snapshot.bytes },
+  receivedChunk: ({ is: { incomingSnapshot } }) =>
+    incomingSnapshot && {
+      leader: incomingSnapshot.leader,
+      received: incomingSnapshot.received,
+      total: incomingSnapshot.snapshot.bytes,
+    },
   rejectedSnapshot(e) {
     const request = e.got('InstallSnapshot')
     const [reply] = e.made('InstallSnapshotReply')
@@ -87,20 +94,22 @@ export const SNAPSHOT_ORACLES = {
       : e.is.snapshot === e.got('InstallSnapshot')?.snapshot) && describeReceived(e),
   loadedPartOfSnapshot: (e) =>
     e.is.snapshot !== e.got('InstallSnapshot')?.snapshot ||
-    (e.settings.keepStateOnSnapshot && (e.is.lastApplied > e.is.log.base || dequal(e.is.store, e.was.store))),
+    (e.settings.keepStateOnSnapshot &&
+      (e.is.lastApplied > e.is.log.lastCompactedIndex || dequal(e.is.store, e.was.store))),
   hasSnapshotState: (e) =>
-    e.current.lastApplied >= e.is.log.base &&
-    (e.is.lastApplied > e.is.log.base || dequal(e.is.store, e.got('InstallSnapshot')?.snapshot.store)) && {
-      index: e.is.log.base,
+    e.current.lastApplied >= e.is.log.lastCompactedIndex &&
+    (e.is.lastApplied > e.is.log.lastCompactedIndex ||
+      dequal(e.is.store, e.got('InstallSnapshot')?.snapshot.store)) && {
+      index: e.is.log.lastCompactedIndex,
     },
   // With a bug, a snapshot can agree with the log that it replaces, but end before that log begins or ends.
   discardedLog: (e) =>
-    e.was.log.length > e.was.log.base &&
-    e.is.log.length === e.is.log.base &&
-    (e.is.log.base <= e.was.log.base ||
+    e.was.log.length > e.was.log.lastCompactedIndex &&
+    e.is.log.length === e.is.log.lastCompactedIndex &&
+    (e.is.log.lastCompactedIndex <= e.was.log.lastCompactedIndex ||
       e.was.log.length > e.is.log.length ||
-      !e.agree(e.was, e.is, e.is.log.base)),
-  keptLogTail: ({ was, is }) => is.log.length > is.log.base && is.log.length === was.log.length,
+      !e.agree(e.was, e.is, e.is.log.lastCompactedIndex)),
+  keptLogTail: ({ was, is }) => is.log.length > is.log.lastCompactedIndex && is.log.length === was.log.length,
 } satisfies Oracles
 
 function describeChunk({ to, lastIncludedIndex, offset, bytes, snapshot }: InstallSnapshot) {

@@ -283,7 +283,7 @@ function areBeyondCommitIndex(
 function listOperations({ client, commands }: StatedValues, { world }: StateEvidence) {
   const operations = world.clients
     .filter(({ id }) => id === client)
-    .flatMap(({ open, done }) => [...open, ...done])
+    .flatMap(({ pending, done }) => [...pending, ...done])
   return operations.filter(({ command }) => commands.some((named) => dequal(named, command)))
 }
 
@@ -300,8 +300,8 @@ function areCommitted({ commands }: StatedValues, run: StateEvidence): boolean {
 }
 
 /** Returns the time of the latest intervention other than a command, in µs. A pattern must have formed since. */
-const findLastChange = ({ world: { setup, scriptDone } }: StateEvidence): number =>
-  setup.script.slice(0, scriptDone).findLast(({ act }) => act.kind !== 'Command')?.at ?? 0
+const findLastChange = ({ world: { setup, interventionCount } }: StateEvidence): number =>
+  setup.script.slice(0, interventionCount).findLast(({ act }) => act.kind !== 'Command')?.at ?? 0
 
 /** The only member wins in the event in which it becomes a candidate. */
 const listCandidacies = (run: StateEvidence) =>

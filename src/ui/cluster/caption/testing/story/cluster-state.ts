@@ -107,8 +107,8 @@ function readServer({ hosts, network, settings }: World, { id, up, server }: Hos
 }
 
 function readRequests(world: World): Request[] {
-  const { open, done } = world.client(MANUAL_CLIENT_ID)
-  return [...done, ...open]
+  const { pending, done } = world.client(MANUAL_CLIENT_ID)
+  return [...done, ...pending]
     .sort((a, b) => a.serial - b.serial)
     .map(({ serial, command, once, state }) => ({
       serial,

@@ -131,5 +131,5 @@ function summarizeProgress(frame: Frame): string {
     server.commitIndex,
     canServerReachQuorum(frame, server) && [server.role, server.currentTerm],
   ])
-  return JSON.stringify([frame.scriptDone, frame.clients[0]?.done.length, servers])
+  return JSON.stringify([frame.interventionCount, frame.clients[0]?.done.length, servers])
 }
