@@ -21,6 +21,7 @@ const TEXT_FIELDS = new Set([
   'misconception',
   'recap',
   'keywords',
+  'topics',
 ])
 
 describe.each(
