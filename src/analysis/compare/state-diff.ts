@@ -71,7 +71,7 @@ export interface ComparedClusterState {
 
 /** The servers, log entries, messages and links that differ between two runs at one point in time. */
 export interface ClusterStateDiff {
-  /** The servers that differ, each with the fields `fields` which it does. */
+  /** The servers that differ, each with the fields in which it does. */
   readonly servers: readonly { readonly server: ServerId; readonly fields: readonly ServerDiffField[] }[]
   /** Log positions at which the runs have different entries, or only one run has an entry. */
   readonly entries: readonly { readonly server: ServerId; readonly index: LogIndex }[]

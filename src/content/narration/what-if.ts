@@ -186,7 +186,7 @@ const MINOR_DIFFERENCES: readonly (readonly [
   ['messages', t('messages in flight')],
 ]
 
-/** Says how the leadership changed between the `firstLeader` leader and the `lastLeader` one. */
+/** Says how the leadership changed between `firstLeader` and `lastLeader`. */
 function describeLeadership({
   firstLeader,
   lastLeader,

@@ -124,7 +124,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
 
   /**
    * Moves the history toward a position. If a breakpoint's rule took effect on the way, the history goes back to that
-   * event, and this counts as having `isSeekDone` the position.
+   * event, and this counts as having reached the position.
    */
   private seek(
     { position, breakpoints }: Pick<WorkerRequestParams['frame'], 'position' | 'breakpoints'>,

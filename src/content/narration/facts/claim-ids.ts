@@ -41,10 +41,10 @@ export type EventClaimId =
   | 'hasNoCluster'
   | 'hasNoElectionTimer'
   | 'heardFromLeader'
-  | 'heardNobody'
-  | 'heardNoLeader'
+  | 'heardNobody' // A leader heard from no other voter.
+  | 'heardNoLeader' // A voter has not heard from a leader.
   | 'heardNoLeaderAndIsUpToDate'
-  | 'heardOnly'
+  | 'heardOnly' // A leader heard from too few voters.
   | 'heardTooFew'
   | 'ignoredPreVoteReply'
   | 'ignoredVote'
@@ -137,7 +137,7 @@ export type EventClaimId =
   | 'logIsOnDisk'
   | 'logsMatch'
   | 'matchAdvanced'
-  | 'matchAdvancedOnTrust'
+  | 'matchAdvancedOnTrust' // After an edit, which may have misled the leader
   | 'matchAdvancedOverLostEntry'
   | 'matchAdvancedOverMissingEntry'
   | 'messageHeld'
@@ -203,7 +203,7 @@ export type EventClaimId =
   | 'leaderWasSuperseded'
   | 'learnedCommit'
   | 'learnedEarlierCommit'
-  | 'majoritiesHadOldEntry'
+  | 'majoritiesHadOldEntry' // During joint consensus
   | 'majorityHadOldEntry'
   | 'majorityHasOldEntry'
   | 'minorityHadOldEntry'
@@ -228,7 +228,7 @@ export type EventClaimId =
   | 'clientSent'
   | 'clientTimedOut'
   | 'commandHasNoSession'
-  | 'commandIsClosed'
+  | 'commandIsClosed' // The client no longer waits for it.
   | 'commandIsRepeated'
   | 'commandSucceeded'
   | 'commandWasLost'
@@ -372,7 +372,7 @@ export type EventClaimId =
   | 'lostUnsyncedEntries'
   | 'lostUnwrittenEntries'
   | 'lostVote'
-  | 'noEffectAnswered'
+  | 'noEffectAnswered' // There is no request to resend.
   | 'noEffectDown'
   | 'noEffectNoCommand'
   | 'noEffectNoEntries'

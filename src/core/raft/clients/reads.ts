@@ -29,7 +29,7 @@ export function onReadRequest(
   const { procedures, settings, out } = context
   const { id, currentTerm: term } = server
   const { client, serial, key, follower } = request
-  // `index`, the readIndex, stays `null` until step 2. In step 3, only replies to RPCs with IDs above `afterRpcId`
+  // The readIndex stays `null` until step 2. In step 3, only replies to RPCs with IDs above `afterRpcId`
   // count.
   const read: PendingRead = { ...request, index: null, afterRpcId: server.lastRpcId }
   // A retried Get replaces the earlier attempt, because the client needs only one answer.

@@ -308,7 +308,7 @@ const formatTechnicalLine = (
 
 /** Describes an event that gets a caption only if playback is paused at it, such as a heartbeat or its reply. */
 function describeRoutineEvent({ trigger, facts: [fact] }: DisplayedEvent) {
-  // An event without facts is described by its trigger, `trigger`. A trace lacks triggers, but each of its
+  // An event without facts is described by its trigger. A trace lacks triggers, but each of its
   // events has a fact.
   return fact === undefined && trigger !== undefined
     ? { sentence: describeEventWithoutFacts(trigger), statement: listClaimsWithoutFacts(trigger).statement }

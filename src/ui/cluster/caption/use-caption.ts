@@ -16,7 +16,7 @@ import { useRun } from '../../hooks/run-context.ts'
 import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
 import type { CaptionText, RunSource } from './caption-text.ts'
 
-/** What the caption describes, and its text. The fields are `null` until something worth a caption happens. */
+/** What the caption describes, and its text. Both are `null` until something worth a caption happens. */
 interface Caption {
   /** What the caption's headline describes. */
   readonly record: CaptionSubject['record'] | null

@@ -58,8 +58,7 @@ export interface LogsScene extends Size {
 
 /**
  * Builds the picture of all logs, with a row per server and a column per index as in Figure 7 of the Raft paper. It is
- * a pure function. Entries outside the frame's window of each log are not drawn. The result's `columns.first` and
- * `columns.last` tell the caller which window to request.
+ * a pure function. Entries outside the frame's window of each log are not drawn.
  */
 export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions): LogsScene {
   const { frame } = moment

@@ -181,7 +181,7 @@ export class SceneTiming {
     return isOfPreviousCaption ? 1 - this.easeAfter(caption.start) : 0
   }
 
-  /** Whether a lesson's author chose what to emphasize (`isChosenByLesson`), and included this server or entry. */
+  /** Whether a lesson's author chose what to emphasize, and included this server or entry. */
   isSubject({ server, index }: Topic): boolean {
     const { isChosenByLesson, servers, entries } = this.subject
     const isEntry = entries.some((entry) => (entry.server ?? server) === server && entry.index === index)

@@ -97,7 +97,7 @@ function deservesMark({ lossReason, routine, from, to }: MessageRecord, { cuts, 
 
 type ShownLoss = Pick<SceneLoss, 'record' | 'opacity'>
 
-/** Keeps one loss for each direction of a link: the first in `lossReason` whose mark has not faded. */
+/** Keeps one loss for each direction of a link: the first whose mark has not faded. */
 function chooseLatestPerLink(lossReason: readonly MessageRecord[], moment: PlaybackMoment): ShownLoss[] {
   const shown: ShownLoss[] = []
   // Once one mark has faded, so have those of all earlier losses, whose ages then need not be computed.

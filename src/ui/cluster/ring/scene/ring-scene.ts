@@ -100,7 +100,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
   const { subject = NO_SUBJECT, isAtRest = false, selected = null, reducedMotion = false } = options
   const { showsLogs = false, showsClient = false, hidesMajority = false, chips = null } = options
   // A lesson's step may assert that, say, a vote was refused. Once that refusal has happened, the labels of
-  // decisions and messages treat the subject as exclusive: unrelated ones are left out.
+  // decisions and messages that are unrelated to it are left out.
   const hasAssertedDecision = findEvidence(moment, subject).length > 0
   const labelSubject = hasAssertedDecision ? { ...subject, isChosenByLesson: true } : subject
 
