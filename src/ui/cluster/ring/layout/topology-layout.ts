@@ -37,6 +37,8 @@ export interface RingContents {
   readonly topology: Topology
   /** The servers on each side of a partition. Absent or empty if there is none. */
   readonly sides?: Sides
+  /** The partitions that led to this one since the network was last whole, oldest first. */
+  readonly earlierSides?: readonly Sides[]
 }
 
 /** How much a point's cost drops per pixel of distance from the ring's center. This pushes boxes off the links. */
@@ -132,7 +134,11 @@ const listSlotIds = (sites: readonly Site[]): number[] =>
  * Gives each side of a partition its own ring. Sites without servers go with the side that has the most servers outside
  * disconnected sites.
  */
-function splitRing(whole: RingLayout, { topology, sides = [] }: RingContents, pane: PaneSize): ServerLayout {
+function splitRing(
+  whole: RingLayout,
+  { topology, sides = [], earlierSides }: RingContents,
+  pane: PaneSize,
+): ServerLayout {
   const disconnectedServers = topology.sites
     .filter(({ name }) => topology.disconnected.includes(name))
     .flatMap(({ servers }) => servers)
@@ -147,8 +153,7 @@ function splitRing(whole: RingLayout, { topology, sides = [] }: RingContents, pa
     servers,
     ring: topology.sites.length > 0 ? listSlotIds(listSitesOn(servers)) : servers,
   }))
-  const badgesSize = pane.chips ?? null
-  const { layout, slots } = layOutPartition(whole, contents, badgesSize)
+  const { layout, slots } = layOutPartition(whole, contents, pane.chips ?? null, earlierSides)
   const rings = layout.sides.map(({ servers, box }, i) => ({
     sites: listSitesOn(servers),
     slots: slots[i] ?? [],

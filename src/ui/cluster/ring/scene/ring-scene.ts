@@ -1,6 +1,7 @@
 import { dequal } from 'dequal'
 import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -64,7 +65,7 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
   const moment = skipsAnimation ? { ...actualMoment, transition: 1 } : actualMoment
   const { frame, transition } = moment
   // Usually, the latest event has not changed the layout.
-  const contents = getContents(frame)
+  const contents = getContents(frame, { facts: moment.facts, factCount: moment.factCount })
   const layout = getLayout(contents, pane)
   const earlier = transition < 1 ? getContentsBefore(moment) : contents
   if (dequal(earlier, contents)) return buildInLayout(moment, layout, options)
@@ -282,12 +283,25 @@ function getServerOpacity(id: number, { frame, transition }: PlaybackMoment): nu
 
 /** Returns the parts of the cluster's state that decide the layout. */
 const getContents = memoizeByObject(
-  ({ servers, topology, cuts }: Frame): Required<RingContents> => ({
-    serverCount: servers.length,
-    topology,
-    sides: getSides({ servers, cuts }),
-  }),
+  (
+    frame: Frame,
+    { facts, factCount }: Pick<PlaybackMoment, 'facts' | 'factCount'>,
+  ): Required<RingContents> => {
+    const sides = getSides(frame)
+    const earlierSides = sides.length === 0 ? [] : listEarlierSides(facts, factCount)
+    return { serverCount: frame.servers.length, topology: frame.topology, sides, earlierSides }
+  },
 )
+
+function listEarlierSides(facts: readonly FactRecord[], factCount: number): Sides[] {
+  const earlierSides: Sides[] = []
+  for (let i = factCount - 1; i >= 0; i--) {
+    const sidesBefore = facts[i]?.sidesBefore
+    if (sidesBefore?.length === 0) break
+    if (sidesBefore !== undefined) earlierSides.unshift(sidesBefore)
+  }
+  return earlierSides
+}
 
 /**
  * Returns the contents before the latest event, which differ if that event added a server or changed a partition. In a
@@ -295,15 +309,18 @@ const getContents = memoizeByObject(
  * that event.
  */
 function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Required<RingContents> {
-  const contents = getContents(frame)
+  const contents = getContents(frame, { facts, factCount })
   const records = facts.slice(
     countLeadingMatches(facts, ({ event }) => event < frame.eventCount - 1),
     factCount,
   )
   const addedCount = records.filter(({ fact }) => fact.kind === 'ServerAdded').length
   if (addedCount > 0 && frame.topology.sites.length > 0) return contents
-  const sides = records.find(({ sidesBefore }) => sidesBefore)?.sidesBefore ?? contents.sides
-  return { ...contents, serverCount: contents.serverCount - addedCount, sides }
+  const before = { ...contents, serverCount: contents.serverCount - addedCount }
+  const sides = records.find(({ sidesBefore }) => sidesBefore)?.sidesBefore
+  if (sides === undefined) return before
+  const earlierSides = sides.length === 0 ? [] : listEarlierSides(facts, factCount - records.length)
+  return { ...before, sides, earlierSides }
 }
 
 const MAX_CACHED_LAYOUTS = 8
