@@ -237,6 +237,8 @@ export interface ServerViewModel {
   readonly electionDue: Micros
   /** When the election timer was last reset. */
   readonly electionSetAt: Micros
+  /** Set if the user has chosen `electionDue`. */
+  readonly isTimerEdited?: true
   /** How fast the server's clock runs, relative to simulation time. */
   readonly clockRate: number
   readonly peers: readonly PeerViewModel[]

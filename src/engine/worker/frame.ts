@@ -119,10 +119,11 @@ const NONE: readonly never[] = []
  */
 export function buildSimulatedServerViewModel(
   host: Host,
-  { settings, now }: World,
+  world: World,
   flights: readonly InFlightMessage[],
   { first, columns }: { readonly first: LogIndex; readonly columns: number },
 ): ServerViewModel {
+  const { settings, now } = world
   const { server, clock, up } = host
   const { log } = server
   return {
@@ -141,6 +142,7 @@ export function buildSimulatedServerViewModel(
     lastTerm: lastTerm(log),
     electionDue: up ? hostClockToSimulationTime(clock, server.electionDue) : NEVER,
     electionSetAt: hostClockToSimulationTime(clock, server.electionSetAt),
+    ...(isTimerEdited(host, world) && { isTimerEdited: true }),
     clockRate: clock.rate,
     peers: server.role === 'follower' ? NONE : server.peers.map((peer) => buildPeer(host, peer)),
     store: [...server.store],
@@ -300,4 +302,15 @@ function wouldAccept(
 ): boolean {
   if (term < currentTerm || prevLogIndex > log.length) return false
   return prevLogIndex < log.lastCompactedIndex || termAt(log, prevLogIndex) === prevLogTerm
+}
+
+/** Whether the script has set a server's election timer since the server last reset it. */
+function isTimerEdited({ id, server, clock }: Host, { setup, interventionCount }: World): boolean {
+  return setup.script.some(
+    ({ at, act }, i) =>
+      i < interventionCount &&
+      act.kind === 'SetTimer' &&
+      act.server === id &&
+      server.electionDue === simulationTimeToHostClock(clock, (at + act.remaining) as Micros),
+  )
 }

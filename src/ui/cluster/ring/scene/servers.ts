@@ -131,7 +131,12 @@ export function listTimers(server: ServerViewModel, settings: Settings, now: num
     return [{ kind, remaining: Math.min(1, (due - now) / duration) }]
   }
   return [
-    ...timer('election', electionDue, electionDue - electionSetAt),
+    // Edited timers share one scale, so that equal arcs run out together.
+    ...timer(
+      'election',
+      electionDue,
+      server.isTimerEdited ? settings.electionTimeoutMax : electionDue - electionSetAt,
+    ),
     ...timer('lease', leaderState?.leaseUntil, minElectionTimeout),
     ...timer('quorum', leaderState?.quorumDue, minElectionTimeout),
     ...timer('write', writing?.until, server.diskLatency ?? settings.diskLatency),
