@@ -37,3 +37,20 @@ export function isMoveAllowed(question: Pick<GoalQuestion, 'allow' | 'buttons'>,
 
 /** The controls that apply to a message in flight. */
 export const MESSAGE_CONTROLS: GoalQuestion['allow'] = ['drop', 'delay', 'duplicate', 'deliver']
+
+/** What a view lets the user do to the cluster: any intervention of some kinds, and some specific ones. */
+export interface AllowedMoves {
+  readonly hasKind: (kind: Intervention['kind']) => boolean
+  readonly buttons: readonly Intervention[]
+}
+
+/** Returns a goal's limits. Those on client commands are finer, and need `isMoveAllowed`. */
+export const getGoalMoves = (question: Pick<GoalQuestion, 'allow' | 'buttons'>): AllowedMoves => ({
+  hasKind: (kind) => allowsKind(question, kind),
+  buttons: question.buttons,
+})
+
+export const ALL_MOVES: AllowedMoves = { hasKind: () => true, buttons: [] }
+
+export const includesMove = ({ hasKind, buttons }: AllowedMoves, move: Intervention): boolean =>
+  hasKind(move.kind) || buttons.some((button) => dequal(button, move))
