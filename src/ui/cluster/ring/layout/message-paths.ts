@@ -16,6 +16,7 @@ import {
 } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { getCrownBox } from './glyph-metrics.ts'
+import { findCrossing } from './polygon.ts'
 import { areSeparated, getClientBox, getNodePosition, type RingLayout, type Wall } from './ring-layout.ts'
 import { countCrossings, distanceToNode } from './spots.ts'
 
@@ -215,30 +216,11 @@ const SEGMENTS = 12
 /** Lists the fractions (0 to 1) of a path at which it meets a wall, in ascending order. */
 function listWallCrossings(walls: readonly Wall[], path: MessagePath): number[] {
   const crossings: number[] = []
-  for (const { a, b } of walls)
+  for (const wall of walls)
     for (let i = 0; i < SEGMENTS; i++) {
-      const [segmentStart, segmentEnd] = [
-        pointOnPath(path, i / SEGMENTS),
-        pointOnPath(path, (i + 1) / SEGMENTS),
-      ]
-      const [before, after] = [getSignedOffset(a, b, segmentStart), getSignedOffset(a, b, segmentEnd)]
-      const crossesLine = haveOppositeSigns(before, after)
-      const passesBetweenEnds = haveOppositeSigns(
-        getSignedOffset(segmentStart, segmentEnd, a),
-        getSignedOffset(segmentStart, segmentEnd, b),
-      )
-      if (!crossesLine || !passesBetweenEnds) continue
-      const fractionOfSegment = before / (before - after)
-      crossings.push((i + fractionOfSegment) / SEGMENTS)
+      const segment = { a: pointOnPath(path, i / SEGMENTS), b: pointOnPath(path, (i + 1) / SEGMENTS) }
+      const fractionOfSegment = findCrossing(segment, wall)
+      if (fractionOfSegment !== null) crossings.push((i + fractionOfSegment) / SEGMENTS)
     }
   return crossings.sort((first, second) => first - second)
 }
-
-const isPositive = (value: number): boolean => value > 0
-
-/** Zero counts as negative. */
-const haveOppositeSigns = (a: number, b: number): boolean => isPositive(a) !== isPositive(b)
-
-/** Returns a multiple of a point's distance from the line through `a` and `b`. Its sign tells the two sides apart. */
-const getSignedOffset = (a: Point, b: Point, { x, y }: Point): number =>
-  (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)

@@ -1,25 +1,42 @@
 // Polygon geometry, mainly for the outline around a site. A polygon lists its corners clockwise, as seen on the screen,
 // where y grows downward.
 
+import { polygonContains } from 'd3-polygon'
 import type { Point } from '../../scene/geometry.ts'
 import { directionTo, distanceBetween, formatPoint, moveBy } from '../../scene/geometry.ts'
 
-/**
- * Whether a point is inside a polygon, which need not be convex. It is inside if a ray from it to the right crosses
- * an odd number of edges.
- */
-export function isInsidePolygon({ x, y }: Point, polygon: readonly Point[]): boolean {
-  let isInside = false
-  for (const [i, from] of polygon.entries()) {
-    const to = cornerAt(polygon, i + 1)
-    const startsBelow = from.y > y
-    const endsBelow = to.y > y
-    if (startsBelow === endsBelow) continue
-    const crossingX = from.x + ((to.x - from.x) * (y - from.y)) / (to.y - from.y)
-    if (x < crossingX) isInside = !isInside
-  }
-  return isInside
+/** Whether a point is inside a polygon, which need not be convex. */
+export const isInsidePolygon = (point: Point, polygon: readonly Point[]): boolean =>
+  polygonContains(
+    polygon.map(({ x, y }) => [x, y]),
+    [point.x, point.y],
+  )
+
+/** The straight line from `a` to `b`. */
+interface Segment {
+  readonly a: Point
+  readonly b: Point
 }
+
+/**
+ * Returns the fraction of a segment at which it crosses another, or `null` if it does not. A path whose corner lies
+ * exactly on `other` crosses it in only one of its segments.
+ */
+export function findCrossing(segment: Segment, other: Segment): number | null {
+  const [before, after] = [getSignedOffset(other, segment.a), getSignedOffset(other, segment.b)]
+  const passesBetweenEnds = haveOppositeSigns(
+    getSignedOffset(segment, other.a),
+    getSignedOffset(segment, other.b),
+  )
+  return haveOppositeSigns(before, after) && passesBetweenEnds ? before / (before - after) : null
+}
+
+/** Zero counts as negative. */
+const haveOppositeSigns = (a: number, b: number): boolean => Math.min(a, b) <= 0 && Math.max(a, b) > 0
+
+/** Returns a multiple of a point's distance from a segment's line. Its sign tells the two sides apart. */
+const getSignedOffset = ({ a, b }: Segment, { x, y }: Point): number =>
+  (b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)
 
 /** This lower bound keeps `insetPolygon` from moving a very sharp corner far. */
 const MIN_MITER_DIVISOR = 0.1
