@@ -15,7 +15,7 @@ import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
-import type { ClusterDiagramTool, RunState, ServerPair } from '#engine/client/run/state.ts'
+import type { ClusterDiagramTool, LinkOrWall, RunState } from '#engine/client/run/state.ts'
 import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
@@ -56,7 +56,7 @@ export function selectAndOpenSidePanel(run: Run, selection: SelectedServerOrMess
 }
 
 /** A server, message or link in the ring. */
-export type PictureTarget = SelectedServerOrMessage | { readonly kind: 'link'; readonly link: ServerPair }
+export type PictureTarget = SelectedServerOrMessage | { readonly kind: 'link'; readonly link: LinkOrWall }
 
 /**
  * Selects a server, message or link. Any active tool is closed, because it would hide the actions that are

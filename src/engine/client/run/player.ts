@@ -93,10 +93,10 @@ export class Player {
     state.subscribe((current, before) => this.onStateChange(current, before))
   }
 
-  private onStateChange({ playing }: RunState, before: RunState): void {
+  private onStateChange({ playing, isFrozen }: RunState, before: RunState): void {
     const hasPaused = before.playing && !playing
     const hasResumed = !before.playing && playing
-    if (hasPaused) this.playhead.cancelPlaybackRequest()
+    if (hasPaused || (isFrozen && !this.isFollowing())) this.playhead.cancelPlaybackRequest()
     // Playing makes `ruleStop` obsolete.
     if (playing && this.state.getState().ruleStop !== null) this.state.setState({ ruleStop: null })
     // `state.stepping` stays set while paused at a rest, but the mode is `stepping` only on the way there.
@@ -547,10 +547,10 @@ export class Player {
 
   /** Handles one animation frame: advances playback, and then calls the listeners that draw it. */
   private tick(elapsedMs: number): void {
-    const { playing, frame } = this.state.getState()
+    const { playing, isFrozen, frame } = this.state.getState()
     if (frame === null) return
     if (this.mode.kind === 'following') this.syncToClock(frame, this.mode.follower)
-    else if (playing) {
+    else if (playing && !isFrozen) {
       requestRedraw()
       if (this.playhead.isSettledAt(frame)) this.advance(frame, elapsedMs)
     }

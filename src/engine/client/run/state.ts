@@ -24,6 +24,9 @@ export type ClusterDiagramTool = 'select' | 'crash' | 'timeout' | 'partition' | 
 /** The two ends of a network link. */
 export type ServerPair = readonly [ServerId, ServerId]
 
+/** The wall stands for all the links between the sides of a partition. */
+export type LinkOrWall = ServerPair | 'wall'
+
 /** The observable state of a `Run`: its scenario and edit history, the displayed frame, playback and selection. */
 export interface RunState extends EditHistory {
   readonly status: RunStatus
@@ -38,13 +41,15 @@ export interface RunState extends EditHistory {
   /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
   readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
   readonly playing: boolean
+  /** Whether time stands still because the user is holding something. Unlike a pause, this interrupts nothing. */
+  readonly isFrozen: boolean
   /** What the ‹ or › button leads to, while playback heads there or is paused there. Otherwise `null`. */
   readonly stepping: RestKind | null
   /** The playback speed, as a multiple of Auto speed. See `AUTO_RATES`. */
   readonly autoRate: number
   readonly selection: SelectedServerOrMessage | null
-  /** The link that the user last clicked. It is not saved, and `selection` takes precedence over it. */
-  readonly selectedLink: ServerPair | null
+  /** The link or wall that the user last clicked. It is not saved, and `selection` takes precedence over it. */
+  readonly selectedLink: LinkOrWall | null
   /** The name of the site that the user last clicked. Like `selectedLink`, it is not saved. */
   readonly selectedSite: string | null
   readonly tool: ClusterDiagramTool
@@ -77,6 +82,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   stage: undefined,
   seekProgress: null,
   playing: true,
+  isFrozen: false,
   stepping: null,
   autoRate: 1,
   selection: null,

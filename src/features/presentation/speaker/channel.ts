@@ -55,6 +55,7 @@ export type PresenterCommand =
   | { readonly kind: 'hello' }
   | { readonly kind: 'command'; readonly id: UiCommandId }
   | { readonly kind: 'closeDialog' }
+  | { readonly kind: 'freeze'; readonly isFrozen: boolean }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
   /** A seek to a time on the seek bar, in ms of playback. Both windows compute the same times for a run. */
   | { readonly kind: 'seek'; readonly viewingMs: number }

@@ -134,6 +134,8 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       return void executeUiCommand(run, command.id)
     case 'closeDialog':
       return closeDialog()
+    case 'freeze':
+      return run.state.setState({ isFrozen: command.isFrozen })
     case 'goToStep':
       return goToPresentationStep(run, command.stepNumber)
     case 'seek':

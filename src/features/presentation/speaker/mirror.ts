@@ -56,7 +56,8 @@ export function mirrorPresentation(
     showLesson()
     onStatus(status)
   })
-  const stopForwardingEdits = run.state.subscribe(({ operations }, before) => {
+  const stopForwardingEdits = run.state.subscribe(({ operations, isFrozen }, before) => {
+    if (isFrozen !== before.isFrozen) channel.send({ kind: 'freeze', isFrozen })
     if (operations === before.operations) return
     // Opening or editing a scenario resets the lesson store, so restore the audience window's state.
     showLesson()

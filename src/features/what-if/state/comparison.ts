@@ -183,6 +183,7 @@ function estimateTimeAfterEvents({ records }: Run, eventCount: number): Micros {
 /** The parts of a run's state that are kept equal in both runs. */
 const SHARED_KEYS = [
   'playing',
+  'isFrozen',
   'stepping',
   'autoRate',
   'selection',

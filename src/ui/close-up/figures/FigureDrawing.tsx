@@ -38,13 +38,13 @@ export function FigureDrawing({ scene, minFontSize, interaction }: Props) {
       {shapes
         .filter((shape) => shape.kind === 'server')
         .map((shape, i) => (
-          <Server key={i} shape={shape} minFontSize={minFontSize} interaction={interaction} />
+          <Server key={i} shape={shape} interaction={interaction} />
         ))}
     </svg>
   )
 }
 
-function Server({ shape, minFontSize, interaction }: Omit<Props, 'scene'> & { shape: ServerShape }) {
+function Server({ shape, interaction }: Pick<Props, 'interaction'> & { shape: ServerShape }) {
   const { box, disc, timers, crown, opacity, isCutOff } = shape
   const center = centerOf(box)
   const radius = box.width / 2
@@ -54,7 +54,7 @@ function Server({ shape, minFontSize, interaction }: Omit<Props, 'scene'> & { sh
     <g className={timers.length > 0 ? 'figure-server timed' : 'figure-server'}>
       {isCutOff && <circle className="figure-panel wall" cx={center.x} cy={center.y} r={wallRadius} />}
       <ServerGlyph
-        layout={{ radius, scale: radius / SERVER_DISC_RADIUS, minFontSize }}
+        layout={{ radius, scale: radius / SERVER_DISC_RADIUS }}
         {...{ center, disc, timers, crown, opacity }}
         emphasis={interaction?.emphasis[disc.id - 1]}
         onPick={interaction?.onPickServer}

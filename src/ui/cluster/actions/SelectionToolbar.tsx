@@ -8,7 +8,7 @@ import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Site } from '#core/simulation/model/topology.ts'
-import type { ServerPair } from '#engine/client/run/state.ts'
+import type { LinkOrWall } from '#engine/client/run/state.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { listSiteActions } from '#services/actions/sites.ts'
 import { setSelection } from '#services/selection/selection.ts'
@@ -112,13 +112,16 @@ export function SiteToolbar({ site }: { site: Site }) {
   )
 }
 
-/** Buttons that cut the link between two servers in both directions or only one, or restore it. */
-export function LinkToolbar({ link }: { link: ServerPair }) {
+/** Buttons that cut the link between two servers in both directions or only one, or restore it. The wall has only Heal. */
+export function LinkToolbar({ link }: { link: LinkOrWall }) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
   const actions = frame === null ? [] : listLinkActions(run, frame, link)
   return (
-    <SelectionToolbar label={formatLinkName(link)} title={link.map(formatNodeName).join('–')}>
+    <SelectionToolbar
+      label={formatLinkName(link)}
+      title={link === 'wall' ? formatLinkName(link) : link.map(formatNodeName).join('–')}
+    >
       {actions.map(({ cut, label, isCurrent, disabledReason, onSelect }) => (
         <Button
           key={cut}

@@ -1,16 +1,19 @@
 // What the user can do to a *target*: a message, a network link or a server on the ring. The action bar and the context
 // menu are both built from these lists.
 
+import { ALL_MOVES, type AllowedMoves } from '#analysis/goals/controls.ts'
+import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import { formatNodeName, millis } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Intervention, MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { ServerPair } from '#engine/client/run/state.ts'
+import type { LinkOrWall } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
 import { addIntervention, addInterventions } from '#services/actions/edit.ts'
-import type { PictureTarget } from '#services/selection/selection.ts'
+import { hasCut, planNetworkChange } from '#services/actions/network-change.ts'
+import { type PictureTarget, setSelection } from '#services/selection/selection.ts'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'
 import { findFlight } from '../selectors/messages.ts'
@@ -139,7 +142,8 @@ const whyCannotActOnMessage = (frame: Frame, message: MessageId): string | null 
   findFlight(frame, message) === undefined ? t('The message is not in flight.') : whyCannotAct(frame)
 
 /** Lists the actions that cut a link in both directions or one, or restore it. `isCurrent` marks the link's state. */
-export function listLinkActions(run: Run, frame: Frame, link: ServerPair) {
+export function listLinkActions(run: Run, frame: Frame, link: LinkOrWall) {
+  if (link === 'wall') return [{ ...createWallAction(run, frame, ALL_MOVES), cut: 'none', isCurrent: false }]
   const [first, second] = link.map(formatNodeName)
   const actions = [
     ['both', t('Cut both')],
@@ -155,6 +159,20 @@ export function listLinkActions(run: Run, frame: Frame, link: ServerPair) {
     onSelect: () => setLinkCut(run, link, cut),
   }))
 }
+
+/** Returns the action that joins the sides of a partition. A cut within a side stays, if `allowed` has a way to keep it. */
+export const createWallAction = (run: Run, frame: Frame, allowed: AllowedMoves): Action => ({
+  label: t('Heal'),
+  disabledReason: getSides(frame).length === 0 ? t('The network is not partitioned.') : whyCannotAct(frame),
+  onSelect: () =>
+    run.withSettledFrame((settled) => {
+      const wall = listCutsBetween(getSides(settled))
+      const otherCuts = settled.cuts.filter((link) => !hasCut(wall, ...link))
+      if (wall.length > 0)
+        addInterventions(run, planNetworkChange(settled, otherCuts, allowed) ?? [{ kind: 'Heal' }])
+      setSelection(run, null)
+    }),
+})
 
 const whyCannotAct = ({ end }: Frame): string | null => (end === null ? null : t('The run has ended.'))
 

@@ -1,8 +1,9 @@
 import { type ReactNode, type RefObject, useLayoutEffect, useMemo } from 'react'
+import { useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { ServerPair } from '#engine/client/run/state.ts'
+import type { RunState } from '#engine/client/run/state.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import {
@@ -27,6 +28,7 @@ import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useIsAtRest, usePointedSubject, useSubject } from '../scene/use-subject.ts'
 import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
 import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
+import type { RingPreview, RingPreviewStore } from './drawing/ring-preview.ts'
 import { buildRingScene, type RingOptions } from './scene/ring-scene.ts'
 import type { RingScene } from './scene/shapes.ts'
 import { useGlidingSides } from './use-gliding-sides.ts'
@@ -44,17 +46,18 @@ export interface SideBySideRingOptions {
 }
 
 interface Props {
+  readonly preview: RingPreviewStore
   readonly options: RingOptions
   readonly isLesson: boolean
   readonly sideBySide: SideBySideRingOptions | null
   /** The link that a click would select. */
-  readonly hoveredLink: ServerPair | null
+  readonly hoveredLink: RunState['selectedLink']
   /** Receives the scene on the screen, for finding what is under the pointer. */
   readonly sceneRef: RefObject<RingScene | null>
 }
 
 /** Draws the current run's ring in every animation frame, with its selection and highlights. */
-export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef }: Props) {
+export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef, preview }: Props) {
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
   const playbackSubject = useSubject()
@@ -89,7 +92,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
     reducedMotion,
     selected: selectedServers[0] ?? learnersServer,
   }
-  const draw = (scene: RingScene) => {
+  const draw = ({ scene, ...marks }: RingPreview) => {
     const { layout } = scene
     // The highlight of kind `step` is the one for the subject's links.
     const underlay = (
@@ -99,6 +102,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
         ))}
         {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
         {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
+        <g pointerEvents="none">{marks.underlay}</g>
       </>
     )
     return (
@@ -107,34 +111,35 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef 
         <MessageOutlines messages={scene.messages} names={selectedMessages} className="message-selected" />
         {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
         {sideBySide?.marks(scene)}
+        <g pointerEvents="none">{marks.overlay}</g>
       </RingDrawing>
     )
   }
   // Exporting a step of a lesson copies the picture at once, so the servers must already be in their places there.
   const glides = hasUserEdits && !isAtLessonStep && !reducedMotion
-  return <AnimatedRing glides={glides} options={sceneOptions} sceneRef={sceneRef} draw={draw} />
+  return (
+    <AnimatedRing glides={glides} options={sceneOptions} sceneRef={sceneRef} preview={preview} draw={draw} />
+  )
 }
 
-interface AnimatedRingProps {
+interface AnimatedRingProps extends Pick<Props, 'options' | 'sceneRef' | 'preview'> {
   /** Whether servers glide to their sides when the user edits a partition while playback is paused. */
   readonly glides: boolean
-  readonly options: RingOptions
-  readonly sceneRef: Props['sceneRef']
-  readonly draw: (scene: RingScene) => ReactNode
+  readonly draw: (preview: RingPreview) => ReactNode
 }
 
 /** The part of the ring that renders again in every animation frame. */
-function AnimatedRing({ glides, options, sceneRef, draw }: AnimatedRingProps) {
+function AnimatedRing({ glides, options, sceneRef, preview, draw }: AnimatedRingProps) {
   const moment = usePlaybackMoment()
-  const scene = useGlidingSides(moment && buildRingScene(moment, options), moment?.now, glides)
+  const built = useMemo(() => moment && buildRingScene(moment, options), [moment, options])
+  const scene = useGlidingSides(built, moment?.now, glides)
+  const { apply } = useStore(preview)
   useLayoutEffect(() => {
     sceneRef.current = scene
   })
-  return scene && draw(scene)
+  return scene && draw(apply?.(scene) ?? { scene })
 }
 
-/** The names of the groups into which the user sorts servers while setting up a partition. */
-const GROUP_LETTERS = 'ABC'
 const NO_SERVERS: readonly number[] = []
 
 /** Returns how the servers are marked, and what a click on one does. */
@@ -144,12 +149,11 @@ export function useRingInteraction(
   canPickSites: boolean,
 ): RingInteraction {
   const run = useRun()
-  const { serverCount, selection, selectedSite, draftGroups } = useRunState(
+  const { serverCount, selection, selectedSite } = useRunState(
     useShallow((state) => ({
       serverCount: state.frame?.servers.length ?? 0,
       selection: state.selection,
       selectedSite: state.selection === null ? state.selectedSite : null,
-      draftGroups: state.draftPartition,
     })),
   )
   const answerServers = useLessonState((state) =>
@@ -162,11 +166,9 @@ export function useRingInteraction(
     return {
       emphasis: Array.from({ length: serverCount }, (_, i) => {
         const id = i + 1
-        const draftGroup = draftGroups[i]
         return {
           isSelected: (selection?.kind === 'server' && selection.server === id) || answerServers.includes(id),
           highlight: highlighted.includes(id) ? 'highlighted' : lookOfOthers,
-          group: draftGroup === undefined ? null : GROUP_LETTERS.charAt(draftGroup),
         }
       }),
       selectedSite,
@@ -180,7 +182,7 @@ export function useRingInteraction(
       onPickClient: () => openAndScrollToStateTab('clients'),
       onPickSite: canPickSites ? (site) => applyRingToolToSite(run, site) : undefined,
     }
-  }, [run, subject, isLesson, canPickSites, serverCount, selection, selectedSite, draftGroups, answerServers])
+  }, [run, subject, isLesson, canPickSites, serverCount, selection, selectedSite, answerServers])
 }
 
 /** Whether a question asks for a server, playback is at that question's step, and no tool would take the click. */

@@ -1,6 +1,9 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { createStore } from 'zustand'
+import { ALL_MOVES, type AllowedMoves, getGoalMoves, includesMove } from '#analysis/goals/controls.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { canEditRun } from '#services/actions/edit.ts'
 import { cancelSeekAndPause } from '#services/actions/playback.ts'
@@ -14,8 +17,10 @@ import { FatalErrorScreen } from '../../errors/FatalErrorScreen.tsx'
 import { useElementSize } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { type ListMenuItems, listAllMenuItems } from '../actions/target-actions.ts'
 import { ClusterStatusChips } from './ClusterStatusChips.tsx'
+import type { RingPreviewStore } from './drawing/ring-preview.ts'
 import { useRingMenu } from './input/use-ring-menu.tsx'
 import { useRingPointer } from './input/use-ring-pointer.ts'
 import { LiveRing, type SideBySideRingOptions } from './LiveRing.tsx'
@@ -24,6 +29,8 @@ import { presentationMinFontSize } from './layout/ring-layout.ts'
 import type { RingScene } from './scene/shapes.ts'
 import './ring-pane.css'
 import './seek-progress.css'
+
+const Gestures = lazyComponent(() => import('./gestures/Gestures.tsx').then((module) => module.Gestures))
 
 interface Props {
   /** Whether the ring is in a lesson, where clicking a server answers a quiz question. */
@@ -77,16 +84,19 @@ function RingPaneContent(props: Props) {
   const presenting = useUiState(isPresenting)
   const minFontSize = props.minFontSize ?? (presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX)
   const scene = useRef<RingScene | null>(null)
-  // A lesson's run is read-only, but a goal that the learner works toward may allow cutting links.
-  const goalAllowsCuts = useLessonState(
-    (state) => isLesson && getOpenGoal(state)?.allow.includes('cut-link') === true,
-  )
+  // A lesson's run is read-only, except for what an open goal allows.
+  const goal = useLessonState((state) => (isLesson ? getOpenGoal(state) : null))
+  const goalAllowsCuts = goal?.allow.includes('cut-link') === true
   const isEditable = !isLesson && sideBySide?.isEditable !== false && canEditRun(run)
+  const allowed = isEditable ? getEditableMoves(run) : goal && getGoalMoves(goal)
+  const hasLoaded = useRunState(({ frame }) => frame !== null)
+  const [preview] = useState<RingPreviewStore>(() => createStore(() => ({ apply: null })))
   const { menu, gesture } = useRingMenu(pane, scene, isEditable ? listAllMenuItems : listAllowedMenuItems)
   const { hoveredLink, findTarget, handlers } = useRingPointer(scene, {
     pausesOnMessage: !isLesson || presenting,
     canCutLinks: isEditable || goalAllowsCuts,
     canPickSites: isEditable,
+    canHeal: allowed !== null && includesMove(allowed, { kind: 'Heal' }),
   })
   return (
     <section
@@ -117,6 +127,19 @@ function RingPaneContent(props: Props) {
           sideBySide={sideBySide}
           hoveredLink={hoveredLink}
           sceneRef={scene}
+          preview={preview}
+        />
+      )}
+      {allowed !== null && hasLoaded && (
+        <Gestures
+          pane={pane}
+          width={width}
+          height={height}
+          sceneRef={scene}
+          preview={preview}
+          allowed={allowed}
+          isMenuOpen={menu !== null}
+          findTarget={findTarget}
         />
       )}
       <ToastErrorBoundary>
@@ -132,6 +155,10 @@ function RingPaneContent(props: Props) {
     </section>
   )
 }
+
+/** The state of a learner's program cannot be edited, and that includes its timers. */
+const getEditableMoves = ({ hasProgram }: Run): AllowedMoves =>
+  hasProgram ? { ...ALL_MOVES, hasKind: (kind) => kind !== 'SetTimer' } : ALL_MOVES
 
 /** How long a seek must take before its progress overlay appears. */
 const PROGRESS_DELAY_MS = 300

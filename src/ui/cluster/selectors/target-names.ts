@@ -2,7 +2,7 @@ import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { ServerPair } from '#engine/client/run/state.ts'
+import type { LinkOrWall } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
 import { findFlight } from './messages.ts'
@@ -16,8 +16,10 @@ export function formatTarget(frame: Frame, target: PictureTarget): string {
 }
 
 /** Names a link, such as "Link between S1 and S2". */
-export const formatLinkName = ([a, b]: ServerPair): string =>
-  t('Link between {a} and {b}', { a: formatNodeName(a), b: formatNodeName(b) })
+export const formatLinkName = (link: LinkOrWall): string =>
+  link === 'wall'
+    ? t('Network partition')
+    : t('Link between {a} and {b}', { a: formatNodeName(link[0]), b: formatNodeName(link[1]) })
 
 /** Names a message, such as "S1 → S2 RequestVote". */
 export const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>

@@ -31,6 +31,7 @@ import {
   hasNoMoveLeft,
   hasServerControls,
   listGoalInstructions,
+  listGoalLinkActions,
   listGoalServerActions,
 } from './goal-actions.ts'
 import { HintButton } from './HintButton.tsx'
@@ -166,7 +167,8 @@ function GoalControls({ question, frame }: ControlsProps) {
     ? frame.inFlightMessages.find(({ id }) => isMessageSelected(selection, id))
     : undefined
   const canCutLinks = question.allow.includes('cut-link')
-  const link = useRunState((state) => (canCutLinks ? state.selectedLink : null))
+  const link = useRunState((state) => state.selectedLink)
+  const linkActions = link === null ? [] : listGoalLinkActions(run, question, frame, link)
   const hasServerToolbar = server !== undefined && (serverActions.length > 0 || canCutLinks)
   // Playback pauses while anything is selected, so clear a selection that has no actions at once.
   useLayoutEffect(() => {
@@ -188,12 +190,8 @@ function GoalControls({ question, frame }: ControlsProps) {
           <MessageActions message={message.id} isOffered={(kind) => allowsKind(question, kind)} />
         </SelectionToolbar>
       )
-    if (link !== null)
-      return (
-        <SelectionToolbar label={formatLinkName(link)}>
-          {renderAction(createGoalLinkAction(run, frame, link), 0)}
-        </SelectionToolbar>
-      )
+    if (link !== null && linkActions.length > 0)
+      return <SelectionToolbar label={formatLinkName(link)}>{linkActions.map(renderAction)}</SelectionToolbar>
     return null
   }
 

@@ -4,7 +4,7 @@
 //
 // An `Action` is the button or menu item that makes a move.
 
-import { allowsKind, MESSAGE_CONTROLS } from '#analysis/goals/controls.ts'
+import { allowsKind, getGoalMoves, isMoveAllowed, MESSAGE_CONTROLS } from '#analysis/goals/controls.ts'
 import { describeIntervention } from '#content/narration/interventions.ts'
 import { formatNodeList, formatPartitionGroups } from '#content/narration/sentence.ts'
 import { describeSettingsChange } from '#content/narration/settings.ts'
@@ -16,7 +16,7 @@ import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { canHaveEffect } from '#core/simulation/interventions/intervention-traits.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { ServerPair } from '#engine/client/run/state.ts'
+import type { LinkOrWall, ServerPair } from '#engine/client/run/state.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut, whyCannotTriggerElectionTimeout } from '#services/actions/cluster.ts'
 import { addIntervention } from '#services/actions/edit.ts'
@@ -27,6 +27,7 @@ import type { PictureTarget } from '#services/selection/selection.ts'
 import { listServerActions } from '../../cluster/actions/server-actions.ts'
 import {
   type Action,
+  createWallAction,
   type ListMenuItems,
   listMessageActions,
   toActionItem,
@@ -82,10 +83,23 @@ export const listGoalMenuItems: ListMenuItems = (run, frame, target) => {
 function listGoalActions(run: Run, question: GoalQuestion, frame: Frame, target: PictureTarget): Action[] {
   if (target.kind === 'message')
     return listMessageActions(run, frame, target.message).filter(({ kind }) => allowsKind(question, kind))
-  if (target.kind === 'link')
-    return question.allow.includes('cut-link') ? [createGoalLinkAction(run, frame, target.link)] : []
+  if (target.kind === 'link') return listGoalLinkActions(run, question, frame, target.link)
   const server = frame.servers[target.server - 1]
   return server === undefined ? [] : listGoalServerActions(run, question, frame, server)
+}
+
+/** Lists what a goal lets the user do to a link or the wall. */
+export function listGoalLinkActions(
+  run: Run,
+  question: GoalQuestion,
+  frame: Frame,
+  link: LinkOrWall,
+): Action[] {
+  if (link !== 'wall')
+    return question.allow.includes('cut-link') ? [createGoalLinkAction(run, frame, link)] : []
+  return isMoveAllowed(question, { kind: 'Heal' })
+    ? [createWallAction(run, frame, getGoalMoves(question))]
+    : []
 }
 
 /** Returns the action that cuts a link in both directions, or restores it if it is cut. */

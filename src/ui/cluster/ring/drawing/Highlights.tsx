@@ -1,10 +1,11 @@
 import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
-import type { ServerPair } from '#engine/client/run/state.ts'
+import type { LinkOrWall } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
 import { distanceBetween, inflate, lerpPoint } from '../../scene/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
+import { formatWalls } from './LinkGlyphs.tsx'
 import './highlights.css'
 
 /** The gap between a highlighted link and the disc of the server at each end. */
@@ -15,14 +16,15 @@ const MAX_CORNER_RADIUS_PX = 14
 
 interface Props {
   readonly layout: RingLayout
-  readonly link: ServerPair
+  readonly link: LinkOrWall
   /** Why the link is emphasized. `step` means that a step or the current event points it out. */
   readonly kind: 'step' | 'selected' | 'hovered'
 }
 
-/** Emphasizes the link between two servers, with dashes if it is cut. Draws nothing if either server does not exist. */
+/** Emphasizes the wall, or a link, with dashes if it is cut. Draws nothing if either server does not exist. */
 export function LinkHighlight({ layout, link, kind }: Props) {
-  const isCut = useRunState(({ frame }) => getLinkCut(frame?.cuts ?? [], link) !== 'none')
+  const isCut = useRunState(({ frame }) => link !== 'wall' && getLinkCut(frame?.cuts ?? [], link) !== 'none')
+  if (link === 'wall') return <path className={`link-${kind}`} data-wall d={formatWalls(layout)} />
   const [from, to] = link.map((id) => layout.servers[id - 1])
   if (from === undefined || to === undefined) return null
   const trimmedShare = (layout.radius + LINK_GAP_PX) / (distanceBetween(from, to) || 1)

@@ -19,6 +19,7 @@ interface LinksProps {
   readonly down: readonly number[]
   /** The directions in which links are cut, as `[sender, recipient]`. */
   readonly cuts: Frame['cuts']
+  readonly pendingCuts: Frame['cuts']
   /** From 0 to 1. The links through a wall fade out as the wall fades in. */
   readonly wallOpacity: number
 }
@@ -27,8 +28,9 @@ interface LinksProps {
  * Draws a line between each pair of servers: dotted if either has crashed, and with a bar across it if cut. A wall
  * replaces the links through it.
  */
-export const Links = memo(function Links({ layout, down, cuts, wallOpacity }: LinksProps) {
-  const isCut = (from: number, to: number) => cuts.some((cut) => cut[0] === from && cut[1] === to)
+export const Links = memo(function Links({ layout, down, cuts, pendingCuts, wallOpacity }: LinksProps) {
+  const isCut = (from: number, to: number, among = cuts) =>
+    among.some((cut) => cut[0] === from && cut[1] === to)
   const getState = (from: number, to: number) => {
     if (isCut(from, to) && isCut(to, from)) return 'cut'
     return down.includes(from) || down.includes(to) ? 'off' : 'working'
@@ -42,6 +44,16 @@ export const Links = memo(function Links({ layout, down, cuts, wallOpacity }: Li
     <g className={cuts.length > 0 ? 'links has-cuts' : 'links'}>
       {pairs.map(({ from, to, start, end }) => {
         const ends = { x1: start.x, y1: start.y, x2: end.x, y2: end.y }
+        const willBeCut = isCut(from, to, pendingCuts) && isCut(to, from, pendingCuts)
+        if (willBeCut !== (getState(from, to) === 'cut'))
+          return (
+            <line
+              key={`${from}-${to}`}
+              className="link"
+              data-pending={willBeCut ? 'cut' : 'mend'}
+              {...ends}
+            />
+          )
         if (areSeparated(layout, from, to))
           return <line key={`${from}-${to}`} className="link cut" opacity={1 - wallOpacity} {...ends} />
         const [isCutForward, isCutBackward] = [isCut(from, to), isCut(to, from)]
@@ -98,17 +110,18 @@ function CutMark({ at, from, to, isOneWay, scale }: CutMarkProps) {
 
 /** Shades each side of a partition, and draws the walls between them. */
 export const PartitionRegions = memo(function PartitionRegions({ layout }: { readonly layout: RingLayout }) {
-  const { sides, walls, fontSize } = layout
+  const { sides, fontSize } = layout
   if (sides.length === 0) return null
   return (
     <>
       {sides.map(({ servers, box }) => (
         <rect key={servers[0]} className="partition-region" {...box} rx={1.5 * fontSize} />
       ))}
-      <path
-        className="partition"
-        d={walls.map(({ a, b }) => `M${formatPoint(a)}L${formatPoint(b)}`).join('')}
-      />
+      <path className="partition" d={formatWalls(layout)} />
     </>
   )
 })
+
+/** Returns the walls of a partition as SVG path data. */
+export const formatWalls = ({ walls }: RingLayout): string =>
+  walls.map(({ a, b }) => `M${formatPoint(a)}L${formatPoint(b)}`).join('')

@@ -121,7 +121,7 @@ function getTrailColor(label: Label): string {
 const ARROWHEAD = { halfWidth: 0.7, minPathLength: 3 } as const
 
 /** Returns the SVG path data of an arrowhead at the end of a path. It is empty if the path is too short. */
-function formatArrowhead({ start, control, end }: MessagePath, length: number): string {
+export function formatArrowhead({ start, control, end }: MessagePath, length: number): string {
   if (distanceBetween(start, end) < ARROWHEAD.minPathLength * length) return ''
   const along = directionTo(control, end)
   const across = { x: along.y, y: -along.x }

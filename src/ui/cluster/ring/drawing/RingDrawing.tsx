@@ -57,6 +57,7 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
       <Links
         layout={layout}
         cuts={scene.cuts}
+        pendingCuts={scene.pendingCuts ?? scene.cuts}
         wallOpacity={regionOpacity}
         down={servers.filter(({ disc }) => disc.state === 'down').map(({ disc }) => disc.id)}
       />

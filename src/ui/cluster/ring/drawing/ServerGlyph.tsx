@@ -17,12 +17,10 @@ export interface ServerEmphasis {
   readonly isSelected: boolean
   /** Whether this server is highlighted, or dimmed because another one is. */
   readonly highlight: 'plain' | 'highlighted' | 'dimmed'
-  /** The letter of the server's group while the user builds a partition, otherwise `null`. */
-  readonly group: string | null
 }
 
 interface Props {
-  readonly layout: Pick<RingLayout, 'radius' | 'scale' | 'minFontSize'>
+  readonly layout: Pick<RingLayout, 'radius' | 'scale'>
   readonly center: Point
   readonly disc: ServerDisc
   readonly timers: readonly SceneTimer[]
@@ -44,7 +42,7 @@ export const ServerGlyph = memo(function ServerGlyph({
   onPick,
 }: Props) {
   const { id, state, role, membership, term } = disc
-  const { radius, scale, minFontSize } = layout
+  const { radius, scale } = layout
   const look = role === 'leader' && state !== 'down' ? 'leads' : role
   return (
     <g
@@ -61,36 +59,9 @@ export const ServerGlyph = memo(function ServerGlyph({
         <Timer key={timer.kind} {...timer} scale={scale} />
       ))}
       {crown !== null && <Crown {...crown} scale={scale} />}
-      {emphasis?.group != null && (
-        <GroupBadge letter={emphasis.group} radius={radius} minFontSize={minFontSize} />
-      )}
     </g>
   )
 }, dequal)
-
-/** The badge's offset from the disc's center, and its size, which grows with the diagram's text. */
-const GROUP_BADGE = {
-  offsetRadii: 0.9,
-  minRadiusPx: 12,
-  radiusEm: 0.8,
-  minFontSizePx: 13,
-  baselineEm: 0.35,
-} as const
-
-/** Draws the letter of a server's partition group at the top right of its disc, which has the given `radius`. */
-function GroupBadge(props: { letter: string; radius: number; minFontSize: number }) {
-  const { letter, radius, minFontSize } = props
-  const offset = GROUP_BADGE.offsetRadii * radius
-  const fontSize = Math.max(GROUP_BADGE.minFontSizePx, minFontSize)
-  return (
-    <g className="server-group" transform={`translate(${offset} ${-offset})`}>
-      <circle r={Math.max(GROUP_BADGE.minRadiusPx, GROUP_BADGE.radiusEm * minFontSize)} />
-      <text y={GROUP_BADGE.baselineEm * fontSize} fontSize={fontSize}>
-        {letter}
-      </text>
-    </g>
-  )
-}
 
 /** The circles around a disc: the area that takes clicks, and the halo for a selection or a safety violation. */
 const AROUND_DISC = { hitAreaRadii: 1.15, haloRadii: 1.1, extraPx: 3 } as const

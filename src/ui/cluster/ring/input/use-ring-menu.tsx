@@ -100,8 +100,10 @@ const placeMenuAtPress = ({ target, x, y }: Press<PictureTarget>): OpenMenu | nu
 /** Returns a target's center on the ring, or `null` for a message that is not drawn. */
 function locateTarget({ layout, messages }: RingScene, target: PictureTarget): Point | null {
   if (target.kind === 'server') return getNodePosition(layout, target.server)
-  if (target.kind === 'link')
+  if (target.kind === 'link') {
+    if (target.link === 'wall') return layout.walls[0]?.a ?? null
     return lerpPoint(getNodePosition(layout, target.link[0]), getNodePosition(layout, target.link[1]), 0.5)
+  }
   const message = messages.find(({ flight }) => isSameMessageId(flight.id, target.message))
   return message === undefined ? null : centerOf(message.box)
 }

@@ -19,7 +19,7 @@ import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { ServerPair } from '#engine/client/run/state.ts'
+import type { LinkOrWall } from '#engine/client/run/state.ts'
 import { pauseUntilNextEdit } from '#services/actions/playback.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import {
@@ -34,13 +34,16 @@ import { useRun } from '../../../hooks/run-context.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { formatLinkName } from '../../selectors/target-names.ts'
 import { isInsidePolygon } from '../layout/polygon.ts'
-import { findLinkAtPoint } from '../layout/ring-layout.ts'
+import { findLinkAtPoint, isOnWall } from '../layout/ring-layout.ts'
 import { findMessageAtPoint } from '../scene/messages.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import { findServerTarget } from './use-menu-key-target.ts'
 
 /** How close to a message or a link the pointer must be, in CSS pixels. */
-const HIT_RADIUS_PX = { mouse: { message: 16, link: 9 }, touch: { message: 26, link: 14 } } as const
+const HIT_RADIUS_PX = {
+  mouse: { message: 16, link: 9, wall: 14 },
+  touch: { message: 26, link: 14, wall: 18 },
+} as const
 /** A message's hit radius scales with the ring, but not below this factor. */
 const MIN_HIT_SCALE = 0.8
 /**
@@ -58,6 +61,9 @@ interface Pointer extends Point {
   readonly movedAt: number
 }
 
+/** A React or DOM event whose `currentTarget` is the ring's pane. */
+type RingPointerEvent = PointerEvent | globalThis.PointerEvent
+
 interface Options {
   /** Whether a click on a message pauses playback. */
   readonly pausesOnMessage: boolean
@@ -65,6 +71,8 @@ interface Options {
   readonly canCutLinks: boolean
   /** Whether a click inside the outline of a site selects that site, if no tool is active and nothing is selected. */
   readonly canPickSites: boolean
+  /** Whether the wall of a partition can be selected. */
+  readonly canHeal: boolean
 }
 
 /**
@@ -73,28 +81,36 @@ interface Options {
  */
 export function useRingPointer(
   scene: RefObject<RingScene | null>,
-  { pausesOnMessage, canCutLinks, canPickSites }: Options,
+  { pausesOnMessage, canCutLinks, canPickSites, canHeal }: Options,
 ) {
   const run = useRun()
-  const [hoveredLink, setHoveredLink] = useState<ServerPair | null>(null)
-  const pressedLink = useRef<ServerPair | null>(null)
-  const pressedSite = useRef<string | null>(null)
+  const [hoveredLink, setHoveredLink] = useState<LinkOrWall | null>(null)
+  /** What to do if the current press ends as a click. */
+  const clickAction = useRef<(() => void) | null>(null)
   const aimAt = useSlowMotion(scene)
   const catchMessage = useMessageCatcher(scene)
   const findLink = (at: Pointer) =>
     scene.current && findLinkAtPoint(scene.current.layout, at, HIT_RADIUS_PX[at.device].link)
 
-  const findSelectableLink = (at: Pointer): ServerPair | null =>
-    canCutLinks && !isPickingHighlights(run) && run.state.getState().tool === 'select' ? findLink(at) : null
+  const findLinkOrWall = (at: Pointer): LinkOrWall | null =>
+    canHeal && scene.current && isOnWall(scene.current.layout, at, HIT_RADIUS_PX[at.device].wall)
+      ? 'wall'
+      : findLink(at)
+
+  const findSelectableLink = (at: Pointer): LinkOrWall | null => {
+    const link =
+      isPickingHighlights(run) || run.state.getState().tool !== 'select' ? null : findLinkOrWall(at)
+    return canCutLinks || link === 'wall' ? link : null
+  }
 
   // Finds what a press would open the context menu for. Unlike `onPointerDown`, this includes servers, and links that
   // a click could not select. It changes nothing.
-  const findTarget = (event: PointerEvent): PictureTarget | null => {
+  const findTarget = (event: RingPointerEvent): PictureTarget | null => {
     const at = locatePointer(event)
     if (at === null) return findServerTarget(event.target)
     const flight = catchMessage(at)
     if (flight !== null) return { kind: 'message', message: flight.id }
-    const link = findLink(at)
+    const link = findLinkOrWall(at)
     return link && { kind: 'link', link }
   }
 
@@ -109,41 +125,35 @@ export function useRingPointer(
     selectTarget(run, { kind: 'message', message: id })
   }
 
-  // The topmost thing takes the press: a message, a link, or else a site or the background.
+  // The topmost thing takes the press: a message, a link, or else a site or the background. It is selected only on the
+  // click, which does not come if the press turns into a drag or a scroll.
   const onPointerDown = (event: PointerEvent) => {
-    pressedLink.current = null
-    pressedSite.current = null
+    clickAction.current = null
     const at = locatePointer(event)
     if (at === null) return
-    // A message is selected on the press of any button, because it may have moved on by the release.
     const flight = catchMessage(at)
-    if (flight !== null) return selectMessage(flight)
-    if (event.button !== 0) return
-    const linkToHighlight = isPickingHighlights(run) ? findLink(at) : null
-    if (linkToHighlight !== null) {
-      const [from, to] = linkToHighlight
-      pickHighlight(run, { kind: 'link', from, to })
-      return
-    }
-    pressedLink.current = findSelectableLink(at)
-    if (pressedLink.current !== null) return
-    pressedSite.current = findSelectableSite(at)
-    setSelection(run, null)
+    // Unless a gesture has stopped time, a message may have arrived by the release.
+    if (flight !== null && !run.state.getState().isFrozen) return selectMessage(flight)
+    clickAction.current = () => (flight === null ? selectAt(at) : selectMessage(flight))
   }
 
-  // A link or site is selected only on the click, which does not fire if a touch turns into a scroll.
+  const selectAt = (at: Pointer) => {
+    const [from, to] = findLink(at) ?? []
+    if (from && to && pickHighlight(run, { kind: 'link', from, to })) return
+    const link = findSelectableLink(at)
+    if (link !== null) return selectTarget(run, { kind: 'link', link })
+    const site = findSelectableSite(at)
+    if (site === null) setSelection(run, null)
+    else applyRingToolToSite(run, site)
+  }
+
   const onClick = ({ target, currentTarget }: MouseEvent) => {
-    if (needsHitTest(target, currentTarget)) {
-      if (pressedLink.current !== null) selectTarget(run, { kind: 'link', link: pressedLink.current })
-      // A site is pressed only while no tool is active, in which case this call selects it.
-      if (pressedSite.current !== null) applyRingToolToSite(run, pressedSite.current)
-    }
-    pressedLink.current = null
-    pressedSite.current = null
+    if (needsHitTest(target, currentTarget)) clickAction.current?.()
+    clickAction.current = null
   }
 
   const onPointerMove = (event: PointerEvent<HTMLElement>) => {
-    const at = event.pointerType === 'touch' ? null : locatePointer(event)
+    const at = event.pointerType === 'touch' || event.buttons !== 0 ? null : locatePointer(event)
     const flight = aimAt(at)
     const link = at !== null && flight === null ? findSelectableLink(at) : null
     if (!dequal(link, hoveredLink)) setHoveredLink(link)
@@ -221,18 +231,17 @@ function useSlowMotion(scene: RefObject<RingScene | null>): (at: Pointer | null)
 }
 
 /** Whether an event is on a message, a link or the background. Servers, clients and controls handle their own. */
-const needsHitTest = (target: EventTarget, ring: EventTarget): boolean =>
+const needsHitTest = (target: EventTarget | null, ring: EventTarget | null): boolean =>
   target === ring ||
   (target instanceof Element &&
     target.closest('.ring-svg') !== null &&
     target.closest('[role=button]') === null)
 
 /** Returns the pointer's position on the ring, or `null` if it is over a server, a client or a control. */
-function locatePointer(event: PointerEvent): Pointer | null {
+function locatePointer(event: RingPointerEvent): Pointer | null {
   if (!needsHitTest(event.target, event.currentTarget)) return null
-  const { left, top } = event.currentTarget.getBoundingClientRect()
   const device = event.pointerType === 'touch' ? 'touch' : 'mouse'
-  return { x: event.clientX - left, y: event.clientY - top, device, movedAt: performance.now() }
+  return { ...locateInElement(event, event.currentTarget as HTMLElement), device, movedAt: performance.now() }
 }
 
 const findMessageUnder = (scene: RingScene | null, at: Pointer): InFlightMessage | null =>
@@ -244,7 +253,7 @@ const findMessageUnder = (scene: RingScene | null, at: Pointer): InFlightMessage
   )
 
 /** Returns the tooltip for the message or link under the pointer. */
-function describeTarget(flight: InFlightMessage | null, link: ServerPair | null): string {
+function describeTarget(flight: InFlightMessage | null, link: LinkOrWall | null): string {
   if (flight !== null) {
     const { kind, from, to } = flight.message
     return t('{kind}, {from} to {to}', {
@@ -254,4 +263,11 @@ function describeTarget(flight: InFlightMessage | null, link: ServerPair | null)
     })
   }
   return link === null ? '' : formatLinkName(link)
+}
+
+/** Returns a pointer's position in an element's own CSS pixels, even on a slide that is scaled. */
+export function locateInElement({ clientX, clientY }: RingPointerEvent, element: HTMLElement): Point {
+  const { left, top, width } = element.getBoundingClientRect()
+  const scale = element.offsetWidth / Math.round(width) || 1
+  return { x: (clientX - left) * scale, y: (clientY - top) * scale }
 }

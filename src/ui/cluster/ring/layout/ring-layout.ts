@@ -415,3 +415,7 @@ export function findLinkAtPoint(
   }
   return nearest
 }
+
+/** Whether a point is within `hitRadius` CSS pixels of a wall. Walls run either to the right or down. */
+export const isOnWall = ({ walls }: RingLayout, point: Point, hitRadius: number): boolean =>
+  walls.some(({ a, b }) => distanceToBox(point, { ...a, width: b.x - a.x, height: b.y - a.y }) < hitRadius)

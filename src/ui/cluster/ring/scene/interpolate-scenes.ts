@@ -38,6 +38,7 @@ export function interpolateRingScenes(from: RingScene, to: RingScene, fraction: 
   return {
     ...near,
     layout,
+    destination: to.layout,
     regionOpacity: opacity,
     linkLabels: near.linkLabels.map((label) => ({ ...label, opacity: label.opacity * opacity })),
     servers: near.servers.map((server) => ({

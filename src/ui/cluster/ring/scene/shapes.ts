@@ -27,8 +27,12 @@ export interface SceneServer {
  */
 export interface RingScene {
   readonly layout: RingLayout
+  /** The layout that the servers are on their way to, because the network has split or healed. */
+  readonly destination?: RingLayout
   /** The directions of links that are cut. */
   readonly cuts: Frame['cuts']
+  /** The directions that will be cut once the user finishes a gesture. */
+  readonly pendingCuts?: Frame['cuts']
   readonly linkLabels: readonly SceneLinkLabel[]
   /** The labels of the sides of a partition. Empty without one. */
   readonly sides: readonly SceneSide[]

@@ -1,0 +1,240 @@
+import { listCutsBetween } from '#analysis/queries/partition.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { Sides } from '#core/simulation/cluster/partition.ts'
+import {
+  type Box,
+  boxAround,
+  boxesOverlap,
+  centerOf,
+  crossPath,
+  enclose,
+  formatPoint,
+  inflate,
+  lerpPoint,
+  type Point,
+} from '../../scene/geometry.ts'
+import { MessageOutlines } from '../drawing/Highlights.tsx'
+import { formatArrowhead, MessageGlyphs } from '../drawing/MessageGlyphs.tsx'
+import type { RingPreview } from '../drawing/ring-preview.ts'
+import { CROWN_RADII, getCrownBox } from '../layout/glyph-metrics.ts'
+import { formatPath } from '../layout/message-paths.ts'
+import { getNodePosition } from '../layout/ring-layout.ts'
+import { pill } from '../scene/label.ts'
+import { LabelSpace } from '../scene/label-space.ts'
+import type { RingScene } from '../scene/shapes.ts'
+import { endOf, type GestureContext } from './drag.ts'
+import { DropSide, OutcomeLabel, SplitOffSides, TimerHandle } from './GestureGlyphs.tsx'
+import type { Gesture } from './gesture.ts'
+import { listSplitOffSides, type ServerGesture, type StrokeGesture } from './network-gestures.ts'
+import { placeOutcome } from './outcome-label.ts'
+import type { MessageGesture } from './pull-message.ts'
+import { findTimerHandle, formatTimeLeft, type TimerGesture } from './turn-timer.ts'
+import '../drawing/highlights.css'
+import './gestures.css'
+
+/** Shows the held thing under the pointer, and what its release would do. */
+export function previewGesture(context: GestureContext, gesture: Gesture): RingPreview {
+  switch (gesture.kind) {
+    case 'server':
+      return previewServer(context, gesture)
+    case 'stroke':
+      return previewStroke(context, gesture)
+    case 'timer':
+      return previewTimer(context, gesture)
+    case 'message':
+      return previewMessage(context, gesture)
+  }
+}
+
+function previewServer({ scene: original }: GestureContext, gesture: ServerGesture): RingPreview {
+  const { server, center, emptySide, target, cuts } = gesture
+  const scene = clearBox(liftServer(shrinkMessages(original), server, center), emptySide)
+  const { layout } = scene
+  const home = getNodePosition(original.layout, server)
+  return {
+    scene: { ...scene, pendingCuts: cuts },
+    underlay: (
+      <>
+        <circle className="gesture-home" cx={home.x} cy={home.y} r={layout.radius} />
+        {target !== null && target !== emptySide && <DropSide layout={layout} box={target} kind="target" />}
+        {emptySide !== null && (
+          <DropSide layout={layout} box={emptySide} kind={target === emptySide ? 'target' : 'empty'} />
+        )}
+      </>
+    ),
+    overlay: <OutcomeLabel placed={placeOutcome(layout, gesture, getServerBox(scene, server))} />,
+  }
+}
+
+function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture): RingPreview {
+  const { path, cuts } = gesture
+  return {
+    scene: { ...shrinkMessages(scene), pendingCuts: cuts },
+    underlay: <SplitOffSides layout={scene.layout} sides={listSplitOffSides(frame, cuts)} />,
+    overlay: (
+      <>
+        <path className="gesture-stroke" d={formatStroke(path)} />
+        <OutcomeLabel placed={placeOutcome(scene.layout, gesture, boxAround(endOf(path), FINGERTIP))} />
+      </>
+    ),
+  }
+}
+
+const FINGERTIP = { width: 48, height: 48 }
+
+const formatStroke = (path: readonly Point[]): string => `M${path.map(formatPoint).join('L')}`
+
+/** Shows the groups of the partition tool as a stroke shows its sides. The first group is the rest of the cluster. */
+export const previewPartition = ({ scene }: GestureContext, groups: Sides): RingPreview => ({
+  scene: { ...scene, pendingCuts: listCutsBetween(groups) },
+  underlay: <SplitOffSides layout={scene.layout} sides={groups.slice(1)} />,
+})
+
+/** The time that each server has left replaces its status. */
+function previewTimer(context: GestureContext, gesture: TimerGesture): RingPreview {
+  const { layout, servers, clients, sides } = context.scene
+  const space = new LabelSpace(layout, [
+    ...[...clients, ...sides.flatMap(({ placed }) => placed ?? [])].map(({ box }) => box),
+    ...layout.servers.filter((_, i) => servers[i]?.crown).map((center) => getCrownBox(center, layout.radius)),
+  ])
+  const scene: RingScene = {
+    ...shrinkMessages(context.scene),
+    decisions: [],
+    clients: clients.map((client) => ({ ...client, status: null })),
+    servers: servers.map((server) => {
+      const { id } = server.disc
+      if (id === gesture.server)
+        return { ...server, status: null, timers: [{ kind: 'election', remaining: gesture.turn }] }
+      const other = gesture.others.find((candidate) => candidate.server.id === id)
+      const status =
+        other && space.place([id], [{ rows: [[pill(formatTimeLeft(other.remaining))]] }], 'status')
+      return { ...server, status: status ?? null, statusOpacity: 1 }
+    }),
+  }
+  const placed = placeOutcome(layout, gesture, getServerBox(scene, gesture.server), space.listTaken())
+  const overlay = (
+    <>
+      {showTimerHandles({ ...context, scene }, [gesture.server]).overlay}
+      <OutcomeLabel placed={placed} />
+    </>
+  )
+  return { scene, overlay }
+}
+
+/** Puts a handle on those of the servers' election timers that can be turned. */
+export const showTimerHandles = (
+  context: GestureContext,
+  servers: readonly (ServerId | null)[],
+): RingPreview => ({
+  scene: context.scene,
+  overlay: [...new Set(servers)].map((id) => {
+    const at = id && findTimerHandle(context, id)
+    return at && <TimerHandle key={id} layout={context.scene.layout} at={at} />
+  }),
+})
+
+const DROPPED_OPACITY = 0.4
+const CROSS_ARM_EM = 0.7
+
+function previewMessage({ scene }: GestureContext, gesture: MessageGesture): RingPreview {
+  const { message, center, lane, interventions } = gesture
+  const { layout } = scene
+  const isDropped = interventions[0]?.kind === 'Drop'
+  const box = boxAround(center, message.box)
+  const held = [
+    { ...message, box, isRoutine: false, prominence: 1, opacity: isDropped ? DROPPED_OPACITY : 1 },
+  ]
+  return {
+    scene: { ...scene, messages: scene.messages.filter((other) => other !== message) },
+    underlay: (
+      <>
+        <path className="gesture-lane" d={formatPath(lane.path)} strokeWidth={lane.width} />
+        <path
+          className="gesture-link"
+          d={formatPath(lane.path) + formatArrowhead(lane.path, CROSS_ARM_EM * layout.fontSize)}
+        />
+      </>
+    ),
+    overlay: (
+      <>
+        <MessageGlyphs messages={held} layout={layout} />
+        {isDropped ? (
+          <path className="gesture-loss" d={crossPath(center, CROSS_ARM_EM * layout.fontSize)} />
+        ) : (
+          <MessageOutlines messages={held} names={[message.flight.id]} className="message-selected" />
+        )}
+        <OutcomeLabel placed={placeOutcome(layout, gesture, enclose([box, boxAround(center, FINGERTIP)]))} />
+      </>
+    ),
+  }
+}
+
+/** Shows a released thing on the way to its place in `scene`, at a `progress` from 0 to 1. A stroke fades out. */
+export function settle(scene: RingScene, gesture: Gesture, progress: number): RingPreview {
+  switch (gesture.kind) {
+    case 'server': {
+      const place = getNodePosition(scene.destination ?? scene.layout, gesture.server)
+      return { scene: liftServer(scene, gesture.server, lerpPoint(gesture.center, place, progress)) }
+    }
+    case 'stroke':
+      return {
+        scene,
+        overlay: <path className="gesture-stroke" d={formatStroke(gesture.path)} opacity={1 - progress} />,
+      }
+    case 'timer': {
+      const servers = scene.servers.map((server) => {
+        if (server.disc.id !== gesture.server || progress > 0) return server
+        return { ...server, timers: [{ kind: 'election', remaining: gesture.turn } as const] }
+      })
+      return { scene: { ...scene, servers } }
+    }
+    case 'message': {
+      const messages = scene.messages.map((message) => {
+        if (message.flight.serial !== gesture.message.flight.serial) return message
+        return {
+          ...message,
+          box: boxAround(lerpPoint(gesture.center, centerOf(message.box), progress), message.box),
+        }
+      })
+      return { scene: { ...scene, messages } }
+    }
+  }
+}
+
+/** Moves a server with its links, over the other servers and without its labels. */
+function liftServer(scene: RingScene, id: ServerId, center: Point): RingScene {
+  const { layout, servers, decisions } = scene
+  const lifted = servers[id - 1]
+  if (lifted === undefined) return scene
+  return {
+    ...scene,
+    layout: { ...layout, servers: layout.servers.with(id - 1, center) },
+    servers: [...servers.filter((server) => server !== lifted), { ...lifted, status: null }],
+    decisions: decisions.filter(({ server }) => server !== id),
+  }
+}
+
+/** Turns the messages into dots, so that they hide nothing of a preview. */
+const shrinkMessages = (scene: RingScene): RingScene => ({
+  ...scene,
+  messages: scene.messages.map((message) => ({ ...message, label: null })),
+})
+
+/** Leaves out the labels and clients that overlap a box. */
+function clearBox(scene: RingScene, cleared: Box | null): RingScene {
+  const isClear = (part: { box: Box } | null) =>
+    part === null || cleared === null || !boxesOverlap(part.box, cleared)
+  return {
+    ...scene,
+    servers: scene.servers.map((server) => (isClear(server.status) ? server : { ...server, status: null })),
+    sides: scene.sides.map((side) => (isClear(side.placed) ? side : { ...side, placed: null })),
+    clients: scene.clients
+      .filter(isClear)
+      .map((client) => (isClear(client.status) ? client : { ...client, status: null })),
+    decisions: scene.decisions.filter(isClear),
+  }
+}
+
+/** Returns the square around a server that also holds a crown or a timer's handle. */
+const getServerBox = ({ layout }: RingScene, id: ServerId): Box =>
+  inflate({ ...getNodePosition(layout, id), width: 0, height: 0 }, CROWN_RADII.top * layout.radius)

@@ -1,0 +1,130 @@
+// A timer's arc normally shows the share of its own random timeout that is left. A turned timer is on a dial that all
+// servers share, where a whole turn is the longest election timeout, so the same place means the same time.
+
+import { least, pairs, sum, tickStep } from 'd3-array'
+import { includesMove } from '#analysis/goals/controls.ts'
+import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeName, micros, type ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { whyCannotTriggerElectionTimeout } from '#services/actions/cluster.ts'
+import { hasCut } from '#services/actions/network-change.ts'
+import { formatDurationMs } from '../../../components/format.ts'
+import { clamp, distanceBetween, moveBy, type Point } from '../../scene/geometry.ts'
+import { pointOnCircle } from '../layout/polygon.ts'
+import { getNodePosition } from '../layout/ring-layout.ts'
+import type { RingScene } from '../scene/shapes.ts'
+import {
+  type DragPath,
+  endOf,
+  type GestureContext,
+  isBackAtStart,
+  NO_OUTCOME,
+  type Outcome,
+  propose,
+} from './drag.ts'
+
+export interface TimerGesture extends Outcome {
+  readonly kind: 'timer'
+  readonly server: ServerId
+  /** Where the arc ends, from 0 to 1 clockwise. */
+  readonly turn: number
+  /** The other running election timers, with the µs that they have left. */
+  readonly others: readonly { readonly server: ServerViewModel; readonly remaining: number }[]
+}
+
+/** Farther from its server than this, the pointer has let go of a timer. */
+const REACH = { radii: 2, extraPx: 70 } as const
+/** About this many round values fit on the dial. */
+const DIAL_STEPS = 60
+/** The arc snaps to zero, and to a rival's time, from this many turns away. */
+const SNAP_TURNS = 0.035
+/** A press within this many turns of the arc's end continues the arc, even from across the top of the dial. */
+const HANDLE_TURNS = 0.15
+
+/** Turns a server's election timer. Returns `null` if it has none. */
+export function turnTimer(context: GestureContext, id: ServerId, path: DragPath): TimerGesture | null {
+  const { scene, frame, now, allowed } = context
+  const original = findArcEnd(scene, id)
+  if (original === undefined) return null
+  const others = frame.servers
+    .filter(
+      (server) => server.id !== id && server.state === 'up' && findArcEnd(scene, server.id) !== undefined,
+    )
+    .map((server) => ({ server, remaining: server.electionDue - now }))
+  const held = { kind: 'timer', server: id, others } as const
+
+  const center = getNodePosition(scene.layout, id)
+  const getTurn = ({ x, y }: Point) => 0.5 - Math.atan2(x - center.x, y - center.y) / (2 * Math.PI)
+  const turned = sum(pairs(path), ([a, b]) => toShorterWay(getTurn(b) - getTurn(a)))
+  const isOutOfReach =
+    distanceBetween(endOf(path), center) > REACH.radii * scene.layout.radius + REACH.extraPx
+  if (isOutOfReach || (isBackAtStart(path) && Math.abs(turned) < 0.5))
+    return { ...held, ...NO_OUTCOME, turn: original }
+  const offset = toShorterWay(getTurn(path[0]) - original)
+  const turn = clamp((Math.abs(offset) < HANDLE_TURNS ? original + offset : getTurn(path[0])) + turned, 0, 1)
+  if (turn < SNAP_TURNS)
+    return { ...held, turn: 0, ...propose(context, { kind: 'TimeOut', server: id }, t('Times out now')) }
+  if (!allowed.hasKind('SetTimer'))
+    return { ...held, turn, interventions: [], text: t('Turn it down to zero') }
+
+  const dial = frame.settings.electionTimeoutMax
+  const remaining = snapTime(turn, dial, others)
+  const tied = others.filter((other) => other.remaining === remaining).map(({ server }) => server.id)
+  const values = { time: formatTimeLeft(remaining), servers: formatNodeList(tied) }
+  return {
+    ...held,
+    turn: Math.min(1, remaining / dial),
+    interventions: [{ kind: 'SetTimer', server: id, remaining: micros(remaining) }],
+    text:
+      tied.length > 0 ? t('Times out in {time}, with {servers}', values) : t('Times out in {time}', values),
+    detail: warnOfHeartbeats(frame, id),
+  }
+}
+
+/** Wraps a difference of turns into −0.5 to 0.5. */
+const toShorterWay = (turns: number): number => turns - Math.round(turns)
+
+/** Returns the µs at a place on the dial: a round value, or the time of the next timer or of another turned one. */
+function snapTime(turn: number, dial: number, others: TimerGesture['others']): number {
+  const next = least(others, ({ remaining }) => remaining)
+  const measureGap = ({ remaining }: { remaining: number }) => Math.abs(remaining / dial - turn)
+  const rivals = others.filter(
+    (other) => (other === next || other.server.isTimerEdited) && measureGap(other) < SNAP_TURNS,
+  )
+  const step = tickStep(0, dial, DIAL_STEPS)
+  return least(rivals, measureGap)?.remaining ?? step * Math.round((turn * dial) / step)
+}
+
+/** A follower resets its timer whenever it hears from a current leader (§5.2), which undoes the gesture. */
+function warnOfHeartbeats({ servers, cuts }: Frame, id: ServerId): string | undefined {
+  const term = servers[id - 1]?.currentTerm ?? 0
+  const leader = servers.find(
+    (other) =>
+      other.role === 'leader' &&
+      other.state === 'up' &&
+      other.currentTerm >= term &&
+      !hasCut(cuts, other.id, id),
+  )
+  return leader && t('Unless it hears from {leader} first', { leader: formatNodeName(leader.id) })
+}
+
+/** Below this many µs, a time keeps its tenths of a millisecond. */
+const PRECISE_BELOW = 10_000
+
+/** Formats a timer's remaining µs. */
+export const formatTimeLeft = (remaining: number): string =>
+  formatDurationMs(remaining < PRECISE_BELOW ? remaining : 1000 * Math.round(remaining / 1000))
+
+const findArcEnd = ({ servers }: RingScene, id: ServerId): number | undefined =>
+  servers[id - 1]?.timers.find(({ kind }) => kind === 'election')?.remaining
+
+/** Returns the end of a server's election arc, or `null` if the user cannot turn it. */
+export function findTimerHandle({ scene, frame, allowed }: GestureContext, id: ServerId): Point | null {
+  const server = frame.servers[id - 1]
+  const turn = findArcEnd(scene, id)
+  if (turn === undefined || server === undefined || whyCannotTriggerElectionTimeout(server) !== null)
+    return null
+  if (frame.end !== null || !includesMove(allowed, { kind: 'TimeOut', server: id })) return null
+  return moveBy(getNodePosition(scene.layout, id), pointOnCircle(turn), scene.layout.radius)
+}
