@@ -42,11 +42,22 @@ export function HelpDialog() {
 const LegendPanel = () => (
   <>
     <RingLegend />
-    <p className="help-actions">
-      {t(
-        'Select a server, message or link to see its actions. They are also in its context menu, which the right mouse button or a long press opens.',
-      )}
-    </p>
+    <section className="help-actions">
+      <h3>{t('Change the cluster')}</h3>
+      <ul>
+        <li>{t('Drag a server to cut it off, or to move it across a partition.')}</li>
+        <li>{t('Draw a line across links to cut them.')}</li>
+        <li>{t('Drag the end of a timer’s arc to set the time left.')}</li>
+        <li>
+          {t('Drag a message to its recipient to deliver it, back to delay it, or off its link to drop it.')}
+        </li>
+      </ul>
+      <p>
+        {t(
+          'Select a server, message or link to see its actions. They are also in its context menu, which the right mouse button or a long press opens.',
+        )}
+      </p>
+    </section>
   </>
 )
 

@@ -43,6 +43,8 @@ export interface RunState extends EditHistory {
   readonly playing: boolean
   /** Whether time stands still because the user is holding something. Unlike a pause, this interrupts nothing. */
   readonly isFrozen: boolean
+  /** Whether the user has changed the network with a drag, and so needs no suggestion to try that. */
+  readonly hasDraggedNetwork: boolean
   /** What the ‹ or › button leads to, while playback heads there or is paused there. Otherwise `null`. */
   readonly stepping: RestKind | null
   /** The playback speed, as a multiple of Auto speed. See `AUTO_RATES`. */
@@ -83,6 +85,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   seekProgress: null,
   playing: true,
   isFrozen: false,
+  hasDraggedNetwork: false,
   stepping: null,
   autoRate: 1,
   selection: null,

@@ -1,5 +1,6 @@
+import { act } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { renderControls } from '#app/testing/render-controls.tsx'
+import { renderControls, wait } from '#app/testing/render-controls.tsx'
 import { crash, ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { LogMatrix } from '../logs/LogMatrix.tsx'
 import { EventCaption } from './EventCaption.tsx'
@@ -18,5 +19,23 @@ test.for(CASES.flatMap((item) => [false, true].map((hasMore) => ({ ...item, hasM
     const setup = shortRun({}, ELECT_S1, [50, ...down.map(crash)], [5000, put()])
     await renderControls(view, 2001, { ...setup, script: hasMore ? setup.script : setup.script.slice(0, -1) })
     expect(document.body.textContent.includes(advice)).toBe(!hasMore)
+  },
+)
+
+test.for([
+  { servers: 3, hasDraggedNetwork: false, advice: 'Try dragging a server' },
+  { servers: 3, hasDraggedNetwork: true, advice: 'Try sending a command' },
+  { servers: 1, hasDraggedNetwork: false, advice: 'Try sending a command' },
+])(
+  'after an edit, $servers idle servers say $advice (has dragged: $hasDraggedNetwork)',
+  async ({ servers, hasDraggedNetwork, advice }) => {
+    await loadCaptionSentences()
+    const run = await renderControls(<EventCaption invitesAction />, 2001, {
+      ...shortRun({}, ELECT_S1),
+      servers,
+    })
+    act(() => run.state.setState({ isEdited: true, hasDraggedNetwork }))
+    await wait()
+    expect(document.body.textContent).toContain(advice)
   },
 )

@@ -73,6 +73,8 @@ export interface RunSource {
   readonly isScripted?: boolean
   /** Whether the viewer cannot act on the cluster, or would discard the rest of the script by doing so. */
   readonly omitsAdvice?: boolean
+  /** Whether an idle cluster invites a drag instead of a command. */
+  readonly suggestsDrag?: boolean
 }
 
 /**

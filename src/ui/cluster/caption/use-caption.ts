@@ -92,10 +92,12 @@ export const getCaptionStore = memoizePerRun((run) => {
 /** Returns what limits the caption about a subject in this run. */
 export function getRunSource(run: Run, { record, neighbors }: CaptionSubject): RunSource {
   const lesson = getLessonStore(run).getState()
+  const state = run.state.getState()
   return {
     isTrace: run.isTrace,
     hasProgram: run.hasProgram,
     isScripted: [record, ...neighbors].some((item) => 'fact' in item && isScriptedTimeout(lesson, item)),
-    omitsAdvice: hasInterventionsAhead(run.state.getState()),
+    omitsAdvice: hasInterventionsAhead(state),
+    suggestsDrag: state.isEdited && !state.hasDraggedNetwork,
   }
 }

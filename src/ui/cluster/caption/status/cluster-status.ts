@@ -34,11 +34,15 @@ export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
   readonly isIdle?: true
 }
 
-const INVITATION = remark('Try sending a command.')
+const COMMAND_INVITATION = remark('Try sending a command.')
+/** Unlike a stroke, this gesture also works where a finger scrolls the page. */
+const DRAG_INVITATION = remark('Try dragging a server to cut it off.')
 
 /** Whether a sentence asks the user to act on the cluster. */
 export const isAdvice = (claim: Claim): boolean =>
-  claim === INVITATION || (claim.id !== null && claim.id in ADVICE_MESSAGES)
+  claim === COMMAND_INVITATION ||
+  claim === DRAG_INVITATION ||
+  (claim.id !== null && claim.id in ADVICE_MESSAGES)
 
 /** With the headline, this many sentences come to about 25 words. */
 const DETAILS_PER_CAPTION = 2
@@ -46,9 +50,12 @@ const DETAILS_PER_CAPTION = 2
 /**
  * Returns the captions that explain the open problems, most important first, or else those that say who
  * leads. Returns none while the leader may be about to change, which is too uncertain a state to sum up.
- * @param options.hasProgram Whether the servers run the user's own program, about which nothing is predicted.
+ * @param options As in `RunSource`.
  */
-export function describeClusterStatus(frame: Frame, { hasProgram = false } = {}): Caption[] {
+export function describeClusterStatus(
+  frame: Frame,
+  { hasProgram = false, suggestsDrag = false } = {},
+): Caption[] {
   const repeatedElections = describeRepeatedElections(frame)
   if (repeatedElections !== null) return [repeatedElections]
   const { servers } = frame
@@ -66,7 +73,7 @@ export function describeClusterStatus(frame: Frame, { hasProgram = false } = {})
     cluster,
   )
   return problems.length === 0
-    ? describeQuietCluster(cluster)
+    ? describeQuietCluster(cluster, suggestsDrag)
     : problems.flatMap((problem) => splitIntoCaptions(problem, frame))
 }
 
@@ -95,7 +102,7 @@ function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undef
 }
 
 /** Says who leads, and with which faults the cluster is coping. */
-function describeQuietCluster(cluster: Cluster): Caption[] {
+function describeQuietCluster(cluster: Cluster, suggestsDrag: boolean): Caption[] {
   const { frame, members, mostUpToDate } = cluster
   const leadership = describeLeadership(frame)
   if (runningLeaders(frame.servers).length > 1) return [{ claims: [leadership] }]
@@ -108,7 +115,8 @@ function describeQuietCluster(cluster: Cluster): Caption[] {
   const claims = absence
     ? [absence, stateClaim('majorityRemains', { leader: mostUpToDate.id })]
     : [leadership, explanation]
-  return [{ claims: [...claims, INVITATION], isIdle: true }]
+  const invitation = suggestsDrag && members.length > 1 ? DRAG_INVITATION : COMMAND_INVITATION
+  return [{ claims: [...claims, invitation], isIdle: true }]
 }
 
 /** Says who leads and who is paused, or else who is down. `null` if every member is running. */

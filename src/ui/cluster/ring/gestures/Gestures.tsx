@@ -65,6 +65,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
     if (gesture === null) return
     startSettling(gesture)
     if (!isCompleted || gesture.interventions.length === 0) return
+    if ('cuts' in gesture) run.state.setState({ hasDraggedNetwork: true })
     resetRingTool(run)
     addInterventions(run, gesture.interventions)
   })
