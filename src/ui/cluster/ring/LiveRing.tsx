@@ -102,7 +102,9 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef,
         ))}
         {selectedLink !== null && <LinkHighlight layout={layout} link={selectedLink} kind="selected" />}
         {hoveredLink !== null && <LinkHighlight layout={layout} link={hoveredLink} kind="hovered" />}
-        <g pointerEvents="none">{marks.underlay}</g>
+        <g pointerEvents="none" fontSize={layout.fontSize}>
+          {marks.underlay}
+        </g>
       </>
     )
     return (
@@ -111,7 +113,9 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef,
         <MessageOutlines messages={scene.messages} names={selectedMessages} className="message-selected" />
         {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
         {sideBySide?.marks(scene)}
-        <g pointerEvents="none">{marks.overlay}</g>
+        <g pointerEvents="none" fontSize={layout.fontSize}>
+          {marks.overlay}
+        </g>
       </RingDrawing>
     )
   }

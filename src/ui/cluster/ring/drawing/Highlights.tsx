@@ -24,7 +24,8 @@ interface Props {
 /** Emphasizes the wall, or a link, with dashes if it is cut. Draws nothing if either server does not exist. */
 export function LinkHighlight({ layout, link, kind }: Props) {
   const isCut = useRunState(({ frame }) => link !== 'wall' && getLinkCut(frame?.cuts ?? [], link) !== 'none')
-  if (link === 'wall') return <path className={`link-${kind}`} data-wall d={formatWalls(layout)} />
+  if (link === 'wall')
+    return <path className={`link-${kind}`} data-wall fontSize={layout.fontSize} d={formatWalls(layout)} />
   const [from, to] = link.map((id) => layout.servers[id - 1])
   if (from === undefined || to === undefined) return null
   const trimmedShare = (layout.radius + LINK_GAP_PX) / (distanceBetween(from, to) || 1)

@@ -50,6 +50,7 @@ export const Links = memo(function Links({ layout, down, cuts, pendingCuts, wall
             <line
               key={`${from}-${to}`}
               className="link"
+              fontSize={layout.fontSize}
               data-pending={willBeCut ? 'cut' : 'mend'}
               {...ends}
             />

@@ -2,7 +2,15 @@ import { cross } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { type Box, centeredBaseline, centerOf, formatPoint, type Point } from '../../scene/geometry.ts'
+import {
+  type Box,
+  centeredBaseline,
+  centerOf,
+  formatPoint,
+  moveBy,
+  type Point,
+} from '../../scene/geometry.ts'
+import { pointOnCircle } from '../layout/polygon.ts'
 import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { LINE_HEIGHT_EM, type PlacedOutcome } from './outcome-label.ts'
 import './gestures.css'
@@ -41,15 +49,28 @@ export function DropSide({ layout, box, kind }: { layout: RingLayout; box: Box; 
   )
 }
 
-const HANDLE_RADIUS = { radii: 0.19, minPx: 5.5 } as const
+/** A mark on a dial runs between these distances from the server's center, in radii. */
+const MARK_RADII = [0.85, 1.3]
+
+export function DialMarks({
+  layout,
+  server,
+  turns,
+}: {
+  layout: RingLayout
+  server: number
+  turns: readonly number[]
+}) {
+  const center = getNodePosition(layout, server)
+  const formatMark = (turn: number) =>
+    `M${MARK_RADII.map((radii) => formatPoint(moveBy(center, pointOnCircle(turn), radii * layout.radius))).join('L')}`
+  return <path className="gesture-link" d={turns.map(formatMark).join('')} />
+}
+
+const HANDLE_RADIUS_EM = 0.6
 
 export const TimerHandle = ({ layout, at }: { layout: RingLayout; at: Point }) => (
-  <circle
-    className="gesture-handle"
-    cx={at.x}
-    cy={at.y}
-    r={Math.max(HANDLE_RADIUS.minPx, HANDLE_RADIUS.radii * layout.radius)}
-  />
+  <circle className="gesture-handle" cx={at.x} cy={at.y} r={HANDLE_RADIUS_EM * layout.fontSize} />
 )
 
 export function OutcomeLabel({ placed }: { placed: PlacedOutcome | null }) {

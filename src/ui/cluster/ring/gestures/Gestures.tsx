@@ -17,7 +17,7 @@ import { type Size, smoothstep } from '../../scene/geometry.ts'
 import type { RingPreviewStore } from '../drawing/ring-preview.ts'
 import { locateInElement } from '../input/use-ring-pointer.ts'
 import { areServersMoving, type RingScene } from '../scene/shapes.ts'
-import type { DragPath, GestureContext } from './drag.ts'
+import { type DragPath, type GestureContext, NO_OUTCOME } from './drag.ts'
 import { findGrip, type Gesture, type Grip, interpretDrag } from './gesture.ts'
 import { previewGesture, previewPartition, settle, showTimerHandles } from './previews.tsx'
 import { type DragListener, isInScrollingPage, trackDrags } from './track-drags.ts'
@@ -63,7 +63,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
     const gesture = context && interpretDrag(context, grip, path)
     setDrag(null)
     if (gesture === null) return
-    startSettling(gesture)
+    startSettling(isCompleted ? gesture : { ...gesture, ...NO_OUTCOME })
     if (!isCompleted || gesture.interventions.length === 0) return
     if ('cuts' in gesture) run.state.setState({ hasDraggedNetwork: true })
     resetRingTool(run)

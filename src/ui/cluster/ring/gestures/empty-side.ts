@@ -11,8 +11,8 @@ import {
   type Size,
 } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
+import { measureOverlap } from '../layout/free-space.ts'
 import { findSideOf, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
-import { getChipCorner } from '../layout/spots.ts'
 
 /** The sizes to try, in radii of a server, the best first. */
 const SIZES_RADII = [
@@ -31,10 +31,9 @@ const CLEARANCE_RADII = { lifted: 2, others: 1.3 } as const
 const COSTS = {
   perRadiusFromEdge: 0.9,
   smallerSize: 1.5,
-  onOwnSide: 3,
+  onOwnSide: 8,
   amongServers: 8,
   onOtherSide: 25,
-  underChips: 25,
   perRadiusTooNear: 60,
 }
 
@@ -59,9 +58,12 @@ export const placeEmptySide = memoizeByObject((layout: RingLayout, server: Serve
       Math.hypot(x - home.x, y - home.y) / radius +
       COSTS.perRadiusTooNear * tooNear +
       (COSTS.perRadiusFromEdge * Math.min(box.x, layout.width - rightOf(box))) / radius +
-      sum(covered, (side) => (side === findSideOf(layout, server) ? COSTS.onOwnSide : COSTS.onOtherSide)) +
-      (hull !== null && polygonContains(hull, [x, y]) ? COSTS.amongServers : 0) +
-      (boxesOverlap(box, getChipCorner(layout)) ? COSTS.underChips : 0)
+      sum(covered, (side) =>
+        side === findSideOf(layout, server)
+          ? (COSTS.onOwnSide * measureOverlap(box, side.box)) / (box.width * box.height)
+          : COSTS.onOtherSide,
+      ) +
+      (hull !== null && polygonContains(hull, [x, y]) ? COSTS.amongServers : 0)
     )
   }
   const offers = SIZES_RADII.flatMap((radii, rank) => {

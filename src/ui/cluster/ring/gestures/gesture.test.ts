@@ -11,6 +11,7 @@ import {
   crash,
   cut,
   ELECT_S1,
+  heartbeat,
   pause,
   put,
   shortRun,
@@ -222,6 +223,14 @@ describe('a message', () => {
       ['Hold for 150 ms', 0, flight.arrivesAt + millis(150)],
       ['Drop the message', 0, undefined],
     ])
+  })
+
+  test('that is routine takes a direct hit, so that a stroke can start beside it', () => {
+    const { scene, grip } = createCluster([heartbeat(1)])
+    const { flight, box } = scene.messages.find(({ isRoutine }) => isRoutine) as SceneMessage
+    const { x, y } = centerOf(box)
+    const grips = [0, 15].map((offset) => grip({ x: x + offset, y }, { kind: 'message', message: flight.id }))
+    expect(grips).toEqual(['message', 'stroke'])
   })
 
   test('goes back from partway along its link, and from outside the pane', () => {

@@ -1,8 +1,8 @@
 import { least } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
-import type { Intervention, MessageId } from '#core/simulation/model/script.ts'
+import { type Intervention, isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
-import { distanceBetween, type Point } from '../../scene/geometry.ts'
+import { centerOf, distanceBetween, type Point } from '../../scene/geometry.ts'
 import { getOuterRadius } from '../layout/glyph-metrics.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
 import type { DragPath, GestureContext } from './drag.ts'
@@ -51,12 +51,26 @@ export function findGrip(context: GestureContext, press: Press): Grip | null {
     distanceBetween(press.at, getNodePosition(scene.layout, id))
   const nearest = least(frame.servers, measureDistance)
   if (frame.end !== null || nearest === undefined) return null
-  if (target?.kind === 'message' && offers('Drop', 'Delay', 'Deliver')) return target
+  if (
+    target?.kind === 'message' &&
+    offers('Drop', 'Delay', 'Deliver') &&
+    isOnMessage(context, target.message, press)
+  )
+    return target
   if (isOnTimer(context, nearest.id, press)) return { kind: 'timer', server: nearest.id }
   if (frame.servers.length < 2) return null
   if (target?.kind === 'server') return offers('Partition', 'Isolate', 'Heal') ? target : null
   return offers('Partition', 'Isolate', 'Cut', 'DisconnectSite') ? { kind: 'stroke' } : null
 }
+
+const ROUTINE_REACH_PX = 12
+
+/** Heartbeats are everywhere, so only a direct hit takes one. A near miss is more likely the start of a stroke. */
+const isOnMessage = ({ scene }: GestureContext, id: MessageId, { at }: Press): boolean =>
+  scene.messages.some(
+    ({ flight, isRoutine, box }) =>
+      isSameMessageId(flight.id, id) && (!isRoutine || distanceBetween(at, centerOf(box)) < ROUTINE_REACH_PX),
+  )
 
 const RIM_MARGIN_PX = 4
 const HANDLE_REACH_PX = { mouse: 14, touch: 22 } as const

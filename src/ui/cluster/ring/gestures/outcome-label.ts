@@ -1,6 +1,6 @@
 import { least, sum } from 'd3-array'
 import { type Box, boxAround, centerOf, estimateLabelWidth, inflate } from '../../scene/geometry.ts'
-import { overlapArea } from '../layout/free-space.ts'
+import { measureOverlap } from '../layout/free-space.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import { getChipCorner, moveInto } from '../layout/spots.ts'
 import type { Outcome } from './drag.ts'
@@ -63,6 +63,3 @@ export function placeOutcome(
     )
   return { lines, fontSize, box: least(boxes, measureCovered) as Box, changesRun: interventions.length > 0 }
 }
-
-const measureOverlap = (a: Box, b: Box): number =>
-  overlapArea({ ...a, ...centerOf(a) }, { ...b, ...centerOf(b) })

@@ -23,7 +23,7 @@ import { pill } from '../scene/label.ts'
 import { LabelSpace } from '../scene/label-space.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import { endOf, type GestureContext } from './drag.ts'
-import { DropSide, OutcomeLabel, SplitOffSides, TimerHandle } from './GestureGlyphs.tsx'
+import { DialMarks, DropSide, OutcomeLabel, SplitOffSides, TimerHandle } from './GestureGlyphs.tsx'
 import type { Gesture } from './gesture.ts'
 import { listSplitOffSides, type ServerGesture, type StrokeGesture } from './network-gestures.ts'
 import { placeOutcome } from './outcome-label.ts'
@@ -50,19 +50,26 @@ function previewServer({ scene: original }: GestureContext, gesture: ServerGestu
   const { server, center, emptySide, target, cuts } = gesture
   const scene = clearBox(liftServer(shrinkMessages(original), server, center), emptySide)
   const { layout } = scene
+  const held = getServerBox(scene, server)
   const home = getNodePosition(original.layout, server)
   return {
     scene: { ...scene, pendingCuts: cuts },
     underlay: (
       <>
         <circle className="gesture-home" cx={home.x} cy={home.y} r={layout.radius} />
-        {target !== null && target !== emptySide && <DropSide layout={layout} box={target} kind="target" />}
-        {emptySide !== null && (
-          <DropSide layout={layout} box={emptySide} kind={target === emptySide ? 'target' : 'empty'} />
+        {emptySide !== null && emptySide !== target && (
+          <DropSide layout={layout} box={emptySide} kind="empty" />
+        )}
+        {target !== null && (
+          <DropSide
+            layout={layout}
+            box={target === emptySide ? enclose([target, held]) : target}
+            kind="target"
+          />
         )}
       </>
     ),
-    overlay: <OutcomeLabel placed={placeOutcome(layout, gesture, getServerBox(scene, server))} />,
+    overlay: <OutcomeLabel placed={placeOutcome(layout, gesture, held)} />,
   }
 }
 
@@ -86,7 +93,7 @@ const formatStroke = (path: readonly Point[]): string => `M${path.map(formatPoin
 
 /** Shows the groups of the partition tool as a stroke shows its sides. The first group is the rest of the cluster. */
 export const previewPartition = ({ scene }: GestureContext, groups: Sides): RingPreview => ({
-  scene: { ...scene, pendingCuts: listCutsBetween(groups) },
+  scene: { ...shrinkMessages(scene), pendingCuts: listCutsBetween(groups) },
   underlay: <SplitOffSides layout={scene.layout} sides={groups.slice(1)} />,
 })
 
@@ -114,6 +121,7 @@ function previewTimer(context: GestureContext, gesture: TimerGesture): RingPrevi
   const placed = placeOutcome(layout, gesture, getServerBox(scene, gesture.server), space.listTaken())
   const overlay = (
     <>
+      <DialMarks layout={layout} server={gesture.server} turns={gesture.marks} />
       {showTimerHandles({ ...context, scene }, [gesture.server]).overlay}
       <OutcomeLabel placed={placed} />
     </>
@@ -169,8 +177,11 @@ function previewMessage({ scene }: GestureContext, gesture: MessageGesture): Rin
   }
 }
 
-/** Shows a released thing on the way to its place in `scene`, at a `progress` from 0 to 1. A stroke fades out. */
-export function settle(scene: RingScene, gesture: Gesture, progress: number): RingPreview {
+/** Shows a released thing on the way to its place, at a `progress` from 0 to 1. A stroke fades out. */
+export function settle(original: RingScene, gesture: Gesture, progress: number): RingPreview {
+  // Playback shows the old network at first, in which the links would seem to work again.
+  const changesNetwork = 'cuts' in gesture && gesture.interventions.length > 0
+  const scene = changesNetwork ? { ...original, pendingCuts: gesture.cuts } : original
   switch (gesture.kind) {
     case 'server': {
       const place = getNodePosition(scene.destination ?? scene.layout, gesture.server)

@@ -29,6 +29,8 @@ export interface TimerGesture extends Outcome {
   readonly server: ServerId
   /** Where the arc ends, from 0 to 1 clockwise. */
   readonly turn: number
+  /** The turns at which it would run out together with the next timer, or with another turned one. */
+  readonly marks: readonly number[]
   /** The other running election timers, with the µs that they have left. */
   readonly others: readonly { readonly server: ServerViewModel; readonly remaining: number }[]
 }
@@ -37,7 +39,7 @@ export interface TimerGesture extends Outcome {
 const REACH = { radii: 2, extraPx: 70 } as const
 /** About this many round values fit on the dial. */
 const DIAL_STEPS = 60
-/** The arc snaps to zero, and to a rival's time, from this many turns away. */
+/** The arc snaps to zero, and to a mark, from this many turns away. */
 const SNAP_TURNS = 0.035
 /** A press within this many turns of the arc's end continues the arc, even from across the top of the dial. */
 const HANDLE_TURNS = 0.15
@@ -52,7 +54,9 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
       (server) => server.id !== id && server.state === 'up' && findArcEnd(scene, server.id) !== undefined,
     )
     .map((server) => ({ server, remaining: server.electionDue - now }))
-  const held = { kind: 'timer', server: id, others } as const
+  const dial = frame.settings.electionTimeoutMax
+  const marks = allowed.hasKind('SetTimer') ? listMarks(others, dial) : []
+  const held = { kind: 'timer', server: id, others, marks } as const
 
   const center = getNodePosition(scene.layout, id)
   const getTurn = ({ x, y }: Point) => 0.5 - Math.atan2(x - center.x, y - center.y) / (2 * Math.PI)
@@ -68,8 +72,7 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
   if (!allowed.hasKind('SetTimer'))
     return { ...held, turn, interventions: [], text: t('Turn it down to zero') }
 
-  const dial = frame.settings.electionTimeoutMax
-  const remaining = snapTime(turn, dial, others)
+  const remaining = snapTime(turn, dial, marks)
   const tied = others.filter((other) => other.remaining === remaining).map(({ server }) => server.id)
   const values = { time: formatTimeLeft(remaining), servers: formatNodeList(tied) }
   return {
@@ -85,15 +88,19 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
 /** Wraps a difference of turns into −0.5 to 0.5. */
 const toShorterWay = (turns: number): number => turns - Math.round(turns)
 
-/** Returns the µs at a place on the dial: a round value, or the time of the next timer or of another turned one. */
-function snapTime(turn: number, dial: number, others: TimerGesture['others']): number {
+function listMarks(others: TimerGesture['others'], dial: number): number[] {
   const next = least(others, ({ remaining }) => remaining)
-  const measureGap = ({ remaining }: { remaining: number }) => Math.abs(remaining / dial - turn)
-  const rivals = others.filter(
-    (other) => (other === next || other.server.isTimerEdited) && measureGap(other) < SNAP_TURNS,
-  )
+  return others
+    .filter((other) => (other === next || other.server.isTimerEdited) && other.remaining <= dial)
+    .map(({ remaining }) => remaining / dial)
+}
+
+/** Returns the µs at a place on the dial: those of a mark nearby, or else a round value. */
+function snapTime(turn: number, dial: number, marks: readonly number[]): number {
+  const nearest = least(marks, (mark) => Math.abs(mark - turn))
+  if (nearest !== undefined && Math.abs(nearest - turn) < SNAP_TURNS) return Math.round(nearest * dial)
   const step = tickStep(0, dial, DIAL_STEPS)
-  return least(rivals, measureGap)?.remaining ?? step * Math.round((turn * dial) / step)
+  return step * Math.round((turn * dial) / step)
 }
 
 /** A follower resets its timer whenever it hears from a current leader (§5.2), which undoes the gesture. */

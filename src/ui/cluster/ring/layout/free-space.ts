@@ -2,6 +2,7 @@
 // greedy. Each box takes the candidate position with the lowest cost, and the boxes that come later avoid it.
 
 import type { Point, Size } from '../../scene/geometry.ts'
+import { type Box, centerOf } from '../../scene/geometry.ts'
 import type { CenteredBox } from './glyph-metrics.ts'
 import { isInsidePolygon } from './polygon.ts'
 
@@ -96,3 +97,7 @@ export function overlapArea(a: CenteredBox, b: CenteredBox): number {
   const height = Math.min(a.height, b.height, (a.height + b.height) / 2 - Math.abs(a.y - b.y))
   return Math.max(0, width) * Math.max(0, height)
 }
+
+/** Like `overlapArea`, for boxes that are given by their top left corners. */
+export const measureOverlap = (a: Box, b: Box): number =>
+  overlapArea({ ...a, ...centerOf(a) }, { ...b, ...centerOf(b) })
