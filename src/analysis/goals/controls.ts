@@ -42,6 +42,8 @@ export const MESSAGE_CONTROLS: GoalQuestion['allow'] = ['drop', 'delay', 'duplic
 export interface AllowedMoves {
   readonly hasKind: (kind: Intervention['kind']) => boolean
   readonly buttons: readonly Intervention[]
+  /** A presenter may do anything, but only these moves count toward the goal on the slide. */
+  readonly preferred?: AllowedMoves | null
 }
 
 /** Returns a goal's limits. Those on client commands are finer, and need `isMoveAllowed`. */

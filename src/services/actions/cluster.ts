@@ -111,7 +111,8 @@ export function whyCannotTriggerElectionTimeout({ id, state, role }: ServerViewM
   return role === 'leader' ? t('{server} is the leader, so it has no election timer.', { server }) : null
 }
 
-function describeUnavailableServer(server: string, state: 'down' | 'paused'): string {
+/** Says that the named server is down or paused. */
+export function describeUnavailableServer(server: string, state: 'down' | 'paused'): string {
   return state === 'down' ? t('{server} is down.', { server }) : t('{server} is paused.', { server })
 }
 

@@ -188,4 +188,6 @@ function commitOperation(run: Run, operation: EditOperation, seekTarget?: RunPos
   void run.load(next.scenario, seekTarget ?? toRunPosition(next.positionAfterEdit))
   // Also clear any warning that the run may differ from what the scenario's author saw.
   run.state.setState({ ...next, isEdited: true, replayMismatchWarning: null })
+  // The edit may have removed the wall.
+  if (current.selectedLink === 'wall') run.state.setState({ selectedLink: null })
 }

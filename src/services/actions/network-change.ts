@@ -27,6 +27,8 @@ export function planNetworkChange(
   wanted: Frame['cuts'],
   allowed: AllowedMoves,
 ): Intervention[] | null {
+  const preferredPlan = allowed.preferred && planNetworkChange(network, wanted, allowed.preferred)
+  if (preferredPlan) return preferredPlan
   const { servers, cuts, topology } = network
   const candidates: Intervention[] = [
     ...allowed.buttons,

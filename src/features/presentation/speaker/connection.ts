@@ -120,6 +120,7 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
   const timer = setInterval(publish, POLL_INTERVAL_MS)
   return () => {
     clearInterval(timer)
+    run.state.setState({ isFrozen: false })
     channel.close()
   }
 }

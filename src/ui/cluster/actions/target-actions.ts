@@ -13,7 +13,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
 import { addIntervention, addInterventions } from '#services/actions/edit.ts'
 import { hasCut, planNetworkChange } from '#services/actions/network-change.ts'
-import { type PictureTarget, setSelection } from '#services/selection/selection.ts'
+import type { PictureTarget } from '#services/selection/selection.ts'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'
 import { findFlight } from '../selectors/messages.ts'
@@ -168,9 +168,14 @@ export const createWallAction = (run: Run, frame: Frame, allowed: AllowedMoves):
     run.withSettledFrame((settled) => {
       const wall = listCutsBetween(getSides(settled))
       const otherCuts = settled.cuts.filter((link) => !hasCut(wall, ...link))
+      const cutAgain = allowed.hasKind('Cut')
+        ? otherCuts.map(([from, to]) => ({ kind: 'Cut', from, to }) as const)
+        : []
       if (wall.length > 0)
-        addInterventions(run, planNetworkChange(settled, otherCuts, allowed) ?? [{ kind: 'Heal' }])
-      setSelection(run, null)
+        addInterventions(
+          run,
+          planNetworkChange(settled, otherCuts, allowed) ?? [{ kind: 'Heal' }, ...cutAgain],
+        )
     }),
 })
 

@@ -85,10 +85,11 @@ function RingPaneContent(props: Props) {
   const minFontSize = props.minFontSize ?? (presenting ? presentationMinFontSize() : MIN_FONT_SIZE_PX)
   const scene = useRef<RingScene | null>(null)
   // A lesson's run is read-only, except for what an open goal allows.
-  const goal = useLessonState((state) => (isLesson ? getOpenGoal(state) : null))
-  const goalAllowsCuts = goal?.allow.includes('cut-link') === true
+  const goal = useLessonState(getOpenGoal)
+  const goalAllowsCuts = isLesson && goal?.allow.includes('cut-link') === true
   const isEditable = !isLesson && sideBySide?.isEditable !== false && canEditRun(run)
-  const allowed = isEditable ? getEditableMoves(run) : goal && getGoalMoves(goal)
+  const goalMoves = goal && sideBySide === null ? getGoalMoves(goal) : null
+  const allowed = isEditable ? { ...getEditableMoves(run), preferred: goalMoves } : goalMoves
   const hasLoaded = useRunState(({ frame }) => frame !== null)
   const [preview] = useState<RingPreviewStore>(() => createStore(() => ({ apply: null })))
   const { menu, gesture } = useRingMenu(pane, scene, isEditable ? listAllMenuItems : listAllowedMenuItems)

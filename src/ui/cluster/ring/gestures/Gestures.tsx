@@ -42,12 +42,13 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
 
   const getContext = (scene = sceneRef.current): GestureContext | null => {
     const { frame } = run.state.getState()
-    return scene && frame && { scene, frame, now: Math.floor(run.player.now), allowed }
+    const omitsTimers = pane.current?.closest('[data-omits~=timers]') != null
+    return scene && frame && { scene, frame, now: Math.floor(run.player.now), allowed, omitsTimers }
   }
 
   const findGripAt = (event: PointerEvent, element: HTMLElement): Grip | null => {
     const context = getContext()
-    const isOnPicture = (event.target as Element).closest('.ring-svg') !== null
+    const isOnPicture = (event.target as Element).matches('.ring-svg, .ring-svg :not(.client *)')
     if (context === null || !isOnPicture || isMenuOpen || isPickingHighlights(run)) return null
     const isTouch = event.pointerType === 'touch'
     const grip = findGrip(context, {

@@ -15,6 +15,8 @@ export interface GestureContext {
   /** The simulated time in whole µs. */
   readonly now: number
   readonly allowed: AllowedMoves
+  /** Whether a lesson hides the timers and heartbeats, because it has not explained them yet. */
+  readonly omitsTimers?: boolean
 }
 
 /** The pointer's positions in the ring's pane, from the press onward. */

@@ -81,7 +81,7 @@ describe('a server', () => {
   test('joins the side that it is dropped on, and the sides keep their places', () => {
     const cluster = createCluster([SPLIT])
     const moved = cluster.move(5, cluster.sideOf(1))
-    expect(moved).toMatchObject({ text: 'Move S5 to this side', interventions: [{ kind: 'Partition' }] })
+    expect(moved).toMatchObject({ text: 'Move S5 to S1’s side', interventions: [{ kind: 'Partition' }] })
     expect([cluster.sides, moved.after().sides]).toEqual(['345|12', '34|125'])
   })
 
@@ -98,7 +98,7 @@ describe('a server', () => {
   test('leaves a cut elsewhere as it is', () => {
     const cluster = createCluster([partitionNetwork([1]), cut(3, 4)])
     const joined = cluster.move(1, cluster.sideOf(2))
-    expect([joined.text, joined.after().frame.cuts]).toEqual(['Move S1 to this side', [[3, 4]]])
+    expect([joined.text, joined.after().frame.cuts]).toEqual(['Move S1 to S2’s side', [[3, 4]]])
   })
 
   test('goes back from its own side, and from outside the pane', () => {
@@ -143,7 +143,7 @@ describe('a stroke', () => {
     expect([second.text, second.after().sides]).toEqual(['Cut off S1', '345|1|2'])
   })
 
-  test('across one link cuts both directions, unless it is retraced', () => {
+  test('across one link cuts both directions, unless it is retraced or only a slip', () => {
     const { stroke, beside } = createCluster([cut(1, 2)])
     const path = [beside(3, 4), beside(3, 4, 0.9)]
     expect(stroke(...path).text).toBe('Cut S3–S4')
@@ -153,6 +153,7 @@ describe('a stroke', () => {
         .frame.cuts.join(' '),
     ).toBe('1,2 3,4 4,3')
     expect(stroke(...path, beside(3, 4)).interventions).toEqual([])
+    expect(stroke(beside(3, 4, 1.03), beside(3, 4, 0.97)).interventions).toEqual([])
   })
 })
 
@@ -191,9 +192,18 @@ describe('a timer', () => {
     expect(turn(2, 0.5, at(5)).interventions).toEqual([])
   })
 
+  test('turns with a drag along the rim, while one across it moves the server', () => {
+    const { drag, onRim, at } = createCluster()
+    const start = onRim(2, 0.3)
+    const kinds = [onRim(2, 0.25), lerpPoint(at(2), start, 1.5)].map(
+      (to) => drag({ ...server(2), kind: 'rim' }, [start, to]).kind,
+    )
+    expect(kinds).toEqual(['timer', 'server'])
+  })
+
   test('is taken by a mouse on the rim, by a finger at its end, and only while it runs', () => {
     const { grip, onRim, arcOf, at } = createCluster([pause(3)])
-    expect([1, 2, 3].map((id) => grip(onRim(id, 0.3), server(id)))).toEqual(['server', 'timer', 'server'])
+    expect([1, 2, 3].map((id) => grip(onRim(id, 0.3), server(id)))).toEqual(['server', 'rim', 'server'])
     const touched = [onRim(2, arcOf(2)), onRim(2, 0.3), at(2)].map((point) => grip(point, server(2), true))
     expect(touched).toEqual(['timer', 'server', 'server'])
   })
@@ -239,6 +249,11 @@ describe('a message', () => {
       expect(pull(to).interventions).toEqual([])
   })
 
+  test('warns that its recipient is down', () => {
+    const { pull, at } = grabEntry({ edits: [crash(3)] })
+    expect(pull(at(3)).detail).toBe('S3 is down.')
+  })
+
   test('is not dropped in a goal that only allows delivering', () => {
     const { pull, at } = grabEntry(inGoal(['deliver']))
     expect([3, 1, 5].map((id) => pull(at(id)).interventions.length)).toEqual([1, 0, 0])
@@ -258,6 +273,13 @@ describe('in a goal', () => {
       text: 'Not available here',
       interventions: [],
     })
+  })
+
+  test('on a slide, a gesture makes the move that counts', () => {
+    const { move, emptySideOf } = createCluster([], {
+      allowed: { ...ALL_MOVES, preferred: inGoal(['partition']).allowed },
+    })
+    expect(move(2, emptySideOf(2)).interventions).toEqual([partitionNetwork([1, 3, 4, 5], [2])])
   })
 
   test('a timer that may only expire must be turned to zero', () => {

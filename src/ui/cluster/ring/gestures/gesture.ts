@@ -3,16 +3,18 @@ import type { ServerId } from '#core/base/ids.ts'
 import { type Intervention, isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
 import { centerOf, distanceBetween, type Point } from '../../scene/geometry.ts'
+import { findFlight } from '../../selectors/messages.ts'
 import { getOuterRadius } from '../layout/glyph-metrics.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
 import type { DragPath, GestureContext } from './drag.ts'
 import { drawStroke, moveServer, type ServerGesture, type StrokeGesture } from './network-gestures.ts'
 import { type MessageGesture, pullMessage } from './pull-message.ts'
-import { findTimerHandle, type TimerGesture, turnTimer } from './turn-timer.ts'
+import { findTimerHandle, followsRim, type TimerGesture, turnTimer } from './turn-timer.ts'
 
 /** What a press takes hold of. */
 export type Grip =
-  | { readonly kind: 'server' | 'timer'; readonly server: ServerId }
+  /** The `rim` is a server's edge away from its timer's handle. A drag along it turns the timer, and any other moves the server. */
+  | { readonly kind: 'server' | 'timer' | 'rim'; readonly server: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
   | { readonly kind: 'stroke' }
 
@@ -28,6 +30,12 @@ export function interpretDrag(context: GestureContext, grip: Grip, path: DragPat
       return drawStroke(context, path)
     case 'timer':
       return turnTimer(context, grip.server, path)
+    case 'rim':
+      return (followsRim(context.scene.layout, grip.server, path) ? turnTimer : moveServer)(
+        context,
+        grip.server,
+        path,
+      )
     case 'message':
       return pullMessage(context, grip.message, path)
   }
@@ -57,19 +65,23 @@ export function findGrip(context: GestureContext, press: Press): Grip | null {
     isOnMessage(context, target.message, press)
   )
     return target
-  if (isOnTimer(context, nearest.id, press)) return { kind: 'timer', server: nearest.id }
+  const canMoveServers = frame.servers.length > 1 && offers('Partition', 'Isolate', 'Heal', 'Cut')
+  const timerPart = findTimerPart(context, nearest.id, press)
+  if (timerPart !== null) return { kind: canMoveServers ? timerPart : 'timer', server: nearest.id }
   if (frame.servers.length < 2) return null
-  if (target?.kind === 'server') return offers('Partition', 'Isolate', 'Heal') ? target : null
+  if (target?.kind === 'server') return canMoveServers ? target : null
   return offers('Partition', 'Isolate', 'Cut', 'DisconnectSite') ? { kind: 'stroke' } : null
 }
 
 const ROUTINE_REACH_PX = 12
 
 /** Heartbeats are everywhere, so only a direct hit takes one. A near miss is more likely the start of a stroke. */
-const isOnMessage = ({ scene }: GestureContext, id: MessageId, { at }: Press): boolean =>
+const isOnMessage = ({ scene, frame, omitsTimers }: GestureContext, id: MessageId, { at }: Press): boolean =>
+  findFlight(frame, id) !== undefined &&
   scene.messages.some(
     ({ flight, isRoutine, box }) =>
-      isSameMessageId(flight.id, id) && (!isRoutine || distanceBetween(at, centerOf(box)) < ROUTINE_REACH_PX),
+      isSameMessageId(flight.id, id) &&
+      (!isRoutine || (!omitsTimers && distanceBetween(at, centerOf(box)) < ROUTINE_REACH_PX)),
   )
 
 const RIM_MARGIN_PX = 4
@@ -81,12 +93,15 @@ const RIM_RADII = 0.8
  * A mouse can take a timer anywhere on the rim, as on a slider's track, because the handle moves during playback. A
  * finger is too blunt for that: it would turn timers when it meant to move servers.
  */
-function isOnTimer(context: GestureContext, server: ServerId, { at, isTouch }: Press): boolean {
+function findTimerPart(
+  context: GestureContext,
+  server: ServerId,
+  { at, isTouch }: Press,
+): 'timer' | 'rim' | null {
   const { layout } = context.scene
   const handle = findTimerHandle(context, server)
   const distance = distanceBetween(at, getNodePosition(layout, server))
-  if (handle === null || distance < RIM_RADII * layout.radius) return false
-  if (isTouch) return distanceBetween(at, handle) < HANDLE_REACH_PX.touch
-  const isOnRim = distance <= getOuterRadius(layout.radius) + RIM_MARGIN_PX
-  return isOnRim || distanceBetween(at, handle) < HANDLE_REACH_PX.mouse
+  if (handle === null || distance < RIM_RADII * layout.radius) return null
+  if (distanceBetween(at, handle) < HANDLE_REACH_PX[isTouch ? 'touch' : 'mouse']) return 'timer'
+  return !isTouch && distance <= getOuterRadius(layout.radius) + RIM_MARGIN_PX ? 'rim' : null
 }

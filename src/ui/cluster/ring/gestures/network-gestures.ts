@@ -6,7 +6,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { hasCut, listCuts, planNetworkChange } from '#services/actions/network-change.ts'
-import { type Box, distanceToBox, type Point } from '../../scene/geometry.ts'
+import { type Box, distanceBetween, distanceToBox, type Point } from '../../scene/geometry.ts'
 import { findCrossing } from '../layout/polygon.ts'
 import { areSeparated, findSideOf, getNodePosition } from '../layout/ring-layout.ts'
 import { carry, type DragPath, type GestureContext, NO_OUTCOME, NOT_ALLOWED, type Outcome } from './drag.ts'
@@ -41,7 +41,6 @@ export function moveServer(context: GestureContext, server: ServerId, path: Drag
   const { layout } = scene
   const center = carry(getNodePosition(layout, server), path)
   const ownSide = findSideOf(layout, server)
-  const names = { server: formatNodeName(server) }
   const joinCuts = (side: readonly ServerId[]) =>
     listCuts(frame, (from, to) =>
       from === server || to === server
@@ -53,16 +52,21 @@ export function moveServer(context: GestureContext, server: ServerId, path: Drag
   const emptySide = canCutOff ? placeEmptySide(layout, server) : null
   const held = { kind: 'server', server, center, emptySide } as const
   const reaches = (box: Box) => distanceToBox(center, box) <= DROP_REACH_RADII * layout.radius
+  if (emptySide === null && ownSide === undefined) return { ...held, ...cutOff, target: null }
   if (emptySide !== null && reaches(emptySide)) return { ...held, ...cutOff, target: emptySide }
 
   const side = layout.sides.find(({ box, bounds }) => reaches(box) && distanceToBox(center, bounds) === 0)
   if (side === undefined || side === ownSide)
     return { ...held, ...NO_OUTCOME, cuts: frame.cuts, target: null }
   const cuts = joinCuts(side.servers)
-  const text = cuts.length === 0 ? t('Heal the network') : t('Move {server} to this side', names)
+  const names = { server: formatNodeName(server), other: formatNodeList(side.servers.slice(0, 1)) }
+  const text = cuts.length === 0 ? t('Heal the network') : t('Move {server} to {other}’s side', names)
   const joined = proposeCuts(context, cuts, text)
   return { ...held, ...joined, target: joined.interventions.length > 0 ? side.box : null }
 }
+
+/** Anything shorter is a click that slipped across a link. */
+const MIN_STROKE_PX = 20
 
 /**
  * Cuts the links that a stroke crosses. Crossing a link again takes its cut back, so the user can retrace a stroke, and
@@ -79,7 +83,8 @@ export function drawStroke(context: GestureContext, path: DragPath): StrokeGestu
     return segments.filter((segment) => findCrossing(segment, link) !== null).length % 2 === 1
   })
   const [first] = crossed
-  if (first === undefined) return { kind: 'stroke', path, ...NO_OUTCOME, cuts: frame.cuts }
+  const isSlip = path.every((at) => distanceBetween(path[0], at) < MIN_STROKE_PX)
+  if (first === undefined || isSlip) return { kind: 'stroke', path, ...NO_OUTCOME, cuts: frame.cuts }
   const cuts = listCuts(
     frame,
     (from, to) => hasCut(frame.cuts, from, to) || hasCut(crossed, from, to) || hasCut(crossed, to, from),

@@ -1,5 +1,6 @@
 import { listCutsBetween } from '#analysis/queries/partition.ts'
 import type { ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import {
   type Box,
@@ -99,6 +100,7 @@ export const previewPartition = ({ scene }: GestureContext, groups: Sides): Ring
 
 /** The time that each server has left replaces its status. */
 function previewTimer(context: GestureContext, gesture: TimerGesture): RingPreview {
+  const { frame, now } = context
   const { layout, servers, clients, sides } = context.scene
   const space = new LabelSpace(layout, [
     ...[...clients, ...sides.flatMap(({ placed }) => placed ?? [])].map(({ box }) => box),
@@ -110,12 +112,16 @@ function previewTimer(context: GestureContext, gesture: TimerGesture): RingPrevi
     clients: clients.map((client) => ({ ...client, status: null })),
     servers: servers.map((server) => {
       const { id } = server.disc
-      if (id === gesture.server)
-        return { ...server, status: null, timers: [{ kind: 'election', remaining: gesture.turn }] }
-      const other = gesture.others.find((candidate) => candidate.server.id === id)
-      const status =
-        other && space.place([id], [{ rows: [[pill(formatTimeLeft(other.remaining))]] }], 'status')
-      return { ...server, status: status ?? null, statusOpacity: 1 }
+      const isHeld = id === gesture.server
+      const time = formatTimeLeft((frame.servers[id - 1]?.electionDue ?? 0) - now)
+      const label = { rows: [[pill(isHeld ? t('was {time}', { time }) : time)]] }
+      const isRunning = isHeld || gesture.others.some((other) => other.server.id === id)
+      return {
+        ...server,
+        status: isRunning ? space.place([id], [label], 'status') : null,
+        statusOpacity: 1,
+        timers: isHeld ? [{ kind: 'election', remaining: gesture.turn }] : server.timers,
+      }
     }),
   }
   const placed = placeOutcome(layout, gesture, getServerBox(scene, gesture.server), space.listTaken())

@@ -1,7 +1,10 @@
 import { least, tickStep, ticks } from 'd3-array'
 import { formatNodeName, micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { describeUnavailableServer } from '#services/actions/cluster.ts'
 import { formatDurationMs } from '../../../components/format.ts'
 import { boxAround, centerOf, distanceBetween, distanceToBox, type Point } from '../../scene/geometry.ts'
 import { findFlight } from '../../selectors/messages.ts'
@@ -43,8 +46,9 @@ export function pullMessage(context: GestureContext, id: MessageId, drag: DragPa
   const { path, startFraction, endFraction } = getTrack(layout, { from, to, crowned: [] }, NO_SIZE)
   const project = (point: Point) =>
     least(FRACTIONS, (fraction) => distanceBetween(point, pointOnPath(path, fraction))) as number
-  // A press also catches a message that has just flown on, which then comes to the pointer.
-  const grabbedAt = distanceToBox(drag[0], message.box) === 0 ? centerOf(message.box) : drag[0]
+  // A press also catches a message that has just flown on, which then comes back along its link.
+  const grabbedAt =
+    distanceToBox(drag[0], message.box) === 0 ? centerOf(message.box) : pointOnPath(path, project(drag[0]))
   const center = carry(grabbedAt, drag)
   const [start, fraction] = [project(grabbedAt), project(center)]
   const width = Math.max(LANE_WIDTH.minPx, LANE_WIDTH.em * layout.fontSize)
@@ -70,11 +74,26 @@ export function pullMessage(context: GestureContext, id: MessageId, drag: DragPa
       t('Hold for {time}', { time: formatDurationMs(by) }),
     )
   }
+  const outcome = decide()
   return {
     kind: 'message',
     message,
     center,
     lane: { path: slicePath(path, startFraction, endFraction), width },
-    ...decide(),
+    ...outcome,
+    detail: describeObstacle(frame, message.flight, outcome),
   }
+}
+
+/** Says why a message that is delivered or held will not be handled. */
+function describeObstacle(
+  { servers }: Frame,
+  { message: { to }, lossReason }: InFlightMessage,
+  { interventions: [move] }: Outcome,
+): string | undefined {
+  if (move?.kind === 'Delay' && lossReason === 'Cut') return t('Its link is cut.')
+  const state = servers[to - 1]?.state ?? 'up'
+  return move?.kind === 'Deliver' && state !== 'up'
+    ? describeUnavailableServer(formatNodeName(to), state)
+    : undefined
 }

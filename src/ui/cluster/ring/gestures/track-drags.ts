@@ -63,7 +63,8 @@ export function trackDrags(
     addEventListener('keydown', onKeyDown, options)
     for (const type of ['pointerdown', 'pointercancel', 'contextmenu'])
       addEventListener(type, cancel, options)
-    for (const type of ['blur', 'resize']) addEventListener(type, cancel, { signal: pressed.signal })
+    for (const type of ['blur', 'resize', 'pagehide'])
+      addEventListener(type, cancel, { signal: pressed.signal })
     for (const type of ['selectstart', 'dragstart'])
       addEventListener(type, (event) => event.preventDefault(), options)
   }

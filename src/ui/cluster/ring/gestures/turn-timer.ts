@@ -12,7 +12,7 @@ import { hasCut } from '#services/actions/network-change.ts'
 import { formatDurationMs } from '../../../components/format.ts'
 import { clamp, distanceBetween, moveBy, type Point } from '../../scene/geometry.ts'
 import { pointOnCircle } from '../layout/polygon.ts'
-import { getNodePosition } from '../layout/ring-layout.ts'
+import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import {
   type DragPath,
@@ -61,9 +61,7 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
   const center = getNodePosition(scene.layout, id)
   const getTurn = ({ x, y }: Point) => 0.5 - Math.atan2(x - center.x, y - center.y) / (2 * Math.PI)
   const turned = sum(pairs(path), ([a, b]) => toShorterWay(getTurn(b) - getTurn(a)))
-  const isOutOfReach =
-    distanceBetween(endOf(path), center) > REACH.radii * scene.layout.radius + REACH.extraPx
-  if (isOutOfReach || (isBackAtStart(path) && Math.abs(turned) < 0.5))
+  if (!isInReach(scene.layout, id, endOf(path)) || (isBackAtStart(path) && Math.abs(turned) < 0.5))
     return { ...held, ...NO_OUTCOME, turn: original }
   const offset = toShorterWay(getTurn(path[0]) - original)
   const turn = clamp((Math.abs(offset) < HANDLE_TURNS ? original + offset : getTurn(path[0])) + turned, 0, 1)
@@ -83,6 +81,19 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
       tied.length > 0 ? t('Times out in {time}, with {servers}', values) : t('Times out in {time}', values),
     detail: warnOfHeartbeats(frame, id),
   }
+}
+
+const isInReach = (layout: RingLayout, id: ServerId, at: Point): boolean =>
+  distanceBetween(at, getNodePosition(layout, id)) <= REACH.radii * layout.radius + REACH.extraPx
+
+/** Whether a drag sets out along a server's rim rather than across it, and stays nearby. */
+export function followsRim(layout: RingLayout, id: ServerId, path: DragPath): boolean {
+  const [start, next = start] = path
+  const center = getNodePosition(layout, id)
+  const across = Math.abs(distanceBetween(center, next) - distanceBetween(center, start))
+  return (
+    across <= Math.SQRT1_2 * distanceBetween(start, next) && path.every((at) => isInReach(layout, id, at))
+  )
 }
 
 /** Wraps a difference of turns into −0.5 to 0.5. */
@@ -127,11 +138,15 @@ const findArcEnd = ({ servers }: RingScene, id: ServerId): number | undefined =>
   servers[id - 1]?.timers.find(({ kind }) => kind === 'election')?.remaining
 
 /** Returns the end of a server's election arc, or `null` if the user cannot turn it. */
-export function findTimerHandle({ scene, frame, allowed }: GestureContext, id: ServerId): Point | null {
+export function findTimerHandle(
+  { scene, frame, allowed, omitsTimers }: GestureContext,
+  id: ServerId,
+): Point | null {
   const server = frame.servers[id - 1]
   const turn = findArcEnd(scene, id)
   if (turn === undefined || server === undefined || whyCannotTriggerElectionTimeout(server) !== null)
     return null
-  if (frame.end !== null || !includesMove(allowed, { kind: 'TimeOut', server: id })) return null
+  if (omitsTimers || frame.end !== null || !includesMove(allowed, { kind: 'TimeOut', server: id }))
+    return null
   return moveBy(getNodePosition(scene.layout, id), pointOnCircle(turn), scene.layout.radius)
 }
