@@ -97,7 +97,8 @@ export class WorkerResponseEncoder {
 /** Returns the fields that differ from their previous values in `known`, and updates `known` with copies of them. */
 function diffAndUpdate<T extends object>(current: T, known: Partial<T>): Partial<T> {
   const changes: Partial<T> = {}
-  for (const key in current) {
+  // An optional field that has gone is a change too.
+  for (const key of Object.keys({ ...known, ...current }) as (keyof T)[]) {
     const value = current[key]
     if (dequal(value, known[key])) continue
     changes[key] = value
