@@ -237,8 +237,8 @@ export interface ServerViewModel {
   readonly electionDue: Micros
   /** When the election timer was last reset. */
   readonly electionSetAt: Micros
-  /** Set if the user has chosen `electionDue`. */
-  readonly isTimerEdited?: true
+  /** Set once the user has edited any election timer. Their arcs then share one scale, so that they can be compared. */
+  readonly sharesTimerScale?: true
   /** How fast the server's clock runs, relative to simulation time. */
   readonly clockRate: number
   readonly peers: readonly PeerViewModel[]

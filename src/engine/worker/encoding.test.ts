@@ -33,6 +33,14 @@ describe('encoded frames', () => {
     expect(flights).toBeGreaterThan(8)
   })
 
+  test('lose an optional field that a server no longer has', () => {
+    const script = [scriptItemAt(10, { kind: 'SetTimer', server: 1, remaining: 50_000 })]
+    session.load({ scenario: { ...DEFAULT_SCENARIO, script }, epoch: 2 })
+    const [encoder, decoder] = [new WorkerResponseEncoder(), new WorkerResponseDecoder()]
+    const replies = [20, 5].map((ms) => decoder.decode(encoder.encode(frameAt(ms))) as { response: Frame })
+    expect(replies.map(({ response }) => response.servers[0]?.sharesTimerScale)).toEqual([true, undefined])
+  })
+
   test('carry each message, entry and command once, and evict unused ones', { tags: 'slow' }, () => {
     const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 200 }
     session.load({ scenario: { ...DEFAULT_SCENARIO, settings }, epoch: 2 })

@@ -142,7 +142,7 @@ export function buildSimulatedServerViewModel(
     lastTerm: lastTerm(log),
     electionDue: up ? hostClockToSimulationTime(clock, server.electionDue) : NEVER,
     electionSetAt: hostClockToSimulationTime(clock, server.electionSetAt),
-    ...(isTimerEdited(host, world) && { isTimerEdited: true }),
+    ...(hasEditedTimer(world) && { sharesTimerScale: true }),
     clockRate: clock.rate,
     peers: server.role === 'follower' ? NONE : server.peers.map((peer) => buildPeer(host, peer)),
     store: [...server.store],
@@ -304,13 +304,5 @@ function wouldAccept(
   return prevLogIndex < log.lastCompactedIndex || termAt(log, prevLogIndex) === prevLogTerm
 }
 
-/** Whether the script has set a server's election timer since the server last reset it. */
-function isTimerEdited({ id, server, clock }: Host, { setup, interventionCount }: World): boolean {
-  return setup.script.some(
-    ({ at, act }, i) =>
-      i < interventionCount &&
-      act.kind === 'SetTimer' &&
-      act.server === id &&
-      server.electionDue === simulationTimeToHostClock(clock, (at + act.remaining) as Micros),
-  )
-}
+const hasEditedTimer = ({ setup, interventionCount }: World): boolean =>
+  setup.script.some(({ act }, i) => i < interventionCount && act.kind === 'SetTimer')

@@ -2,15 +2,7 @@ import { cross } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import {
-  type Box,
-  centeredBaseline,
-  centerOf,
-  formatPoint,
-  moveBy,
-  type Point,
-} from '../../scene/geometry.ts'
-import { pointOnCircle } from '../layout/polygon.ts'
+import { type Box, centeredBaseline, centerOf, formatPoint, type Point } from '../../scene/geometry.ts'
 import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { LINE_HEIGHT_EM, type PlacedOutcome } from './outcome-label.ts'
 import './gestures.css'
@@ -47,24 +39,6 @@ export function DropSide({ layout, box, kind }: { layout: RingLayout; box: Box; 
       )}
     </g>
   )
-}
-
-/** A mark on a dial runs between these distances from the server's center, in radii. */
-const MARK_RADII = [0.85, 1.3]
-
-export function DialMarks({
-  layout,
-  server,
-  turns,
-}: {
-  layout: RingLayout
-  server: number
-  turns: readonly number[]
-}) {
-  const center = getNodePosition(layout, server)
-  const formatMark = (turn: number) =>
-    `M${MARK_RADII.map((radii) => formatPoint(moveBy(center, pointOnCircle(turn), radii * layout.radius))).join('L')}`
-  return <path className="gesture-link" d={turns.map(formatMark).join('')} />
 }
 
 const HANDLE_RADIUS_EM = 0.6

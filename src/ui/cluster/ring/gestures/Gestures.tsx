@@ -63,6 +63,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
     const context = getContext()
     const gesture = context && interpretDrag(context, grip, path)
     setDrag(null)
+    setHovered(null)
     if (gesture === null) return
     startSettling(isCompleted ? gesture : { ...gesture, ...NO_OUTCOME })
     if (!isCompleted || gesture.interventions.length === 0) return
@@ -130,7 +131,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
       if (context === null) return { scene }
       const gesture = drag && interpretDrag(context, drag.grip, drag.path)
       if (gesture !== null) return previewGesture(context, gesture)
-      if (settling !== null) return settle(scene, settling.gesture, settling.progress)
+      if (settling !== null) return settle(context, settling.gesture, settling.progress)
       return draft === null
         ? showTimerHandles(context, [hovered, selected])
         : previewPartition(context, draft)

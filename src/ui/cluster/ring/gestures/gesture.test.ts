@@ -163,6 +163,7 @@ describe('a timer', () => {
     expect(turned).toMatchObject({ text: 'Times out in 60 ms', detail: undefined })
     const { setup, arcOf } = turned.after()
     expect(arcOf(2)).toBeCloseTo(0.2)
+    expect(turned.after().turn(2, arcOf(4)).text).toContain('with S4')
     expect([59, 60].map((ms) => playTo(NOW_MS + ms, setup).frame.servers[1]?.role)).toEqual([
       'follower',
       'candidate',

@@ -24,7 +24,7 @@ import { pill } from '../scene/label.ts'
 import { LabelSpace } from '../scene/label-space.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import { endOf, type GestureContext } from './drag.ts'
-import { DialMarks, DropSide, OutcomeLabel, SplitOffSides, TimerHandle } from './GestureGlyphs.tsx'
+import { DropSide, OutcomeLabel, SplitOffSides, TimerHandle } from './GestureGlyphs.tsx'
 import type { Gesture } from './gesture.ts'
 import { listSplitOffSides, type ServerGesture, type StrokeGesture } from './network-gestures.ts'
 import { placeOutcome } from './outcome-label.ts'
@@ -100,7 +100,7 @@ export const previewPartition = ({ scene }: GestureContext, groups: Sides): Ring
 
 /** The time that each server has left replaces its status. */
 function previewTimer(context: GestureContext, gesture: TimerGesture): RingPreview {
-  const { frame, now } = context
+  const { frame, now, allowed } = context
   const { layout, servers, clients, sides } = context.scene
   const space = new LabelSpace(layout, [
     ...[...clients, ...sides.flatMap(({ placed }) => placed ?? [])].map(({ box }) => box),
@@ -113,21 +113,23 @@ function previewTimer(context: GestureContext, gesture: TimerGesture): RingPrevi
     servers: servers.map((server) => {
       const { id } = server.disc
       const isHeld = id === gesture.server
-      const time = formatTimeLeft((frame.servers[id - 1]?.electionDue ?? 0) - now)
+      if (!isHeld && !gesture.others.some((other) => other.server === id)) return { ...server, status: null }
+      const remaining = (frame.servers[id - 1]?.electionDue ?? now) - now
+      const time = formatTimeLeft(remaining)
       const label = { rows: [[pill(isHeld ? t('was {time}', { time }) : time)]] }
-      const isRunning = isHeld || gesture.others.some((other) => other.server.id === id)
+      const turn = isHeld ? gesture.turn : Math.min(1, remaining / frame.settings.electionTimeoutMax)
       return {
         ...server,
-        status: isRunning ? space.place([id], [label], 'status') : null,
+        status: space.place([id], [label], 'status'),
         statusOpacity: 1,
-        timers: isHeld ? [{ kind: 'election', remaining: gesture.turn }] : server.timers,
+        timers:
+          isHeld || allowed.hasKind('SetTimer') ? [{ kind: 'election', remaining: turn }] : server.timers,
       }
     }),
   }
   const placed = placeOutcome(layout, gesture, getServerBox(scene, gesture.server), space.listTaken())
   const overlay = (
     <>
-      <DialMarks layout={layout} server={gesture.server} turns={gesture.marks} />
       {showTimerHandles({ ...context, scene }, [gesture.server]).overlay}
       <OutcomeLabel placed={placed} />
     </>
@@ -184,10 +186,10 @@ function previewMessage({ scene }: GestureContext, gesture: MessageGesture): Rin
 }
 
 /** Shows a released thing on the way to its place, at a `progress` from 0 to 1. A stroke fades out. */
-export function settle(original: RingScene, gesture: Gesture, progress: number): RingPreview {
+export function settle(context: GestureContext, gesture: Gesture, progress: number): RingPreview {
   // Playback shows the old network at first, in which the links would seem to work again.
   const changesNetwork = 'cuts' in gesture && gesture.interventions.length > 0
-  const scene = changesNetwork ? { ...original, pendingCuts: gesture.cuts } : original
+  const scene = changesNetwork ? { ...context.scene, pendingCuts: gesture.cuts } : context.scene
   switch (gesture.kind) {
     case 'server': {
       const place = getNodePosition(scene.destination ?? scene.layout, gesture.server)
@@ -198,13 +200,8 @@ export function settle(original: RingScene, gesture: Gesture, progress: number):
         scene,
         overlay: <path className="gesture-stroke" d={formatStroke(gesture.path)} opacity={1 - progress} />,
       }
-    case 'timer': {
-      const servers = scene.servers.map((server) => {
-        if (server.disc.id !== gesture.server || progress > 0) return server
-        return { ...server, timers: [{ kind: 'election', remaining: gesture.turn } as const] }
-      })
-      return { scene: { ...scene, servers } }
-    }
+    case 'timer':
+      return progress === 0 ? previewTimer(context, gesture) : { scene }
     case 'message': {
       const messages = scene.messages.map((message) => {
         if (message.flight.serial !== gesture.message.flight.serial) return message

@@ -1,12 +1,12 @@
-// A timer's arc normally shows the share of its own random timeout that is left. A turned timer is on a dial that all
-// servers share, where a whole turn is the longest election timeout, so the same place means the same time.
+// A timer's arc normally shows the share of its own random timeout that is left. From the moment that one is turned,
+// all are on one dial, where a whole turn is the longest election timeout, so the same place means the same time.
 
 import { least, pairs, sum, tickStep } from 'd3-array'
 import { includesMove } from '#analysis/goals/controls.ts'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName, micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { whyCannotTriggerElectionTimeout } from '#services/actions/cluster.ts'
 import { hasCut } from '#services/actions/network-change.ts'
 import { formatDurationMs } from '../../../components/format.ts'
@@ -29,17 +29,15 @@ export interface TimerGesture extends Outcome {
   readonly server: ServerId
   /** Where the arc ends, from 0 to 1 clockwise. */
   readonly turn: number
-  /** The turns at which it would run out together with the next timer, or with another turned one. */
-  readonly marks: readonly number[]
   /** The other running election timers, with the µs that they have left. */
-  readonly others: readonly { readonly server: ServerViewModel; readonly remaining: number }[]
+  readonly others: readonly { readonly server: ServerId; readonly remaining: number }[]
 }
 
 /** Farther from its server than this, the pointer has let go of a timer. */
 const REACH = { radii: 2, extraPx: 70 } as const
 /** About this many round values fit on the dial. */
 const DIAL_STEPS = 60
-/** The arc snaps to zero, and to a mark, from this many turns away. */
+/** The arc snaps to zero, and to another timer, from this many turns away. */
 const SNAP_TURNS = 0.035
 /** A press within this many turns of the arc's end continues the arc, even from across the top of the dial. */
 const HANDLE_TURNS = 0.15
@@ -53,10 +51,9 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
     .filter(
       (server) => server.id !== id && server.state === 'up' && findArcEnd(scene, server.id) !== undefined,
     )
-    .map((server) => ({ server, remaining: server.electionDue - now }))
+    .map((server) => ({ server: server.id, remaining: server.electionDue - now }))
   const dial = frame.settings.electionTimeoutMax
-  const marks = allowed.hasKind('SetTimer') ? listMarks(others, dial) : []
-  const held = { kind: 'timer', server: id, others, marks } as const
+  const held = { kind: 'timer', server: id, others } as const
 
   const center = getNodePosition(scene.layout, id)
   const getTurn = ({ x, y }: Point) => 0.5 - Math.atan2(x - center.x, y - center.y) / (2 * Math.PI)
@@ -70,8 +67,8 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
   if (!allowed.hasKind('SetTimer'))
     return { ...held, turn, interventions: [], text: t('Turn it down to zero') }
 
-  const remaining = snapTime(turn, dial, marks)
-  const tied = others.filter((other) => other.remaining === remaining).map(({ server }) => server.id)
+  const remaining = snapTime(turn, dial, others)
+  const tied = others.filter((other) => other.remaining === remaining).map(({ server }) => server)
   const values = { time: formatTimeLeft(remaining), servers: formatNodeList(tied) }
   return {
     ...held,
@@ -99,17 +96,11 @@ export function followsRim(layout: RingLayout, id: ServerId, path: DragPath): bo
 /** Wraps a difference of turns into −0.5 to 0.5. */
 const toShorterWay = (turns: number): number => turns - Math.round(turns)
 
-function listMarks(others: TimerGesture['others'], dial: number): number[] {
-  const next = least(others, ({ remaining }) => remaining)
-  return others
-    .filter((other) => (other === next || other.server.isTimerEdited) && other.remaining <= dial)
-    .map(({ remaining }) => remaining / dial)
-}
-
-/** Returns the µs at a place on the dial: those of a mark nearby, or else a round value. */
-function snapTime(turn: number, dial: number, marks: readonly number[]): number {
-  const nearest = least(marks, (mark) => Math.abs(mark - turn))
-  if (nearest !== undefined && Math.abs(nearest - turn) < SNAP_TURNS) return Math.round(nearest * dial)
+/** Returns the µs at a place on the dial: those of another timer nearby, or else a round value. */
+function snapTime(turn: number, dial: number, others: TimerGesture['others']): number {
+  const measureGap = ({ remaining }: { remaining: number }) => Math.abs(remaining / dial - turn)
+  const nearest = least(others, measureGap)
+  if (nearest !== undefined && measureGap(nearest) < SNAP_TURNS) return nearest.remaining
   const step = tickStep(0, dial, DIAL_STEPS)
   return step * Math.round((turn * dial) / step)
 }

@@ -131,11 +131,10 @@ export function listTimers(server: ServerViewModel, settings: Settings, now: num
     return [{ kind, remaining: Math.min(1, (due - now) / duration) }]
   }
   return [
-    // Edited timers share one scale, so that equal arcs run out together.
     ...timer(
       'election',
       electionDue,
-      server.isTimerEdited ? settings.electionTimeoutMax : electionDue - electionSetAt,
+      server.sharesTimerScale ? settings.electionTimeoutMax : electionDue - electionSetAt,
     ),
     ...timer('lease', leaderState?.leaseUntil, minElectionTimeout),
     ...timer('quorum', leaderState?.quorumDue, minElectionTimeout),
