@@ -18,6 +18,7 @@ const CONTROL_KINDS: Readonly<Record<GoalControl, readonly Intervention['kind'][
   delay: ['Delay'],
   duplicate: ['Duplicate'],
   deliver: ['Deliver'],
+  'set-timer': ['SetTimer', 'TimeOut'],
 }
 
 /** Whether a goal's general controls offer interventions of this kind. */

@@ -52,6 +52,7 @@ export const GOAL_CONTROLS = [
   'delay',
   'duplicate',
   'deliver',
+  'set-timer',
 ] as const
 
 export type GoalControl = (typeof GOAL_CONTROLS)[number]

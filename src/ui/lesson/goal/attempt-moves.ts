@@ -23,6 +23,8 @@ const TYPICAL_MOVE_COUNT = 6
 export function mayNeedReset(state: LessonState, clickCount: number): boolean {
   const question = getCurrentStep(state)?.question
   if (question?.kind !== 'goal') return false
+  // A timer can be turned again and again, so the moves say nothing about a dead end.
+  if (question.allow.includes('set-timer')) return false
   const solution = question.isImpossible ? [] : question.solution
   if (solution.length === 0) return clickCount >= TYPICAL_MOVE_COUNT
   if (clickCount >= groupMovesByClick(solution).length) return true

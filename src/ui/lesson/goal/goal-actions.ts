@@ -39,6 +39,7 @@ const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {
   restart: t('Select a crashed server to restart it.'),
   pause: t('Select a server to pause or resume it.'),
   'time-out': t('Select a server to make it time out.'),
+  'set-timer': t('Turn a timer by its handle, or select a server.'),
   isolate: t('Select a server to cut it off from the others.'),
   write: t('Select a server to send it a write.'),
   read: t('Select a server to read from it.'),
@@ -142,7 +143,7 @@ function listFaultActions(run: Run, question: GoalQuestion, frame: Frame, server
     // The same action restarts a server that is down.
     crash: allowsKind(question, server.state === 'down' ? 'Restart' : 'Crash'),
     pause: allow.includes('pause'),
-    'time out': allow.includes('time-out'),
+    'time out': allowsKind(question, 'TimeOut'),
     isolate: allow.includes('isolate'),
   }
   // An action whose `onSelect` is not a function opens a submenu.

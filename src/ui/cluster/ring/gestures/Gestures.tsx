@@ -125,6 +125,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
   // biome-ignore lint/correctness/useExhaustiveDependencies: A change to any of these takes the ground from under a drag.
   useLayoutEffect(() => cancelDrag.current?.(), [scenario, step, width, height, isMenuOpen])
 
+  const isTimerGoal = step?.question?.kind === 'goal' && step.question.allow.includes('set-timer')
   useLayoutEffect(() => {
     const apply = (scene: RingScene) => {
       const context = getContext(scene)
@@ -133,7 +134,10 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
       if (gesture !== null) return previewGesture(context, gesture)
       if (settling !== null) return settle(context, settling.gesture, settling.progress)
       return draft === null
-        ? showTimerHandles(context, [hovered, selected])
+        ? showTimerHandles(
+            context,
+            isTimerGoal ? context.frame.servers.map(({ id }) => id) : [hovered, selected],
+          )
         : previewPartition(context, draft)
     }
     preview.setState({ apply })
