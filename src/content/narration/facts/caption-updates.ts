@@ -5,7 +5,7 @@
 import type { ServerId } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import { type Claim, claim } from './claim.ts'
+import { type Claim, claim, remark } from './claim.ts'
 
 /** Returns the headline to show while a leader replicates a command that it has appended but not yet committed. */
 export const describeCopying = (server: ServerId, command: ClientCommand): Claim =>
@@ -38,6 +38,12 @@ export const describeFirstTimeouts = (servers: readonly ServerId[]): Claim =>
 export const CAPTION_UPDATES = {
   // After the first election that a server wins following a split vote.
   randomTimeoutsEndedSplit: claim('randomTimeoutsEndedSplit', 'Random timeouts ended the split vote.'),
+
+  // In place of a list of restored links.
+  partitionEnded: claim('partitionEnded', 'The partition has healed, but not every link is restored.'),
+
+  // After the user sets a timer that a leader can reach.
+  heartbeatsStillReset: remark('Heartbeats still reset timers.'),
 
   // After "Entry 3 is committed", when the leader cannot tell that it is (§5.4.2).
   nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),

@@ -455,6 +455,7 @@ export type EventClaimId =
   | 'noLinkIsCut'
   | 'partition'
   | 'serverIsInSite'
+  | 'partitionEnded'
   | 'sideIsCutOff'
   | 'siteCrashed'
   | 'siteIsDisconnected'
@@ -484,6 +485,7 @@ export type EventClaimId =
   | 'serversLostUnwrittenEntries'
   | 'serversRestarted'
   | 'serversWereAdded'
+  | 'timersWereEdited'
   // Sentences that cover several servers or commands
   | 'catchesUp'
   | 'commandIsCommitted'

@@ -191,6 +191,7 @@ const VALUE_FORMATS = {
 
   // Durations, in microseconds, and the speed of a clock
   duration: describeDuration,
+  timeLeft: (micros: number) => formatDurationSetting(100 * Math.round(micros / 100)),
   delay: formatDurationSetting,
   timeout: formatDurationSetting,
   longestTimeout: formatDurationSetting,

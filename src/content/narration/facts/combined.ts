@@ -22,6 +22,13 @@ export const COMBINED_FACT_FORMATTERS: FactFormatters<CombinedFact['kind']> = {
     ],
     statement: claim('serversWereAdded', '{servers} <b>started</b> with empty logs.', { servers }),
   }),
+  TimersEdited({ servers, remaining: timeLeft }) {
+    const statement = claim('timersWereEdited', 'The timers of {servers} were set to {timeLeft}.', {
+      servers,
+      timeLeft,
+    })
+    return { summary: [statement], statement }
+  },
   LinkSetBothWays: describeLinkCutOrRestored,
   LinksSet(fact) {
     const headline = summarizeLinks(fact)

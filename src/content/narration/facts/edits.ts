@@ -33,16 +33,16 @@ export const EDIT_FACT_FORMATTERS: FactFormatters<EditFact['kind']> = {
     return describeEdit(fact, { headline, statement }, sideEffect)
   },
   TimerEdited(fact, server) {
-    const values = { server, duration: fact.remaining }
-    const headline = claim('timerWasEdited', '{server}’s timeout was set to {duration}.', values)
+    const values = { server, timeLeft: fact.remaining }
+    const headline = claim('timerWasEdited', '{server}’s timer was set to {timeLeft}.', values)
     const statement = claim(
       'timerWasEdited',
-      '{server} had its election timer <b>set to expire in {duration}</b>.',
+      '{server} had its election timer <b>set to expire in {timeLeft}</b>.',
       values,
     )
-    const warning = fact.isTolerated
-      ? null
-      : remark('Lease reads assume that no timer expires before the shortest election timeout.')
+    // Timeouts are random anyway, so it goes without saying that Raft tolerates another.
+    if (fact.isTolerated) return { summary: [headline], statement }
+    const warning = remark('Lease reads assume that no timer expires before the shortest election timeout.')
     return describeEdit(fact, { headline, statement }, warning)
   },
   MessageEdited: (fact) =>

@@ -122,7 +122,7 @@ const FAULT_FORMATTERS: FactFormatters<FaultFact['kind']> = {
 }
 
 /** Sums up a partition into `groups`, some of which may be empty. If there are two sides, names the smaller one. */
-function summarizePartition(groups: readonly (readonly ServerId[])[]): Claim[] {
+export function summarizePartition(groups: readonly (readonly ServerId[])[]): Claim[] {
   const sides = groups.filter((group) => group.length > 0).sort((a, b) => a.length - b.length)
   const [smallestSide] = sides
   if (smallestSide === undefined || sides.length === 1)

@@ -173,6 +173,15 @@ export type RecordOf<Kind extends FactKind> = FactRecord & { readonly fact: Fact
 export const findRecord = <Kind extends FactKind>(facts: readonly FactRecord[], kind: Kind) =>
   facts.find((record): record is RecordOf<Kind> => record.fact.kind === kind)
 
+/** Whether a fact cuts or restores one direction of one link. */
+export const isCutOrRestoration = (fact: Fact) => fact.kind === 'LinkCut' || fact.kind === 'LinkRestored'
+
+/** Whether two records cut or restore links in consecutive events of one instant. Playback shows them as one change. */
+export function isOneLinkChange(first: FactRecord | undefined, second: FactRecord | undefined): boolean {
+  if (first === undefined || first.at !== second?.at || first.event + 1 !== second.event) return false
+  return isCutOrRestoration(first.fact) && isCutOrRestoration(second.fact)
+}
+
 /** Yields the facts and the sent messages of each event that has either, from the event `first` on. */
 export function* groupByEvent(
   { facts, messages }: { readonly facts: readonly FactRecord[]; readonly messages: readonly MessageRecord[] },

@@ -107,6 +107,7 @@ export type CombinedFact =
     }
   | { readonly kind: 'ServersRestarted'; readonly servers: readonly ServerId[] }
   | { readonly kind: 'ServersAdded'; readonly servers: readonly ServerId[] }
+  | { readonly kind: 'TimersEdited'; readonly servers: readonly ServerId[]; readonly remaining: Micros }
   /** Both directions of a link were set. `forward` means cut from `from` to `to`, and repaired the other way. */
   | {
       readonly kind: 'LinkSetBothWays'

@@ -4,6 +4,7 @@
 // (§5.3) can be shown in stages, with a part for each. For example, when S2 handles one AppendEntries, the logs
 // `match`, S2 has to `delete` an entry, and then it can `copy` the leader's.
 
+import { dequal } from 'dequal'
 import { type Repair, type RepairEvent, RepairTracker } from '#analysis/episodes/repairs.ts'
 import { listResends } from '#analysis/episodes/resends.ts'
 import { INNER_STAGES, type InnerStage, type RepairStage, type Stage } from '#analysis/episodes/stages.ts'
@@ -13,6 +14,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import {
   type FactRecord,
   findRecord,
+  isCutOrRestoration,
   type MessageRecord,
   type RecordOf,
 } from '#core/simulation/history/records.ts'
@@ -36,6 +38,8 @@ export interface EventPart {
   readonly facts: readonly FactRecord[]
   /** The part's stage, if more of the event follows it. Absent if the part shows the event to its end. */
   readonly endsAfter?: InnerStage | undefined
+  /** Set if the next event continues the same change to the links, so that playback must not hold in between. */
+  readonly isUnfinished?: true
 }
 
 /**
@@ -119,6 +123,8 @@ export class EventSplitter {
     if (this.dropsUnsentEntry(facts)) return []
     const category = findKeyEventCategory(facts)
     this.updateTracking(facts, category)
+    if (category !== null && facts.some((record) => this.precedesLinkChange(record)))
+      return [{ category, facts, isUnfinished: true }]
 
     const canHaveStages = this.options.staged !== 'none' && isDivisibleEvent(facts)
     // A follower that hears of a command's commit along with the others shares their caption.
@@ -303,6 +309,16 @@ export class EventSplitter {
     const recipients = facts.flatMap(({ fact }) => (fact.kind === 'EntriesSent' ? fact.to : []))
     const crashes = acts.some((act) => act.kind === 'Crash' && act.server === leader)
     return crashes && recipients.length > 0 && recipients.every(isDropped)
+  }
+
+  /** Whether a record cuts or restores a link, and the script changes another in the very next event. */
+  private precedesLinkChange({ fact, at }: FactRecord): boolean {
+    if (!isCutOrRestoration(fact)) return false
+    const act = { kind: fact.kind === 'LinkCut' ? 'Cut' : 'Mend', from: fact.from, to: fact.to }
+    const items = this.script.filter((item) => item.at === at)
+    const [own, next] = items.slice(items.findLastIndex((item) => dequal(item.act, act)))
+    if (own === undefined || next === undefined || next.skip > own.skip + 1) return false
+    return next.act.kind === 'Cut' || next.act.kind === 'Mend'
   }
 
   /** Keeps `firstIndexOfOwnTerm` up to date. */

@@ -1,5 +1,5 @@
 import { isRepairStage } from '#analysis/episodes/stages.ts'
-import type { FactRecord } from '#core/simulation/history/records.ts'
+import { type FactRecord, isOneLinkChange } from '#core/simulation/history/records.ts'
 import {
   findKeyEventCategory,
   getKeyEventTraits,
@@ -73,8 +73,9 @@ export class KeyEventGrouper {
    * @param runningMs The milliseconds of playback so far, not counting pauses.
    */
   join(category: KeyEventCategory, facts: readonly FactRecord[], runningMs: number): boolean {
-    const group = this.listJoinable(category, facts).findLast((group) =>
-      this.belongsToRound(category, group, runningMs),
+    const group = this.listJoinable(category, facts).findLast(
+      (group) =>
+        this.belongsToRound(category, group, runningMs) || isOneLinkChange(group.facts.at(-1), facts[0]),
     )
     if (group === undefined) return false
     // A caption tells only the faults of one instant, so an earlier fault needs its own rest.

@@ -117,6 +117,8 @@ export class PlaybackSchedule {
   private stillMs = 0
   /** The viewing time until which the latest group's caption stays, so that it can be read. */
   private captionEndMs = 0
+  /** The hold that unfinished parts have left to the part that finishes them. */
+  private deferredHoldMs = 0
   /** The value of `travelMs` when the latest group began. */
   private groupTravelMs = 0
   /** The simulated time at which the last significant message in flight arrives, in µs. */
@@ -338,8 +340,9 @@ export class PlaybackSchedule {
     if (!hasJoined || needsCaption(category, facts))
       this.captionEndMs = Math.max(this.captionEndMs, this.endMs + estimateReadingMs(category, facts))
 
-    const holdMs = this.chooseHoldMs(part, after, hasJoined)
-    if (holdMs === 0) return
+    const holdMs = Math.max(this.deferredHoldMs, this.chooseHoldMs(part, after, hasJoined))
+    this.deferredHoldMs = part.isUnfinished ? holdMs : 0
+    if (holdMs === 0 || part.isUnfinished) return
     this.standStill({ ...after, isHold: true }, holdMs)
     this.pace.restartAfterHold()
   }

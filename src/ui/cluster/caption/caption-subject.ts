@@ -3,7 +3,7 @@ import { listServersWithQuorum } from '#analysis/queries/cluster.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
-import type { FactRecord } from '#core/simulation/history/records.ts'
+import { type FactRecord, isCutOrRestoration } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { RestKind } from '#engine/client/run/state.ts'
@@ -276,7 +276,7 @@ function findSubjectOfGroup(
   { frame, facts, factCount }: PlaybackMoment,
 ): CaptionSubject | null {
   const neighbors = group.facts.filter(({ event }) => event < frame.eventCount)
-  const keyRecords = neighbors.filter(({ fact }) => fact.kind === group.kind)
+  const keyRecords = neighbors.filter(({ fact }) => fact.kind === group.kind || isCutOrRestoration(fact))
   const [first] = keyRecords
   if (first === undefined) return null
   const { stage } = group

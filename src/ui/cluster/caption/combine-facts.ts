@@ -1,5 +1,5 @@
 import { dequal } from 'dequal'
-import type { FactRecord } from '#core/simulation/history/records.ts'
+import { type FactRecord, isCutOrRestoration } from '#core/simulation/history/records.ts'
 import type { CombinedFact, Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 
 type CutOrRestoration = FactOfKind<'LinkCut' | 'LinkRestored'>
@@ -31,7 +31,11 @@ export function combineSimultaneousFacts(
   const fact = parts.length > 1 && parts.includes(record) ? combine(parts.map(({ fact }) => fact)) : null
   if (last === undefined || fact === null) return record
   const cached = combinedRecords.get(last)
-  const combined = cached !== undefined && dequal(cached.fact, fact) ? cached : { ...last, fact }
+  const sidesBefore = parts.find((part) => part.sidesBefore)?.sidesBefore
+  const combined =
+    cached !== undefined && dequal(cached.fact, fact)
+      ? cached
+      : { ...last, fact, ...(sidesBefore && { sidesBefore }) }
   combinedRecords.set(last, combined)
   return combined
 }
@@ -43,8 +47,18 @@ function listParts(fact: Fact, records: readonly FactRecord[]): readonly FactRec
     return listLastPerServer(records).filter((other) => other.fact.kind === fact.kind)
   if (isCutOrRestoration(fact)) return listLastPerLink(records)
   if (fact.kind === 'LinkChanged') return listLastPerDirection(fact, records)
+  if (fact.kind === 'TimerEdited') return listEqualTimers(fact, records)
   return []
 }
+
+/** Lists the last edit of each timer that has the same time left. An unsafe edit needs its own caption. */
+const listEqualTimers = (
+  { remaining }: FactOfKind<'TimerEdited'>,
+  records: readonly FactRecord[],
+): FactRecord[] =>
+  keepLast(records, (fact) => (fact.kind === 'TimerEdited' ? fact.server : null)).filter(
+    ({ fact }) => fact.kind === 'TimerEdited' && fact.isTolerated && fact.remaining === remaining,
+  )
 
 /** Lists the last crash or restart of each server. */
 const listLastPerServer = (records: readonly FactRecord[]): FactRecord[] =>
@@ -68,7 +82,6 @@ function listLastPerDirection(link: FactOfKind<'LinkChanged'>, records: readonly
 }
 
 const isCrashOrRestart = (fact: Fact) => fact.kind === 'ServerCrashed' || fact.kind === 'ServerRestarted'
-const isCutOrRestoration = (fact: Fact) => fact.kind === 'LinkCut' || fact.kind === 'LinkRestored'
 
 /** Keeps the last record with each key, and none whose key is `null`. */
 function keepLast(
@@ -99,6 +112,8 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
       return { kind: 'ServersRestarted', servers }
     case 'ServerAdded':
       return { kind: 'ServersAdded', servers }
+    case 'TimerEdited':
+      return { kind: 'TimersEdited', servers, remaining: first.remaining }
     case 'LinkCut':
     case 'LinkRestored':
       return combineCuts(first, facts.filter(isCutOrRestoration))

@@ -3,11 +3,13 @@
 // guarantee applies to this run. Usually only the detail changes.
 
 import {
+  canSendMessage,
   canServerReachQuorum,
   compareLogRecency,
   getCommitStateAtIndex,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import { getSides } from '#analysis/queries/partition.ts'
 import {
   CAPTION_UPDATES,
   describeCopying,
@@ -15,6 +17,7 @@ import {
 } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
+import { summarizePartition } from '#content/narration/facts/world.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
@@ -31,6 +34,8 @@ import { findServer, isSummaryStillTrue } from './still-true.ts'
  */
 export function listCurrentClaims(record: FactRecord, frame: Frame): readonly Claim[] {
   const { fact } = record
+  const changeOfSides = describeChangeOfSides(record, frame)
+  if (changeOfSides !== null) return changeOfSides
   const { summary = [] } = listFactClaims(fact)
   const [headline] = summary
   if (headline === undefined || !isSummaryStillTrue(record, frame)) return []
@@ -41,6 +46,14 @@ export function listCurrentClaims(record: FactRecord, frame: Frame): readonly Cl
   if (fact.kind === 'CommandAppended' && isBeingCopied(fact.server, detail, frame))
     return [describeCopying(fact.server, fact.command), CAPTION_UPDATES.entryNeedsMajority]
   return [headline, detail]
+}
+
+/** If links that were set one by one began, changed or ended a partition, that matters more than which they were. */
+function describeChangeOfSides({ fact, sidesBefore }: FactRecord, frame: Frame): Claim[] | null {
+  if (sidesBefore === undefined || (fact.kind !== 'LinksSet' && fact.kind !== 'LinkSetBothWays')) return null
+  const sides = getSides(frame)
+  if (sides.length > 0) return summarizePartition(sides)
+  return fact.kind === 'LinksSet' && frame.cuts.length > 0 ? [CAPTION_UPDATES.partitionEnded] : null
 }
 
 /**
@@ -79,10 +92,19 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
     case 'ServerCrashed':
       // If the crash itself may have cost entries (`unwritten`), keep the original sentence.
       return fact.unwritten === 0 ? describeEntryLeftBehind(fact.server, frame) : null
+    case 'TimerEdited':
+      return fact.isTolerated ? warnOfHeartbeats([fact.server], frame) : null
+    case 'TimersEdited':
+      return warnOfHeartbeats(fact.servers, frame)
     default:
       return null
   }
 }
+
+const warnOfHeartbeats = (ids: readonly ServerId[], frame: Frame): Claim | null =>
+  runningLeaders(frame.servers).some((leader) => ids.some((id) => canSendMessage(frame, leader.id, id)))
+    ? CAPTION_UPDATES.heartbeatsStillReset
+    : null
 
 /** Names a crashed server's last command if no other server has that entry, and none is about to get it. */
 function describeEntryLeftBehind(id: ServerId, { servers, inFlightMessages }: Frame): Claim | null {

@@ -1,6 +1,7 @@
 // Examples of what a caption must not leave out.
 
 import { expect, test } from 'vitest'
+import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
 import type { ClaimId } from '#content/narration/facts/claim.ts'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -18,6 +19,7 @@ import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.t
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { findCaptionSubject } from './caption-subject.ts'
 import { buildCaptionText, chooseCaption } from './caption-text.ts'
+import { RARE_CAPTION_SCENARIOS } from './testing/rare-caption-scenarios.ts'
 
 function captionAt(setup: SimulationConfig, ms: number) {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
@@ -194,4 +196,28 @@ test('steady load is summarized, but a command of the user’s is still followed
   const run = shortRun({ settings: { clientRate: 20 } }, ELECT_S1, [2025, send(1, 77)])
   for (const ms of [1500, 1725, 1910]) expect(captionAt(run, ms).claims[0]?.id).toBe<ClaimId>('workload')
   expect(captionAt(run, 2056).headline).toBe(sourceText('commandIsCommitted', { command: 'x←77' }))
+})
+
+const GESTURES = RARE_CAPTION_SCENARIOS['gestures keep a cut elsewhere'] ?? expect.unreachable()
+
+test.for<[number, object[]]>([
+  [50, [{ id: 'isPartitioned' }, { id: 'sideIsCutOff', values: { servers: [1, 2] } }]],
+  [60, [{ id: 'isPartitioned' }, { id: 'sideIsCutOff', values: { servers: [1] } }]],
+  [70, [{ id: 'partitionEnded' }]],
+  [80, [{ id: 'timersWereEdited', values: { servers: [2, 3] } }, CAPTION_UPDATES.heartbeatsStillReset]],
+])('the edits at %d ms are told by their result', ([ms, claims]) => {
+  expect(captionAt(GESTURES, ms).claims).toMatchObject(claims)
+})
+
+test('cuts and restorations of one instant share a rest, and playback holds only after the last', () => {
+  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...GESTURES }, { pacing: 'stepping' })
+  playback.frameAt({ kind: 'time', at: millis(65) })
+  const [group = expect.unreachable(), ...others] = playback.schedule.keyEventGroups.filter(
+    ({ at }) => at === millis(60),
+  )
+  expect(others).toEqual([])
+  expect(playback.schedule.positionAt(group.viewingMs)).toMatchObject({
+    eventCount: group.event + 6,
+    transition: 0,
+  })
 })

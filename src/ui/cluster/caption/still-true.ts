@@ -53,6 +53,7 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
     case 'VariableEdited':
     case 'LogEdited':
     case 'TimerEdited':
+    case 'TimersEdited':
     case 'MessageEdited':
     case 'ConfigurationForced':
     case 'MessageLost':

@@ -87,6 +87,7 @@ export const WORLD_FACT_SAMPLES = {
   ],
   ServersRestarted: [{ servers: [1, 2, 3] }],
   ServersAdded: [{ servers: [4, 5] }],
+  TimersEdited: [{ servers: [2, 3], remaining: 90_000 }],
   Healed: [{}],
   NothingToDo: [
     { why: { kind: 'ServerDown', server: 4 } },

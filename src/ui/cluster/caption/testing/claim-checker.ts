@@ -72,18 +72,22 @@ export class ClaimChecker {
           after,
         )
       }
-      const records = facts.map((fact) => ({ event: after.eventCount - 1, at: after.now, cause, fact }))
+      const added = history.recording.facts.filter((record) => record.event === after.eventCount - 1)
+      const origin = { event: after.eventCount - 1, at: after.now, cause }
+      const records = facts.map((fact) => added.find((record) => record.fact === fact) ?? { ...origin, fact })
       simultaneous = [...simultaneous.filter(({ at }) => at === after.now), ...records]
       events[after.eventCount - 1] = event
-      const added = history.recording.facts.filter((record) => record.event === after.eventCount - 1)
       recorded.push(...added)
       for (const record of added) this.checkGroup(record, recorded, events)
-      const combined = records.map((record) => combineSimultaneousFacts(record, simultaneous).fact)
-      for (const fact of [...new Set([...facts, ...combined])].flatMap(addTraceVariants)) {
+      const combined = records.map((record) => combineSimultaneousFacts(record, simultaneous))
+      const variants = [...new Set([...records, ...combined])].flatMap((record) =>
+        addTraceVariants(record.fact).map((fact) => ({ ...record, fact })),
+      )
+      for (const record of variants) {
+        const { fact } = record
         const { summary, statement, explanation = [] } = listFactClaims(fact)
         this.check([statement, ...explanation], event, sourceOf(fact), after)
-        if (summary !== undefined)
-          captions.push({ record: { event: after.eventCount - 1, at: after.now, cause, fact }, event })
+        if (summary !== undefined || record.sidesBefore !== undefined) captions.push({ record, event })
       }
       // Frames are slow to build, and routine traffic changes nothing that a caption says.
       if (captions.length === 0 || facts.every((fact) => factImportance(fact) === 'quiet')) continue

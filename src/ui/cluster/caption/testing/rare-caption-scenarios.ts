@@ -1,6 +1,7 @@
+import { cross } from 'd3-array'
 import { MAX_MESSAGE_COPIES, millis } from '#core/base/ids.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
-import { EDIT_RUNS } from '#core/simulation/testing/edit-runs.ts'
+import { EDIT_RUNS, setTimer } from '#core/simulation/testing/edit-runs.ts'
 import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
 import {
   type Act,
@@ -34,6 +35,9 @@ const putOnce = (value: string): Act => ({
   command: { kind: 'Put', key: 'y', value },
   once: true,
 })
+
+const setLinks = (set: typeof cut, servers: number[], peers: number[]): Act[] =>
+  cross(servers, peers).flatMap(([a, b]) => [set(a, b), set(b, a)])
 
 const ELECTIONS = {
   'two candidates give way to a third': shortRun({ servers: 5 }, ELECT_S1, [5, timeOut(2), timeOut(3)]),
@@ -391,6 +395,15 @@ const FAULTS = {
     {},
     [1, timeOut(1), ...replay(1, 2, 1, 5), { kind: 'Deliver', message: { from: 1, to: 3, n: 1, copy: 0 } }],
     [50, cut(1, 2), restore(1, 2), { kind: 'Partition', groups: [[1, 2, 3]] }],
+  ),
+  'gestures keep a cut elsewhere': shortRun(
+    { servers: 4 },
+    ELECT_S1,
+    [40, cut(3, 4)],
+    [50, ...setLinks(cut, [1, 2], [3, 4])],
+    [60, ...setLinks(cut, [2], [1]), ...setLinks(restore, [2], [3, 4])],
+    [70, ...setLinks(restore, [1], [2, 3, 4])],
+    [80, setTimer(4, 90), setTimer(4, 200), setTimer(2, 90), setTimer(3, 90)],
   ),
   'a message is sped up': shortRun({}, [
     1,

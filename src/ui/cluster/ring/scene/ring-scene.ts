@@ -2,7 +2,7 @@ import { dequal } from 'dequal'
 import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
-import type { FactRecord } from '#core/simulation/history/records.ts'
+import { type FactRecord, isOneLinkChange } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Size } from '../../scene/geometry.ts'
@@ -310,10 +310,9 @@ function listEarlierSides(facts: readonly FactRecord[], factCount: number): Side
  */
 function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Required<RingContents> {
   const contents = getContents(frame, { facts, factCount })
-  const records = facts.slice(
-    countLeadingMatches(facts, ({ event }) => event < frame.eventCount - 1),
-    factCount,
-  )
+  let first = countLeadingMatches(facts, ({ event }) => event < frame.eventCount - 1)
+  while (first < factCount && isOneLinkChange(facts[first - 1], facts[first])) first--
+  const records = facts.slice(first, factCount)
   const addedCount = records.filter(({ fact }) => fact.kind === 'ServerAdded').length
   if (addedCount > 0 && frame.topology.sites.length > 0) return contents
   const before = { ...contents, serverCount: contents.serverCount - addedCount }

@@ -54,7 +54,19 @@ export const EDIT_ORACLES = {
     const asked = e.act('SetTimer')?.remaining ?? -1
     const left = hostClockToSimulationTime(e.hostAfter.clock, e.is.electionDue) - e.event.after.now
     // A slow clock counts in steps of several microseconds.
-    return Math.abs(left - asked) <= 1000 / e.hostAfter.clock.rate && { duration: asked }
+    return Math.abs(left - asked) <= 1000 / e.hostAfter.clock.rate && { timeLeft: asked }
+  },
+  timersWereEdited(e) {
+    const timeLeft = e.act('SetTimer')?.remaining ?? -1
+    const { instantActs, instant, after } = e.event
+    const wasSet = (id: number) =>
+      instantActs.some((act) => act.kind === 'SetTimer' && act.server === id && act.remaining === timeLeft)
+    const servers = after.hosts.flatMap(({ id, clock, server, unsafeEditCount }) => {
+      const left = hostClockToSimulationTime(clock, server.electionDue) - after.now
+      const isTolerated = unsafeEditCount === instant[0]?.hosts[id - 1]?.unsafeEditCount
+      return wasSet(id) && isTolerated && Math.abs(left - timeLeft) <= 1000 / clock.rate ? id : []
+    })
+    return { servers, timeLeft }
   },
   messageFieldWasEdited(e) {
     const field = e.act('SetMessageField')?.field

@@ -10,6 +10,7 @@ export const NETWORK_ORACLES = {
   isPartitioned(e) {
     const sideOf = (id: NodeId) => listSides(e).findIndex((side) => side.includes(id))
     return (
+      listSides(e).length > 1 &&
       countCuts(e.now) > 0 &&
       listLinks(e.now).every(([a, b]) => sideOf(a) === sideOf(b) || e.now.network.isCut(a, b))
     )
@@ -21,6 +22,10 @@ export const NETWORK_ORACLES = {
           ([a, b]) => servers.includes(a) === servers.includes(b) || e.now.network.isCut(a, b),
         ) && { servers },
     ),
+  partitionEnded: ({ now, event }) =>
+    [...event.instant, event.after].some((state) => listComponents(state).length > 1) &&
+    listComponents(now).length === 1 &&
+    countCuts(now) > 0,
   partition: (e) => ({ groups: listSides(e) }),
   isIsolated: ({ now, id }) => now.hosts.every((other) => other.id === id || now.network.isCut(id, other.id)),
   linkIsCut(e) {
@@ -135,9 +140,20 @@ const countCuts = (state: WorldState) => listLinks(state).filter(([a, b]) => sta
 
 /** Lists the groups of a partition. The servers that the intervention does not name form the last. */
 function listSides(e: Evidence): readonly (readonly NodeId[])[] {
+  if (e.act('Cut', 'Mend')) return listComponents(e.now)
   const groups = e.act('Partition')?.groups ?? []
   const rest = e.event.after.hosts.map(({ id }) => id).filter((id) => !groups.flat().includes(id))
   return rest.length === 0 ? groups : [...groups, rest]
+}
+
+/** Lists the groups of servers that no link joins, in either direction. */
+function listComponents(state: WorldState): NodeId[][] {
+  let groups = state.hosts.map(({ id }): NodeId[] => [id])
+  for (const [a, b] of listLinks(state).filter((link) => !state.network.isCut(...link))) {
+    const joined = groups.filter((group) => group.includes(a) || group.includes(b))
+    groups = [...groups.filter((group) => !joined.includes(group)), joined.flat()]
+  }
+  return groups
 }
 
 function findRestoredLink(e: Evidence) {
