@@ -122,6 +122,8 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
     clearInterval(timer)
     run.state.setState({ isFrozen: false })
     channel.close()
+    // The speaker's release can no longer arrive.
+    run.state.setState({ isFrozen: false })
   }
 }
 

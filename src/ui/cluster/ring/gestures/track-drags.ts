@@ -14,6 +14,8 @@ export interface DragListener {
 }
 
 const MODIFIER_KEYS = ['Shift', 'Control', 'Alt', 'Meta']
+/** Chrome still counts a finger that slips this far as a tap. */
+const TAP_SLIP_PX = 15
 
 /**
  * Reports the drags that start in an element. A drag is canceled by a key, a second pointer, a context menu, a release
@@ -28,10 +30,13 @@ export function trackDrags(
 ): () => void {
   let finish: ((path: DragPath | null) => void) | null = null
   let hasDragged = false
+  let farthestPx = 0
   const cancel = () => finish?.(null)
 
   function follow(press: PointerEvent, listener: DragListener) {
     let path: DragPath = [locateInElement(press, element)]
+    const thresholdPx = press.pointerType === 'touch' ? TAP_SLIP_PX : DRAG_THRESHOLD_PX
+    farthestPx = 0
     const pressed = new AbortController()
     const options = { capture: true, signal: pressed.signal }
     finish = (completed) => {
@@ -43,7 +48,8 @@ export function trackDrags(
       if (event.pointerId !== press.pointerId) return
       if (event.buttons !== 1) return cancel()
       const at = locateInElement(event, element)
-      if (!hasDragged && distanceBetween(path[0], at) <= DRAG_THRESHOLD_PX) return
+      farthestPx = Math.max(farthestPx, distanceBetween(path[0], at))
+      if (farthestPx <= thresholdPx) return
       if (!hasDragged) element.setPointerCapture(event.pointerId)
       hasDragged = true
       path = [...path, at]
@@ -58,6 +64,8 @@ export function trackDrags(
       if (event.key === 'Escape') event.stopImmediatePropagation()
       if (!MODIFIER_KEYS.includes(event.key)) cancel()
     }
+    // Touch events stay with the shape that was pressed, even after a preview has removed it from `element`.
+    press.target?.addEventListener('touchmove', preventScrolling, { ...options, passive: false })
     addEventListener('pointermove', onMove, options)
     addEventListener('pointerup', onRelease, options)
     addEventListener('keydown', onKeyDown, options)
@@ -80,8 +88,8 @@ export function trackDrags(
     if (hasDragged && event.detail > 0) event.stopPropagation()
   }
   // `touch-action` cannot do this, because only hit testing tells whether a finger is on a message.
-  const preventScrolling = (event: TouchEvent) => {
-    if (finish !== null && hasDragged && event.cancelable) event.preventDefault()
+  const preventScrolling = (event: Event) => {
+    if (finish !== null && farthestPx > DRAG_THRESHOLD_PX && event.cancelable) event.preventDefault()
   }
   element.addEventListener('pointerdown', onPointerDown, { signal })
   element.addEventListener('click', onClick, { signal, capture: true })
