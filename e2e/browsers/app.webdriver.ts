@@ -171,6 +171,26 @@ async function openElected(atMs: number): Promise<void> {
   await expectShown(LEADER)
 }
 
+test('dragging a server to the empty side cuts it off, and selects nothing', async () => {
+  await openElected(700)
+  const { x, y } = await centerOf(`${LEADER} .server-disc`)
+  await driver
+    .actions()
+    .move({ x, y })
+    .press()
+    .move({ x, y: y - 30 })
+    .perform()
+  await expectShown('.gesture-side')
+  await driver
+    .actions()
+    .move(await centerOf('.gesture-side'))
+    .release()
+    .perform()
+  await expectShown('.partition')
+  await expectGone('.gesture-outcome, .server[aria-pressed=true]')
+  expect(await driver.executeScript('return getSelection().toString()')).toBe('')
+})
+
 // WebKitGTK is a desktop browser.
 test.runIf(engine === 'firefox')(
   'a long press opens a server’s menu, and lifting the finger chooses nothing',

@@ -1,6 +1,7 @@
 import type { CDPSession, Page } from '@playwright/test'
 import { RandomPurpose, randomUint32 } from '#core/base/random.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
+import { createHand, type Hand } from '../support/gestures.ts'
 
 interface Point {
   readonly x: number
@@ -19,11 +20,14 @@ export class MonkeyTester {
   readonly actionLog: string[] = []
   /** Keys of the `put` commands typed so far, used to detect data loss. */
   readonly sentKeys: string[] = []
+  /** Whether a drag has left the mouse button down. */
+  isHolding = false
   private readonly page: Page
   private readonly seed: number
   private readonly links: readonly string[]
   private readonly devtools: CDPSession
   private readonly hasTouch: boolean
+  private hand: Hand | undefined
   private drawCount = 0
 
   constructor(page: Page, devtools: CDPSession, seed: number, links: readonly string[], hasTouch: boolean) {
@@ -39,6 +43,7 @@ export class MonkeyTester {
       ...Array(8).fill(this.clickSomething),
       ...Array(6).fill(this.pressKey),
       ...Array(3).fill(this.drag),
+      ...Array(4).fill(this.dragOnRing),
       ...Array(2).fill(this.clickAnywhere),
       ...Array(2).fill(this.sendCommand),
       this.clickFast,
@@ -73,6 +78,7 @@ export class MonkeyTester {
   private async click({ x, y }: Point): Promise<void> {
     if (this.hasTouch) await this.page.touchscreen.tap(x, y)
     else await this.page.mouse.click(x, y)
+    this.isHolding = false
   }
 
   private async target(): Promise<Target> {
@@ -137,7 +143,27 @@ export class MonkeyTester {
     await this.page.mouse.down()
     await this.page.mouse.move(to.x, to.y, { steps: 8 })
     // Occasionally leave the button held until the next click.
-    if (this.randomInt(8) > 0) await this.page.mouse.up()
+    this.isHolding = this.randomInt(8) === 0
+    if (!this.isHolding) await this.page.mouse.up()
+  }
+
+  /** Drags between things on the ring, and sometimes does something else before letting go. */
+  private async dragOnRing(): Promise<void> {
+    const pickPoint = async () => {
+      const points = await this.page.evaluate(pointsOnRing).catch(() => [])
+      return points.length === 0 ? this.randomPoint() : this.pick(points)
+    }
+    this.hand ??= await createHand(this.page, this.hasTouch ? 'touch' : 'mouse')
+    const [from, via] = [await pickPoint(), await pickPoint()]
+    this.log(`hold the ring from ${from.x}, ${from.y} to ${via.x}, ${via.y}`)
+    await this.hand.hold(from, via)
+    if (this.randomInt(3) === 0)
+      await this.pick([this.pressKey, this.resize, this.changeFragment, this.wait]).call(this)
+    // The empty side appears only once a server is lifted.
+    const to = await pickPoint()
+    this.log(`release at ${to.x}, ${to.y}`)
+    await this.hand.move(to)
+    await this.hand.release()
   }
 
   /** Performs a one-finger swipe or a two-finger pinch. */
@@ -210,6 +236,17 @@ export class MonkeyTester {
     // A pause is one of the random inputs. Nothing is being waited for.
     await this.page.waitForTimeout(ms)
   }
+}
+
+/** Runs in the page: returns the middle and the top of each thing on the ring. A server's timer is at its top. */
+function pointsOnRing(): Point[] {
+  const all = document.querySelectorAll(
+    '.ring-svg, .server-disc, .ring-message, .gesture-side, .partition-region',
+  )
+  return [...all].flatMap((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect()
+    return [y + 1, y + height / 2].map((at) => ({ x: Math.round(x + width / 2), y: Math.round(at) }))
+  })
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { BrowserContextOptions, CDPSession, Page } from '@playwright/test'
 import { libraryScenarioWithoutSteps, scenarioLinkAt, scenarioWithServers } from '../support/app.ts'
+import { HELD } from '../support/gestures.ts'
 import { expect, test } from '../support/test.ts'
 import { MonkeyTester } from './monkey-tester.ts'
 
@@ -64,11 +65,12 @@ async function runMonkey(page: Page, devtools: CDPSession, monkey: MonkeyTester,
   const end = Date.now() + ms
   try {
     await page.goto('/', { waitUntil: 'commit' })
-    while (Date.now() < end) {
+    for (let count = 1; Date.now() < end; count++) {
       await withFreezeTimeout(monkey.performRandomAction())
       await expectResponsive(page, devtools)
-      if (monkey.actionLog.length % 8 === 0) {
-        await expectClockAdvances(page)
+      if (!monkey.isHolding) await expect(page.locator(HELD), 'nothing stays held').toHaveCount(0)
+      if (count % 8 === 0) {
+        if (!monkey.isHolding) await expectClockAdvances(page)
         await expectNoDataLoss(page, monkey, savedKeys)
       }
       expect(errors).toEqual([])

@@ -1,17 +1,27 @@
 import type { Locator, Page } from '@playwright/test'
 import { centerOf, lerpPoint, type Point } from '#ui/cluster/scene/geometry.ts'
 
+/** Selects whatever shows that a drag is under way. */
+export const HELD = '[data-cursor=grabbing], .gesture-home, .gesture-stroke, .gesture-lane, .gesture-outcome'
+
 /** A mouse, finger or pen, whose input goes through the browser's own hit testing and scrolling. */
 export interface Hand {
   press(at: Point): Promise<void>
   /** Moves through each point in turn, in short straight steps. */
   move(...points: Point[]): Promise<void>
   release(): Promise<void>
-  /** Presses at the first point, moves through the others, and releases. */
+  /** Presses at the first point, and moves through the others. */
+  hold(from: Point, ...points: Point[]): Promise<void>
+  /** Puts a second finger down to the right of the first, and moves it this much farther. */
+  pinch(spreadPx: number): Promise<void>
+  /** Ends a touch as the system does, for example when a call comes in. */
+  cancel(): Promise<void>
+  /** Like `hold`, and then releases. */
   drag(from: Point, ...points: Point[]): Promise<void>
 }
 
 const STEPS_PER_MOVE = 3
+const FINGER_GAP_PX = 60
 
 /** Works only in Chromium. A finger needs a context with `hasTouch`. */
 export async function createHand(page: Page, device: 'mouse' | 'touch' | 'pen'): Promise<Hand> {
@@ -39,9 +49,22 @@ export async function createHand(page: Page, device: 'mouse' | 'touch' | 'pen'):
       }
     },
     release: () => send(2, position),
-    async drag(from, ...points) {
+    async hold(from, ...points) {
       await hand.press(from)
       await hand.move(...points)
+    },
+    async pinch(spreadPx) {
+      for (let step = 0; step <= STEPS_PER_MOVE; step++) {
+        const second = { ...position, x: position.x + FINGER_GAP_PX + (spreadPx * step) / STEPS_PER_MOVE }
+        const type = step === 0 ? 'touchStart' : 'touchMove'
+        await cdp.send('Input.dispatchTouchEvent', { type, touchPoints: [position, second] })
+      }
+    },
+    async cancel() {
+      await cdp.send('Input.dispatchTouchEvent', { type: 'touchCancel', touchPoints: [] })
+    },
+    async drag(from, ...points) {
+      await hand.hold(from, ...points)
       await hand.release()
     },
   }
