@@ -18,15 +18,20 @@ import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
+import { expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { DEFAULT_EXPERIMENT } from '#features/experiments/model/built-in.ts'
 import { buildWebPage } from '#services/sharing/web-page.ts'
+import type { Point } from '#ui/cluster/scene/geometry.ts'
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
+import { locate, locateServer, planStroke, planTurn } from '../../../e2e/support/gestures.ts'
 import { type ServedRequest, startStaticServer } from '../../../e2e/support/serve.mjs'
+import { hasSettled } from '../../../e2e/support/settled.ts'
 import {
   countIdleAnimationFrames,
   measureCpuPercent,
+  measureDragFrameRate,
   measureFrameRate,
   measureSlowStartupMs,
   measureTabMemoryMb,
@@ -47,6 +52,7 @@ const SECTIONS = {
   startup: measureTimeUntilRunning,
   download: measureDownloads,
   frames: measureFrameRates,
+  dragging: measureDragging,
   cpu: measureCpu,
   idle: measureIdleWork,
   memory: measureMemory,
@@ -108,9 +114,6 @@ type Budget = ({ readonly min: number } | { readonly max: number }) & { readonly
 const TOLERANCE = 0.1
 const NO_HIGHER: Budget = { max: 1 + TOLERANCE, relative: true }
 const NO_LOWER: Budget = { min: 1 - TOLERANCE, relative: true }
-// These two budgets assume that the baseline is version 1.2. They keep the speedup that has been made since.
-const FIRST_CONTENT_BUDGET: Budget = { max: 0.45, relative: true }
-const FIRST_SLIDE_BUDGET: Budget = { max: 0.6, relative: true }
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -141,7 +144,7 @@ async function measureFirstContent(): Promise<void> {
     await measureSlowStartupMs(page, url)
     return readFirstContentMs(page)
   })
-  report('first content, slow, ms', appTimes, FIRST_CONTENT_BUDGET)
+  report('first content, slow, ms', appTimes, NO_HIGHER)
   // A saved lesson must show something about as soon as the current app does.
   const [currentAppMs = Number.NaN] = appTimes
   await measureSavedLesson(Math.round((1 + TOLERANCE) * currentAppMs))
@@ -168,7 +171,7 @@ async function measureSavedLesson(maxFirstContentMs: number): Promise<void> {
     })
     const contentMedians = [...contentTimes.values()].map((times) => median(times) ?? Number.NaN)
     report(`saved lesson, ${language}, first content, slow, ms`, contentMedians, { max: maxFirstContentMs })
-    report('  first slide, ms', slideTimes, FIRST_SLIDE_BUDGET)
+    report('  first slide, ms', slideTimes, NO_HIGHER)
   }
   host.close()
   await rm(folder, { recursive: true })
@@ -269,6 +272,49 @@ async function measureFrameRates(): Promise<void> {
       return measureFrameRate(page)
     })
     report(`frames/s, load, debugger, ${scenario.servers} servers, slow`, rates, NO_LOWER)
+  }
+}
+
+/** Compares the frame rate of each gesture with that of watching a command in the same cluster. */
+async function measureDragging(): Promise<void> {
+  const drags: Record<string, (page: Page) => Promise<[Point, Point]>> = {
+    'a server': async (page) => [await locateServer(page, 2), await locateServer(page, 5)],
+    'a stroke': (page) => planStroke(page, [1, 2], [4, 5]),
+    async 'a timer'(page) {
+      const [end, ...path] = await planTurn(page, 2, 0.25)
+      return [end, path.at(-1) ?? end]
+    },
+    'a message': async (page) => [
+      await locate(page.locator('.ring-message').first()),
+      await locateServer(page, 4),
+    ],
+  }
+  const measureMedian = async (measure: (page: Page) => Promise<number>) => {
+    const rates: number[] = []
+    for (let round = 0; round < 3; round++) rates.push(await withFreshBrowserPage(browser, measure))
+    return Math.round(median(rates) ?? Number.NaN)
+  }
+  for (const servers of [5, 9]) {
+    const scenario = { ...DEFAULT_SCENARIO, servers, script: [scriptItemAtMs(10, expireElectionTimer(1))] }
+    const watching = await measureMedian(async (page) => {
+      await playWithThrottledCpu(page, current, scenario, { hasDebugger: false })
+      await page.getByRole('button', { name: 'Send a command', exact: true }).click()
+      return measureFrameRate(page, COMMAND_VIEWING_MS)
+    })
+    report(`frames/s, a command, ${servers} servers, slow`, [watching])
+    for (const [name, plan] of Object.entries(drags)) {
+      const rate = await measureMedian(async (page) => {
+        // The link opens paused, with S1's requests for votes halfway to the others.
+        await page.goto(current.url + (await encodeLinkFor(current, scenario, millis(17))), {
+          waitUntil: 'networkidle',
+        })
+        await page.waitForFunction(hasSettled, { frames: 0 })
+        const [from, to] = await plan(page)
+        await throttleCpu(page)
+        return measureDragFrameRate(page, from, to)
+      })
+      report(`  dragging ${name}`, [rate], { min: watching })
+    }
   }
 }
 

@@ -5,9 +5,12 @@ import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from '@playwright/test'
 import { sum } from 'd3-array'
+import { lerpPoint, type Point } from '#ui/cluster/scene/geometry.ts'
+import { HELD } from '../../../e2e/support/gestures.ts'
 
 const WARM_UP_MS = 1000
 const SAMPLE_MS = 4000
+const MOUSE_REPORT_MS = 8
 const VISIT_MS = 60_000
 /** How many samples of memory are taken, at one a second. */
 const MEMORY_SAMPLE_COUNT = 45
@@ -119,6 +122,27 @@ export function measureFrameRate(page: Page, sampleMs = SAMPLE_MS): Promise<numb
       if (elapsed >= durationMs) return (1000 * frames) / elapsed
     }
   }, sampleMs)
+}
+
+/** Measures the frame rate while the mouse drags from one point to another and back, once a second. */
+export async function measureDragFrameRate(page: Page, from: Point, to: Point): Promise<number> {
+  await page.mouse.move(from.x, from.y)
+  await page.mouse.down()
+  await page.mouse.move(to.x, to.y, { steps: 3 })
+  // A press that held nothing would measure ordinary playback.
+  await page.locator(HELD).first().waitFor({ state: 'attached' })
+  const session = await page.context().newCDPSession(page)
+  const moves: Promise<unknown>[] = []
+  // Like a real mouse, this does not wait for the page. Otherwise, some frames would have no move to draw.
+  const timer = setInterval(() => {
+    const at = lerpPoint(from, to, Math.sin((Math.PI * performance.now()) / 1000) ** 2)
+    moves.push(
+      session.send('Input.dispatchMouseEvent', { type: 'mouseMoved', ...at, button: 'left', buttons: 1 }),
+    )
+  }, MOUSE_REPORT_MS)
+  const rate = await measureFrameRate(page).finally(() => clearInterval(timer))
+  await Promise.all(moves)
+  return rate
 }
 
 /**
