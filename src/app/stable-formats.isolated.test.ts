@@ -1,10 +1,11 @@
-// What versions 1.0 to 1.2 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
+// What versions 1.0 to 1.3 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
@@ -180,5 +181,26 @@ describe('version 1.2', () => {
     onTestFinished(() => setPageDocument(null))
     const content = await loadRouteContent(parseRoute(expandPageFragment(links[name])))
     expect(content).toMatchObject({ lesson: { title: 'Week 4' }, stepNumber, notice: '' })
+  })
+})
+
+describe('version 1.3', () => {
+  const links = JSON.parse(read('links.json', '1.3'))
+
+  test('a write, a split and a crash replay to the state that their link recorded', async () => {
+    const link = await decodeScenarioLink(links.scenario)
+    if (!link.ok) expect.unreachable()
+    expect(replay(link.scenario)).toBe(link.stateHash)
+  })
+
+  test('an assignment of the whole course keeps its questions, and grades its result file', async () => {
+    const assignment = orFail(await decodeAssignmentLink(parseAs('assignment', links.assignment).source))
+    const text = read('result.json', '1.3')
+    const graded = await gradeFile(assignment, {
+      name: 'ada.json',
+      size: text.length,
+      text: async () => text,
+    })
+    expect(graded).toMatchObject({ grade: { score: 1, total: 74 } })
   })
 })
