@@ -1,10 +1,37 @@
-import { applyPalette, quantize } from 'gifenc'
+import { applyPalette, GIFEncoder, quantize } from 'gifenc'
+import type { Size } from '#ui/cluster/scene/geometry.ts'
 
 /** The most frequent colors are kept exactly. Otherwise whatever moves over a flat area would leave a faint trail. */
 const EXACT_COLORS = 15
 /** How many colors approximate the rest, which is mostly anti-aliasing. Fewer colors compress better. */
 const APPROXIMATE_COLORS = { firstFrame: 240, laterFrames: 48 }
 const BLACK = [0, 0, 0]
+/** The GIF disposal method that leaves a frame in place, so that it shows through the next one's transparent pixels. */
+const KEEP_FRAME = 1
+
+/** Collects frames, in the form that `indexChangedPixels` takes, into the bytes of a GIF. */
+export function createGifWriter({ width, height }: Size, frameMs: number) {
+  const encoder = GIFEncoder()
+  let previous: Uint32Array | null = null
+  return {
+    addFrame(current: Uint32Array): void {
+      const { palette, indexes } = indexChangedPixels(current, previous)
+      encoder.writeFrame(indexes, width, height, {
+        // The extra color is a placeholder for the transparent index.
+        palette: [...palette, BLACK],
+        delay: frameMs,
+        transparent: previous !== null,
+        transparentIndex: palette.length,
+        dispose: KEEP_FRAME,
+      })
+      previous = current
+    },
+    finish() {
+      encoder.finish()
+      return encoder.bytes()
+    },
+  }
+}
 
 /**
  * Converts a frame of a GIF, which has at most 256 colors, to indexes into a palette of RGB triples. A pixel that

@@ -2,14 +2,13 @@
 // playback would show at that time, draws that as SVG onto a canvas, and hands the canvas to an encoder. The type
 // `Frame` is not a video frame.
 
-import { GIFEncoder } from 'gifenc'
 import type { Micros } from '#core/base/ids.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { drawSvgOnCanvas } from '#ui/images/svg-image.ts'
 import { CAPTION_BAND_HEIGHT_PX, getVideoCaption } from './caption-band.ts'
-import { indexChangedPixels } from './gif-frame.ts'
+import { createGifWriter } from './gif-frame.ts'
 import {
   EXPORT_LOG_WINDOW,
   type ExportImageSection,
@@ -157,35 +156,17 @@ async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileE
   }
 }
 
-/** The GIF disposal method that leaves a frame in place, so that it shows through the next one's transparent pixels. */
-const GIF_KEEP_FRAME = 1
-
-/** Creates a GIF encoder. After the first frame, the pixels that have not changed are transparent. */
 function createGifEncoder(canvas: HTMLCanvasElement): VideoFileEncoder {
   const { width, height } = canvas
-  const encoder = GIFEncoder()
-  let previous: Uint32Array | null = null
+  const gif = createGifWriter(canvas, 1000 / VIDEO_FRAME_RATES.gif)
   return {
     extension: '.gif',
     async addFrame() {
       const pixels = canvas.getContext('2d')?.getImageData(0, 0, width, height).data
       if (pixels === undefined) throw new Error('the browser shows no pixels')
-      const current = new Uint32Array(pixels.buffer)
-      const { palette, indexes } = indexChangedPixels(current, previous)
-      encoder.writeFrame(indexes, width, height, {
-        // The extra color is a placeholder for the transparent index.
-        palette: [...palette, [0, 0, 0]],
-        delay: 1000 / VIDEO_FRAME_RATES.gif,
-        transparent: previous !== null,
-        transparentIndex: palette.length,
-        dispose: GIF_KEEP_FRAME,
-      })
-      previous = current
+      gif.addFrame(new Uint32Array(pixels.buffer))
     },
-    async finish() {
-      encoder.finish()
-      return new Blob([encoder.bytes()], { type: 'image/gif' })
-    },
+    finish: async () => new Blob([gif.finish()], { type: 'image/gif' }),
     cancel: () => undefined,
   }
 }

@@ -58,6 +58,8 @@ export async function bundle(root, name) {
  * @param {string} id
  */
 function isExternal(id) {
+  // Node cannot find the named exports of this CommonJS package.
+  if (id === 'gifenc') return false
   // A project module is a path, a `#…` alias, or a `KEY.loaded` module that `compiledContentPlugin` generates.
   const isProjectModule = /^[./#]|\.loaded$/.test(id)
   const isWindowsPath = /^[A-Za-z]:\\/.test(id)

@@ -1,5 +1,6 @@
 // Regenerates the pictures of the README and the guide from the built app (`npm run pictures`).
 
+import { writeFile } from 'node:fs/promises'
 import { chromium, type Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
@@ -13,7 +14,9 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
+import { planStroke } from '../../../e2e/support/gestures.ts'
 import { startStaticServer } from '../../../e2e/support/serve.mjs'
+import { Film } from './film.ts'
 
 /** The slides of the lecture to show, each with the keys to press first, such as one that reveals an answer. */
 const SLIDES = [
@@ -22,8 +25,9 @@ const SLIDES = [
   { id: 'vote-behind', keys: ['PageDown'] },
   { id: 'figure-8-e', keys: [] },
 ]
-/** The simulated time that the animation covers. */
-const RANGE_MS = { from: 590, to: 770 }
+const FILM_SIZE = { width: 1200, height: 640 }
+/** With this seed, the majority elects its leader without a split vote. */
+const FILM_SEED = 26
 const PRESENT_KEY = 'p'
 const DEBUGGER_KEY = 'd'
 /** Long enough for the presenter's controls to fade out, so that they are not in the picture. */
@@ -60,7 +64,7 @@ const SCENARIO: Scenario = {
 const site = await startStaticServer('dist')
 const browser = await chromium.launch(chromiumLaunchOptions())
 try {
-  await saveAnimation('docs/repair.gif')
+  await saveAnimation('docs/split-and-repair.gif')
   await saveSlides('docs/slides.png')
   await saveScreenshot('public/screenshot.png')
 } finally {
@@ -80,17 +84,42 @@ async function open(fragment: string, ...keys: string[]): Promise<Page> {
   return page
 }
 
-/** Saves the scenario's log repair as a GIF, with the app's own Share dialog. */
+/** Films a user who cuts off the leader with a stroke, writes to both sides, and heals the network at its wall. */
 async function saveAnimation(path: string): Promise<void> {
-  const page = await open(await encodeScenarioLink(SCENARIO, null))
-  await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await page.getByRole('tab', { name: 'Image or video' }).click()
-  await page.getByRole('radio', { name: 'GIF' }).check()
-  await page.getByLabel('From (ms)').fill(String(RANGE_MS.from))
-  await page.getByLabel('To (ms)').fill(String(RANGE_MS.to))
-  const download = page.waitForEvent('download', { timeout: 600_000 })
-  await page.getByRole('button', { name: 'Save', exact: true }).click()
-  await (await download).saveAs(path)
+  const script = [scriptItemAtMs(10, expireElectionTimer(1))]
+  const view = { ...FRESH_SCENARIO.view, at: millis(100) }
+  const page = await browser.newPage({ locale: 'en', viewport: FILM_SIZE, bypassCSP: true })
+  const button = (name: string | RegExp) => page.getByRole('button', { name })
+  const caption = (text: RegExp) => page.getByRole('region', { name: 'Now' }).filter({ hasText: text })
+  await page.clock.install()
+  await page.goto(
+    site.url + (await encodeScenarioLink({ ...FRESH_SCENARIO, seed: FILM_SEED, script, view }, null)),
+  )
+  await page.waitForTimeout(FADE_OUT_MS)
+  await button('Send a command').click()
+  await page.clock.pauseAt(Date.now() + FADE_OUT_MS)
+  await page.keyboard.press('Space')
+
+  const [from, to] = await planStroke(page, [5, 1], [2, 3])
+  const film = new Film(page, { x: from.x - 80, y: from.y })
+  await film.skipTo(caption(/leaderCommit/))
+  await film.skipTo(caption(/^(?!.*leaderCommit)/))
+  await film.drag(from, to)
+  await film.wait(1000)
+  await film.click(button('Send to S1'))
+  await film.waitFor(caption(/is now the leader/), 5)
+  await film.click(button(/^Send to (majority|S[345])/))
+  await film.waitFor(caption(/commits|is committed/), 4)
+  await film.click(page.locator('path.partition'))
+  await film.wait(300)
+  await film.click(button(/^Heal/))
+  await film.moveTo({ x: 0.8 * FILM_SIZE.width, y: 0.6 * FILM_SIZE.height }, 300)
+  await film.waitFor(caption(/deletes/), 5)
+  await film.wait(400)
+  await film.waitFor(page.getByRole('button', { name: 'Replay the repair', disabled: false }), 4)
+  await film.wait(1500)
+  await writeFile(path, await film.encodeGif(FILM_SIZE))
+  await page.close()
 }
 
 /** Saves screenshots of the four slides as one image, in two rows of two. */
@@ -109,9 +138,9 @@ async function saveSlides(path: string): Promise<void> {
   await sheet.screenshot({ path })
 }
 
-/** Saves a screenshot of the scenario at the end of the animation, with the debugger open. */
+/** Saves a screenshot of the scenario after its repair, with the debugger open. */
 async function saveScreenshot(path: string): Promise<void> {
-  const view = { ...SCENARIO.view, at: millis(RANGE_MS.to) }
+  const view = { ...SCENARIO.view, at: millis(770) }
   const page = await open(await encodeScenarioLink({ ...SCENARIO, view }, null), DEBUGGER_KEY)
   await page.screenshot({ path })
 }
