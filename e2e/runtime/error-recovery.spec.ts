@@ -109,7 +109,7 @@ test.describe('a malformed frame', () => {
   for (const [what, mutation] of [
     ['has a message that was never sent', 'frame.inFlightMessages = [1e6]'],
     ['lacks its time', 'frame.time = undefined'],
-    ['has servers without logs', 'for (const server of frame.servers) server.tail = undefined'],
+    ['has servers without logs', 'for (const server of frame.servers) server.tailTerms = undefined'],
   ] as const) {
     test(`that ${what} shows the recovery options`, async ({ page }) => {
       await injectMalformedFrames(page, 100, mutation)
@@ -123,7 +123,7 @@ test.describe('a malformed frame', () => {
   }
 
   test('that breaks only the timeline leaves the rest of the page working', async ({ page }) => {
-    await injectMalformedFrames(page, 401, 'frame.safety.notes = undefined')
+    await injectMalformedFrames(page, 401, 'frame.safety.findings = undefined')
     await openPaused(page)
     await openTimeline(page)
     await clickPlay(page)

@@ -10,10 +10,10 @@ self.postMessage = (reply) => {
   const frame = reply.response
   if (frame?.servers !== undefined && frame.time >= ${fromMicros}) {
     const event = frame.eventCount - 1
-    const violation = { kind: 'ElectionSafety', event, at: frame.at, servers: [3, 4], term: 1 }
+    const violation = { kind: 'ElectionSafety', event, at: frame.lastEventAt, servers: [3, 4], term: 1 }
     frame.violation = violation
-    frame.safety = { ...frame.safety, heldPropertyCount: 4, notes: [violation], violatedProperties: [violation.kind] }
-    frame.end = { event, at: frame.at, fact: null, violation }
+    frame.safety = { ...frame.safety, heldPropertyCount: 4, findings: [violation], violatedProperties: [violation.kind] }
+    frame.end = { event, at: frame.lastEventAt, fact: null, violation }
   }
   post(reply)
 }`
