@@ -11,6 +11,7 @@ export const preloadSlideParts = (): Promise<unknown> =>
     import('../cluster/playback/EditableClock.tsx'),
     import('../cluster/ring/BugsChip.tsx'),
     import('../cluster/ring/drawing/StepMarks.tsx'),
+    import('../cluster/ring/gestures/Gestures.tsx'),
     import('../components/menu/MenuPopup.tsx'),
     import('../debugger/DebuggerTabs.tsx'),
     import('../lesson/question/DecisionFeedback.tsx'),

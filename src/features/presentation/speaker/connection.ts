@@ -120,7 +120,6 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
   const timer = setInterval(publish, POLL_INTERVAL_MS)
   return () => {
     clearInterval(timer)
-    run.state.setState({ isFrozen: false })
     channel.close()
     // The speaker's release can no longer arrive.
     run.state.setState({ isFrozen: false })
