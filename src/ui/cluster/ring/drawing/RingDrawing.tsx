@@ -75,7 +75,7 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
       {servers.map(({ disc, timers, crown, opacity }) => (
         <ServerGlyph
           key={disc.id}
-          layout={layout}
+          layout={{ radius: layout.radius, scale: layout.scale }}
           center={getNodePosition(layout, disc.id)}
           disc={disc}
           timers={timers}

@@ -81,8 +81,9 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
       onMove(path) {
         // Servers that are between two layouts have no sides to be dropped on.
         if (sceneRef.current && areServersMoving(sceneRef.current)) run.player.finishTransition()
+        if (shownPath === null)
+          element.setAttribute('data-cursor', grip.kind === 'stroke' ? 'crosshair' : 'grabbing')
         shownPath = path
-        element.setAttribute('data-cursor', grip.kind === 'stroke' ? 'crosshair' : 'grabbing')
         setDrag({ grip, path })
       },
       onEnd(path) {
