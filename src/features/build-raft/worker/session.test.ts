@@ -226,7 +226,7 @@ test.for([SOLUTION_PROGRAM, writeProgramUpTo(8)])(
     const { servers } = run.after(eventCount)
     expect(servers.find(({ role }) => role === 'leader')).toMatchObject({ commitIndex: 2, tailTerms: [1, 2] })
     expect(servers[4]).toMatchObject({ tailTerms: [1, 3], pendingTruncationIndex: null })
-    expect(run.at(400).servers.slice(1)).toMatchObject(Array(4).fill({ tail: [1, 3] }))
+    expect(run.at(400).servers.slice(1)).toMatchObject(Array(4).fill({ tailTerms: [1, 3] }))
     const fixed = await open(correct, { ...FRESH_SCENARIO, ...setup })
     expect(fixed.at(400).highestCommitIndex).toBe(0)
   },
