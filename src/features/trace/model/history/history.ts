@@ -14,7 +14,7 @@ import { TraceTransition } from './transition.ts'
 
 /**
  * A run's transitions, and what can be inferred from all of them together, so that a rule can look beyond the line that
- * it judges.
+ * it checks.
  */
 export class TraceHistory {
   /** In causal order. */

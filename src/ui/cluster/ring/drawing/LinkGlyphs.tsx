@@ -51,7 +51,7 @@ export const Links = memo(function Links({ layout, down, cuts, pendingCuts, wall
               key={`${from}-${to}`}
               className="link"
               fontSize={layout.fontSize}
-              data-pending={willBeCut ? 'cut' : 'mend'}
+              data-pending={willBeCut ? 'cut' : 'restore'}
               {...ends}
             />
           )
