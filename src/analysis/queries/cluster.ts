@@ -378,3 +378,11 @@ const followersWithLostEntries = (
       follower !== undefined && follower.currentTerm <= leader.currentTerm && follower.lastIndex < matchIndex
     return hasLost ? [id] : []
   })
+
+/** Finds a leader whose heartbeats reach a server and reset its election timer. Those of an older term do not (§5.2). */
+export const findHeartbeatSender = (cluster: ClusterSummary, id: ServerId) =>
+  runningLeaders(cluster.servers).find(
+    (leader) =>
+      leader.currentTerm >= (cluster.servers[id - 1]?.currentTerm ?? 0) &&
+      canSendMessage(cluster, leader.id, id),
+  )

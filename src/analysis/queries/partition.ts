@@ -23,7 +23,8 @@ export interface PartitionSide {
 
 type Cluster = Pick<ClusterSummary, 'servers' | 'cuts'>
 
-const isCut = (cuts: Cluster['cuts'], from: ServerId, to: ServerId): boolean =>
+/** Whether a directed link is among `cuts`. */
+export const hasCut = (cuts: Cluster['cuts'], from: ServerId, to: ServerId): boolean =>
   cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
 
 /** Returns the servers on each side of a cluster's partition, or no sides if there is none. */
@@ -32,7 +33,7 @@ export const getSides = ({ servers, cuts }: Cluster): Sides =>
     ? []
     : findSides(
         servers.map(({ id }) => id),
-        (from, to) => isCut(cuts, from, to),
+        (from, to) => hasCut(cuts, from, to),
       )
 
 /** Lists the directed links that are cut between the sides of a partition. */
@@ -55,7 +56,7 @@ export function listPartitionSides({ servers, cuts }: Cluster): readonly Partiti
     const voterIds = runningIds.filter((id) => members.voters.includes(id) || members.next?.includes(id))
     if (
       majorityStatus === 'majority' &&
-      voterIds.some((from) => voterIds.some((to) => isCut(cuts, from, to)))
+      voterIds.some((from) => voterIds.some((to) => hasCut(cuts, from, to)))
     )
       return []
 

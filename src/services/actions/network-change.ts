@@ -1,6 +1,6 @@
 import { cross } from 'd3-array'
 import { type AllowedMoves, includesMove } from '#analysis/goals/controls.ts'
-import { getSides } from '#analysis/queries/partition.ts'
+import { getSides, hasCut } from '#analysis/queries/partition.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -13,10 +13,6 @@ export function listCuts({ servers }: Network, isCut: IsCut): Frame['cuts'] {
   const ids = servers.map(({ id }) => id)
   return cross(ids, ids).filter(([from, to]) => from !== to && isCut(from, to))
 }
-
-/** Whether a directed link is among `cuts`. */
-export const hasCut = (cuts: Frame['cuts'], from: ServerId, to: ServerId): boolean =>
-  cuts.some((cut) => cut[0] === from && cut[1] === to)
 
 /**
  * Returns the interventions after which exactly the `wanted` links are cut, or `null` if they are not allowed. That is

@@ -2,7 +2,7 @@
 // menu are both built from these lists.
 
 import { ALL_MOVES, type AllowedMoves } from '#analysis/goals/controls.ts'
-import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
+import { getSides, hasCut, listCutsBetween } from '#analysis/queries/partition.ts'
 import { formatNodeName, millis } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -12,7 +12,7 @@ import type { LinkOrWall } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { getLinkCut, setLinkCut } from '#services/actions/cluster.ts'
 import { addIntervention, addInterventions } from '#services/actions/edit.ts'
-import { hasCut, planNetworkChange } from '#services/actions/network-change.ts'
+import { planNetworkChange } from '#services/actions/network-change.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'

@@ -3,9 +3,9 @@
 // guarantee applies to this run. Usually only the detail changes.
 
 import {
-  canSendMessage,
   canServerReachQuorum,
   compareLogRecency,
+  findHeartbeatSender,
   getCommitStateAtIndex,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
@@ -102,9 +102,7 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
 }
 
 const warnOfHeartbeats = (ids: readonly ServerId[], frame: Frame): Claim | null =>
-  runningLeaders(frame.servers).some((leader) => ids.some((id) => canSendMessage(frame, leader.id, id)))
-    ? CAPTION_UPDATES.heartbeatsStillReset
-    : null
+  ids.some((id) => findHeartbeatSender(frame, id)) ? CAPTION_UPDATES.heartbeatsStillReset : null
 
 /** Names a crashed server's last command if no other server has that entry, and none is about to get it. */
 function describeEntryLeftBehind(id: ServerId, { servers, inFlightMessages }: Frame): Claim | null {

@@ -183,6 +183,11 @@ describe('a timer', () => {
     ])
   })
 
+  test('is not reset by the leader of an older term', () => {
+    const turned = createCluster([], { edits: [{ kind: 'TimeOut', server: 2 }] }).turn(2, 0.2)
+    expect(turned).toMatchObject({ text: 'Times out in 60 ms', detail: undefined })
+  })
+
   test('stops at both ends of the dial, and is let go far from it', () => {
     const { turn, at } = createCluster()
     expect(turn(2, -0.2).interventions).toEqual([{ kind: 'TimeOut', server: 2 }])

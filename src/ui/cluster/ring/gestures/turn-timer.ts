@@ -3,12 +3,11 @@
 
 import { least, pairs, sum, tickStep } from 'd3-array'
 import { includesMove } from '#analysis/goals/controls.ts'
+import { findHeartbeatSender } from '#analysis/queries/cluster.ts'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName, micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
 import { whyCannotTriggerElectionTimeout } from '#services/actions/cluster.ts'
-import { hasCut } from '#services/actions/network-change.ts'
 import { formatDurationMs } from '../../../components/format.ts'
 import { clamp, distanceBetween, moveBy, type Point } from '../../scene/geometry.ts'
 import { pointOnCircle } from '../layout/polygon.ts'
@@ -69,6 +68,7 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
 
   const remaining = snapTime(turn, dial, others)
   const tied = others.filter((other) => other.remaining === remaining).map(({ server }) => server)
+  const leader = findHeartbeatSender(frame, id)
   const values = { time: formatTimeLeft(remaining), servers: formatNodeList(tied) }
   return {
     ...held,
@@ -76,7 +76,7 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
     interventions: [{ kind: 'SetTimer', server: id, remaining: micros(remaining) }],
     text:
       tied.length > 0 ? t('Times out in {time}, with {servers}', values) : t('Times out in {time}', values),
-    detail: warnOfHeartbeats(frame, id),
+    detail: leader && t('Unless it hears from {leader} first', { leader: formatNodeName(leader.id) }),
   }
 }
 
@@ -103,19 +103,6 @@ function snapTime(turn: number, dial: number, others: TimerGesture['others']): n
   if (nearest !== undefined && measureGap(nearest) < SNAP_TURNS) return nearest.remaining
   const step = tickStep(0, dial, DIAL_STEPS)
   return step * Math.round((turn * dial) / step)
-}
-
-/** A follower resets its timer whenever it hears from a current leader (§5.2), which undoes the gesture. */
-function warnOfHeartbeats({ servers, cuts }: Frame, id: ServerId): string | undefined {
-  const term = servers[id - 1]?.currentTerm ?? 0
-  const leader = servers.find(
-    (other) =>
-      other.role === 'leader' &&
-      other.state === 'up' &&
-      other.currentTerm >= term &&
-      !hasCut(cuts, other.id, id),
-  )
-  return leader && t('Unless it hears from {leader} first', { leader: formatNodeName(leader.id) })
 }
 
 /** Below this many µs, a time keeps its tenths of a millisecond. */
