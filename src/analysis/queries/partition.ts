@@ -25,7 +25,7 @@ type Cluster = Pick<ClusterSummary, 'servers' | 'cuts'>
 
 /** Whether a directed link is among `cuts`. */
 export const hasCut = (cuts: Cluster['cuts'], from: ServerId, to: ServerId): boolean =>
-  cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
+  cuts.some((cut) => cut[0] === from && cut[1] === to)
 
 /** Returns the servers on each side of a cluster's partition, or no sides if there is none. */
 export const getSides = ({ servers, cuts }: Cluster): Sides =>

@@ -32,9 +32,10 @@ export function planNetworkChange(
     ...servers.map(({ id }) => ({ kind: 'Isolate', server: id }) as const),
     { kind: 'Partition', groups: getSides({ servers, cuts: wanted }) },
   ]
+  const working = listCuts(network, (from, to) => !hasCut(wanted, from, to))
   const singles = candidates.filter((intervention) => {
     const isCut = predictCuts(network, intervention)
-    return isCut && listCuts(network, (from, to) => isCut(from, to) !== hasCut(wanted, from, to)).length === 0
+    return isCut && wanted.every((link) => isCut(...link)) && !working.some((link) => isCut(...link))
   })
   const listMissing = (kind: 'Cut' | 'Mend', links: Frame['cuts'], among: Frame['cuts']) =>
     links.filter((link) => !hasCut(among, ...link)).map(([from, to]) => ({ kind, from, to }))

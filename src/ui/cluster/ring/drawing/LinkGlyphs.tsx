@@ -1,5 +1,7 @@
 import { dequal } from 'dequal'
 import { memo } from 'react'
+import { hasCut } from '#analysis/queries/partition.ts'
+import { serverId } from '#core/base/ids.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { formatPoint, lerpPoint } from '../../scene/geometry.ts'
@@ -29,8 +31,7 @@ interface LinksProps {
  * replaces the links through it.
  */
 export const Links = memo(function Links({ layout, down, cuts, pendingCuts, wallOpacity }: LinksProps) {
-  const isCut = (from: number, to: number, among = cuts) =>
-    among.some((cut) => cut[0] === from && cut[1] === to)
+  const isCut = (from: number, to: number, among = cuts) => hasCut(among, serverId(from), serverId(to))
   const getState = (from: number, to: number) => {
     if (isCut(from, to) && isCut(to, from)) return 'cut'
     return down.includes(from) || down.includes(to) ? 'off' : 'working'

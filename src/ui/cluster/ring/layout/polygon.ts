@@ -23,12 +23,14 @@ interface Segment {
  * exactly on `other` crosses it in only one of its segments.
  */
 export function findCrossing(segment: Segment, other: Segment): number | null {
-  const [before, after] = [getSignedOffset(other, segment.a), getSignedOffset(other, segment.b)]
+  const before = getSignedOffset(other, segment.a)
+  const after = getSignedOffset(other, segment.b)
+  if (!haveOppositeSigns(before, after)) return null
   const passesBetweenEnds = haveOppositeSigns(
     getSignedOffset(segment, other.a),
     getSignedOffset(segment, other.b),
   )
-  return haveOppositeSigns(before, after) && passesBetweenEnds ? before / (before - after) : null
+  return passesBetweenEnds ? before / (before - after) : null
 }
 
 /** Zero counts as negative. */
