@@ -245,6 +245,18 @@ test('a presenter can drag on a slide, and Escape or the next slide ends only th
   }
   await hand.drag(...(await planSplit(page)))
   await expect(sides(page)).toHaveCount(2)
+
+  // Without Keyboard Lock, the page learns of Escape only by a resize and the end of full screen.
+  await page.waitForFunction(() => document.fullscreenElement !== null)
+  await holdServerApart(page, hand, 1)
+  await page.evaluate(() => {
+    dispatchEvent(new Event('resize'))
+    return document.exitFullscreen()
+  })
+  await settled(page)
+  await hand.release()
+  await expect(slideCounter(page)).toContainText('2 / 3')
+  await expect(sides(page)).toHaveCount(2)
 })
 
 test('a drag in the speaker window stops the hall’s time until it ends, or the window closes', async ({

@@ -41,6 +41,8 @@ function keepFullscreen(): () => void {
     needsGesture = true
     // Opening a pop-up window also ends full screen, without any key press.
     if (takePopupOpened()) return
+    // While a pointer is pressed, Escape was meant for the drag, which the change of size cancels.
+    if (document.querySelector(':active') !== null) return
     const hasPageReceivedEscape = performance.now() - lastEscapeAtMs < FULLSCREEN_EXIT_MS
     if (hasPageReceivedEscape) return
     document.activeElement?.dispatchEvent(
