@@ -26,6 +26,7 @@ import type { SceneMessage } from '../scene/messages.ts'
 import { buildRingScene } from '../scene/ring-scene.ts'
 import { placeEmptySide } from './empty-side.ts'
 import { findGrip, type Gesture, type Grip, interpretDrag } from './gesture.ts'
+import { previewGesture } from './previews.tsx'
 
 const NOW_MS = 65
 
@@ -48,6 +49,7 @@ function createCluster(acts: Act[] = [], { servers = 5, allowed = ALL_MOVES, edi
     const gesture = interpretDrag(context, grip, [start as Point, ...rest]) as Gesture
     return {
       ...gesture,
+      preview: () => previewGesture(context, gesture).scene,
       after: () => createCluster(acts, { servers, allowed, edits: [...edits, ...gesture.interventions] }),
     }
   }
@@ -168,6 +170,18 @@ describe('a timer', () => {
       'follower',
       'candidate',
     ])
+  })
+
+  test.for([2, 3, 4, 5])('of S%i loses time as its arc shrinks, while the other arcs stand still', (id) => {
+    const { turn, arcOf, frame, scene } = createCluster([crash(1)])
+    const turns = [0.2, 0.4, 0.6].map((amount) => turn(id, arcOf(id) - amount))
+    const dues = [frame, ...turns.map(({ after }) => after().frame)].map(
+      ({ servers }) => servers[id - 1]?.electionDue ?? 0,
+    )
+    expect(dues).toEqual(dues.toSorted((a, b) => b - a))
+    const listOtherArcs = ({ servers }: typeof scene) =>
+      servers.toSpliced(id - 1, 1).map(({ timers }) => timers)
+    expect(listOtherArcs(turn(id, 0.3).preview())).toEqual(listOtherArcs(scene))
   })
 
   test('turned to about the place of another splits the vote', () => {

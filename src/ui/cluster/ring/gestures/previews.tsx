@@ -11,6 +11,7 @@ import {
   enclose,
   formatPoint,
   inflate,
+  lerp,
   lerpPoint,
   type Point,
 } from '../../scene/geometry.ts'
@@ -100,7 +101,7 @@ export const previewPartition = ({ scene }: GestureContext, groups: Sides): Ring
 
 /** The time that each server has left replaces its status. */
 function previewTimer(context: GestureContext, gesture: TimerGesture): RingPreview {
-  const { frame, now, allowed } = context
+  const { frame, now } = context
   const { layout, servers, clients, sides } = context.scene
   const space = new LabelSpace(layout, [
     ...[...clients, ...sides.flatMap(({ placed }) => placed ?? [])].map(({ box }) => box),
@@ -117,13 +118,11 @@ function previewTimer(context: GestureContext, gesture: TimerGesture): RingPrevi
       const remaining = (frame.servers[id - 1]?.electionDue ?? now) - now
       const time = formatTimeLeft(remaining)
       const label = { rows: [[pill(isHeld ? t('was {time}', { time }) : time)]] }
-      const turn = isHeld ? gesture.turn : Math.min(1, remaining / frame.settings.electionTimeoutMax)
       return {
         ...server,
         status: space.place([id], [label], 'status'),
         statusOpacity: 1,
-        timers:
-          isHeld || allowed.hasKind('SetTimer') ? [{ kind: 'election', remaining: turn }] : server.timers,
+        timers: isHeld ? [{ kind: 'election', remaining: gesture.turn }] : server.timers,
       }
     }),
   }
@@ -201,7 +200,7 @@ export function settle(context: GestureContext, gesture: Gesture, progress: numb
         overlay: <path className="gesture-stroke" d={formatStroke(gesture.path)} opacity={1 - progress} />,
       }
     case 'timer':
-      return progress === 0 ? previewTimer(context, gesture) : { scene }
+      return progress === 0 ? previewTimer(context, gesture) : { scene: glideArcs(scene, gesture, progress) }
     case 'message': {
       const messages = scene.messages.map((message) => {
         if (message.flight.serial !== gesture.message.flight.serial) return message
@@ -213,6 +212,20 @@ export function settle(context: GestureContext, gesture: Gesture, progress: numb
       return { scene: { ...scene, messages } }
     }
   }
+}
+
+/** Moves each election arc from where a gesture left it, because setting the first timer changes their scale. */
+function glideArcs(scene: RingScene, gesture: TimerGesture, progress: number): RingScene {
+  const servers = scene.servers.map((server) => {
+    const from = [gesture, ...gesture.others].find((arc) => arc.server === server.disc.id)
+    const timers = server.timers.map((timer) =>
+      from && timer.kind === 'election'
+        ? { ...timer, remaining: lerp(from.turn, timer.remaining, progress) }
+        : timer,
+    )
+    return { ...server, timers }
+  })
+  return { ...scene, servers }
 }
 
 /** Moves a server with its links, over the other servers and without its labels. */

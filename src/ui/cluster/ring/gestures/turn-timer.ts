@@ -1,4 +1,4 @@
-// A timer's arc normally shows the share of its own random timeout that is left. From the moment that one is turned,
+// A timer's arc normally shows the share of its own random timeout that is left. Once one has been turned,
 // all are on one dial, where a whole turn is the longest election timeout, so the same place means the same time.
 
 import { least, pairs, sum, tickStep } from 'd3-array'
@@ -28,8 +28,8 @@ export interface TimerGesture extends Outcome {
   readonly server: ServerId
   /** Where the arc ends, from 0 to 1 clockwise. */
   readonly turn: number
-  /** The other running election timers, with the µs that they have left. */
-  readonly others: readonly { readonly server: ServerId; readonly remaining: number }[]
+  /** The other running election timers, with the ends of their arcs and the µs that they have left. */
+  readonly others: readonly { readonly server: ServerId; readonly turn: number; readonly remaining: number }[]
 }
 
 /** Farther from its server than this, the pointer has let go of a timer. */
@@ -44,13 +44,14 @@ const HANDLE_TURNS = 0.15
 /** Turns a server's election timer. Returns `null` if it has none. */
 export function turnTimer(context: GestureContext, id: ServerId, path: DragPath): TimerGesture | null {
   const { scene, frame, now, allowed } = context
-  const original = findArcEnd(scene, id)
-  if (original === undefined) return null
-  const others = frame.servers
-    .filter(
-      (server) => server.id !== id && server.state === 'up' && findArcEnd(scene, server.id) !== undefined,
-    )
-    .map((server) => ({ server: server.id, remaining: server.electionDue - now }))
+  const timers = frame.servers.flatMap(({ id: server, state, electionDue }) => {
+    const turn = findArcEnd(scene, server)
+    return state === 'up' && turn !== undefined ? { server, turn, remaining: electionDue - now } : []
+  })
+  const own = timers.find(({ server }) => server === id)
+  if (own === undefined) return null
+  const original = own.turn
+  const others = timers.filter((timer) => timer !== own)
   const dial = frame.settings.electionTimeoutMax
   const held = { kind: 'timer', server: id, others } as const
 
@@ -66,13 +67,14 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
   if (!allowed.hasKind('SetTimer'))
     return { ...held, turn, interventions: [], text: t('Turn it down to zero') }
 
-  const remaining = snapTime(turn, dial, others)
+  const dialTurn = toSharedDial(turn, original, Math.min(1, own.remaining / dial))
+  const remaining = snapTime(dialTurn, dial, others)
   const tied = others.filter((other) => other.remaining === remaining).map(({ server }) => server)
   const leader = findHeartbeatSender(frame, id)
   const values = { time: formatTimeLeft(remaining), servers: formatNodeList(tied) }
   return {
     ...held,
-    turn: Math.min(1, remaining / dial),
+    turn: dialTurn === turn ? Math.min(1, remaining / dial) : turn,
     interventions: [{ kind: 'SetTimer', server: id, remaining: micros(remaining) }],
     text:
       tied.length > 0 ? t('Times out in {time}, with {servers}', values) : t('Times out in {time}', values),
@@ -95,6 +97,21 @@ export function followsRim(layout: RingLayout, id: ServerId, path: DragPath): bo
 
 /** Wraps a difference of turns into −0.5 to 0.5. */
 const toShorterWay = (turns: number): number => turns - Math.round(turns)
+
+/** How far past its two places an arc must be turned before it is read off the shared dial alone. */
+const BLEND_TURNS = 0.08
+
+/**
+ * Converts a place on an arc to the shared dial. The first arc to be turned ends at `drawn`, although its time lies at
+ * `shared`. Near those places the two scales are blended, so that a shorter arc means less time.
+ */
+function toSharedDial(turn: number, drawn: number, shared: number): number {
+  const low = Math.max(0, Math.min(drawn, shared) - BLEND_TURNS)
+  const high = Math.min(1, Math.max(drawn, shared) + BLEND_TURNS)
+  if (turn <= low || turn >= high) return turn
+  const edge = turn < drawn ? low : high
+  return turn + ((shared - drawn) * (edge - turn)) / (edge - drawn)
+}
 
 /** Returns the µs at a place on the dial: those of another timer nearby, or else a round value. */
 function snapTime(turn: number, dial: number, others: TimerGesture['others']): number {
