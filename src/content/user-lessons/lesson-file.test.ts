@@ -329,6 +329,12 @@ describe('a copy', () => {
   })
 })
 
+test('a partition that names no server can be written and read back', () => {
+  const partition = { kind: 'Partition', groups: [[]] } as const
+  const text = formatYamlLine(interventionSyntax.write(partition))
+  expect(interventionSyntax.read(parseYaml(text, 1))).toEqual(partition)
+})
+
 test('every kind of intervention can be written and read back', () => {
   const examples =
     `crash S1; restart S1; restart-without S1 vote; restart-without-tail S1 2; pause S1; resume S1;

@@ -181,7 +181,7 @@ function writeNamedIntervention(intervention: Intervention): YamlData {
   const fields = createFieldsSyntax(intervention.kind).write({ ...intervention })
   const values = Object.values(fields)
   // A single text may have any number of words: `partition S1 S2 | S3`.
-  if (values.length === 1 && typeof values[0] === 'string') return `${name} ${values[0]}`
+  if (values.length === 1 && typeof values[0] === 'string' && values[0] !== '') return `${name} ${values[0]}`
   // Several values are told apart by position, so each must be one argument: `cut S1 S2`.
   const hasOnlyRequiredFields = values.length === listFields(intervention.kind).length
   if (hasOnlyRequiredFields && values.every(isOneArgument)) return [name, ...values].join(' ')

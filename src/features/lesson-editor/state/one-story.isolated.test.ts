@@ -42,14 +42,14 @@ describe('stepping, replays and slides show the same stages', () => {
   })
   test.for(ALL_LIBRARY_IDS)('in %s', { tags: 'slow' }, (id) => checkStory(libraryRun(id).scenario))
   test.for(SEEDS)('with the faults of seed %i', { tags: 'slow' }, (seed) =>
-    checkStory({ ...FRESH_SCENARIO, ...createRandomRun(seed) }),
+    checkStory(dropInvalidActs({ ...FRESH_SCENARIO, ...createRandomRun(seed) })),
   )
   test.for(SEEDS)('with the settings and commands of seed %i', { tags: 'slow' }, (seed) =>
     checkStory(dropInvalidActs(randomRun(seed).scenario)),
   )
 })
 
-/** The fuzzer also makes interventions that no file can hold, such as cutting a server off from itself. */
+/** The fuzzers also make interventions that no file can hold, such as cutting a server off from itself. */
 function dropInvalidActs(scenario: Scenario): Scenario {
   const script: ScriptItem[] = []
   for (const item of scenario.script)
