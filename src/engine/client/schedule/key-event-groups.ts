@@ -140,11 +140,15 @@ export class KeyEventGrouper {
       case 'latest':
         return openGroups.slice(-1)
       case 'uninterrupted': {
-        // The news of a commit is not told again in the middle of a repair.
+        // The news of a commit is not told again in the middle of a repair. After a mere catch-up it is, because
+        // no later rest would show that the last followers have heard it.
+        const hasCaughtUp =
+          openGroups.at(-1)?.category.stage === 'apply' &&
+          !openGroups.some((group) => group.category.topic === 'erasure')
+        const skipsRepairs = category.stage === 'learn' && !hasCaughtUp
         const lastOfOtherTopic = openGroups.findLastIndex(
           (group) =>
-            group.category.topic !== category.topic &&
-            !(category.stage === 'learn' && isPartOfRepair(group.category)),
+            group.category.topic !== category.topic && !(skipsRepairs && isPartOfRepair(group.category)),
         )
         return openGroups.slice(lastOfOtherTopic + 1)
       }

@@ -402,10 +402,12 @@ export class PlaybackSchedule {
    * comes more than a round after the group's start leaves the rest alone, and is seen on the way to the
    * next one.
    */
-  private moveRest({ facts }: EventPart, position: PlaybackPosition): void {
+  private moveRest({ category, facts }: EventPart, position: PlaybackPosition): void {
     const group = this.groups.at(-1)
-    // The part may have joined an earlier group instead.
-    if (group === undefined || group.facts.at(-1) !== facts.at(-1)) return
+    // The part may have joined an earlier group instead. But no rest follows the news of a commit, so the last one
+    // waits for all the followers.
+    const isSameNews = category.stage === 'learn' && group?.stage === 'learn'
+    if (group === undefined || (group.facts.at(-1) !== facts.at(-1) && !isSameNews)) return
     if (this.travelMs - this.groupTravelMs > ROUND_MS || position.at < group.rest.at) return
     group.rest = position
     group.quietAt = justAfter(Math.max(position.at, this.significantMessagesArriveAt))

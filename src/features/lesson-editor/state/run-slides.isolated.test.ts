@@ -71,6 +71,43 @@ test('two crashes in quick succession are both told', () =>
     ]),
   ))
 
+test.for<[string, seed: number, TimedAct[]]>([
+  [
+    'a follower learns of a commit after another’s repair',
+    2,
+    [
+      [320, crashServer(3)],
+      [325, crashServer(1)],
+      [950, send(5, 5)],
+      [955, send(5, 6)],
+      [1000, restartServer(1)],
+    ],
+  ],
+  [
+    'followers learn of different commits in turn',
+    244,
+    [
+      [320, send(4, 1)],
+      [365, partitionNetwork([4, 5])],
+      [565, HEAL_NETWORK],
+      [610, send(4, 4)],
+    ],
+  ],
+  [
+    'the vote is split several times',
+    600,
+    [
+      [305, send(2, 1)],
+      [350, send(2, 2)],
+      [370, send(2, 3)],
+      [375, crashServer(2)],
+      [450, partitionNetwork([1, 2])],
+    ],
+  ],
+])('the last slide shows the outcome when %s', ([, seed, acts]) =>
+  checkAgainstStates(createScene(acts, { seed })),
+)
+
 const listHeadlines = (slides: readonly RunSlide[]) => slides.map(({ claims }) => claims[0]?.id)
 
 test('the suggested slides tell a partition from the stuck writes to their repair', async () => {

@@ -97,6 +97,8 @@ async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExt
     const shown = readRest(run)
     if (shown === null) continue
     if (rest.at > endsAt && !shown.isStuck && ROUND_TOPICS.includes(shown.topic)) laterRounds++
+    // Split votes usually end by chance, so their outcome is worth waiting for.
+    if (shown.topic === 'splitVote') laterRounds = 0
     if (laterRounds > SETTLING.rounds) break
     rests.push(shown)
     copyNewRecords(run.records.facts, records.facts, eventCount)
