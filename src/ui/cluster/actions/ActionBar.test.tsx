@@ -13,7 +13,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { undoEdit } from '#services/actions/edit.ts'
 import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
-import { selectServer, setSelection } from '#services/selection/selection.ts'
+import { selectServer, selectTarget, setSelection } from '#services/selection/selection.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { ActionBar } from './ActionBar.tsx'
 
@@ -66,6 +66,14 @@ test.each<[string, number, Partial<Scenario>, string[]]>([
 ])('offers what fits %s', async (_, ms, changes, expected) => {
   await renderAt(ms, changes)
   expect(enabledLabels()).toEqual([...expected, 'More'])
+})
+
+test('healing the wall leaves a cut within a side', async () => {
+  const script = [...isolateS3, scriptItemAtMs(301, { kind: 'Cut', from: serverId(1), to: serverId(2) })]
+  const { run, click } = await renderAt(310, { script })
+  act(() => selectTarget(run, { kind: 'link', link: 'wall' }))
+  await click('Heal')
+  expect(run.state.getState().frame?.cuts).toEqual([[1, 2]])
 })
 
 test('with two leaders, a write to either is sent once', {
