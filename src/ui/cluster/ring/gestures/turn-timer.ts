@@ -98,16 +98,13 @@ export function followsRim(layout: RingLayout, id: ServerId, path: DragPath): bo
 /** Wraps a difference of turns into −0.5 to 0.5. */
 const toShorterWay = (turns: number): number => turns - Math.round(turns)
 
-/** How far past its two places an arc must be turned before it is read off the shared dial alone. */
-const BLEND_TURNS = 0.08
-
 /**
  * Converts a place on an arc to the shared dial. The first arc to be turned ends at `drawn`, although its time lies at
- * `shared`. Near those places the two scales are blended, so that a shorter arc means less time.
+ * `shared`. Between those places the two scales are blended, so that a shorter arc means less time.
  */
 function toSharedDial(turn: number, drawn: number, shared: number): number {
-  const low = Math.max(0, Math.min(drawn, shared) - BLEND_TURNS)
-  const high = Math.min(1, Math.max(drawn, shared) + BLEND_TURNS)
+  const low = Math.max(0, Math.min(drawn, shared) - SNAP_TURNS)
+  const high = Math.min(1, Math.max(drawn, shared) + SNAP_TURNS)
   if (turn <= low || turn >= high) return turn
   const edge = turn < drawn ? low : high
   return turn + ((shared - drawn) * (edge - turn)) / (edge - drawn)
