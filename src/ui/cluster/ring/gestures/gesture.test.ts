@@ -103,6 +103,11 @@ describe('a server', () => {
     expect([joined.text, joined.after().frame.cuts]).toEqual(['Move S1 to S2’s side', [[3, 4]]])
   })
 
+  test('does not swap the sides when a cut elsewhere makes it move link by link', () => {
+    const cluster = createCluster([partitionNetwork([1]), cut(3, 4)])
+    expect([cluster.sides, cluster.move(2, cluster.sideOf(1)).after().sides]).toEqual(['1|2345', '12|345'])
+  })
+
   test('goes back from its own side, and from outside the pane', () => {
     const cluster = createCluster([SPLIT])
     for (const to of [cluster.at(2), { x: 200, y: 900 }])

@@ -293,12 +293,16 @@ const getContents = memoizeByObject(
   },
 )
 
+/** Lists the partitions that were drawn since the network was whole. One change of several links counts once. */
 function listEarlierSides(facts: readonly FactRecord[], factCount: number): Sides[] {
   const earlierSides: Sides[] = []
+  let sides: Sides | undefined
   for (let i = factCount - 1; i >= 0; i--) {
-    const sidesBefore = facts[i]?.sidesBefore
-    if (sidesBefore?.length === 0) break
-    if (sidesBefore !== undefined) earlierSides.unshift(sidesBefore)
+    sides = facts[i]?.sidesBefore ?? sides
+    if (sides === undefined || isOneLinkChange(facts[i - 1], facts[i])) continue
+    if (sides.length === 0) break
+    earlierSides.unshift(sides)
+    sides = undefined
   }
   return earlierSides
 }
