@@ -3,6 +3,7 @@ import { polygonContains, polygonHull } from 'd3-polygon'
 import type { ServerId } from '#core/base/ids.ts'
 import {
   type Box,
+  boxAround,
   boxesOverlap,
   centerOf,
   distanceToBox,
@@ -33,6 +34,7 @@ const COSTS = {
   smallerSize: 1.5,
   onOwnSide: 8,
   amongServers: 8,
+  onSiteLabel: 8,
   onOtherSide: 25,
   perRadiusTooNear: 60,
 }
@@ -45,6 +47,7 @@ export const placeEmptySide = memoizeByObject((layout: RingLayout, server: Serve
   const { radius, servers, sides } = layout
   const home = getNodePosition(layout, server)
   const hull = polygonHull(servers.map(({ x, y }) => [x, y]))
+  const siteLabels = [...layout.sites.map(({ label }) => label), ...layout.latencyLabels]
   const measureCost = (box: Box) => {
     const { x, y } = centerOf(box)
     const tooNear = sum(servers, (center) =>
@@ -63,6 +66,7 @@ export const placeEmptySide = memoizeByObject((layout: RingLayout, server: Serve
           ? (COSTS.onOwnSide * measureOverlap(box, side.box)) / (box.width * box.height)
           : COSTS.onOtherSide,
       ) +
+      sum(siteLabels, (label) => (boxesOverlap(box, boxAround(label, label)) ? COSTS.onSiteLabel : 0)) +
       (hull !== null && polygonContains(hull, [x, y]) ? COSTS.amongServers : 0)
     )
   }

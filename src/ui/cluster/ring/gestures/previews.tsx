@@ -50,9 +50,10 @@ export function previewGesture(context: GestureContext, gesture: Gesture): RingP
 
 function previewServer({ scene: original }: GestureContext, gesture: ServerGesture): RingPreview {
   const { server, center, emptySide, target, cuts } = gesture
-  const scene = clearBox(liftServer(shrinkMessages(original), server, center), emptySide)
-  const { layout } = scene
-  const held = getServerBox(scene, server)
+  const lifted = liftServer(shrinkMessages(original), server, center)
+  const { layout } = lifted
+  const held = getServerBox(lifted, server)
+  const scene = [emptySide, held].reduce(clearBox, lifted)
   const home = getNodePosition(original.layout, server)
   return {
     scene: { ...scene, pendingCuts: cuts },
