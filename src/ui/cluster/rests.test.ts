@@ -37,8 +37,17 @@ const OVERLAPPING_WRITES = shortRun(
   [300, restart(2)],
 )
 
+const LOST_DISK = shortRun(
+  {},
+  ELECT_S1,
+  [50, write('a')],
+  [200, crash(2)],
+  [210, { kind: 'RestartWithout', server: 2, loses: 'disk' }],
+)
+
 const RUNS: readonly NamedRun[] = [
   { name: 'overlapping writes', scenario: { ...FRESH_SCENARIO, ...OVERLAPPING_WRITES } },
+  { name: 'a rejection after a lost disk', scenario: { ...FRESH_SCENARIO, ...LOST_DISK } },
   ...byTestSize<readonly string[]>({
     quick: ['split-vote', 'figure-7', 'minority-leader'],
     full: ALL_LIBRARY_IDS,

@@ -112,10 +112,11 @@ function chooseDecisions(
 
   // While a follower handles a repair's request, the only decision that matters is why it obeys.
   if (moment.request !== null) {
+    const isUntold = caption?.facts.every(({ fact }) => fact.kind !== 'TermAdopted')
     const isShown =
       moment.position.stage === 'request' ||
       moment.position.stage === 'roleChange' ||
-      !moment.stages.some(isStageCurrent)
+      !(isUntold || moment.stages.some(isStageCurrent))
     return recent.flatMap(({ fact, event, transition }) =>
       isShown && event === frame.eventCount - 1 && fact.kind === 'TermAdopted'
         ? { fact, opacity: fadeIn(transition) }
