@@ -45,6 +45,7 @@ export const STATE_MESSAGES = {
   // Who leads
   leads: OPENING_MESSAGES.leads,
   leadsWithoutMajority: msg('{server} leads, but it cannot reach a majority.'),
+  leadsWithoutJointMajority: msg('{server} leads, but it needs majorities of both the old and new members.'),
   leadsOneWay: msg(/* id: statusOneWay */ '{server} leads, but it cannot exchange messages with a majority.'),
   leaderIsPaused: msg('The leader, {server}, is paused.'),
   noLeader: msg('There is no leader.'),

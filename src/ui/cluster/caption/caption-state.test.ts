@@ -60,6 +60,7 @@ test.for([
   ['every server down', 20, 'everyServerDown noLeader tooFewUp restartForMajority'],
   ['too few servers and a cut', 30, 'noLeader tooFewUp restartAndHeal'],
   ['an even split', 25, 'leadsWithoutMajority keepTimingOut healForMajority'],
+  ['a joint change without a new majority', 105, 'leadsWithoutJointMajority'],
   ['many stray entries', 65, 'strayEntries nextCommandReplaces'],
   ['a stray entry on a crashed server', 45, 'serversStopped uncommittedCommands bringBackAndSend'],
   ['an entry from an earlier term', 40, 'cannotCommitYet needsOwnEntry nextCommandCommits'],

@@ -31,6 +31,7 @@ export function describeLeadership(frame: Frame): Claim {
     return stateClaim(hasMajority ? 'rivals' : 'rivalsWithoutMajority', nameServers(leaders))
   const values = { server: leader.id }
   if (hasMajority) return stateClaim('leads', values)
+  if (leader.members.next !== null) return stateClaim('leadsWithoutJointMajority', values)
   return stateClaim(listOneWayLinks(frame).length === 0 ? 'leadsWithoutMajority' : 'leadsOneWay', values)
 }
 

@@ -187,6 +187,11 @@ export const SCRIPTED_RUNS = {
   'a member and a removed server are down': run(3, ...REMOVE_CRASHED_S3, [250, crash(1)]),
   'too few servers and heavy loss': run(3, [50, crash(1), crash(2), setLoss(70)]),
   'too few servers, of which one is paused and isolated': run(2, [50, pause(2), isolate(2)]),
+  'a joint change without a new majority': run(
+    3,
+    [50, set({ membership: 'joint', preVote: true }), send(1)],
+    [150, isolate(3), change([], [2])],
+  ),
   'a removal that total loss holds up': run(5, [100, setLoss(100)], [200, change([], [5])]),
   'three fast clocks': run(3, [50, ...[1, 2, 3].map((id) => setClock(id, 20_000))]),
 } satisfies Record<string, SimulationConfig>

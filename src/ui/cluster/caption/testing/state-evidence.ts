@@ -119,9 +119,16 @@ export class StateEvidence {
     return this.canSend(a, b) && this.canSend(b, a)
   }
 
+  isJoint(id: ServerId): boolean {
+    return currentConfiguration(this.server(id)).next !== null
+  }
+
+  /** Joint consensus takes a majority of each configuration (§6). */
   hasMajority(id: ServerId): boolean {
-    const { voters } = currentConfiguration(this.server(id))
-    return 2 * voters.filter((other) => this.areConnected(id, other)).length > voters.length
+    const { voters, next } = currentConfiguration(this.server(id))
+    return [voters, next ?? voters].every(
+      (set) => 2 * set.filter((other) => this.areConnected(id, other)).length > set.length,
+    )
   }
 
   entries(id: ServerId) {

@@ -15,7 +15,10 @@ const LEADERSHIP_ORACLES = {
   leads: ({ server }, run) => dequal(run.leaders, [server]) && run.hasMajority(server),
   leadsWithoutMajority: ({ server }, run) =>
     dequal(run.leaders, [server]) && run.ids.filter((id) => run.canSend(server, id)).length < run.majority,
-  leadsOneWay: ({ server }, run) => dequal(run.leaders, [server]) && !run.hasMajority(server),
+  leadsWithoutJointMajority: ({ server }, run) =>
+    dequal(run.leaders, [server]) && run.isJoint(server) && !run.hasMajority(server),
+  leadsOneWay: ({ server }, run) =>
+    dequal(run.leaders, [server]) && !run.isJoint(server) && !run.hasMajority(server),
   leaderIsPaused: ({ server }, run) =>
     run.leaders.length === 0 && run.listIn('paused').includes(server) && run.server(server).role === 'leader',
   noLeader: (_, run) => run.ids.every((id) => run.server(id).role !== 'leader'),

@@ -58,6 +58,7 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   // What is unsettled at rest
   noMajority: [
     'leadsWithoutMajority',
+    'leadsWithoutJointMajority',
     'rivalsWithoutMajority',
     'noLeaderAndNoMajority',
     'tooFewUp',
