@@ -68,13 +68,15 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
     return { ...held, turn, interventions: [], text: t('Turn it down to zero') }
 
   const dialTurn = toSharedDial(turn, original, Math.min(1, own.remaining / dial))
-  const remaining = snapTime(dialTurn, dial, others)
+  // Snapping a blended time could turn it the wrong way, or out of reach of the next timer.
+  const isBlended = dialTurn !== turn
+  const remaining = snapTime(dialTurn, dial, isBlended ? [] : others)
   const tied = others.filter((other) => other.remaining === remaining).map(({ server }) => server)
   const leader = findHeartbeatSender(frame, id)
   const values = { time: formatTimeLeft(remaining), servers: formatNodeList(tied) }
   return {
     ...held,
-    turn: dialTurn === turn ? Math.min(1, remaining / dial) : turn,
+    turn: isBlended ? turn : Math.min(1, remaining / dial),
     interventions: [{ kind: 'SetTimer', server: id, remaining: micros(remaining) }],
     text:
       tied.length > 0 ? t('Times out in {time}, with {servers}', values) : t('Times out in {time}', values),
