@@ -201,7 +201,7 @@ export function settle(context: GestureContext, gesture: Gesture, progress: numb
         overlay: <path className="gesture-stroke" d={formatStroke(gesture.path)} opacity={1 - progress} />,
       }
     case 'timer':
-      return progress === 0 ? previewTimer(context, gesture) : { scene: glideArcs(scene, gesture, progress) }
+      return { scene: glideArcs(scene, gesture, progress) }
     case 'message': {
       const messages = scene.messages.map((message) => {
         if (message.flight.serial !== gesture.message.flight.serial) return message
