@@ -272,12 +272,14 @@ function placeNote(
     kind === 'delete'
       ? texts
       : texts.map((text) => t('{server}: {text}', { server: formatServerName(follower), text }))
-  const belowRows = (tallyY === null ? [] : textsWithServer.map((text) => build(text, { x, y: tallyY })))
-    .filter(({ box }) => box.width < options.width)
-    .map((shape) => keepInside(shape, options))
+  const belowRows = (
+    tallyY === null ? [] : textsWithServer.map((text) => build(text, { x, y: tallyY }))
+  ).filter(({ box }) => box.width < options.width)
 
   // A deletion's shortest wording, “erased”, gives no reason. If only that fits in the row, the order is reversed.
   const fitsOnlyShortest = inRow.length === 1
   const prefersBelowRows = kind === 'delete' && fitsOnlyShortest
-  return (prefersBelowRows ? [...belowRows, ...inRow] : [...inRow, ...belowRows]).slice(0, 1)
+  return (prefersBelowRows ? [...belowRows, ...inRow] : [...inRow, ...belowRows])
+    .slice(0, 1)
+    .map((shape) => keepInside(shape, options))
 }
