@@ -1,4 +1,6 @@
-import { cross } from 'd3-array'
+import { cross, range } from 'd3-array'
+import { dequal } from 'dequal'
+import { memo } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -40,6 +42,21 @@ export function DropSide({ layout, box, kind }: { layout: RingLayout; box: Box; 
     </g>
   )
 }
+
+const POINTS_PER_PIECE = 8
+
+/** Draws a stroke in pieces, so that each move of the pointer redraws only its end. */
+export const Stroke = ({ path, opacity }: { path: readonly Point[]; opacity?: number }) => (
+  <g className="gesture-stroke" opacity={opacity}>
+    {range(0, path.length, POINTS_PER_PIECE).map((first) => (
+      <StrokePiece key={first} points={path.slice(first, first + POINTS_PER_PIECE + 1)} />
+    ))}
+  </g>
+)
+
+const StrokePiece = memo(function StrokePiece({ points }: { points: readonly Point[] }) {
+  return <path d={`M${points.map(formatPoint).join('L')}`} />
+}, dequal)
 
 const HANDLE_RADIUS_EM = 0.6
 

@@ -9,7 +9,6 @@ import {
   centerOf,
   crossPath,
   enclose,
-  formatPoint,
   inflate,
   lerp,
   lerpPoint,
@@ -25,7 +24,7 @@ import { pill } from '../scene/label.ts'
 import { LabelSpace } from '../scene/label-space.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import { endOf, type GestureContext } from './drag.ts'
-import { DropSide, OutcomeLabel, SplitOffSides, TimerHandle } from './GestureGlyphs.tsx'
+import { DropSide, OutcomeLabel, SplitOffSides, Stroke, TimerHandle } from './GestureGlyphs.tsx'
 import type { Gesture } from './gesture.ts'
 import { listSplitOffSides, type ServerGesture, type StrokeGesture } from './network-gestures.ts'
 import { placeOutcome } from './outcome-label.ts'
@@ -83,7 +82,7 @@ function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture)
     underlay: <SplitOffSides layout={scene.layout} sides={listSplitOffSides(frame, cuts)} />,
     overlay: (
       <>
-        <path className="gesture-stroke" d={formatStroke(path)} />
+        <Stroke path={path} />
         <OutcomeLabel placed={placeOutcome(scene.layout, gesture, boxAround(endOf(path), FINGERTIP))} />
       </>
     ),
@@ -91,8 +90,6 @@ function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture)
 }
 
 const FINGERTIP = { width: 48, height: 48 }
-
-const formatStroke = (path: readonly Point[]): string => `M${path.map(formatPoint).join('L')}`
 
 /** Shows the groups of the partition tool as a stroke shows its sides. The first group is the rest of the cluster. */
 export const previewPartition = ({ scene }: GestureContext, groups: Sides): RingPreview => ({
@@ -198,7 +195,7 @@ export function settle(context: GestureContext, gesture: Gesture, progress: numb
     case 'stroke':
       return {
         scene,
-        overlay: <path className="gesture-stroke" d={formatStroke(gesture.path)} opacity={1 - progress} />,
+        overlay: <Stroke path={gesture.path} opacity={1 - progress} />,
       }
     case 'timer':
       return { scene: glideArcs(scene, gesture, progress) }
