@@ -87,7 +87,7 @@ function PartitionControls() {
   const sides = toPartitionGroups(draft)
   const text =
     sides === null
-      ? t('Select the servers on one side of the partition.')
+      ? t('Draw across links, or select the servers on one side.')
       : sides.map((side) => side.map(formatNodeName).join(' ')).join(' | ')
   return (
     <>

@@ -1,10 +1,18 @@
 import { cross, range } from 'd3-array'
 import { dequal } from 'dequal'
+import { Scissors } from 'lucide-react'
 import { memo } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { type Box, centeredBaseline, centerOf, formatPoint, type Point } from '../../scene/geometry.ts'
+import {
+  type Box,
+  centeredBaseline,
+  centerOf,
+  formatPoint,
+  inflate,
+  type Point,
+} from '../../scene/geometry.ts'
 import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { LINE_HEIGHT_EM, type PlacedOutcome } from './outcome-label.ts'
 import './gestures.css'
@@ -57,6 +65,15 @@ export const Stroke = ({ path, opacity }: { path: readonly Point[]; opacity?: nu
 const StrokePiece = memo(function StrokePiece({ points }: { points: readonly Point[] }) {
   return <path d={`M${points.map(formatPoint).join('L')}`} />
 }, dequal)
+
+/** Rings the fingertip at `tip`, and draws scissors in a `box` that the finger does not hide. */
+export const Blade = ({ box, tip }: { box: Box; tip: Point }) => (
+  <g className="gesture-blade">
+    <circle cx={tip.x} cy={tip.y} r={box.width / 2} />
+    <rect {...inflate(box, -box.width / 8)} rx={box.width} />
+    <Scissors {...inflate(box, -box.width / 4)} />
+  </g>
+)
 
 const HANDLE_RADIUS_EM = 0.6
 

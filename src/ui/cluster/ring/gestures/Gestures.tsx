@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import type { AllowedMoves } from '#analysis/goals/controls.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -18,9 +19,11 @@ import type { RingPreviewStore } from '../drawing/ring-preview.ts'
 import { locateInElement } from '../input/use-ring-pointer.ts'
 import { areServersMoving, type RingScene } from '../scene/shapes.ts'
 import { type DragPath, type GestureContext, NO_OUTCOME } from './drag.ts'
-import { findGrip, type Gesture, type Grip, interpretDrag } from './gesture.ts'
+import { type Gesture, interpretDrag } from './gesture.ts'
+import { findOwnSelection, getGestureMode, showCutHint } from './gesture-mode.ts'
+import { findGrip, type Grip, type Press } from './grip.ts'
 import { previewGesture, previewPartition, settle, showTimerHandles } from './previews.tsx'
-import { type DragListener, isInScrollingPage, trackDrags } from './track-drags.ts'
+import { type DragListener, trackDrags } from './track-drags.ts'
 
 interface Props extends Size {
   readonly pane: RefObject<HTMLElement | null>
@@ -46,17 +49,17 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
     return scene && frame && { scene, frame, now: Math.floor(run.player.now), allowed, omitsTimers }
   }
 
-  const findGripAt = (event: PointerEvent, element: HTMLElement): Grip | null => {
-    const context = getContext()
+  const readPress = (event: PointerEvent, element: HTMLElement): Press | null => {
     const isOnPicture = (event.target as Element).matches('.ring-svg, .ring-svg :not(.client *)')
-    if (context === null || !isOnPicture || isMenuOpen || isPickingHighlights(run)) return null
-    const isTouch = event.pointerType === 'touch'
-    const grip = findGrip(context, {
+    if (!isOnPicture || isMenuOpen || isPickingHighlights(run)) return null
+    return {
       at: locateInElement(event, element),
-      isTouch,
+      isTouch: event.pointerType === 'touch',
+      hasDwelt: false,
+      mode: getGestureMode(run),
       target: findTarget(event),
-    })
-    return grip?.kind === 'stroke' && isTouch && isInScrollingPage(element) ? null : grip
+      selected: findOwnSelection(run),
+    }
   }
 
   const release = useEffectEvent((grip: Grip, path: DragPath, isCompleted: boolean) => {
@@ -73,30 +76,46 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
   })
 
   const onPress = useEffectEvent((event: PointerEvent, element: HTMLElement): DragListener | null => {
-    const grip = findGripAt(event, element)
-    if (grip === null) return null
-    run.state.setState({ isFrozen: true })
+    const [context, press] = [getContext(), readPress(event, element)]
+    if (context === null || press === null) return null
+    let grip = findGrip(context, press)
     let shownPath: DragPath | null = null
+    // Time stands still even before a dwell, so that a message stays under the pointer.
+    run.state.setState({ isFrozen: true })
     return {
-      onMove(path) {
+      isHolding: () => grip !== null,
+      onChange(path) {
+        const hasMoved = path.length > 1
+        if (!hasMoved) {
+          const dwellGrip = findGrip(context, { ...press, hasDwelt: true })
+          // A dwell that takes nothing new is only a slow click.
+          if (dequal(dwellGrip, grip)) return
+          grip = dwellGrip
+        }
+        if (grip === null) return unfreeze()
         // Servers that are between two layouts have no sides to be dropped on.
         if (sceneRef.current && areServersMoving(sceneRef.current)) run.player.finishTransition()
+        if (hasMoved) element.setPointerCapture(event.pointerId)
         if (shownPath === null)
           element.setAttribute('data-cursor', grip.kind === 'stroke' ? 'crosshair' : 'grabbing')
         shownPath = path
         setDrag({ grip, path })
       },
       onEnd(path) {
-        if (shownPath !== null) release(grip, shownPath, path !== null)
+        if (grip !== null && shownPath !== null) release(grip, shownPath, path !== null)
+        else if (path !== null && interpretDrag(context, { kind: 'stroke' }, path)?.interventions.length)
+          showCutHint(run, press)
         element.removeAttribute('data-cursor')
-        run.state.setState({ isFrozen: false })
+        unfreeze()
       },
     }
   })
+  const unfreeze = () => run.state.setState((state) => (state.isFrozen ? { isFrozen: false } : state))
 
   const onHover = useEffectEvent((event: PointerEvent, element: HTMLElement) => {
     if (event.buttons !== 0) return
-    const grip = findGripAt(event, element)
+    const [context, press] = [getContext(), readPress(event, element)]
+    const grip = context && press && findGrip(context, press)
     const target = findTarget(event)
     const holder = grip?.kind === 'timer' ? grip : target
     setHovered(holder !== null && 'server' in holder ? holder.server : null)

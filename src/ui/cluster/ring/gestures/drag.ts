@@ -19,8 +19,14 @@ export interface GestureContext {
   readonly omitsTimers?: boolean
 }
 
-/** The pointer's positions in the ring's pane, from the press onward. */
-export type DragPath = readonly [Point, ...Point[]]
+/** A pointer's position in the ring's pane. */
+interface DragPoint extends Point {
+  /** Set at a *dwell*, where the pointer stood still for a moment. A swipe has none. */
+  readonly isDwell?: true
+}
+
+/** The pointer's positions from the press onward. */
+export type DragPath = readonly [DragPoint, ...DragPoint[]]
 
 /** What a release would do. */
 export interface Outcome {

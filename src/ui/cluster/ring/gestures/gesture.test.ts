@@ -25,7 +25,8 @@ import { findSideOf, getNodePosition } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
 import { buildRingScene } from '../scene/ring-scene.ts'
 import { placeEmptySide } from './empty-side.ts'
-import { findGrip, type Gesture, type Grip, interpretDrag } from './gesture.ts'
+import { type Gesture, interpretDrag } from './gesture.ts'
+import { findGrip, type Grip } from './grip.ts'
 import { previewGesture } from './previews.tsx'
 
 const NOW_MS = 65
@@ -63,7 +64,8 @@ function createCluster(acts: Act[] = [], { servers = 5, allowed = ALL_MOVES, edi
     beside: (a: number, b: number, factor = 1.3) =>
       lerpPoint({ x: 350, y: 250 }, lerpPoint(at(a), at(b), 0.5), factor),
     grip: (point: Point, target: PictureTarget | null, isTouch = false) =>
-      findGrip(context, { at: point, target, isTouch })?.kind,
+      findGrip(context, { at: point, target, isTouch, hasDwelt: isTouch, mode: 'exploring', selected: null })
+        ?.kind,
     move: (id: number, to: Point) => drag(server(id), [at(id), to]),
     stroke: (...points: Point[]) => drag({ kind: 'stroke' }, points),
     turn: (id: number, to: number, ...further: Point[]) => {

@@ -24,7 +24,7 @@ import { pill } from '../scene/label.ts'
 import { LabelSpace } from '../scene/label-space.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import { endOf, type GestureContext } from './drag.ts'
-import { DropSide, OutcomeLabel, SplitOffSides, Stroke, TimerHandle } from './GestureGlyphs.tsx'
+import { Blade, DropSide, OutcomeLabel, SplitOffSides, Stroke, TimerHandle } from './GestureGlyphs.tsx'
 import type { Gesture } from './gesture.ts'
 import { listSplitOffSides, type ServerGesture, type StrokeGesture } from './network-gestures.ts'
 import { placeOutcome } from './outcome-label.ts'
@@ -77,13 +77,19 @@ function previewServer({ scene: original }: GestureContext, gesture: ServerGestu
 
 function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture): RingPreview {
   const { path, cuts } = gesture
+  const tip = boxAround(endOf(path), FINGERTIP)
+  // The blade tells a finger that dwells that it can now draw.
+  const isWaiting = path.length === 1
+  const blade = { ...tip, y: tip.y + (tip.y < tip.height ? tip.height : -tip.height) }
+  const outcome = isWaiting ? { ...gesture, text: t('Draw to cut') } : gesture
   return {
     scene: { ...shrinkMessages(scene), pendingCuts: cuts },
     underlay: <SplitOffSides layout={scene.layout} sides={listSplitOffSides(frame, cuts)} />,
     overlay: (
       <>
         <Stroke path={path} />
-        <OutcomeLabel placed={placeOutcome(scene.layout, gesture, boxAround(endOf(path), FINGERTIP))} />
+        <OutcomeLabel placed={placeOutcome(scene.layout, outcome, isWaiting ? enclose([tip, blade]) : tip)} />
+        {isWaiting && <Blade box={blade} tip={endOf(path)} />}
       </>
     ),
   }

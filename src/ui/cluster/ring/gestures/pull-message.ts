@@ -55,6 +55,8 @@ export function pullMessage(context: GestureContext, id: MessageId, drag: DragPa
   const isOn = (node: number) => distanceToNode(layout, node, boxAround(center, NO_SIZE)) <= 0
 
   function decide(): Outcome {
+    if (drag.length === 1)
+      return { interventions: [], text: t('Pull it back to hold it, or aside to drop it') }
     if (isBackAtStart(drag) || distanceToBox(center, { x: 0, y: 0, ...layout }) > 0) return NO_OUTCOME
     if (isOn(to))
       return propose(

@@ -54,6 +54,7 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
   const others = timers.filter((timer) => timer !== own)
   const dial = frame.settings.electionTimeoutMax
   const held = { kind: 'timer', server: id, others } as const
+  if (path.length === 1) return { ...held, interventions: [], text: t('Turn the timer'), turn: original }
 
   const center = getNodePosition(scene.layout, id)
   const getTurn = ({ x, y }: Point) => 0.5 - Math.atan2(x - center.x, y - center.y) / (2 * Math.PI)

@@ -15,14 +15,22 @@ export interface Press<Target> extends Point {
  * fires no `contextmenu` event. Returns an element's event handlers; `onPointerDown` also takes what was pressed.
  * @param open Gets the press, or `null` for the keyboard, and returns whether a menu is now open. If none is, the
  * browser shows its own menu.
+ * @param mayBecomeDrag Whether a long press could still turn into a drag. Its menu then waits for the release.
  */
-export function useContextMenuGesture<Target>(open: (press: Press<Target> | null) => boolean) {
+export function useContextMenuGesture<Target>(
+  open: (press: Press<Target> | null) => boolean,
+  mayBecomeDrag: () => boolean,
+) {
   const press = useRef<Press<Target> | null>(null)
   const hasOpened = useRef(false)
+  const opensAtRelease = useRef(false)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => () => clearTimeout(timer.current), [])
 
-  const cancelLongPress = () => clearTimeout(timer.current)
+  const cancelLongPress = () => {
+    clearTimeout(timer.current)
+    opensAtRelease.current = false
+  }
   const begin = (next: Press<Target> | null) => {
     cancelLongPress()
     press.current = next
@@ -32,16 +40,23 @@ export function useContextMenuGesture<Target>(open: (press: Press<Target> | null
   const openOnce = () => {
     hasOpened.current ||= open(press.current)
   }
+  const onLongPress = () => {
+    opensAtRelease.current = mayBecomeDrag()
+    if (!opensAtRelease.current) openOnce()
+  }
 
   return {
     onPointerDown({ clientX: x, clientY: y, pointerType, isPrimary }: PointerEvent, target: Target | null) {
       begin({ x, y, target })
-      if (pointerType !== 'mouse' && isPrimary) timer.current = setTimeout(openOnce, LONG_PRESS_MS)
+      if (pointerType !== 'mouse' && isPrimary) timer.current = setTimeout(onLongPress, LONG_PRESS_MS)
     },
     onPointerMove({ clientX: x, clientY: y }: PointerEvent) {
       if (press.current !== null && distanceBetween(press.current, { x, y }) > MAX_DRIFT_PX) cancelLongPress()
     },
-    onPointerUp: cancelLongPress,
+    onPointerUp() {
+      if (opensAtRelease.current) openOnce()
+      cancelLongPress()
+    },
     onPointerCancel: cancelLongPress,
     // A key clears the last press, so that a `contextmenu` event that follows counts as the keyboard's.
     onKeyDown: () => begin(null),

@@ -64,7 +64,7 @@ export function useRingMenu(
   }
 
   // `tryOpenMenu` runs only on a later event, by which time `findKeyboardTarget` is defined.
-  const gesture = useContextMenuGesture<PictureTarget>(tryOpenMenu)
+  const gesture = useContextMenuGesture<PictureTarget>(tryOpenMenu, () => run.state.getState().isFrozen)
   const findKeyboardTarget = useMenuKeyTarget(pane, gesture.onKeyDown)
 
   // Closing the menu deselects its target, because a selection hides the action bar's usual buttons. The selection

@@ -1,0 +1,48 @@
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
+import { getOpenGoal } from '#services/lesson-player/questions.ts'
+import { currentRoute } from '#services/routing/navigation.ts'
+import { type PictureTarget, toggleRingTool } from '#services/selection/selection.ts'
+import { findWalkthroughEnd } from '#services/sharing/link-introduction.ts'
+import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { isPresenting, showToast } from '#services/ui-state/ui-store.ts'
+import type { GestureMode, Press } from './grip.ts'
+
+/** Returns what the user is doing with a run. Editing a link's run, or playing past its end, starts exploring it. */
+export function getGestureMode(run: Run): GestureMode {
+  const page = currentRoute().kind
+  const lessonState = getLessonStore(run).getState()
+  if (run.state.getState().tool === 'partition') return 'cutting'
+  if (isPresenting() || page === 'speaker') return 'presenting'
+  if (getOpenGoal(lessonState) !== null || page === 'lessonEditor') return 'exploring'
+  const end = findWalkthroughEnd(run)
+  const isInWalkthrough = end !== null && run.player.now <= end.at
+  const isInLesson = lessonState.lesson.steps.length > 0 && !isLessonSuspended(run, lessonState)
+  return isInWalkthrough || isInLesson ? 'watching' : 'exploring'
+}
+
+/** Returns the selected server or message, unless the scenario or the link's sender selected it. */
+export function findOwnSelection(run: Run): PictureTarget | null {
+  const { selection, scenario } = run.state.getState()
+  return [scenario.view, findWalkthroughEnd(run)].some((view) => view?.selection === selection)
+    ? null
+    : selection
+}
+
+const HINT_KEY = 'whitewater.cut-hint'
+
+/** Says how to cut, once for each kind of pointer in this browser, and never in front of an audience. */
+export function showCutHint(run: Run, { isTouch, mode }: Press): void {
+  const key = `${HINT_KEY}.${isTouch ? 'touch' : 'mouse'}`
+  if (mode === 'presenting' || safeLocalStorage.get(key) !== null) return
+  safeLocalStorage.set(key, 'shown')
+  if (isTouch)
+    return showToast(
+      t('To cut links, touch and hold, then draw. To drag a message or a timer, hold it first.'),
+    )
+  showToast(t('Drawing does not change this run.'), 'plain', {
+    label: t('Cut links'),
+    run: () => toggleRingTool(run, 'partition'),
+  })
+}
