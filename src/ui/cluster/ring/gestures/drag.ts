@@ -1,3 +1,4 @@
+import { pairs, sum } from 'd3-array'
 import { type AllowedMoves, includesMove } from '#analysis/goals/controls.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
@@ -55,3 +56,14 @@ export const carry = ({ x, y }: Point, path: DragPath): Point => ({
   x: x + endOf(path).x - path[0].x,
   y: y + endOf(path).y - path[0].y,
 })
+
+/** Returns the direction of a point from `center`, from 0 to 1 clockwise from the top. */
+export const getTurn = ({ x, y }: Point, center: Point): number =>
+  0.5 - Math.atan2(x - center.x, y - center.y) / (2 * Math.PI)
+
+/** Wraps a difference of turns into −0.5 to 0.5. */
+export const toShorterWay = (turns: number): number => turns - Math.round(turns)
+
+/** Returns how many times a path winds clockwise around `center`, with any fraction. */
+export const countTurns = (path: DragPath, center: Point): number =>
+  sum(pairs(path), ([a, b]) => toShorterWay(getTurn(b, center) - getTurn(a, center)))

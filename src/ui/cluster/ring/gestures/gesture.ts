@@ -1,8 +1,9 @@
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
 import type { DragPath, GestureContext } from './drag.ts'
+import { drawStroke, type StrokeGesture } from './draw-stroke.ts'
 import type { Grip } from './grip.ts'
-import { drawStroke, moveServer, type ServerGesture, type StrokeGesture } from './network-gestures.ts'
+import { moveServer, type ServerGesture } from './network-gestures.ts'
 import { type MessageGesture, pullMessage } from './pull-message.ts'
 import { followsRim, type TimerGesture, turnTimer } from './turn-timer.ts'
 

@@ -1,4 +1,4 @@
-import { greatest, pairs } from 'd3-array'
+import { greatest } from 'd3-array'
 import { getSides, hasCut } from '#analysis/queries/partition.ts'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
@@ -6,13 +6,12 @@ import { t } from '#core/i18n/translate.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { listCuts, planNetworkChange } from '#services/actions/network-change.ts'
-import { type Box, distanceBetween, distanceToBox, type Point } from '../../scene/geometry.ts'
-import { findCrossing } from '../layout/polygon.ts'
-import { areSeparated, findSideOf, getNodePosition } from '../layout/ring-layout.ts'
+import { type Box, distanceToBox, type Point } from '../../scene/geometry.ts'
+import { findSideOf, getNodePosition } from '../layout/ring-layout.ts'
 import { carry, type DragPath, type GestureContext, NO_OUTCOME, NOT_ALLOWED, type Outcome } from './drag.ts'
 import { placeEmptySide } from './empty-side.ts'
 
-interface NetworkOutcome extends Outcome {
+export interface NetworkOutcome extends Outcome {
   /** The links that are cut after the release. */
   readonly cuts: Frame['cuts']
 }
@@ -25,11 +24,6 @@ export interface ServerGesture extends NetworkOutcome {
   readonly emptySide: Box | null
   /** The side that the release puts it on. */
   readonly target: Box | null
-}
-
-export interface StrokeGesture extends NetworkOutcome {
-  readonly kind: 'stroke'
-  readonly path: DragPath
 }
 
 /** A server is on the empty side once its center is this near, in radii. `placeEmptySide` keeps farther away. */
@@ -65,44 +59,6 @@ export function moveServer(context: GestureContext, server: ServerId, path: Drag
   return { ...held, ...joined, target: joined.interventions.length > 0 ? side.box : null }
 }
 
-/** Anything shorter is a click that slipped across a link. */
-const MIN_STROKE_PX = 20
-
-/**
- * Cuts the links that a stroke crosses. Crossing a link again takes its cut back, so the user can retrace a stroke, and
- * a loop cuts off exactly the servers inside it.
- */
-export function drawStroke(context: GestureContext, path: DragPath): StrokeGesture {
-  const { scene, frame } = context
-  const { layout } = scene
-  const segments = pairs(path, (a, b) => ({ a, b }))
-  const crossed = listCuts(frame, (from, to) => {
-    const isCutAlready = hasCut(frame.cuts, from, to) && hasCut(frame.cuts, to, from)
-    if (from > to || isCutAlready || areSeparated(layout, from, to)) return false
-    const link = { a: getNodePosition(layout, from), b: getNodePosition(layout, to) }
-    return segments.filter((segment) => findCrossing(segment, link) !== null).length % 2 === 1
-  })
-  const [first] = crossed
-  const isSlip = path.every((at) => distanceBetween(path[0], at) < MIN_STROKE_PX)
-  if (first === undefined || isSlip) return { kind: 'stroke', path, ...NO_OUTCOME, cuts: frame.cuts }
-  const cuts = listCuts(
-    frame,
-    (from, to) => hasCut(frame.cuts, from, to) || hasCut(crossed, from, to) || hasCut(crossed, to, from),
-  )
-  const splitOff = listSplitOffSides(frame, cuts)
-  const text =
-    splitOff.length > 0
-      ? describeSplit(splitOff)
-      : t('{count, plural, =1 {Cut {link}} other {Cut # links}}', {
-          count: crossed.length,
-          link: first.map(formatNodeName).join('–'),
-        })
-  const outcome = proposeCuts(context, cuts, text)
-  // Where only a partition is allowed, a stroke that is still on its way is no mistake.
-  const isUnfinished = outcome.interventions.length === 0 && splitOff.length === 0
-  return { kind: 'stroke', path, ...outcome, ...(isUnfinished && NO_OUTCOME) }
-}
-
 /** Lists the sides that further `cuts` split off: the parts of each present side, except for its largest. */
 export function listSplitOffSides(frame: Frame, cuts: Frame['cuts']): Sides {
   const before = getSides(frame)
@@ -114,12 +70,17 @@ export function listSplitOffSides(frame: Frame, cuts: Frame['cuts']): Sides {
   })
 }
 
-const describeSplit = (sides: Sides): string =>
+export const describeSplit = (sides: Sides): string =>
   sides.length === 1
     ? t('Cut off {servers}', { servers: formatNodeList(sides.flat()) })
     : t('Cut off {count} groups', { count: sides.length })
 
-function proposeCuts({ frame, allowed }: GestureContext, cuts: Frame['cuts'], text: string): NetworkOutcome {
+/** Returns the outcome after which exactly `cuts` are cut, if that is allowed. */
+export function proposeCuts(
+  { frame, allowed }: GestureContext,
+  cuts: Frame['cuts'],
+  text: string,
+): NetworkOutcome {
   const interventions = planNetworkChange(frame, cuts, allowed)
   return interventions === null ? { ...NOT_ALLOWED, cuts: frame.cuts } : { interventions, text, cuts }
 }

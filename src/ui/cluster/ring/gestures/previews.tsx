@@ -24,9 +24,10 @@ import { pill } from '../scene/label.ts'
 import { LabelSpace } from '../scene/label-space.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import { endOf, type GestureContext } from './drag.ts'
+import type { StrokeGesture } from './draw-stroke.ts'
 import { Blade, DropSide, OutcomeLabel, SplitOffSides, Stroke, TimerHandle } from './GestureGlyphs.tsx'
 import type { Gesture } from './gesture.ts'
-import { listSplitOffSides, type ServerGesture, type StrokeGesture } from './network-gestures.ts'
+import { listSplitOffSides, type ServerGesture } from './network-gestures.ts'
 import { placeOutcome } from './outcome-label.ts'
 import type { MessageGesture } from './pull-message.ts'
 import { findTimerHandle, formatTimeLeft, type TimerGesture } from './turn-timer.ts'
@@ -76,7 +77,7 @@ function previewServer({ scene: original }: GestureContext, gesture: ServerGestu
 }
 
 function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture): RingPreview {
-  const { path, cuts } = gesture
+  const { path, cuts, lost } = gesture
   const tip = boxAround(endOf(path), FINGERTIP)
   // The blade tells a finger that dwells that it can now draw.
   const isWaiting = path.length === 1
@@ -88,6 +89,13 @@ function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture)
     overlay: (
       <>
         <Stroke path={path} />
+        {lost.map(({ flight, box }) => (
+          <path
+            key={flight.serial}
+            className="gesture-loss"
+            d={crossPath(centerOf(box), (CROSS_ARM_EM * scene.layout.fontSize) / 2)}
+          />
+        ))}
         <OutcomeLabel placed={placeOutcome(scene.layout, outcome, isWaiting ? enclose([tip, blade]) : tip)} />
         {isWaiting && <Blade box={blade} tip={endOf(path)} />}
       </>

@@ -1,7 +1,7 @@
 // A timer's arc normally shows the share of its own random timeout that is left. Once one has been turned,
 // all are on one dial, where a whole turn is the longest election timeout, so the same place means the same time.
 
-import { least, pairs, sum, tickStep } from 'd3-array'
+import { least, tickStep } from 'd3-array'
 import { includesMove } from '#analysis/goals/controls.ts'
 import { findHeartbeatSender } from '#analysis/queries/cluster.ts'
 import { formatNodeList } from '#content/narration/sentence.ts'
@@ -14,13 +14,16 @@ import { pointOnCircle } from '../layout/polygon.ts'
 import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import {
+  countTurns,
   type DragPath,
   endOf,
   type GestureContext,
+  getTurn,
   isBackAtStart,
   NO_OUTCOME,
   type Outcome,
   propose,
+  toShorterWay,
 } from './drag.ts'
 
 export interface TimerGesture extends Outcome {
@@ -57,12 +60,15 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
   if (path.length === 1) return { ...held, interventions: [], text: t('Turn the timer'), turn: original }
 
   const center = getNodePosition(scene.layout, id)
-  const getTurn = ({ x, y }: Point) => 0.5 - Math.atan2(x - center.x, y - center.y) / (2 * Math.PI)
-  const turned = sum(pairs(path), ([a, b]) => toShorterWay(getTurn(b) - getTurn(a)))
+  const turned = countTurns(path, center)
   if (!isInReach(scene.layout, id, endOf(path)) || (isBackAtStart(path) && Math.abs(turned) < 0.5))
     return { ...held, ...NO_OUTCOME, turn: original }
-  const offset = toShorterWay(getTurn(path[0]) - original)
-  const turn = clamp((Math.abs(offset) < HANDLE_TURNS ? original + offset : getTurn(path[0])) + turned, 0, 1)
+  const offset = toShorterWay(getTurn(path[0], center) - original)
+  const turn = clamp(
+    (Math.abs(offset) < HANDLE_TURNS ? original + offset : getTurn(path[0], center)) + turned,
+    0,
+    1,
+  )
   if (turn < SNAP_TURNS)
     return { ...held, turn: 0, ...propose(context, { kind: 'TimeOut', server: id }, t('Times out now')) }
   if (!allowed.hasKind('SetTimer'))
@@ -97,9 +103,6 @@ export function followsRim(layout: RingLayout, id: ServerId, path: DragPath): bo
     across <= Math.SQRT1_2 * distanceBetween(start, next) && path.every((at) => isInReach(layout, id, at))
   )
 }
-
-/** Wraps a difference of turns into −0.5 to 0.5. */
-const toShorterWay = (turns: number): number => turns - Math.round(turns)
 
 /**
  * Converts a place on an arc to the shared dial. The first arc to be turned ends at `drawn`, although its time lies at

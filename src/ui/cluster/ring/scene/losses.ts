@@ -147,6 +147,9 @@ function placeLoss({ record, opacity }: ShownLoss, layout: RingLayout): SceneLos
   const reached = fractionOnTrack(track, progressWhenLost)
   // At a cut, the cross stays one em short of the wall or bar that marks the cut, on the sender's side.
   const setback = em / distanceBetween(path.start, path.end)
-  const fraction = record.lossReason === 'Cut' ? track.cutAt - setback : reached
+  // A stroke drops the messages that are short of it, but its wall then stands elsewhere on their way.
+  const isAtWall =
+    record.lossReason === 'Dropped' && track.wallFractions.length > 0 && reached > track.cutAt - setback
+  const fraction = record.lossReason === 'Cut' || isAtWall ? track.cutAt - setback : reached
   return { record, at: pointOnPath(path, fraction), trail: slicePath(path, startFraction, fraction), opacity }
 }
