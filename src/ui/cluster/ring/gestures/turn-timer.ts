@@ -3,9 +3,8 @@
 
 import { least, tickStep } from 'd3-array'
 import { includesMove } from '#analysis/goals/controls.ts'
-import { findHeartbeatSender } from '#analysis/queries/cluster.ts'
 import { formatNodeList } from '#content/narration/sentence.ts'
-import { formatNodeName, micros, type ServerId } from '#core/base/ids.ts'
+import { micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { whyCannotTriggerElectionTimeout } from '#services/actions/cluster.ts'
 import { formatDurationMs } from '../../../components/format.ts'
@@ -25,6 +24,7 @@ import {
   propose,
   toShorterWay,
 } from './drag.ts'
+import { findTimerWarning } from './timer-warning.ts'
 
 export interface TimerGesture extends Outcome {
   readonly kind: 'timer'
@@ -79,7 +79,6 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
   const isBlended = dialTurn !== turn
   const remaining = snapTime(dialTurn, dial, isBlended ? [] : others)
   const tied = others.filter((other) => other.remaining === remaining).map(({ server }) => server)
-  const leader = findHeartbeatSender(frame, id)
   const values = { time: formatTimeLeft(remaining), servers: formatNodeList(tied) }
   return {
     ...held,
@@ -87,7 +86,7 @@ export function turnTimer(context: GestureContext, id: ServerId, path: DragPath)
     interventions: [{ kind: 'SetTimer', server: id, remaining: micros(remaining) }],
     text:
       tied.length > 0 ? t('Times out in {time}, with {servers}', values) : t('Times out in {time}', values),
-    detail: leader && t('Unless it hears from {leader} first', { leader: formatNodeName(leader.id) }),
+    detail: findTimerWarning(frame, [id, ...tied], now + remaining),
   }
 }
 
