@@ -45,9 +45,21 @@ export function MessageGlyphs({ messages, layout: { fontSize, minFontSize } }: P
             </g>
           ),
       )}
+      {messages.map(
+        ({ flight, box, isHeld }) =>
+          isHeld && <HeldBadge key={flight.serial} box={box} fontSize={fontSize} />,
+      )}
     </g>
   )
 }
+
+/** Draws a pause sign on a message's top right corner. Its shapes are in ems. */
+const HeldBadge = ({ box, fontSize }: Pick<SceneMessage, 'box'> & { fontSize: number }) => (
+  <g className="ring-held" transform={`translate(${box.x + box.width} ${box.y}) scale(${fontSize})`}>
+    <circle cx={0.25} cy={-0.25} r={0.65} strokeWidth={0.1} />
+    <path d="M.07 -.55v.6M.43 -.55v.6" strokeWidth={0.18} />
+  </g>
+)
 
 interface DotsProps {
   readonly className: string

@@ -8,6 +8,7 @@ import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.t
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { PictureSubject } from '../../scene/subject.ts'
 import { listUndelivered } from '../../selectors/messages.ts'
+import { isMessageHeld } from './recent-facts.ts'
 
 /** The order in which messages get space for their labels, the lowest first. */
 export const MESSAGE_RANK = {
@@ -15,13 +16,14 @@ export const MESSAGE_RANK = {
   /** An answer to a vote request, or the TimeoutNow of a leadership transfer. */
   voteOrTransfer: 1,
   voteRequest: 2,
-  client: 3,
-  ordinary: 4,
-  appendReply: 5,
+  held: 3,
+  client: 4,
+  ordinary: 5,
+  appendReply: 6,
   /** On a cut link, or on the way to a crashed server. */
-  undeliverable: 6,
+  undeliverable: 7,
   /** A heartbeat or its acceptance, or any message that would distract from a lesson's subject. */
-  routine: 7,
+  routine: 8,
 } as const
 
 /** A message with its priority for a label. */
@@ -63,7 +65,7 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
         return { flight, rank: MESSAGE_RANK.subject, mayHaveLabel: true }
       if (distractsFromSubject(subject, flight, frame))
         return { flight, rank: MESSAGE_RANK.routine, mayHaveLabel: false }
-      const rank = rankMessage(flight, frame)
+      const rank = isMessageHeld(flight, moment) ? MESSAGE_RANK.held : rankMessage(flight, frame)
       if (distractsFromCaption(flight, moment, subject)) return { flight, rank, mayHaveLabel: false }
       return { flight, rank, mayHaveLabel: !isHeavyLoad || rank <= MESSAGE_RANK.voteRequest }
     })

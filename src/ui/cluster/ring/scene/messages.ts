@@ -47,6 +47,7 @@ import {
   type MessageContext,
 } from './message-labels.ts'
 import { MESSAGE_RANK, type RankedMessage, rankMessages, wasJustSent } from './message-ranks.ts'
+import { isMessageHeld } from './recent-facts.ts'
 
 /** A message on the ring. */
 export interface SceneMessage {
@@ -60,6 +61,8 @@ export interface SceneMessage {
   readonly isRaised: boolean
   /** Whether it is drawn faintly, because it changes nothing or would distract from the subject. */
   readonly isRoutine: boolean
+  /** Whether it wears the badge of a message that the user or a script has delayed. */
+  readonly isHeld: boolean
   /** Below 1 while it emerges from the event that sent it. */
   readonly opacity: number
   /** The opacity of its plain shape alone, without its trail. Below 1 while it passes under something else. */
@@ -136,7 +139,7 @@ export function placeHandledRequest(moment: PlaybackMoment, options: Options): S
     if (reply.labels.length > 0) placer.addAtRest(reply.flight, reply.labels, false)
   const placement = placer.addAtRecipient(flight, listHandledRequestLabels(flight.message))
   if (!placement.mayBeCovered) options.space.take(placement.box)
-  return { ...placement, flight, isRaised: false, isRoutine: false, opacity: 1, prominence: 1 }
+  return { ...placement, flight, isRaised: false, isRoutine: false, isHeld: false, opacity: 1, prominence: 1 }
 }
 
 interface LabeledMessage extends Pick<RankedMessage, 'flight' | 'rank'> {
@@ -148,7 +151,7 @@ interface LabeledMessage extends Pick<RankedMessage, 'flight' | 'rank'> {
 /** Drops the labels that have words. The plain shape is always the last label. */
 const onlyPlainShape = (labels: readonly Label[]): readonly Label[] => labels.slice(-1)
 
-/** Lists what each message could say. The subject has words even if it is only a heartbeat. */
+/** Lists what each message could say. The subject and a held message have words even if they are only heartbeats. */
 function labelMessages(
   messages: readonly RankedMessage[],
   { frame, facts, factCount }: PlaybackMoment,
@@ -157,8 +160,8 @@ function labelMessages(
   return messages.map(({ flight, rank, mayHaveLabel }) => {
     if (!mayHaveLabel) return { flight, rank, labels: [], isRoutine: rank === MESSAGE_RANK.routine }
     const usualLabels = getLabels(flight, context)
-    const isRoutineSubject = usualLabels.length === 0 && rank === MESSAGE_RANK.subject
-    const labels = isRoutineSubject ? listRoutineLabels(flight) : usualLabels
+    const needsWords = rank === MESSAGE_RANK.subject || rank === MESSAGE_RANK.held
+    const labels = usualLabels.length === 0 && needsWords ? listRoutineLabels(flight) : usualLabels
     return { flight, rank, labels, isRoutine: labels.length === 0 }
   })
 }
@@ -220,6 +223,7 @@ function placeInOrder(
       mayBeCovered,
       isRaised,
       isRoutine,
+      isHeld: !isRoutine && isMessageHeld(flight, moment),
       opacity,
       prominence: 1,
       trail: moment.request === null ? trail : null,

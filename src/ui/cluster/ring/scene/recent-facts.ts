@@ -104,3 +104,18 @@ export function findVoteRefusal(
   }
   return null
 }
+
+/** Whether an intervention has delayed a message that is still on its way. */
+export function isMessageHeld(
+  { id, message, legStartsAt, arrivesAt }: InFlightMessage,
+  { facts, factCount, now }: PlaybackMoment,
+): boolean {
+  // A delay starts a new leg of the trip.
+  const first = countLeadingMatches(facts, ({ at }) => at < legStartsAt)
+  for (let i = first; i < factCount && facts[i]?.at === legStartsAt; i++) {
+    const { fact } = facts[i] as FactRecord
+    if (fact.kind !== 'MessageDelayed' || fact.from !== id.from || fact.to !== id.to) continue
+    if (fact.message === message.kind && legStartsAt + fact.by <= arrivesAt) return now < arrivesAt
+  }
+  return false
+}
