@@ -1,5 +1,6 @@
 import { ChevronDown, SlidersHorizontal } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
+import { differsFromOriginal } from '#engine/client/run/edit-history.ts'
 import { CLUSTER_SIZES, formatClusterSize, startClusterOfSize } from '#services/persistence/cluster-size.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -15,7 +16,7 @@ import './scenario-picker.css'
  */
 export function ScenarioPicker() {
   const name = useRunState(({ scenario }) => formatScenarioTitle(scenario.name))
-  const edited = useRunState((state) => state.isEdited)
+  const edited = useRunState(differsFromOriginal)
   return (
     <div className="scenario-picker">
       <h1>

@@ -8,7 +8,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getLessonStore, isAtOrSeekingStep } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { getLinkIntroductionStore } from '#services/sharing/link-introduction.ts'
+import { getLinkIntroductionStore, hasLeftSharedRun } from '#services/sharing/link-introduction.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -44,8 +44,10 @@ const WalkthroughButtons = lazyComponent(() =>
 export function SimulatorPage() {
   const endAction = useLessonEndAction()
   const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
-  const link = useStore(getLinkIntroductionStore(useRun()))
-  const walkthroughButtons = link.walkthroughEnd !== null && <WalkthroughButtons />
+  const run = useRun()
+  const link = useStore(getLinkIntroductionStore(run))
+  const hasWayBack = useRunState(() => hasLeftSharedRun(run))
+  const walkthroughButtons = (link.walkthroughEnd !== null || hasWayBack) && <WalkthroughButtons />
   useFocusRecovery()
   usePageTitle(formatScenarioTitle(useRunState(({ scenario }) => scenario.name)))
   return (

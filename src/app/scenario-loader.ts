@@ -35,6 +35,7 @@ import {
 } from '#services/routing/navigation.ts'
 import { getScenarioLink, parseRoute, type ScenarioLink } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
+import { hasLeftSharedRun } from '#services/sharing/link-introduction.ts'
 import {
   openLinkedComparison,
   openScenarioLink,
@@ -73,7 +74,7 @@ export async function handleNavigation(
   if (scenarioId === getOpenScenarioId(run)) return
   const link = getScenarioLink(route)
   if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
-    return restoreLinkIntroduction(run, link, signal)
+    return restoreLinkIntroduction(run, signal)
   if (link !== null && (await openScenarioLink(run, link, signal))) return
   // Nothing else was opened, so the history entry now refers to the scenario that is still open.
   if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
@@ -87,7 +88,7 @@ async function restoreLinkedViews(run: Run): Promise<void> {
   const { route, signal } = currentBrowserNavigation()
   if (route.kind !== 'cluster') return
   if (await restoreFeatureViewAfterReload()) return
-  await restoreLinkIntroduction(run, route.link, signal)
+  await restoreLinkIntroduction(run, signal)
   await openLinkedComparison(route.link, signal)
 }
 
@@ -204,7 +205,7 @@ function offerSaved(run: Run, { id, name }: SavedScenario): void {
   })
 }
 
-/** Reopens a saved scenario at its latest position. If it started from `link`, offers the original in a toast. */
+/** Reopens a saved scenario at its latest position. If it is an edited version of `link`, a toast says so. */
 function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void {
   const { toast } = uiStore.getState()
   const lastPosition = readLastPosition()
@@ -215,12 +216,9 @@ function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void
   if (!isOpen) return
   // Opening a scenario clears the toast. Restore it, unless it says that this very scenario has not loaded.
   if (toast?.text !== NOT_LOADED_MESSAGE) setToast(toast)
-  if (link !== null && saved.link === link.fragment) {
-    showToast(t('You changed this scenario after you opened the link.'), 'plain', {
-      label: t('Open the original'),
-      run: () => void openScenarioLink(run, link),
-    })
-  }
+  if (saved.link === link?.fragment && hasLeftSharedRun(run))
+    showToast(t('You changed this scenario after you opened the link.'))
+  void restoreLinkIntroduction(run, currentBrowserNavigation().signal)
 }
 
 /**

@@ -146,9 +146,7 @@ export const getWaitingActionsStore = memoizePerRun((run) => {
 
 /** Whether the user has left the situation in which the actions were requested, or the run has ended. */
 function areActionsObsolete(state: RunState, before: RunState, requestedAtEventCount: number): boolean {
-  // Edits keep a scenario's `view` (its opening position), so a new one means that another scenario was
-  // opened.
-  const hasOpenedScenario = state.scenario.view !== before.scenario.view
+  const hasOpenedScenario = state.openCount !== before.openCount
   const hasUndone = state.redoable.length > before.redoable.length
   if (hasOpenedScenario || hasUndone) return true
   const { frame } = state

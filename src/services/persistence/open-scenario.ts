@@ -13,6 +13,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { isPlayingOn } from '../actions/playback.ts'
 import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
+import { getScenarioLink, parseRoute, type ScenarioLink } from '../routing/routes.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE, setToast, showToast } from '../ui-state/ui-store.ts'
 import { downloadScenario, downloadUnreadableRecords } from './files.ts'
@@ -64,6 +65,11 @@ const getSaveState = memoizePerRun(
 
 /** Returns the id that identifies the run's scenario in storage and in the browser history. */
 export const getOpenScenarioId = (run: Run): string => getSaveState(run).id
+
+/** Returns the link that the run's scenario was opened from, if any. An edit removes it only from the address bar. */
+export function getOpenScenarioLink(run: Run): ScenarioLink | null {
+  return getScenarioLink(parseRoute(getSaveState(run).link ?? ''))
+}
 
 /** Saves the current scenario and replaces it with the default cluster. */
 export const openDefaultScenario = (run: Run): Promise<void> => openScenario(run, FRESH_SCENARIO)

@@ -9,9 +9,11 @@ import { type Micros, millis } from '#core/base/ids.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
 import { beforeEventsAt, toRunPosition } from '#core/simulation/history/position.ts'
+import { differsFromOriginal } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { autoplay } from '../actions/playback.ts'
+import { getOpenScenarioLink } from '../persistence/open-scenario.ts'
 
 /** The title, note and lead-in of the link that opened a scenario. */
 export interface LinkIntroduction {
@@ -39,10 +41,8 @@ interface IntroductionState {
 /** Returns the store with the introduction to show beside a run. Opening another scenario empties it. */
 export const getLinkIntroductionStore = memoizePerRun((run) => {
   const store = createStore<IntroductionState>(() => ({ introduction: null, walkthroughEnd: null }))
-  run.state.subscribe(({ scenario }, before) => {
-    // Opening another scenario replaces the `view` object.
-    const isAnotherScenario = scenario.view !== before.scenario.view
-    if (isAnotherScenario) store.setState(store.getInitialState())
+  run.state.subscribe(({ openCount }, before) => {
+    if (openCount !== before.openCount) store.setState(store.getInitialState())
   })
   return store
 })
@@ -62,9 +62,8 @@ const KEY_EVENT_SEARCH_LIMIT = millis(60_000)
 /** Offers the walkthrough once the run is displayed, unless no key event comes before the shared position. */
 export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState): Promise<void> {
   const { player, records, state } = run
-  // As above, a different `view` object means that another scenario was opened.
-  const { view } = state.getState().scenario
-  const isScenarioReplaced = () => state.getState().scenario.view !== view
+  const { openCount } = state.getState()
+  const isScenarioReplaced = () => state.getState().openCount !== openCount
   const hasEarlierKeyEvent = () => {
     // A long run discards its oldest facts, so `keyEventGroups` may lack the earliest key events. In that case, assume
     // that there was one.
@@ -92,9 +91,14 @@ export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState):
  * because it may no longer lead to what the sender shared.
  */
 export function findWalkthroughEnd(run: Run): ScenarioViewState | null {
-  const isEdited = run.state.getState().undoable.length > 0
-  return isEdited ? null : getLinkIntroductionStore(run).getState().walkthroughEnd
+  return differsFromOriginal(run.state.getState())
+    ? null
+    : getLinkIntroductionStore(run).getState().walkthroughEnd
 }
+
+/** Whether a run came from a link, and the user has changed it. */
+export const hasLeftSharedRun = (run: Run): boolean =>
+  differsFromOriginal(run.state.getState()) && getOpenScenarioLink(run) !== null
 
 /** Switches to the sender's playback speed, if the link has one that the Speed menu offers. */
 export function adoptLinkSpeed(run: Run, link: LinkOptions): void {

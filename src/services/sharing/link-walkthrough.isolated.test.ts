@@ -14,6 +14,7 @@ import { estimateReadingMs, MIN_CAPTION_MS } from '#engine/client/schedule/readi
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
+import { openScenario } from '../persistence/open-scenario.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
 import { findWalkthroughEnd } from './link-introduction.ts'
 import { advanceWalkthrough, getWalkthroughStore, playWalkthrough } from './link-walkthrough.ts'
@@ -217,9 +218,9 @@ test('a seek beyond the moment or an edit ends the walkthrough, and Undo offers 
 })
 
 test('after a reload at the start, Play stops at the moment', async () => {
-  void run.open(CRASH)
+  void openScenario(run, CRASH, (await linkTo(200)).fragment)
   seekToStart(run)
-  await restoreLinkIntroduction(run, await linkTo(200), new AbortController().signal)
+  await restoreLinkIntroduction(run, new AbortController().signal)
   await expect.poll(() => advance().then(isFollowing)).toBe(true)
   resumePlayback(run)
   await playOut()

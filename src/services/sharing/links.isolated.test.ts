@@ -11,6 +11,7 @@ import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { getLessonStore } from '../lesson-player/lesson-state.ts'
+import { openScenario } from '../persistence/open-scenario.ts'
 import * as navigation from '../routing/navigation.ts'
 import { setPageDocument } from '../routing/page-document.ts'
 import { parseRoute, parseScenarioLink } from '../routing/routes.ts'
@@ -182,7 +183,8 @@ describe('opening a link', () => {
     'brings back %j after a reload, and in an embed',
     async (options) => {
       const [run, fragment] = [new Run(), await encodeScenarioLink(FRESH_SCENARIO, null, options)]
-      await restoreLinkIntroduction(run, parseScenarioLink(fragment), signal)
+      void openScenario(run, FRESH_SCENARIO, fragment)
+      await restoreLinkIntroduction(run, signal)
       expect(getLinkIntroductionStore(run).getState().introduction).toMatchObject({
         ...options,
         leadIn: null,

@@ -8,12 +8,17 @@ import { describeSharedReplayMismatch } from '#core/scenario/link.ts'
 import { describeOlderEngine, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
+import { getOriginalScenario } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { getViewStateToSave } from '#engine/client/run/view-state.ts'
+import { editScenario } from '../actions/edit.ts'
 import { pausePlayback } from '../actions/playback.ts'
+import { cancelWaitingActions } from '../actions/quick-actions.ts'
 import { retryLinkInNewerVersion } from '../offline/outdated-page.ts'
-import { openScenario } from '../persistence/open-scenario.ts'
+import { getOpenScenarioLink, openScenario } from '../persistence/open-scenario.ts'
 import { currentBrowserNavigation } from '../routing/navigation.ts'
 import type { ScenarioLink } from '../routing/routes.ts'
+import { resetRingTool, setSelection } from '../selection/selection.ts'
 import { setDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { reloadPage } from '../ui-state/reload.ts'
 import { notifyChunkLoadError, showToast, startComparison } from '../ui-state/ui-store.ts'
@@ -21,6 +26,7 @@ import { loadLinkedScenario } from './library-links.ts'
 import {
   adoptLinkSpeed,
   getLinkIntroduction,
+  hasLeftSharedRun,
   offerWalkthrough,
   playUpToSharedMoment,
   showLinkIntroduction,
@@ -64,12 +70,29 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   return true
 }
 
-/** Shows the title and note of the link in the URL, and offers its walkthrough, after a reload or Back. */
-export async function restoreLinkIntroduction(
-  run: Run,
-  link: ScenarioLink | null,
-  signal: AbortSignal,
-): Promise<void> {
+/**
+ * Takes back all edits of a run that came from a link, and pauses at the shared position. That is itself one edit, so
+ * Undo brings back the user's version.
+ */
+export async function returnToSharedRun(run: Run): Promise<void> {
+  const link = getOpenScenarioLink(run)
+  const { openCount } = run.state.getState()
+  const decoded = link && (await trackWork(loadLinkedScenario(link.source)))
+  if (run.state.getState().openCount !== openCount || !hasLeftSharedRun(run)) return
+  const original = getOriginalScenario(run.state.getState())
+  const sharedView = decoded?.ok ? decoded.scenario.view : original.view
+  cancelWaitingActions(run)
+  run.dropQueuedActions()
+  pausePlayback(run)
+  editScenario(run, getViewStateToSave(run), sharedView, (draft) => void Object.assign(draft, original))
+  resetRingTool(run)
+  setSelection(run, sharedView.selection)
+  if (link?.source.kind === 'encoded') await offerWalkthrough(run, sharedView)
+}
+
+/** Shows the title and note of the scenario's link, and offers its walkthrough, after a reload or Back. */
+export async function restoreLinkIntroduction(run: Run, signal: AbortSignal): Promise<void> {
+  const link = getOpenScenarioLink(run)
   if (link?.source.kind !== 'encoded') return
   const decoded = await loadLinkedScenario(link.source)
   if (!decoded.ok || signal.aborted) return

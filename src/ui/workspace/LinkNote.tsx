@@ -1,6 +1,7 @@
 import { MessageSquareText, RotateCcw, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
+import { differsFromOriginal } from '#engine/client/run/edit-history.ts'
 import {
   getLinkIntroductionStore,
   replayLeadIn,
@@ -18,7 +19,7 @@ import './link-note.css'
 export function LinkNote({ hasButtons = true }: { readonly hasButtons?: boolean }) {
   const run = useRun()
   const introduction = useStore(getLinkIntroductionStore(run), (state) => state.introduction)
-  const isEdited = useRunState(({ undoable }) => undoable.length > 0)
+  const isEdited = useRunState(differsFromOriginal)
   // On a small screen a long note scrolls, so it must be focusable for the keyboard to scroll it.
   const canScroll = useIsSmallScreen()
   if (introduction === null) return null

@@ -4,6 +4,7 @@ import { useStore } from 'zustand'
 import {
   click,
   isPlaying,
+  listInterventions,
   playUntilPaused,
   press,
   readTimeMs,
@@ -15,9 +16,16 @@ import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
+import { parseEditJournal } from '#services/persistence/journal.ts'
+import {
+  getOpenScenarioId,
+  openSavedScenario,
+  saveOpenScenario,
+} from '#services/persistence/open-scenario.ts'
+import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import { parseScenarioLink } from '#services/routing/routes.ts'
 import { getLinkIntroductionStore, offerWalkthrough } from '#services/sharing/link-introduction.ts'
-import { openScenarioLink } from '#services/sharing/open-link.ts'
+import { openScenarioLink, restoreLinkIntroduction } from '#services/sharing/open-link.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
 import { useRun } from '../hooks/run-context.ts'
 import { useKeyboardCommands } from '../keyboard/use-keyboard-commands.ts'
@@ -101,6 +109,28 @@ test('an edit withdraws the walkthrough, and Undo offers it again', async () => 
   expect(hasWalkthrough()).toBe(false)
   await click('Undo')
   expect(hasWalkthrough()).toBe(true)
+})
+
+test('after edits and a reload, one click returns to the shared run, and Undo brings the edits back', async () => {
+  const shared = { ...FRESH_SCENARIO, ...ELECTION, view: { ...FRESH_SCENARIO.view, at: millis(15) } }
+  const link = parseScenarioLink(await encodeScenarioLink(shared, null, { leadIn: millis(10) }))
+  const run = await renderControls(<Page />, 0)
+  await act(() => openScenarioLink(run, link))
+  await wait()
+  await press('Home', '2', 'x', '3', 'x')
+  saveOpenScenario(run)
+  const saved = loadScenarioFromSessionStorage(getOpenScenarioId(run)) ?? expect.unreachable()
+  openSavedScenario(run, saved, parseEditJournal(saved.journal, saved.view))
+  await act(() => restoreLinkIntroduction(run, new AbortController().signal))
+  await wait()
+  const read = () => [listInterventions(run).map(({ kind }) => kind), readTimeMs(), hasWalkthrough()]
+
+  await click('Back to the shared run')
+  await expect.poll(() => wait().then(read)).toEqual([['TimeOut'], 15, true])
+  await click('Undo')
+  expect(read()).toEqual([['Crash', 'Crash'], 0, false])
+  await press('Control+z', 'Control+z')
+  expect(read()).toEqual([['TimeOut'], 0, true])
 })
 
 test('a link with a lead-in plays up to its position at the sender’s speed, and can be watched again', async () => {

@@ -1,26 +1,31 @@
-import { Play } from 'lucide-react'
+import { CornerUpLeft, Play } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { findWalkthroughEnd } from '#services/sharing/link-introduction.ts'
+import { findWalkthroughEnd, hasLeftSharedRun } from '#services/sharing/link-introduction.ts'
 import {
   advanceWalkthrough,
   getWalkthroughStore,
   playWalkthrough,
 } from '#services/sharing/link-walkthrough.ts'
+import { returnToSharedRun } from '#services/sharing/open-link.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './walkthrough-buttons.css'
 
 /**
- * The buttons for a shared link's walkthrough. One button plays it, and the other advances it piece by piece. They
- * disappear once the user edits the run.
+ * The buttons for a shared link's walkthrough. One button plays it, and the other advances it piece by piece. Once the
+ * user edits the run, the way back takes their place.
  */
 export function WalkthroughButtons() {
   const run = useRun()
   const isOffered = useRunState(() => findWalkthroughEnd(run) !== null)
   const { isFollowing } = useStore(getWalkthroughStore(run))
-  // Keep an empty row in place of the buttons. On a phone, the picture would otherwise grow into that space.
-  if (!isOffered) return <div className="walkthrough-buttons" />
+  if (!isOffered)
+    return (
+      <div className="walkthrough-buttons">
+        <BackToSharedRunButton />
+      </div>
+    )
   return (
     <div className="walkthrough-buttons">
       <Button
@@ -34,5 +39,16 @@ export function WalkthroughButtons() {
         {isFollowing ? t('Next step') : t('Step through')}
       </Button>
     </div>
+  )
+}
+
+/** Takes back the user's changes to a run that came from a link. Renders nothing if there are none. */
+export function BackToSharedRunButton() {
+  const run = useRun()
+  if (!useRunState(() => hasLeftSharedRun(run))) return null
+  return (
+    <Button onClick={() => void returnToSharedRun(run)}>
+      <CornerUpLeft aria-hidden="true" /> {t('Back to the shared run')}
+    </Button>
   )
 }

@@ -1,6 +1,7 @@
 // Undo and redo for a scenario. Each change also remembers playback positions, so that undoing or redoing it shows the
 // place in the run where it was made.
 
+import { dequal } from 'dequal'
 import { applyPatches, enablePatches, type Patch } from 'immer'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
@@ -51,6 +52,16 @@ export const createEditHistory = (scenario: Scenario): EditHistory => ({
   redoable: [],
   abandoned: [],
 })
+
+/** Returns the scenario as it was opened, but with the current `view`, which edits do not change. */
+export const getOriginalScenario = ({ scenario, undoable }: EditHistory): Scenario => ({
+  ...(undoable[0]?.scenario ?? scenario),
+  view: scenario.view,
+})
+
+/** Whether the scenario differs from the one that was opened. A later edit can take back the earlier ones. */
+export const differsFromOriginal = (edits: EditHistory): boolean =>
+  !dequal(edits.scenario, getOriginalScenario(edits))
 
 /**
  * Returns the edit history after a change, undo or redo, or `edits` itself if there is nothing to undo or

@@ -105,6 +105,7 @@ export class Run {
       ...(edits ?? createEditHistory(scenario)),
       scenario,
       isEdited: edits !== null,
+      openCount: this.state.getState().openCount + 1,
       selection: scenario.view.selection,
       ...INITIAL_TOOL_STATE,
     })

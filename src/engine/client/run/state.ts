@@ -34,6 +34,8 @@ export interface RunState extends EditHistory {
   readonly restartCount: number
   /** Whether the scenario was edited since it was opened. */
   readonly isEdited: boolean
+  /** Goes up whenever another scenario is opened. */
+  readonly openCount: number
   /** The displayed state of the cluster; `null` until the worker's first response. */
   readonly frame: Frame | null
   /** Set while the frame's last event has been shown only up to and including this stage. */
@@ -80,6 +82,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   status: { kind: 'starting' },
   restartCount: 0,
   isEdited: false,
+  openCount: 0,
   frame: null,
   stage: undefined,
   seekProgress: null,

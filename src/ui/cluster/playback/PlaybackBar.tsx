@@ -18,13 +18,13 @@ import { SeekBar } from './SeekBar.tsx'
 import { StepButton } from './StepButton.tsx'
 import './playback-bar.css'
 
-/** The width below which the bar shortens its labels and moves Undo and Redo into its menu. */
+/** The width below which the bar shortens its labels and moves Redo into its menu. */
 const NARROW_BAR_WIDTH_PX = 680
 
 /**
  * One row of playback controls: ‹, Play, ›, the clock if `hasClock`, the speed, the seek bar, and Undo and Redo once
  * there are edits. An open debugger adds a menu of places to jump to, and so do edits on a narrow bar, where that menu
- * holds Undo and Redo. `children` end the row.
+ * holds Redo. `children` end the row.
  */
 export function PlaybackBar({
   hasClock,
@@ -45,12 +45,11 @@ export function PlaybackBar({
       {hasClock && <EditableClock />}
       <SpeedMenu />
       <SeekBar />
+      {isNarrow && hasEdits && <UndoButton />}
       {(isDebuggerOpen || (isNarrow && hasEdits)) && <JumpMenu isNarrow={isNarrow} />}
       {canEditRun(run) && !isNarrow && (
         <span className="playback-history">
-          <CommandButton command="page.undo" variant="quiet" iconOnly>
-            <Undo2 />
-          </CommandButton>
+          <UndoButton />
           <CommandButton command="page.redo" variant="quiet" iconOnly>
             <Redo2 />
           </CommandButton>
@@ -60,6 +59,12 @@ export function PlaybackBar({
     </section>
   )
 }
+
+const UndoButton = () => (
+  <CommandButton command="page.undo" variant="quiet" iconOnly>
+    <Undo2 />
+  </CommandButton>
+)
 
 const EditableClock = lazyComponent(() =>
   import('./EditableClock.tsx').then((module) => module.EditableClock),
@@ -129,7 +134,7 @@ function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
       <ChevronDown aria-hidden="true" />
     </Button>
   )
-  const hasUndo = isNarrow && canEditRun(run)
+  const hasRedo = isNarrow && canEditRun(run)
   const items: MenuItems = [
     { kind: 'command', command: 'time.start' },
     { kind: 'command', command: 'time.end' },
@@ -145,9 +150,8 @@ function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
       ...(run.isTrace && { label: t('Previous crash') }),
     },
     { kind: 'command', command: 'time.nextIntervention', ...(run.isTrace && { label: t('Next crash') }) },
-    hasUndo && { kind: 'separator' },
-    hasUndo && { kind: 'command', command: 'page.undo' },
-    hasUndo && { kind: 'command', command: 'page.redo' },
+    hasRedo && { kind: 'separator' },
+    hasRedo && { kind: 'command', command: 'page.redo' },
   ]
   return <DropdownMenu trigger={trigger} items={items} side="top" />
 }
