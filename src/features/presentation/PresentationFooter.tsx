@@ -13,6 +13,7 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useLessonState, useStepIndex } from '#ui/hooks/use-lesson-state.ts'
 import { useDetourEndLabel } from '#ui/lesson/layout/ExperimentStep.tsx'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
+import { CutButton } from './control/CutButton.tsx'
 import { getPresentationNextLabel } from './control/navigation.ts'
 import { PlaybackButtons } from './control/PlaybackButtons.tsx'
 import { QuestionActions } from './control/QuestionActions.tsx'
@@ -45,6 +46,7 @@ export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) 
           <>
             <div className="presentation-playback">
               <PlaybackButtons isPlaying={isPlaying} />
+              <CutButton />
             </div>
             <SeekBar />
             <ActionBar hasDetails={false} />

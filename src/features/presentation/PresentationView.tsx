@@ -1,3 +1,4 @@
+import { CornerUpLeft } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
@@ -17,7 +18,9 @@ import { ExperimentStep } from '#ui/lesson/layout/ExperimentStep.tsx'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { usePresentationZoom, usePresenterActivity } from '#ui/presentation/hooks.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
+import { usePointerTrail } from '#ui/presentation/pointer-trail.ts'
 import { preloadSlideParts } from '#ui/slide/preload-slide-parts.ts'
+import { BackToSharedRunButton } from '#ui/workspace/WalkthroughButtons.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { getMainLesson, returnToSlide } from './control/navigation.ts'
 import { getShownAnswers } from './control/shown-answers.ts'
@@ -35,6 +38,7 @@ import '#ui/presentation/present-mode.css'
  */
 export function PresentationView({ endAction }: { endAction: LessonEndAction | null }) {
   usePresentationZoom()
+  usePointerTrail(true)
   const run = useRun()
   // Each getter creates its object on first use, and that object then watches the lesson.
   useEffect(() => {
@@ -126,10 +130,12 @@ function EventText() {
           <ViolationBanner />
         </ToastErrorBoundary>
       )}
-      {isSuspended && (
-        <Button className="presenter-only" onClick={() => returnToSlide(run)}>
-          {t('Back to the lesson')}
+      {isSuspended ? (
+        <Button hotkey="Esc" onClick={() => returnToSlide(run)}>
+          <CornerUpLeft aria-hidden="true" /> {t('Back to the lesson')}
         </Button>
+      ) : (
+        <BackToSharedRunButton />
       )}
     </>
   )

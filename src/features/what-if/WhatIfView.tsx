@@ -37,6 +37,7 @@ import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 import { usePresentationZoom, usePresenterActivity } from '#ui/presentation/hooks.ts'
 import { PresentationBlackout } from '#ui/presentation/PresentationBlackout.tsx'
+import { usePointerTrail } from '#ui/presentation/pointer-trail.ts'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { ComparisonPane } from './ComparisonPane.tsx'
@@ -87,6 +88,7 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
     ...(isHomework && { only: HOMEWORK_COMMANDS }),
   })
   usePresentationZoom()
+  usePointerTrail(presenting)
   // On a presented question's slide, CSS uses this to hide the controls while the presenter is not using the pointer.
   const presenterActivity = usePresenterActivity()
   // `getAskedQuestion` reads the UI state itself, so the selector needs no argument.

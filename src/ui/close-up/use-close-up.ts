@@ -33,7 +33,7 @@ const MOMENTARY_CLOSE_UPS: readonly CloseUpId[] = ['message', 'snapshot', 'histo
 /**
  * Returns where the current step's close-up goes. The ring and the logs come back when playback leaves the step, or
  * when the presenter picks a tool or causes a fault. If the presenter only sends commands, a close-up that can show
- * them stays. A figure of the paper always stays, but after a fault it moves to the pane of the logs.
+ * them stays. A figure of the paper always stays, but for a tool or a fault it moves to the pane of the logs.
  */
 export function useCloseUp(): CloseUpPlacement {
   const run = useRun()
@@ -47,10 +47,11 @@ export function useCloseUp(): CloseUpPlacement {
   const isFigure = id !== undefined && isFigureId(id)
   const isMomentary = id !== undefined && MOMENTARY_CLOSE_UPS.includes(id)
 
-  const usesCustomLayout = useRunState(({ frame, tool }) => {
+  // Every tool but `select` is used by clicking on the ring.
+  const needsRing = useRunState(({ tool }) => tool !== 'select') || hasFault
+
+  const usesCustomLayout = useRunState(({ frame }) => {
     if (isFigure) return true
-    // Every tool but `select` is used by clicking on the ring.
-    const needsRing = tool !== 'select' || hasFault
     if (!hasCustomLayout || needsRing) return false
     // The step's layout already applies while the run is loading or playback is moving to the step.
     const isOnWayToStep = state.isPlayingToStep || state.isSeeking
@@ -64,7 +65,7 @@ export function useCloseUp(): CloseUpPlacement {
   if (!usesCustomLayout) return { needsLogsPane: hasCustomLayout, isRingOmitted: false }
   // A custom layout without a close-up only omits the ring.
   if (id === undefined) return { needsLogsPane: true, isRingOmitted: true }
-  return step?.shows.includes('ring') || hasFault
+  return step?.shows.includes('ring') || needsRing
     ? { logs: id, needsLogsPane: true, isRingOmitted: false }
     : { ring: id, needsLogsPane: false, isRingOmitted: false }
 }

@@ -12,6 +12,7 @@ import { usePageTitle } from '#ui/hooks/browser.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import { usePointerTrail } from '#ui/presentation/pointer-trail.ts'
 import { type BuildRaftOptions, ProgramSession } from '../state/program-session.ts'
 import { CodeEditor, type CodeEditorHandle } from './CodeEditor.tsx'
 import { ProgramClusterView } from './ProgramClusterView.tsx'
@@ -52,6 +53,7 @@ export function BuildRaftPage({ options, brief, header }: Props) {
   useEffect(() => session.start(), [session])
   useKeyboardCommands({ target: session.run, only: COMMANDS, bindings: SINGLE_EVENT_BINDINGS })
   useFocusRecovery()
+  usePointerTrail(presenting)
   usePageTitle(t('Build Raft'))
   const goToLine = (line: number) => editor.current?.goToLine(line)
   // Scrolls to the cluster, which is below the code on a small screen.

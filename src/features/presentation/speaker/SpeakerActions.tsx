@@ -2,6 +2,7 @@ import { t } from '#core/i18n/translate.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { CutButton } from '../control/CutButton.tsx'
 import { PlaybackButtons } from '../control/PlaybackButtons.tsx'
 import { QuestionActions } from '../control/QuestionActions.tsx'
 import { showsCluster } from '../slides/PresentedSlide.tsx'
@@ -30,6 +31,7 @@ export function SpeakerActions({ isPlaying, send }: Props) {
       <ActionBar hasDetails={false} />
       <section className="speaker-playback" aria-label={t('Playback')}>
         <PlaybackButtons isPlaying={isPlaying} />
+        <CutButton />
         <SeekBar
           onSeek={(viewingMs) => send({ kind: 'seek', viewingMs })}
           onReplay={({ start, end }) => send({ kind: 'replay', start, end })}

@@ -19,6 +19,7 @@ import { RunContext } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import { usePointerTrail } from '#ui/presentation/pointer-trail.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { getMainLesson, getPresentedStepNumber, useOfferPresentedLesson } from '../control/navigation.ts'
 import { createSlideKeyBindings } from '../control/slide-keys.ts'
@@ -28,6 +29,7 @@ import { PresentedSlide } from '../slides/PresentedSlide.tsx'
 import type { PresentationStatus, PresenterCommand, SpeakerWindowChannel } from './channel.ts'
 import { mirrorPresentation } from './mirror.ts'
 import { NextSlide } from './NextSlide.tsx'
+import { toPictureFractions } from './picture-fractions.ts'
 import { SpeakerActions } from './SpeakerActions.tsx'
 import { SpeakerClock } from './SpeakerClock.tsx'
 import { SpeakerNotes } from './SpeakerNotes.tsx'
@@ -141,6 +143,7 @@ function SpeakerControls({
   useOfferPresentedLesson(goToStep)
   const { typed, bindings: typedStepBindings } = useTypedStep(goToStep)
   useClicker()
+  usePointerTrail(true, (piece) => send({ kind: 'point', piece: toPictureFractions(piece) }))
   /** Returns a binding that runs a command in the audience window. */
   const forwardCommand = (id: UiCommandId) => ({ id, run: () => send({ kind: 'command', id }) })
   const next = forwardCommand('presentation.next')

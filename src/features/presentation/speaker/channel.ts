@@ -13,6 +13,7 @@ import type { Rest } from '#engine/client/run/find-rest.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
+import type { Point } from '#ui/cluster/scene/geometry.ts'
 import type { PersistentDebuggerTab } from '#ui/hooks/debugger-state.ts'
 import type { UpcomingSlide } from '../control/navigation.ts'
 
@@ -56,6 +57,8 @@ export type PresenterCommand =
   | { readonly kind: 'command'; readonly id: UiCommandId }
   | { readonly kind: 'closeDialog' }
   | { readonly kind: 'freeze'; readonly isFrozen: boolean }
+  /** A piece of the pointer's trail, from `toPictureFractions`. */
+  | { readonly kind: 'point'; readonly piece: readonly Point[] }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }
   /** A seek to a time on the seek bar, in ms of playback. Both windows compute the same times for a run. */
   | { readonly kind: 'seek'; readonly viewingMs: number }

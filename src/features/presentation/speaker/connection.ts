@@ -32,6 +32,7 @@ import {
 import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { getDebuggerStore } from '#ui/hooks/debugger-state.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
+import { drawTrail } from '#ui/presentation/pointer-trail.ts'
 import {
   getPresentationNextLabel,
   getUpcomingSlide,
@@ -40,6 +41,7 @@ import {
 } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
 import { openSpeakerWindowChannel, type PresentationStatus, type PresenterCommand } from './channel.ts'
+import { fromPictureFractions } from './picture-fractions.ts'
 
 /**
  * Lets the speaker window, the outline and a clicker control the current run. Returns whether the speaker window has
@@ -138,6 +140,8 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       return closeDialog()
     case 'freeze':
       return run.state.setState({ isFrozen: command.isFrozen })
+    case 'point':
+      return isScreenBlank() ? undefined : drawTrail(fromPictureFractions(command.piece))
     case 'goToStep':
       return goToPresentationStep(run, command.stepNumber)
     case 'seek':

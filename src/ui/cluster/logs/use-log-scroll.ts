@@ -3,6 +3,7 @@
 
 import type { RefObject } from 'react'
 import { useCallback, useLayoutEffect, useRef } from 'react'
+import { isPresenting } from '#services/ui-state/ui-store.ts'
 import { clamp } from '../scene/geometry.ts'
 import type { LogColumns } from './scene/columns.ts'
 
@@ -66,7 +67,10 @@ function attachScrollGestures(view: SVGSVGElement, scroll: RefObject<LogScrollSt
   }
   const onPointerDown = (event: PointerEvent) => {
     justDragged = false
-    if (event.button === 0) drag = { startX: event.clientX, startLeft: scroll.current.left, hasMoved: false }
+    // On a slide, the mouse points instead.
+    const isPointing = isPresenting() && event.pointerType === 'mouse'
+    if (event.button === 0 && !isPointing)
+      drag = { startX: event.clientX, startLeft: scroll.current.left, hasMoved: false }
   }
   const onPointerMove = (event: PointerEvent) => {
     if (drag === null) return

@@ -1,0 +1,25 @@
+import { Scissors } from 'lucide-react'
+import { useEffect } from 'react'
+import { t } from '#core/i18n/translate.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { resetRingTool } from '#services/selection/selection.ts'
+import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+
+/** Toggles the partition tool, without which a drag on a slide only points. */
+export function CutButton() {
+  const run = useRun()
+  const isActive = useRunState(({ tool }) => tool === 'partition')
+  // A tool that was left open would turn pointing on the next slide into a cut.
+  useEffect(() => {
+    if (!isActive) return
+    return getLessonStore(run).subscribe(({ index }, before) => {
+      if (index !== before.index) resetRingTool(run)
+    })
+  }, [run, isActive])
+  return (
+    <CommandButton command="tool.partition" variant="quiet" label={t('Cut links')} aria-pressed={isActive}>
+      <Scissors />
+    </CommandButton>
+  )
+}
