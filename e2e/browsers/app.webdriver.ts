@@ -184,8 +184,9 @@ test('dragging a server to the empty side cuts it off, and selects nothing', asy
   await driver
     .actions()
     .move(await centerOf('.gesture-side'))
-    .release()
     .perform()
+  await expectShown('.gesture-outcome[data-changes-run]')
+  await driver.actions().release().perform()
   await expectShown('.partition')
   await expectGone('.gesture-outcome, .server[aria-pressed=true]')
   expect(await driver.executeScript('return getSelection().toString()')).toBe('')

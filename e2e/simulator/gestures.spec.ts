@@ -16,6 +16,7 @@ import {
   readDisplayedState,
   readShareLink,
   readTimeMs,
+  reloadApp,
   ringPane,
   scenarioLinkAt,
   scenarioWithServers,
@@ -74,16 +75,24 @@ type Ring = Page | Locator
 
 const outcome = (ring: Ring) => ring.locator('.gesture-outcome')
 const sides = (ring: Ring) => ring.locator('.ring-pane .partition-region')
+const trail = (page: Page) => page.locator('.pointer-trail')
 const undoButton = (page: Page) => page.getByRole('button', { name: 'Undo' })
 const shift = ({ x, y }: Point, dx: number, dy: number): Point => ({ x: x + dx, y: y + dy })
 const locateBetween = async (ring: Ring, a: number, b: number) =>
   lerpPoint(await locateServer(ring, a), await locateServer(ring, b), 0.5)
 const planSplit = (ring: Ring) => planStroke(ring, [2, 3], [4, 5])
 
-/** Draws a stroke that cuts off S3 and S4, without releasing it. */
+/** Chooses the tool, and draws a stroke that cuts off S3 and S4, without releasing it. */
 async function holdSplit(ring: Ring, hand: Hand): Promise<void> {
+  await press('page' in ring ? ring.page() : ring, 'v', 'c')
   await hand.hold(...(await planSplit(ring)))
   await expect(outcome(ring)).toHaveText('Cut off S3 and S4')
+}
+
+/** Presses, and stays there until the ring shows that something is held. */
+async function dwell(ring: Ring, hand: Hand, at: Point): Promise<void> {
+  await hand.press(at)
+  await expect(ring.locator(HELD).first()).toBeAttached()
 }
 
 /** Carries a server to the empty side, without releasing it. */
@@ -126,8 +135,12 @@ for (const device of ['mouse', 'touch', 'pen'] as const)
   test(`each gesture shows its result, and makes one edit: ${device}`, async ({ page }) => {
     await openPaused(page, ELECTION, 20)
     const hand = await createHand(page, device)
+    // Until its first edit, a link's run is only being watched.
+    let needsDwell = true
     const drag = async (words: string, from: Point, ...points: Point[]) => {
-      await hand.hold(from, ...points)
+      await (needsDwell ? dwell(page, hand, from) : hand.press(from))
+      needsDwell = device === 'touch'
+      await hand.move(...points)
       await expect(outcome(page)).toContainText(words)
       await hand.release()
       await settled(page)
@@ -158,11 +171,12 @@ for (const device of ['mouse', 'touch', 'pen'] as const)
       'Deliver',
       'SetTimer',
       'TimeOut',
+      'Drop', // The request to S3 is short of the stroke.
       'Partition',
       'Partition',
       'Heal',
     ])
-    await press(page, ...edits.slice(1).map(() => 'Control+z'))
+    await press(page, ...edits.slice(2).map(() => 'Control+z'))
     expect(await readEdits(await readShareLink(page))).toEqual(['Drop'])
   })
 
@@ -173,7 +187,9 @@ test('time stands still during a drag and then goes on, and the link replays the
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await openPaused(page, ELECTION, 20)
   const hand = await createHand(page, 'mouse')
-  await hand.drag(await locateBetween(page, 1, 5), await locateServer(page, 1))
+  await dwell(page, hand, await locateBetween(page, 1, 5))
+  await hand.move(await locateServer(page, 1))
+  await hand.release()
   await settled(page)
   await hand.drag(...(await planTurn(page, 2, 0.1)))
   await press(page, ']', ']', 'Space')
@@ -184,7 +200,12 @@ test('time stands still during a drag and then goes on, and the link replays the
   await expectTimeRunning(page)
 
   const link = await readShareLink(page)
-  expect(await readEdits(link)).toEqual(['Delay', 'SetTimer', 'Partition'])
+  // Whether the stroke also drops messages depends on when it was drawn.
+  expect((await readEdits(link)).filter((kind) => kind !== 'Drop')).toEqual([
+    'Delay',
+    'SetTimer',
+    'Partition',
+  ])
   const other = await newIsolatedPage({ reducedMotion: 'reduce' })
   await openApp(other, new URL(link).hash)
   expect(await readDisplayedState(other)).toEqual(await readDisplayedState(page))
@@ -195,6 +216,7 @@ test('time stands still during a drag and then goes on, and the link replays the
 test('an interrupted drag leaves nothing held, selected or changed', async ({ page }) => {
   await openPaused(page, ELECTION, 20)
   const [mouse, finger] = [await createHand(page, 'mouse'), await createHand(page, 'touch')]
+  await press(page, '2')
   await mouse.drag(...(await planTurn(page, 2, 0.5)))
   await expect(undoButton(page)).toBeEnabled()
   const [, end] = await planSplit(page)
@@ -229,7 +251,9 @@ test('the partition tool previews its cuts as a stroke does', async ({ page }) =
   await expect(page.locator('.gesture-group, .link[data-pending]')).toHaveCount(0)
 })
 
-test('a presenter can drag on a slide, and Escape or the next slide ends only the drag', async ({ page }) => {
+test('a presenter points on a slide, cuts with the tool, and Escape or the next slide ends only the drag', async ({
+  page,
+}) => {
   await presentLesson(page, LESSON)
   const hand = await createHand(page, 'mouse')
   for (const [key, slide] of [
@@ -243,7 +267,15 @@ test('a presenter can drag on a slide, and Escape or the next slide ends only th
     await expect(slideCounter(page)).toContainText(slide)
     await expect(page.locator(HELD).or(sides(page))).toHaveCount(0)
   }
+  // The tool has closed with its slide, so the mouse points again.
+  for (const from of [(await planSplit(page))[0], await locate(page.locator('.slide-heading'))]) {
+    await hand.drag(from, (await planSplit(page))[1])
+    await expect(trail(page)).toBeAttached()
+    await expect(trail(page).or(sides(page))).toHaveCount(0)
+  }
+  await click(page.getByRole('button', { name: 'Cut links' }))
   await hand.drag(...(await planSplit(page)))
+  expect(await trail(page).count()).toBe(0)
   await expect(sides(page)).toHaveCount(2)
 
   // Without Keyboard Lock, the page learns of Escape only by a resize and the end of full screen.
@@ -267,6 +299,8 @@ test('a drag in the speaker window stops the hall’s time until it ends, or the
   const speaker = await openSpeakerWindow(page)
   const slide = speaker.locator('.speaker-slide')
   const hand = await createHand(speaker, 'mouse')
+  await hand.drag(...(await planSplit(slide)))
+  await expect(trail(page), 'the hall sees the speaker point').toBeAttached()
   await click(page.getByRole('button', { name: 'Play', exact: true }))
   await holdSplit(slide, hand)
   await expectTimeStopped(page)
@@ -322,15 +356,17 @@ test.describe('on a phone', () => {
   test('a finger draws a cut, a long press opens the menu, and two fingers zoom', async ({ page }) => {
     await openPaused(page, ELECTION, 20)
     const hand = await createHand(page, 'touch')
+    await page.clock.install()
     await hand.press(await locateServer(page, 2))
-    await expect(page.getByRole('menu', { name: 'S2' })).toBeVisible()
-    await hand.move(await locateServer(page, 5))
-    await expect(page.locator(HELD)).toHaveCount(0)
+    await page.clock.runFor(600)
     await hand.release()
+    await expect(page.getByRole('menu', { name: 'S2' })).toBeVisible()
+    await expect(page.locator(HELD)).toHaveCount(0)
     await press(page, 'Escape')
     // The preview replaces the link that the finger came down on.
     const [outside, end] = await planSplit(page)
-    await hand.hold(shift(await locateBetween(page, 2, 3), 0.3, 0), outside, end)
+    await dwell(page, hand, shift(await locateBetween(page, 2, 3), 0.3, 0))
+    await hand.move(outside, end)
     await expect(outcome(page)).toHaveText('Cut off S3 and S4')
     await hand.cancel()
 
@@ -339,6 +375,31 @@ test.describe('on a phone', () => {
     await hand.release()
     expect(await page.evaluate(() => visualViewport?.scale)).toBeGreaterThan(1)
     await expect(page.locator(HELD).or(undoButton(page))).toHaveCount(0)
+  })
+
+  test('a swipe leaves a link’s run alone, and an edit has a way back, also after a reload', async ({
+    page,
+  }) => {
+    await openPaused(page, ELECTION, 20)
+    const hand = await createHand(page, 'touch')
+    const back = page.getByRole('button', { name: 'Back to the shared run' })
+    const [from, to] = await planSplit(page)
+    await hand.drag(from, to)
+    await expect(page.locator('.toast')).toContainText('touch and hold')
+    await hand.drag(await locateBetween(page, 1, 2), await locateServer(page, 4))
+    await settled(page)
+    await expect(back.or(undoButton(page))).toHaveCount(0)
+
+    await dwell(page, hand, from)
+    await hand.move(to)
+    await hand.release()
+    await expect(back).toBeInViewport()
+    await reloadApp(page)
+    await click(back)
+    await expect(page.getByRole('button', { name: 'Step through' })).toBeVisible()
+    await expect(sides(page)).toHaveCount(0)
+    await click(undoButton(page))
+    await expect(sides(page)).toHaveCount(2)
   })
 
   for (const place of ['lesson', 'embed'])
@@ -363,6 +424,10 @@ test.describe('on a phone', () => {
       expect((await locate(ring)).y).toBe(y)
       await hand.cancel()
       const background = await locateBetween(ring, 3, 4)
+      await dwell(ring, hand, background)
+      await hand.move(shift(background, 0, -60))
+      expect((await locate(ring)).y, 'a stroke does not scroll').toBe(y)
+      await hand.cancel()
       await hand.hold(background, shift(background, 0, -120))
       await expect.poll(async () => (await locate(ring)).y).toBeLessThan(y)
       await expect(ring.locator(HELD)).toHaveCount(0)

@@ -146,10 +146,10 @@ export async function press(...shortcuts: string[]): Promise<void> {
 export function firePointer(
   element: Element,
   phase: 'down' | 'move' | 'up' | 'cancel',
-  { pointerType = 'mouse', isPrimary = true, ...init }: PointerEventInit = {},
+  { pointerType = 'mouse', isPrimary = true, pointerId = 1, ...init }: PointerEventInit = {},
 ): void {
   const event = new MouseEvent(`pointer${phase}`, { bubbles: true, cancelable: true, buttons: 1, ...init })
-  fireEvent(element, Object.assign(event, { pointerType, isPrimary, pointerId: 1 }))
+  fireEvent(element, Object.assign(event, { pointerType, isPrimary, pointerId }))
 }
 
 /** Returns the slider of the seek bar. */

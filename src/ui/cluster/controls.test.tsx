@@ -168,13 +168,13 @@ function trackListeners(target: EventTarget): () => string[] {
 describe('a press on a server', () => {
   const FINGER = { pointerType: 'touch' }
 
-  test('opens its menu if a finger stays for half a second, and lifting it then clicks nothing', async () => {
+  test('opens its menu when a finger lifts after half a second, and clicks nothing', async () => {
     await renderRing(10, { servers: 3 })
     firePointer(server(2), 'down', FINGER)
     firePointer(server(2), 'move', { ...FINGER, clientX: 5 })
-    await wait(400)
-    expect(hasMenu()).toBe(false)
-    await wait(150)
+    await wait(550)
+    expect(hasMenu(), 'it could still become a drag').toBe(false)
+    firePointer(server(2), 'up', FINGER)
     await wait()
     expect([hasMenu(), readActionRow()]).toEqual([true, 'S2'])
     const wouldClick = fireEvent.touchEnd(server(2))
@@ -193,6 +193,8 @@ describe('a press on a server', () => {
     await wait(100)
     firePointer(server(2), phase, { ...pointer, ...at })
     await wait(1000)
+    firePointer(server(2), 'up', pointer)
+    await wait()
     expect([hasMenu(), readActionRow()]).toEqual([false, 'Actions'])
   })
 })

@@ -35,7 +35,7 @@ export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
 }
 
 const COMMAND_INVITATION = remark('Try sending a command.')
-/** Unlike a stroke, this gesture also works where a finger scrolls the page. */
+/** Unlike a stroke, this gesture starts in the same way with a finger and with a mouse. */
 const DRAG_INVITATION = remark('Try dragging a server to cut it off.')
 
 /** Whether a sentence asks the user to act on the cluster. */

@@ -62,6 +62,13 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
     }
   }
 
+  const showDrag = (grip: Grip, path: DragPath, element: HTMLElement) => {
+    // Servers that are between two layouts have no sides to be dropped on.
+    if (sceneRef.current && areServersMoving(sceneRef.current)) run.player.finishTransition()
+    element.setAttribute('data-cursor', grip.kind === 'stroke' ? 'crosshair' : 'grabbing')
+    setDrag({ grip, path })
+  }
+
   const release = useEffectEvent((grip: Grip, path: DragPath, isCompleted: boolean) => {
     const context = getContext()
     const gesture = context && interpretDrag(context, grip, path)
@@ -78,28 +85,22 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
   const onPress = useEffectEvent((event: PointerEvent, element: HTMLElement): DragListener | null => {
     const [context, press] = [getContext(), readPress(event, element)]
     if (context === null || press === null) return null
-    let grip = findGrip(context, press)
+    const firstGrip = findGrip(context, press)
+    let grip = firstGrip
     let shownPath: DragPath | null = null
     // Time stands still even before a dwell, so that a message stays under the pointer.
     run.state.setState({ isFrozen: true })
     return {
       isHolding: () => grip !== null,
       onChange(path) {
-        const hasMoved = path.length > 1
-        if (!hasMoved) {
-          const dwellGrip = findGrip(context, { ...press, hasDwelt: true })
-          // A dwell that takes nothing new is only a slow click.
-          if (dequal(dwellGrip, grip)) return
-          grip = dwellGrip
-        }
+        const isDwellAtPress = path.length === 1
+        if (isDwellAtPress) grip = findGrip(context, { ...press, hasDwelt: true })
         if (grip === null) return unfreeze()
-        // Servers that are between two layouts have no sides to be dropped on.
-        if (sceneRef.current && areServersMoving(sceneRef.current)) run.player.finishTransition()
-        if (hasMoved) element.setPointerCapture(event.pointerId)
-        if (shownPath === null)
-          element.setAttribute('data-cursor', grip.kind === 'stroke' ? 'crosshair' : 'grabbing')
+        // A dwell that takes nothing new is only a slow click.
+        if (isDwellAtPress && dequal(grip, firstGrip)) return
+        if (!isDwellAtPress) element.setPointerCapture(event.pointerId)
         shownPath = path
-        setDrag({ grip, path })
+        showDrag(grip, path, element)
       },
       onEnd(path) {
         if (grip !== null && shownPath !== null) release(grip, shownPath, path !== null)

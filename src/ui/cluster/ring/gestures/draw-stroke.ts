@@ -1,7 +1,7 @@
 import { pairs } from 'd3-array'
 import { includesMove } from '#analysis/goals/controls.ts'
 import { hasCut } from '#analysis/queries/partition.ts'
-import { formatNodeName, isServer, micros } from '#core/base/ids.ts'
+import { formatNodeName, isServer, micros, type NodeId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { scheduleMessageArrivalOrLoss } from '#core/simulation/cluster/network.ts'
 import { isClientLinkCut } from '#core/simulation/model/topology.ts'
@@ -82,10 +82,10 @@ const countPathCrossings = (path: DragPath, a: Point, b: Point): number =>
  */
 function stopMessages(context: GestureContext, path: DragPath, outcome: NetworkOutcome) {
   const { scene, frame, now, allowed } = context
-  const isCut = (from: number, to: number) => hasCut(outcome.cuts, from, to)
-  const onCutLinks = scene.messages.filter(({ flight: { id, lossReason } }) => {
+  const isCut = (from: NodeId, to: NodeId) => isServer(from) && isServer(to) && hasCut(outcome.cuts, from, to)
+  const onCutLinks = scene.messages.filter(({ flight: { id, message, lossReason } }) => {
     if (lossReason === 'Cut' || findFlight(frame, id) === undefined) return false
-    const { from, to } = id
+    const { from, to } = message
     return isServer(from) && isServer(to) ? isCut(from, to) : isClientLinkCut(frame.topology, from, to, isCut)
   })
   const isStopped = ({ flight }: SceneMessage) =>

@@ -1,6 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
+import { differsFromOriginal } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { type PictureTarget, toggleRingTool } from '#services/selection/selection.ts'
@@ -18,7 +19,7 @@ export function getGestureMode(run: Run): GestureMode {
   if (getOpenGoal(lessonState) !== null || page === 'lessonEditor') return 'exploring'
   const end = findWalkthroughEnd(run)
   const isInWalkthrough = end !== null && run.player.now <= end.at
-  const isInLesson = lessonState.lesson.steps.length > 0 && !isLessonSuspended(run, lessonState)
+  const isInLesson = lessonState.lesson.steps.length > 0 && !differsFromOriginal(run.state.getState())
   return isInWalkthrough || isInLesson ? 'watching' : 'exploring'
 }
 

@@ -19,7 +19,15 @@ import {
 import { createPlaybackMoment } from '#engine/client/run/moment.ts'
 import { HeadlessPlayback, playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
-import { type Box, centerOf, distanceToBox, lerpPoint, moveBy, type Point } from '../../scene/geometry.ts'
+import {
+  type Box,
+  centerOf,
+  directionTo,
+  distanceToBox,
+  lerpPoint,
+  moveBy,
+  type Point,
+} from '../../scene/geometry.ts'
 import { pointOnCircle } from '../layout/polygon.ts'
 import { findSideOf, getNodePosition } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
@@ -164,6 +172,50 @@ describe('a stroke', () => {
     expect(stroke(...path, beside(3, 4)).interventions).toEqual([])
     expect(stroke(beside(3, 4, 1.03), beside(3, 4, 0.97)).interventions).toEqual([])
   })
+
+  test.for([0.95, 1.3, 2, 2.4])('of %f turns around a server cuts off only that server', (turns) => {
+    const { stroke, at } = createCluster([], { servers: 9 })
+    const circle = range(0, turns, 0.01).map((turn) => moveBy(at(1), pointOnCircle(0.3 + turn), 80))
+    expect(stroke(...circle).interventions).toEqual([{ kind: 'Isolate', server: 1 }])
+  })
+
+  /** S1's entries are halfway. Cuts off S3 and S4, at a share of the way to them. */
+  function cutEntries(share: number, options = {}) {
+    const { stroke, at } = createCluster([put()], options)
+    const { y } = lerpPoint(at(1), at(3), share)
+    const drawn = stroke({ x: 0, y }, { x: 700, y })
+    return {
+      ...drawn,
+      marked: drawn.kind === 'stroke' && drawn.lost.map(({ flight }) => flight.id.to),
+      lastIndexes: playTo(NOW_MS + 10, drawn.after().setup).frame.servers.map(({ lastIndex }) => lastIndex),
+    }
+  }
+
+  test('loses the messages that are short of it, and marks them on their side of the wall', () => {
+    const drawn = cutEntries(0.75)
+    expect(drawn).toMatchObject({ marked: [3, 4], lastIndexes: [1, 1, 0, 0, 1] })
+    const { scene, at } = drawn.after()
+    const getSide = ({ x }: Point) => Math.sign(x - (scene.layout.walls[0]?.a.x ?? NaN))
+    expect(scene.losses.map((loss) => getSide(loss.at))).toEqual([at(1), at(1)].map(getSide))
+  })
+
+  test('spares the messages that have passed it', () => {
+    expect(cutEntries(0.44)).toMatchObject({
+      text: 'Cut off S3 and S4',
+      marked: [],
+      lastIndexes: [1, 1, 1, 1, 1],
+    })
+  })
+
+  test('says that messages get through, where a goal allows no drop', () => {
+    const { allowed } = inGoal(['partition'])
+    for (const options of [{ allowed }, { allowed: { ...ALL_MOVES, preferred: allowed } }])
+      expect(cutEntries(0.75, options)).toMatchObject({
+        detail: '2 messages still get through',
+        marked: [],
+        interventions: [{ kind: 'Partition' }],
+      })
+  })
 })
 
 describe('a timer', () => {
@@ -206,7 +258,25 @@ describe('a timer', () => {
 
   test('is not reset by the leader of an older term', () => {
     const turned = createCluster([], { edits: [{ kind: 'TimeOut', server: 2 }] }).turn(2, 0.2)
-    expect(turned).toMatchObject({ text: 'Times out in 60 ms', detail: undefined })
+    expect(turned).toMatchObject({ text: 'Times out in 60 ms', detail: 'Unless S2’s election ends first' })
+  })
+
+  test('warns of a crashed leader’s last heartbeat, also if it only reaches the timer that is tied', () => {
+    const first = createCluster([], { edits: [cut(1, 3), heartbeat(1), crash(1)] }).turn(2, 0.2)
+    const detail = 'But S1’s message will reset S2’s timer first'
+    expect(first).toMatchObject({ detail })
+    expect(first.after().turn(3, 0.2)).toMatchObject({ text: 'Times out in 60 ms, with S2', detail })
+  })
+
+  test('warns of an election that another server has started, or will start first', () => {
+    const started = createCluster([crash(1)], { edits: [{ kind: 'TimeOut', server: 3 }] })
+    for (const { turn } of [
+      started,
+      createCluster([crash(1)])
+        .turn(3, 0.1)
+        .after(),
+    ])
+      expect(turn(2, 0.3).detail).toBe('Unless S2 hears from S3 first')
   })
 
   test('stops at both ends of the dial, and is let go far from it', () => {
@@ -214,7 +284,7 @@ describe('a timer', () => {
     expect(turn(2, -0.2).interventions).toEqual([{ kind: 'TimeOut', server: 2 }])
     expect(turn(2, 1.2)).toMatchObject({
       text: 'Times out in 300 ms',
-      detail: 'Unless it hears from S1 first',
+      detail: 'Unless S2 hears from S1 first',
     })
     expect(turn(2, 0.5, at(5)).interventions).toEqual([])
   })
@@ -260,6 +330,27 @@ describe('a message', () => {
       ['Hold for 150 ms', 0, flight.arrivesAt + millis(150)],
       ['Drop the message', 0, undefined],
     ])
+  })
+
+  test('is dropped just outside the lane that its preview draws', () => {
+    const { pull, at, start } = grabEntry()
+    const along = directionTo(at(1), at(3))
+    const held = pull(start)
+    const reach = held.kind === 'message' ? held.lane.width / 2 : NaN
+    const texts = [reach - 2, reach + 2].map(
+      (px) => pull(moveBy(start, { x: along.y, y: -along.x }, px)).text,
+    )
+    expect(texts).toEqual([null, 'Drop the message'])
+  })
+
+  test('looks held until it arrives, unlike the others on its link', () => {
+    const { pull, at, flight } = grabEntry()
+    const { setup } = pull(at(1)).after()
+    const listHeld = (ms: number) =>
+      buildRingScene(playTo(ms, setup), { width: 700, height: 500 }).messages.flatMap((one) =>
+        one.isHeld ? one.flight.id : [],
+      )
+    expect([64, 66, 115, 219, 221].map(listHeld)).toEqual([[], [flight.id], [flight.id], [flight.id], []])
   })
 
   test('that is routine takes a direct hit, so that a stroke can start beside it', () => {

@@ -40,7 +40,7 @@ export function previewGesture(context: GestureContext, gesture: Gesture): RingP
     case 'server':
       return previewServer(context, gesture)
     case 'stroke':
-      return previewStroke(context, gesture)
+      return (gesture.path.length === 1 ? previewBlade : previewStroke)(context, gesture)
     case 'timer':
       return previewTimer(context, gesture)
     case 'message':
@@ -78,31 +78,42 @@ function previewServer({ scene: original }: GestureContext, gesture: ServerGestu
 
 function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture): RingPreview {
   const { path, cuts, lost } = gesture
+  const { layout } = scene
   const tip = boxAround(endOf(path), FINGERTIP)
-  // The blade tells a finger that dwells that it can now draw.
-  const isWaiting = path.length === 1
-  const blade = { ...tip, y: tip.y + (tip.y < tip.height ? tip.height : -tip.height) }
-  const outcome = isWaiting ? { ...gesture, text: t('Draw to cut') } : gesture
+  const arm = LOSS_ARM_EM * layout.fontSize
+  const crosses = lost.map(({ box }) => boxAround(centerOf(box), { width: 2 * arm, height: 2 * arm }))
+  const messages = scene.messages.filter((message) => !lost.includes(message))
   return {
-    scene: { ...shrinkMessages(scene), pendingCuts: cuts },
-    underlay: <SplitOffSides layout={scene.layout} sides={listSplitOffSides(frame, cuts)} />,
+    scene: { ...shrinkMessages({ ...scene, messages }), pendingCuts: cuts },
+    underlay: <SplitOffSides layout={layout} sides={listSplitOffSides(frame, cuts)} />,
     overlay: (
       <>
         <Stroke path={path} />
-        {lost.map(({ flight, box }) => (
-          <path
-            key={flight.serial}
-            className="gesture-loss"
-            d={crossPath(centerOf(box), (CROSS_ARM_EM * scene.layout.fontSize) / 2)}
-          />
+        {crosses.map((box, i) => (
+          <path key={i} className="gesture-loss" d={crossPath(centerOf(box), arm)} />
         ))}
-        <OutcomeLabel placed={placeOutcome(scene.layout, outcome, isWaiting ? enclose([tip, blade]) : tip)} />
-        {isWaiting && <Blade box={blade} tip={endOf(path)} />}
+        <OutcomeLabel placed={placeOutcome(layout, gesture, tip, crosses)} />
       </>
     ),
   }
 }
 
+/** Tells a finger that dwells on the background that it can now draw. */
+function previewBlade({ scene }: GestureContext, gesture: StrokeGesture): RingPreview {
+  const [at] = gesture.path
+  const tip = boxAround(at, FINGERTIP)
+  const blade = { ...tip, y: tip.y + (tip.y < tip.height ? tip.height : -tip.height) }
+  const placed = placeOutcome(scene.layout, { ...gesture, text: t('Draw to cut') }, enclose([tip, blade]))
+  const overlay = (
+    <>
+      <OutcomeLabel placed={placed} />
+      <Blade box={blade} tip={at} />
+    </>
+  )
+  return { scene, overlay }
+}
+
+const LOSS_ARM_EM = 0.45
 const FINGERTIP = { width: 48, height: 48 }
 
 /** Shows the groups of the partition tool as a stroke shows its sides. The first group is the rest of the cluster. */
