@@ -52,6 +52,12 @@ const LegendPanel = () => (
           {t('Drag a message to its recipient to deliver it, back to delay it, or off its link to drop it.')}
         </li>
       </ul>
+      <p>{t('With a finger, touch and hold before you drag. A swipe changes nothing.')}</p>
+      <p>
+        {t(
+          'On a slide or in a shared run, a mouse cuts only after you press C, and takes a message or timer only after you hold or select it.',
+        )}
+      </p>
       <p>
         {t(
           'Select a server, message or link to see its actions. They are also in its context menu, which the right mouse button or a long press opens.',

@@ -39,7 +39,7 @@ const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {
   restart: t('Select a crashed server to restart it.'),
   pause: t('Select a server to pause or resume it.'),
   'time-out': t('Select a server to make it time out.'),
-  'set-timer': t('Turn a timer by its handle, or select a server.'),
+  'set-timer': t('Hold a timer’s dot, then turn it. Or select a server.'),
   isolate: t('Select a server to cut it off from the others.'),
   write: t('Select a server to send it a write.'),
   read: t('Select a server to read from it.'),
