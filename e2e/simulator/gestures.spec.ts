@@ -260,14 +260,13 @@ test('a presenter points on a slide, cuts with the tool, and Escape or the next 
     ['Escape', '1 / 3'],
     ['PageDown', '2 / 3'],
   ] as const) {
-    await holdSplit(page, hand)
+    await holdServerApart(page, hand, 1)
     await press(page, key)
     await hand.release()
     await settled(page)
     await expect(slideCounter(page)).toContainText(slide)
     await expect(page.locator(HELD).or(sides(page))).toHaveCount(0)
   }
-  // The tool has closed with its slide, so the mouse points again.
   for (const from of [(await planSplit(page))[0], await locate(page.locator('.slide-heading'))]) {
     await hand.drag(from, (await planSplit(page))[1])
     await expect(trail(page)).toBeAttached()

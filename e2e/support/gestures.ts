@@ -50,8 +50,8 @@ export async function createHand(page: Page, device: 'mouse' | 'touch' | 'pen'):
     },
     release: () => send(2, position),
     async hold(from, ...points) {
-      await hand.press(from)
-      await hand.move(...points)
+      // Waiting for a busy page to handle the press would count as a dwell.
+      await Promise.all([hand.press(from), hand.move(...points)])
     },
     async pinch(spreadPx) {
       for (let step = 0; step <= STEPS_PER_MOVE; step++) {

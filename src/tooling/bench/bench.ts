@@ -279,7 +279,7 @@ async function measureFrameRates(): Promise<void> {
 async function measureDragging(): Promise<void> {
   const drags: Record<string, (page: Page) => Promise<[Point, Point]>> = {
     'a server': async (page) => [await locateServer(page, 2), await locateServer(page, 5)],
-    'a stroke': (page) => planStroke(page, [1, 2], [4, 5]),
+    'a stroke': (page) => page.keyboard.press('c').then(() => planStroke(page, [1, 2], [4, 5])),
     async 'a timer'(page) {
       const [end, ...path] = await planTurn(page, 2, 0.25)
       return [end, path.at(-1) ?? end]

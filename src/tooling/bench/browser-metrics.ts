@@ -124,10 +124,14 @@ export function measureFrameRate(page: Page, sampleMs = SAMPLE_MS): Promise<numb
   }, sampleMs)
 }
 
+/** Long enough to take a message or a timer in a link's run. */
+const DWELL_MS = 800
+
 /** Measures the frame rate while the mouse drags from one point to another and back, once a second. */
 export async function measureDragFrameRate(page: Page, from: Point, to: Point): Promise<number> {
   await page.mouse.move(from.x, from.y)
   await page.mouse.down()
+  await page.waitForTimeout(DWELL_MS)
   await page.mouse.move(to.x, to.y, { steps: 3 })
   // A press that held nothing would measure ordinary playback.
   await page.locator(HELD).first().waitFor({ state: 'attached' })

@@ -10,7 +10,7 @@ import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 export function CutButton() {
   const run = useRun()
   const isActive = useRunState(({ tool }) => tool === 'partition')
-  // A tool that was left open would turn pointing on the next slide into a cut.
+  // A tool that was left open, as in the speaker window, would turn pointing on the next slide into a cut.
   useEffect(() => {
     if (!isActive) return
     return getLessonStore(run).subscribe(({ index }, before) => {
