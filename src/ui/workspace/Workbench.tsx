@@ -26,7 +26,6 @@ import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { openAndScrollToDebugger } from '../cluster/panels/show-panel.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
 import { SINGLE_EVENT_BINDINGS } from '../cluster/playback/step-commands.ts'
-import { useSubjectPane } from '../cluster/scene/use-subject-pane.ts'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
@@ -201,10 +200,10 @@ function DefaultLayout({ parts }: { parts: WorkbenchParts }) {
   )
 }
 
-/** What a small screen shows without scrolling. `data-subject-pane` says whether to enlarge the ring or the logs. */
+/** What a small screen shows without scrolling. */
 function FirstScreen({ parts, prompt }: { parts: WorkbenchParts; prompt: ReactNode }) {
   return (
-    <div className="workbench-first-screen stacked-panes" data-subject-pane={useSubjectPane() ?? 'ring'}>
+    <div className="workbench-first-screen">
       {parts.ring}
       {parts.logs}
       {parts.actions}
