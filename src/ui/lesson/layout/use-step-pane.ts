@@ -1,31 +1,23 @@
 import { useCloseUp } from '../../close-up/use-close-up.ts'
-import type { PicturePane } from '../../cluster/scene/subject-pane.ts'
-import { useSubjectPane } from '../../cluster/scene/use-subject-pane.ts'
-import { useCurrentStep, useLessonState, useShowsStep } from '../../hooks/use-lesson-state.ts'
+import { measureInitialLength } from '../../cluster/logs/scene/options.ts'
+import { useCurrentStep } from '../../hooks/use-lesson-state.ts'
 
 /**
- * On a small screen, the ring and the logs compete for height. Returns the one that gets the spare space. The lesson's
- * current step decides if it favors one of them. Otherwise, the choice follows what is happening in the simulation.
+ * On a small screen, the ring and the logs compete for height. Returns the one that the current step is about. The
+ * run's events have no say, so that the panes keep their sizes during playback.
  */
-export function useStepPane(): PicturePane {
+export function useStepPane(): 'ring' | 'logs' {
   const step = useCurrentStep()
-  const showsStep = useShowsStep() && step !== undefined
-  // At a goal, ignore the events from before the step.
-  const isGoal = showsStep && step.question?.kind === 'goal'
-  const paneForEvents = useSubjectPane(isGoal ? step.at : 0)
-  const isSeeking = useLessonState((state) => state.isSeeking)
   const hasCloseUpInLogsPane = useCloseUp().logs !== undefined
   if (hasCloseUpInLogsPane) return 'logs'
+  if (step === undefined) return 'ring'
 
-  const isAwayFromStep = !showsStep && !isSeeking
-  if (step === undefined || isAwayFromStep) return paneForEvents ?? 'ring'
-
-  const { shows, targets, question } = step
-  // A question that asks the user to decide for a server is drawn in the pane of the logs.
+  const { scene, shows, targets, question } = step
+  // A decision is made in the pane of the logs, and a goal's moves on the ring.
   if (question?.kind === 'decide') return 'logs'
-  if (isGoal && paneForEvents !== null) return paneForEvents
-  if (!shows.includes('logs')) return 'ring'
+  if (question?.kind === 'goal' || !shows.includes('logs')) return 'ring'
   const highlightsEntry = targets.some(({ kind }) => kind === 'entry')
-  if (!shows.includes('ring') || highlightsEntry) return 'logs'
-  return paneForEvents ?? 'ring'
+  // A scene that starts from given logs, such as Figure 7, is about what becomes of them.
+  const startsWithLogs = scene !== null && measureInitialLength(scene) > 0
+  return highlightsEntry || startsWithLogs || !shows.includes('ring') ? 'logs' : 'ring'
 }
