@@ -3,6 +3,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { createDeposedLeaderRun } from '#ui/cluster/testing/deposed-leader.ts'
+import { REPORTED_LINKS } from '#ui/cluster/testing/reported-runs.ts'
 import {
   actionBar,
   chooseAction,
@@ -134,7 +135,7 @@ test.describe('on a small phone', () => {
   })
 })
 
-test('on a phone, a repair takes room from the ring, and the controls stay in view below a long note', async ({
+test('on a phone, commands and a repair resize nothing, and the controls stay in view below a long note', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 })
@@ -148,13 +149,22 @@ test('on a phone, a repair takes room from the ring, and the controls stay in vi
   while (!(await page.locator('.live-caption').textContent())?.includes('nextIndex')) {
     await press(page, 'ArrowRight')
     await expectPaused(page)
+    expect(await measure()).toEqual([ring, logs, actions])
   }
-  const [ringInRepair, logsInRepair, actionsInRepair] = await measure()
-  expect(logsInRepair?.height).toBeGreaterThan(ringInRepair?.height ?? Infinity)
-  expect(actionsInRepair?.y).toBeCloseTo(actions?.y ?? 0, 0)
+  await expect(logGrid(page).getByText(/nextIndex/)).toBeInViewport({ ratio: 1 })
   await expect(playbackControls(page)).toBeInViewport({ ratio: 0.95 })
   await openDebugger(page)
   await expect(page.locator('.transport-clock small')).toBeInViewport({ ratio: 1 })
+})
+
+test('on a phone, the logs take only the height that they need', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await openApp(page, REPORTED_LINKS['split-write-heal'])
+  expect((await ringPane(page).boundingBox())?.height).toBeGreaterThan(240)
+  await openApp(page, '#/learn/two-leaders/2')
+  expect((await logGrid(page).boundingBox())?.height, 'at a step about the logs').toBeCloseTo(168, 0)
+  await openApp(page, '#/scenario/figure-7/5')
+  await expect(logGrid(page).getByText(/erased/), 'two rows of erased entries fit').toHaveCount(2)
 })
 
 test('at 400% zoom, a lesson’s picture keeps its height, and the page scrolls to the text', async ({

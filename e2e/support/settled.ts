@@ -12,7 +12,8 @@ export function hasSettled(streak: { frames: number }): boolean {
       .getAnimations()
       .some(
         (animation) =>
-          animation instanceof CSSTransition && /^(flex-grow|min-height)$/.test(animation.transitionProperty),
+          animation instanceof CSSTransition &&
+          /^(flex-basis|min-height)$/.test(animation.transitionProperty),
       ) &&
     document.fonts.status === 'loaded'
   streak.frames = isQuiet ? streak.frames + 1 : 0

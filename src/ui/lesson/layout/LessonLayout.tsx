@@ -21,8 +21,7 @@ interface Props {
 
 /**
  * Puts the step's picture beside its panel of text or, on a narrow screen, above it. For lesson-layout.css,
- * `data-subject` says which panes the picture has, and `data-subject-pane` which of them gets the spare height on a
- * small screen.
+ * `data-subject` says which panes the picture has, and `data-subject-pane` which of them a small screen favors.
  */
 export function LessonLayout({ isLesson, footer, children }: Props) {
   const step = useCurrentStep()
