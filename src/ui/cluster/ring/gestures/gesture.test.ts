@@ -353,6 +353,11 @@ describe('a message', () => {
     expect([64, 66, 115, 219, 221].map(listHeld)).toEqual([[], [flight.id], [flight.id], [flight.id], []])
   })
 
+  test('is taken by a finger on it, even if the browser gives that touch to a server', () => {
+    const { grip, start } = grabEntry()
+    expect(grip(start, server(3), true)).toBe('message')
+  })
+
   test('that is routine takes a direct hit, so that a stroke can start beside it', () => {
     const { scene, grip } = createCluster([heartbeat(1)])
     const { flight, box } = scene.messages.find(({ isRoutine }) => isRoutine) as SceneMessage

@@ -6,7 +6,7 @@ import { dequal } from 'dequal'
 import type { ServerId } from '#core/base/ids.ts'
 import { type Intervention, isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
-import { centerOf, distanceBetween, type Point } from '../../scene/geometry.ts'
+import { centerOf, distanceBetween, distanceToBox, type Point } from '../../scene/geometry.ts'
 import { findFlight } from '../../selectors/messages.ts'
 import { getOuterRadius } from '../layout/glyph-metrics.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
@@ -53,8 +53,8 @@ export function findGrip(context: GestureContext, press: Press): Grip | null {
   const isDeliberate = mode === 'cutting' || (isTouch ? hasDwelt : mode === 'exploring')
   const canTake = (thing: PictureTarget) =>
     mode !== 'cutting' && (isDeliberate || hasDwelt || dequal(thing, selected))
-  const isMessage = target?.kind === 'message' && isOnMessage(context, target.message, press)
-  if (isMessage && offers('Drop', 'Delay', 'Deliver') && canTake(target)) return target
+  const message = findPressedMessage(context, press)
+  if (message !== null && offers('Drop', 'Delay', 'Deliver') && canTake(message)) return message
 
   const server = { kind: 'server', server: nearest.id, needsDwell: !isDeliberate } as const
   const canMoveServers = frame.servers.length > 1 && offers('Partition', 'Isolate', 'Heal', 'Cut')
@@ -68,14 +68,21 @@ export function findGrip(context: GestureContext, press: Press): Grip | null {
 
 const ROUTINE_REACH_PX = 12
 
-/** Heartbeats are everywhere, so only a direct hit takes one. A near miss is more likely the start of a stroke. */
-const isOnMessage = ({ scene, frame, omitsTimers }: GestureContext, id: MessageId, { at }: Press): boolean =>
-  findFlight(frame, id) !== undefined &&
-  scene.messages.some(
-    ({ flight, isRoutine, box }) =>
-      isSameMessageId(flight.id, id) &&
-      (!isRoutine || (!omitsTimers && distanceBetween(at, centerOf(box)) < ROUTINE_REACH_PX)),
-  )
+function findPressedMessage(
+  { scene: { layout, messages }, frame, omitsTimers }: GestureContext,
+  { at, target }: Press,
+): Extract<Grip, { kind: 'message' }> | null {
+  // A server's click area is wider than its disc, and covers the messages that are about to arrive.
+  const isBesideServer =
+    target?.kind === 'server' && distanceBetween(at, getNodePosition(layout, target.server)) > layout.radius
+  const id = messages.find(({ flight, isRoutine, box }) => {
+    if (isBesideServer) return !isRoutine && distanceToBox(at, box) === 0
+    if (target?.kind !== 'message' || !isSameMessageId(flight.id, target.message)) return false
+    // Heartbeats are everywhere, so only a direct hit takes one. A near miss is more likely the start of a stroke.
+    return !isRoutine || (!omitsTimers && distanceBetween(at, centerOf(box)) < ROUTINE_REACH_PX)
+  })?.flight.id
+  return id && findFlight(frame, id) ? { kind: 'message', message: id } : null
+}
 
 const RIM_MARGIN_PX = 4
 const HANDLE_REACH_PX = { mouse: 14, touch: 22 } as const

@@ -56,7 +56,7 @@ export function pullMessage(context: GestureContext, id: MessageId, drag: DragPa
 
   function decide(): Outcome {
     if (drag.length === 1)
-      return { interventions: [], text: t('Pull it back to hold it, or aside to drop it') }
+      return { interventions: [], text: t('Pull it back to delay it, or aside to lose it') }
     if (isBackAtStart(drag) || distanceToBox(center, { x: 0, y: 0, ...layout }) > 0) return NO_OUTCOME
     if (isOn(to))
       return propose(
