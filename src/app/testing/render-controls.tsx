@@ -12,6 +12,7 @@ import { Run } from '#engine/client/run/run.ts'
 import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
+import { resetFocusHistory } from '#ui/keyboard/focus.ts'
 import { runAnimationFrame, stubBrowserApis } from './browser-stubs.ts'
 import { WorkerStub } from './worker-stub.ts'
 
@@ -36,6 +37,7 @@ beforeEach(() => {
 
 afterEach(async () => {
   cleanup()
+  resetFocusHistory()
   run?.close()
   run = null
   await drawUntilWorkersAreIdle()

@@ -1,6 +1,7 @@
-import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { CounterexampleScenario } from '#content/counterexample/counterexample-scenario.ts'
 import { micros, serverId } from '#core/base/ids.ts'
+import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
@@ -13,7 +14,7 @@ import {
 } from './violation-search.ts'
 import type { ViolationSearchRequest, ViolationSearchWorkerMessage } from './worker/search-messages.ts'
 
-const run = new Run()
+let run: Run
 
 type FakeSearcher = FakeWorker<ViolationSearchRequest, ViolationSearchWorkerMessage>
 
@@ -40,7 +41,7 @@ vi.stubGlobal('history', {
 
 const found: CounterexampleScenario = {
   scenario: {
-    ...run.state.getState().scenario,
+    ...DEFAULT_SCENARIO,
     name: 'Two leaders',
     servers: 3,
     view: {
@@ -65,11 +66,12 @@ const found: CounterexampleScenario = {
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] })
-  resetViolationSearch(run)
+  run = new Run({ ...DEFAULT_SCENARIO, servers: found.scenario.servers })
   workers = stubWorkers()
   stubCoreCount(4)
   openDialog('findViolation')
 })
+afterEach(() => resetViolationSearch(run))
 
 describe('counterexample search', () => {
   test('splits the work among workers, using the current settings', () => {

@@ -1,21 +1,21 @@
-import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { Run } from './run.ts'
 import { getThrottledRunStores } from './throttled-stores.ts'
 
-const run = new Run()
+let run: Run
 
-// One clock for all tests: the throttle remembers when it last let a frame through.
-beforeAll(() => {
-  vi.useFakeTimers()
-})
 beforeEach(() => {
+  vi.useFakeTimers()
+  run = new Run()
+  // The stores are created on first use, and must see every frame.
+  getThrottledRunStores(run)
   run.state.setState({ frame: frameOf(0) })
   vi.advanceTimersByTime(1000)
 })
-afterAll(() => {
-  vi.useRealTimers()
+afterEach(() => {
+  vi.runAllTimers().useRealTimers()
 })
 
 const frameOf = (eventCount: number) => ({ eventCount }) as Frame
@@ -44,7 +44,6 @@ test('slows to two updates a second when facts come too fast to read', () => {
     vi.advanceTimersByTime(1000 / 60)
   }
   unsubscribe()
-  run.records.facts.length = 0
   const gaps = times.slice(3).map((time, i) => time - (times[i + 2] ?? 0))
   expect(Math.min(...gaps)).toBeGreaterThan(400)
   expect(Math.max(...gaps)).toBeLessThan(550)

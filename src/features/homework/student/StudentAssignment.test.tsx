@@ -1,6 +1,7 @@
 import { cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { hasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
@@ -51,7 +52,7 @@ async function loadFile(submission: Submission, from = assignment): Promise<void
 
 afterEach(() => {
   vi.restoreAllMocks()
-  for (const key of safeLocalStorage.keys()) safeLocalStorage.remove(key)
+  for (const storage of [safeLocalStorage, safeSessionStorage]) storage.keys().forEach(storage.remove)
   setToast(null)
 })
 
