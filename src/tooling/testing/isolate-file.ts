@@ -7,6 +7,12 @@ import { cleanup, configure, getConfig } from '@testing-library/react'
 import { IDBFactory } from 'fake-indexeddb'
 import { afterAll, vi } from 'vitest'
 
+/** The key of a global that holds a file's `cleanUpFile` until that has run and restored the globals. */
+const PENDING_CLEANUP = Symbol.for('whitewater.pendingCleanup')
+
+// If all of the previous file's tests were filtered out, Vitest has imported it without running its hooks.
+Reflect.get(globalThis, PENDING_CLEANUP)?.()
+
 // Generous, because a lazily loaded module is compiled by whichever test first shows it.
 configure({ asyncUtilTimeout: 30_000 })
 
@@ -23,9 +29,14 @@ const undoChanges = [
 globalThis.indexedDB = new IDBFactory()
 vi.resetModules()
 
+Reflect.set(globalThis, PENDING_CLEANUP, cleanUpFile)
 afterAll(async () => {
   cleanup()
   await vi.dynamicImportSettled()
+  cleanUpFile()
+})
+
+function cleanUpFile(): void {
   vi.restoreAllMocks().useRealTimers().unstubAllGlobals().unstubAllEnvs()
   for (const undo of undoChanges) undo()
   configure(testingLibraryConfig)
@@ -36,7 +47,7 @@ afterAll(async () => {
   for (const element of [document.head, document.body]) element.replaceChildren()
   for (const element of [document.documentElement, document.body])
     for (const name of element.getAttributeNames()) element.removeAttribute(name)
-})
+}
 
 /** Returns a function that restores the own properties that `target` has now. */
 function saveProperties(target: object): () => void {
