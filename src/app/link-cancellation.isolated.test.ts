@@ -1,6 +1,7 @@
-import { beforeAll, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { currentUrlFragment, navigate } from '#services/routing/navigation.ts'
 import { stubBrowserHistory } from '#services/routing/testing/fake-history.ts'
@@ -24,15 +25,17 @@ function followSlowLink(name: string): () => Promise<void> {
   navigate(`#/scenario/${name}`)
   return () => {
     finish()
-    return new Promise((resolve) => setTimeout(resolve))
+    return vi.dynamicImportSettled()
   }
 }
 
-beforeAll(() => {
+beforeAll(async () => {
   stubBrowserHistory()
-  return openInitialScenarioWithAutosave(run)
+  await openInitialScenarioWithAutosave(run)
+  await vi.dynamicImportSettled()
 })
 beforeEach(() => followSlowLink('initial')())
+afterEach(finishPendingWork)
 
 test('a slow link does not replace a later one', async () => {
   const finishFirst = followSlowLink('first')

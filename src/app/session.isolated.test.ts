@@ -1,9 +1,10 @@
-import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO, describeOlderEngine, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { listAbandonedScenarioVersions } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import {
   addIntervention,
@@ -61,13 +62,14 @@ const named = (name: string): Scenario => ({ ...DEFAULT_SCENARIO, name })
 
 /** Waits for pending writes, then reads the saved record of the open scenario. */
 async function readSaved(): Promise<SavedScenario | null> {
-  await new Promise((resolve) => setTimeout(resolve, 20))
+  // A read queues behind the writes, which can change the ID if they conflict with another tab's.
+  await scenarioRepository.all()
   return scenarioRepository.find(getOpenScenarioId(run))
 }
 
 /** Simulates a page load: either a reload of this tab or a new visit. */
 async function loadPage(loadKind: 'reload' | 'new'): Promise<void> {
-  await readSaved()
+  await closePage()
   if (loadKind === 'new') fakeHistory.state = null
   run = new Run()
   run.state.setState({ playing: false })
@@ -77,6 +79,12 @@ async function loadPage(loadKind: 'reload' | 'new'): Promise<void> {
     return port
   })
   await port.respondToAll()
+  await finishPendingWork()
+}
+
+async function closePage(): Promise<void> {
+  run.close()
+  await finishPendingWork()
 }
 
 async function seekToMs(ms: number): Promise<void> {
@@ -91,6 +99,7 @@ beforeEach(async () => {
   setToast(null)
   await loadPage('new')
 })
+afterEach(closePage)
 
 test('saves an edit immediately', async () => {
   await seekToMs(500)

@@ -1,4 +1,5 @@
-import { beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import {
   addLesson,
   findSavedLesson,
@@ -22,6 +23,7 @@ const findLessonInEditor = () =>
   savedLessonStore.getState().all?.find(({ id }) => lessonEditorUrlFragment(id) === currentUrlFragment())
 
 beforeEach(() => experimentStore.setState({ definition: DEFAULT_EXPERIMENT }))
+afterEach(finishPendingWork)
 
 test('the experiment becomes the last step of a lesson, which opens in the editor', async () => {
   const id = addLesson(LESSON)

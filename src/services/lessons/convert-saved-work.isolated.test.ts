@@ -1,5 +1,5 @@
 import { IDBFactory } from 'fake-indexeddb'
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 // Compiles the course before any test's time runs.
 import '../compatibility/convert-lecture.ts'
 import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '../compatibility/testing/saved-work.ts'
@@ -25,11 +25,13 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-/** Loads the modules again, as another tab or a reload does. */
+/** Loads the modules again, as another tab or a reload does. The tab finishes its saves before the next test. */
 async function openTab() {
   vi.resetModules()
   const tab = await import('./saved-lessons.ts')
   const { IndexedDbStore } = await import('../persistence/database.ts')
+  const { finishPendingWork } = await import('#engine/client/testing/finish-pending-work.ts')
+  onTestFinished(finishPendingWork)
   const list = () => (tab.savedLessonStore.getState().all ?? []).toSorted((a, b) => b.savedAt - a.savedAt)
   const listTitles = () => list().map(({ text }) => tab.peekLessonTitle(text))
   return { ...tab, list, listTitles, database: IndexedDbStore.prototype }
@@ -134,7 +136,7 @@ test('hanging storage delays the list by one timeout, and the rest follows once 
   expect(tab.listTitles()).toEqual(['Damaged'])
   vi.useRealTimers()
   respond()
-  await expect.poll(tab.listTitles, { timeout: 20_000 }).toEqual(['Crash, week 5', 'Raft: week 5', 'Damaged'])
+  await expect.poll(tab.listTitles, { interval: 0 }).toEqual(['Crash, week 5', 'Raft: week 5', 'Damaged'])
 })
 
 test('a lecture that cannot be read is offered for download on every visit', async () => {

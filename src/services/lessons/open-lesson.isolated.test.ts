@@ -1,5 +1,6 @@
-import { expect, test, vi } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { createImageId } from '#content/lessons/image-text.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { currentRoute } from '../routing/navigation.ts'
 import type { RouteOfKind } from '../routing/routes.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
@@ -24,6 +25,8 @@ title: A puzzle
 
 [${IMAGE_ID}]: ${IMAGE_URL}
 `
+
+afterEach(finishPendingWork)
 
 test('a file opens to be read, and is saved once, with its notes and images', async () => {
   expect(await openLessonMarkdown(FILE)).toBe(true)

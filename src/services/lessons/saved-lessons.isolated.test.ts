@@ -1,4 +1,5 @@
-import { beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { IndexedDbStore } from '../persistence/database.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
 import { lessonRepository } from './lesson-repository.ts'
@@ -37,6 +38,7 @@ beforeEach(async () => {
   for (const { id } of (await lessonRepository.all()).records) await lessonRepository.remove(id)
   savedLessonStore.setState({ all: [] })
 })
+afterEach(finishPendingWork)
 
 test('every change can be undone and redone across reloads', async () => {
   const texts = ['abc', 'aXbc', 'bc', '', 'bcbc', 'bc']

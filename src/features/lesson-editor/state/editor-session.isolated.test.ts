@@ -1,7 +1,7 @@
 // @module-tag long/editor
 
 import fc from 'fast-check'
-import { beforeEach, describe, expect, test } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { LIBRARY_LESSONS } from '#content/built-in/library-lessons.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
@@ -25,6 +25,7 @@ import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { micros, millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { highlightServers } from '#core/scenario/step.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { addImage, imageStore, toLessonFile } from '#services/lessons/images.ts'
 import { hashIncludedSteps } from '#services/lessons/included-changes.ts'
 import { encodeLessonLink, loadLessonText } from '#services/lessons/lesson-links.ts'
@@ -81,6 +82,7 @@ function open(text: string, id: string | null = null) {
 }
 
 beforeEach(() => savedLessonStore.setState({ all: [] }))
+afterEach(finishPendingWork)
 
 function parse(text: string): Lesson {
   const parsed = parseLessonFile(text)

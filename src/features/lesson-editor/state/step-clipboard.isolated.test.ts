@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { createImageId, MAX_LESSON_IMAGES } from '#content/lessons/image-text.ts'
 import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { addImage, imageStore, loadImage, saveImages } from '#services/lessons/images.ts'
 import { addLesson, findSavedLesson, savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { recordSavedPage } from '#services/sharing/hosted-pages.ts'
@@ -51,7 +52,10 @@ beforeEach(() => {
   localStorage.clear()
   setToast(null)
 })
-afterEach(() => vi.unstubAllGlobals())
+afterEach(async () => {
+  await finishPendingWork()
+  vi.unstubAllGlobals()
+})
 
 test.for([
   ['join the section that they land in', [0, 2], 'Xa Xb Yc Ya Yc Yd'],
@@ -86,7 +90,7 @@ test('an image that is only in storage is copied too', async () => {
     return true
   }
   copy(open(WITH_IMAGE))
-  await vi.waitFor(() => expect(written).toContain(IMAGE_URL))
+  await expect.poll(() => written).toContain(IMAGE_URL)
 })
 
 test('copying stores an image of an unsaved lesson, so that the menu of another tab can paste it', async () => {
@@ -127,7 +131,7 @@ test('the menu forgets a copy after ten minutes', async () => {
   const clock = vi.spyOn(Date, 'now').mockReturnValue(0)
   onTestFinished(() => clock.mockRestore())
   copy(open(SECTIONS, [3]))
-  await vi.waitFor(() => expect(getToast()).toBe('1 step copied'))
+  await expect.poll(getToast).toBe('1 step copied')
   const target = open(SECTIONS)
   for (const minutes of [9, 11]) {
     clock.mockReturnValue(minutes * 60_000)

@@ -1,5 +1,6 @@
 import { fireEvent, render, screen } from '@testing-library/react'
-import { expect, test } from 'vitest'
+import { afterEach, expect, test } from 'vitest'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { EditorSession } from '../state/editor-session.ts'
 import { EditorContext, useEditorState } from './editor-context.ts'
 import { QuestionFields } from './QuestionFields.tsx'
@@ -10,6 +11,8 @@ function FirstQuestion() {
   const step = useEditorState(({ draft }) => draft?.lesson.steps[0])
   return step && <QuestionFields step={step} />
 }
+
+afterEach(finishPendingWork)
 
 test('choosing another decision keeps what the author wrote', () => {
   const session = new EditorSession({ text: `---\ntitle: A\n---\n\n${SCENE}\n\n## a\n> at: 10 ms\n` }, 1)

@@ -2,6 +2,7 @@ import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { stubBrowserApis } from '#app/testing/browser-stubs.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { EditorSession } from '../state/editor-session.ts'
@@ -9,7 +10,10 @@ import { EditorContext } from './editor-context.ts'
 import { StepList } from './StepList.tsx'
 
 stubBrowserApis()
-afterEach(cleanup)
+afterEach(async () => {
+  cleanup()
+  await finishPendingWork()
+})
 
 /** Opens the steps a to d at the first one, and clicks the checkboxes with the given numbers. */
 function check(numbers: readonly number[]) {

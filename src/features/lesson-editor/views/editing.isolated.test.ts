@@ -1,7 +1,7 @@
 // What the editor's views do to a session, without rendering them.
 
 import type { KeyboardEvent } from 'react'
-import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
 import { millis } from '#core/base/ids.ts'
@@ -12,6 +12,7 @@ import { applyEditOperation } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import {
   addLesson,
@@ -43,6 +44,8 @@ const list = (session: EditorSession, field: keyof LessonStep) =>
   getDraft(session).lesson.steps.map((step) => step[field])
 const type = (session: EditorSession, field: 'text' | 'notes', value: string) =>
   session.edit((draft) => updateStep(draft, { [field]: value }), field)
+
+afterEach(finishPendingWork)
 
 test('a lesson opens at the given step or the title slide, or else at its first step', () =>
   expect([0, 3, 4].map((number) => getDraft(open(ABC, number)).index)).toEqual([TITLE_INDEX, 2, 0]))
