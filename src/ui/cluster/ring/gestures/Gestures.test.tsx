@@ -83,10 +83,11 @@ const [LEFT, RIGHT] = [
   { x: 795, y: 320 },
 ]
 
-async function drag(pointer: Pointer, { from = LEFT, to = RIGHT, dwells = false } = {}) {
+async function drag(pointer: Pointer, { from = LEFT, to = RIGHT, dwells = false, ms = 350 } = {}) {
   const hand = putDown(pointer, from)
   if (dwells) await dwell()
   hand.move(to)
+  await wait(ms)
   await hand.lift()
 }
 
@@ -198,6 +199,15 @@ describe.each([
     await drag(pointer, turn)
     expect(listEdits()).toEqual(['SetTimer'])
   })
+})
+
+test('a flick does not drop a selected message', async () => {
+  await press('n')
+  const pull = { from: lerpPoint(locateServer(1), locateServer(2), 0.5), to: RIGHT }
+  await drag(FINGER, { ...pull, ms: 150 })
+  expect(listEdits()).toEqual([])
+  await drag(FINGER, pull)
+  expect(listEdits()).toEqual(['Drop'])
 })
 
 type Hand = ReturnType<typeof putDown>

@@ -34,6 +34,9 @@ interface Props extends Size {
   readonly findTarget: (event: PointerEvent) => PictureTarget | null
 }
 
+/** A finger that lifts this soon has only swiped, even if it started on something selected. */
+const MAX_FLICK_MS = 300
+
 /** Lets the user drag things on the ring. It renders nothing itself, but has the ring draw its `preview`. */
 export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTarget, width, height }: Props) {
   const run = useRun()
@@ -88,6 +91,9 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
     const firstGrip = findGrip(context, press)
     let grip = firstGrip
     let shownPath: DragPath | null = null
+    const pressedAt = performance.now()
+    const isFlick = () =>
+      press.isTouch && press.mode !== 'cutting' && performance.now() - pressedAt < MAX_FLICK_MS
     // Time stands still even before a dwell, so that a message stays under the pointer.
     run.state.setState({ isFrozen: true })
     return {
@@ -103,7 +109,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
         showDrag(grip, path, element)
       },
       onEnd(path) {
-        if (grip !== null && shownPath !== null) release(grip, shownPath, path !== null)
+        if (grip !== null && shownPath !== null) release(grip, shownPath, path !== null && !isFlick())
         else if (path !== null && interpretDrag(context, { kind: 'stroke' }, path)?.interventions.length)
           showCutHint(run, press)
         element.removeAttribute('data-cursor')

@@ -10,17 +10,15 @@ import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { isPresenting, showToast } from '#services/ui-state/ui-store.ts'
 import type { GestureMode, Press } from './grip.ts'
 
-/** Returns what the user is doing with a run. Editing a link's run, or playing past its end, starts exploring it. */
+/** Returns what the user is doing with a run. Editing a link's run starts exploring it. */
 export function getGestureMode(run: Run): GestureMode {
   const page = currentRoute().kind
   const lessonState = getLessonStore(run).getState()
   if (run.state.getState().tool === 'partition') return 'cutting'
   if (isPresenting() || page === 'speaker') return 'presenting'
   if (getOpenGoal(lessonState) !== null || page === 'lessonEditor') return 'exploring'
-  const end = findWalkthroughEnd(run)
-  const isInWalkthrough = end !== null && run.player.now <= end.at
   const isInLesson = lessonState.lesson.steps.length > 0 && !differsFromOriginal(run.state.getState())
-  return isInWalkthrough || isInLesson ? 'watching' : 'exploring'
+  return findWalkthroughEnd(run) !== null || isInLesson ? 'watching' : 'exploring'
 }
 
 /** Returns the selected server or message, unless the scenario or the link's sender selected it. */

@@ -63,7 +63,7 @@ function createCluster(acts: Act[] = [], { servers = 5, allowed = ALL_MOVES, edi
     }
   }
   return {
-    ...{ setup, moment, frame, scene, at, onRim, arcOf, drag },
+    ...{ context, setup, moment, frame, scene, at, onRim, arcOf, drag },
     /** From left to right, as in `345|12`. */
     sides: layout.sides.map((side) => side.servers.join('')).join('|'),
     sideOf: (id: number) => centerOf(findSideOf(layout, id)?.box as Box),
@@ -381,6 +381,30 @@ describe('a message', () => {
     const { pull, at } = grabEntry(inGoal(['deliver']))
     expect([3, 1, 5].map((id) => pull(at(id)).interventions.length)).toEqual([1, 0, 0])
   })
+})
+
+test('on a slide, a mouse that dwells beside a server or a message still only points', () => {
+  const { context, scene, at, onRim, arcOf } = createCluster([put()])
+  const dwell = (point: Point, target: PictureTarget) =>
+    findGrip(context, {
+      at: point,
+      target,
+      selected: target,
+      mode: 'presenting',
+      isTouch: false,
+      hasDwelt: true,
+    })?.kind
+  const nearRim = [1.05, 0.95].map((radii) => lerpPoint(at(2), onRim(2, 0.3), radii))
+  expect([...nearRim, onRim(2, arcOf(2))].map((point) => dwell(point, server(2)))).toEqual([
+    undefined,
+    'server',
+    'timer',
+  ])
+  const { flight, box } = scene.messages[0] as SceneMessage
+  const grips = [3, -3].map((px) =>
+    dwell({ ...centerOf(box), y: box.y + box.height + px }, { kind: 'message', message: flight.id }),
+  )
+  expect(grips).toEqual([undefined, 'message'])
 })
 
 describe('in a goal', () => {

@@ -51,6 +51,7 @@ export function findGrip(context: GestureContext, press: Press): Grip | null {
 
   // A mouse that dwells does not count here, because a lecturer often presses, talks, and only then circles.
   const isDeliberate = mode === 'cutting' || (isTouch ? hasDwelt : mode === 'exploring')
+  if (!isDeliberate && !isTouch && !isDirectHit(context, nearest.id, press)) return null
   const canTake = (thing: PictureTarget) =>
     mode !== 'cutting' && (isDeliberate || hasDwelt || dequal(thing, selected))
   const message = findPressedMessage(context, press)
@@ -59,11 +60,28 @@ export function findGrip(context: GestureContext, press: Press): Grip | null {
   const server = { kind: 'server', server: nearest.id, needsDwell: !isDeliberate } as const
   const canMoveServers = frame.servers.length > 1 && offers('Partition', 'Isolate', 'Heal', 'Cut')
   const timerPart = findTimerPart(context, nearest.id, press)
-  if (timerPart !== null && canTake({ kind: 'server', server: nearest.id }))
+  // Circling a server would turn its timer by the rim.
+  const isOnTimer = timerPart === 'timer' || (timerPart === 'rim' && isDeliberate)
+  if (isOnTimer && canTake({ kind: 'server', server: nearest.id }))
     return { ...server, kind: canMoveServers ? timerPart : 'timer' }
   if (target?.kind === 'server') return canMoveServers ? { ...server, ...target } : null
   const canCut = frame.servers.length > 1 && offers('Partition', 'Isolate', 'Cut', 'DisconnectSite')
   return canCut && isDeliberate ? { kind: 'stroke' } : null
+}
+
+/** A direct hit on a timer's handle or a message's dot is this near to its center. */
+const DIRECT_HIT_EM = 0.6
+
+/** Whether a press is on a shape itself. A circle or an underline starts just beside what it points at. */
+function isDirectHit(context: GestureContext, server: ServerId, { at }: Press): boolean {
+  const { layout, messages } = context.scene
+  const isNear = (point: Point | null) =>
+    point !== null && distanceBetween(at, point) <= DIRECT_HIT_EM * layout.fontSize
+  return (
+    distanceBetween(at, getNodePosition(layout, server)) <= layout.radius ||
+    isNear(findTimerHandle(context, server)) ||
+    messages.some(({ box }) => distanceToBox(at, box) === 0 || isNear(centerOf(box)))
+  )
 }
 
 const ROUTINE_REACH_PX = 12
