@@ -393,6 +393,8 @@ test.describe('on a phone', () => {
     await hand.move(to)
     await hand.release()
     await expect(back).toBeInViewport()
+    await press(page, 'd')
+    await expect(back).toBeInViewport()
     await reloadApp(page)
     await click(back)
     await expect(page.getByRole('button', { name: 'Step through' })).toBeVisible()

@@ -9,11 +9,12 @@ import type { Run } from '#engine/client/run/run.ts'
 import { getLessonStore, isAtOrSeekingStep } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { getLinkIntroductionStore, hasLeftSharedRun } from '#services/sharing/link-introduction.ts'
+import { debuggerVisibilityStore, isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { usePageTitle } from '#ui/hooks/browser.ts'
+import { useIsSmallScreen, usePageTitle } from '#ui/hooks/browser.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
@@ -48,6 +49,9 @@ export function SimulatorPage() {
   const link = useStore(getLinkIntroductionStore(run))
   const hasWayBack = useRunState(() => hasLeftSharedRun(run))
   const walkthroughButtons = (link.walkthroughEnd !== null || hasWayBack) && <WalkthroughButtons />
+  // On a small screen, the debugger pushes the caption out of sight.
+  const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
+  const hasButtonsOnTop = (useIsSmallScreen() && hasDebugger) || hasSteps
   useFocusRecovery()
   usePageTitle(formatScenarioTitle(useRunState(({ scenario }) => scenario.name)))
   return (
@@ -57,7 +61,7 @@ export function SimulatorPage() {
         note={
           <>
             {link.introduction !== null && <LinkNote />}
-            {hasSteps && walkthroughButtons}
+            {hasButtonsOnTop && walkthroughButtons}
           </>
         }
         ring={<Ring />}
@@ -65,7 +69,7 @@ export function SimulatorPage() {
         caption={
           <>
             <Caption hasSteps={hasSteps} />
-            {!hasSteps && walkthroughButtons}
+            {!hasButtonsOnTop && walkthroughButtons}
           </>
         }
         layout={hasSteps ? LESSON_LAYOUT : undefined}

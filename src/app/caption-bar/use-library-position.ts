@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import type { LibraryEntry } from '#content/library/library.ts'
+import { differsFromOriginal } from '#engine/client/run/edit-history.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRunState } from '#ui/hooks/run-context.ts'
 
@@ -14,10 +15,9 @@ interface LibraryPosition {
  * empty during that download, and for a scenario that is edited, is not built in or has no explanatory steps.
  */
 export function useLibraryPosition(): LibraryPosition {
-  const name = useRunState(({ scenario, undoable }) => {
-    const isEdited = undoable.length > 0
-    return isEdited || scenario.steps.length === 0 ? null : scenario.name
-  })
+  const name = useRunState((state) =>
+    differsFromOriginal(state) || state.scenario.steps.length === 0 ? null : state.scenario.name,
+  )
   const [library, setLibrary] = useState<readonly LibraryEntry[]>([])
   useEffect(() => {
     if (name === null) return

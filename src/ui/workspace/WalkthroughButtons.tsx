@@ -31,11 +31,12 @@ export function WalkthroughButtons() {
       <Button
         variant={isFollowing ? 'plain' : 'primary'}
         title={t('Play from the start to the shared moment')}
+        singleClick
         onClick={() => playWalkthrough(run)}
       >
         <Play aria-hidden="true" /> {t('Play from the start')}
       </Button>
-      <Button variant="quiet" onClick={() => advanceWalkthrough(run)}>
+      <Button variant="quiet" singleClick={!isFollowing} onClick={() => advanceWalkthrough(run)}>
         {isFollowing ? t('Next step') : t('Step through')}
       </Button>
     </div>
@@ -47,7 +48,7 @@ export function BackToSharedRunButton() {
   const run = useRun()
   if (!useRunState(() => hasLeftSharedRun(run))) return null
   return (
-    <Button onClick={() => void returnToSharedRun(run)}>
+    <Button singleClick onClick={() => void returnToSharedRun(run)}>
       <CornerUpLeft aria-hidden="true" /> {t('Back to the shared run')}
     </Button>
   )
