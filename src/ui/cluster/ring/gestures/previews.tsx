@@ -81,7 +81,8 @@ function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture)
   const { layout } = scene
   const tip = boxAround(endOf(path), FINGERTIP)
   const arm = LOSS_ARM_EM * layout.fontSize
-  const crosses = lost.map(({ box }) => boxAround(centerOf(box), { width: 2 * arm, height: 2 * arm }))
+  // The words keep well clear of the crosses, which matter more here than a server's disc.
+  const crosses = lost.map(({ box }) => boxAround(centerOf(box), FINGERTIP))
   const messages = scene.messages.filter((message) => !lost.includes(message))
   return {
     scene: { ...shrinkMessages({ ...scene, messages }), pendingCuts: cuts },
