@@ -35,7 +35,6 @@ import {
 } from '#services/routing/navigation.ts'
 import { getScenarioLink, parseRoute, type ScenarioLink } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
-import { hasLeftSharedRun } from '#services/sharing/link-introduction.ts'
 import {
   openLinkedComparison,
   openScenarioLink,
@@ -205,7 +204,7 @@ function offerSaved(run: Run, { id, name }: SavedScenario): void {
   })
 }
 
-/** Reopens a saved scenario at its latest position. If it is an edited version of `link`, a toast says so. */
+/** Reopens a saved scenario at its latest position. If it started from `link`, offers the original in a toast. */
 function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void {
   const { toast } = uiStore.getState()
   const lastPosition = readLastPosition()
@@ -216,8 +215,12 @@ function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void
   if (!isOpen) return
   // Opening a scenario clears the toast. Restore it, unless it says that this very scenario has not loaded.
   if (toast?.text !== NOT_LOADED_MESSAGE) setToast(toast)
-  if (saved.link === link?.fragment && hasLeftSharedRun(run))
-    showToast(t('You changed this scenario after you opened the link.'))
+  if (link !== null && saved.link === link.fragment) {
+    showToast(t('You changed this scenario after you opened the link.'), 'plain', {
+      label: t('Open the original'),
+      run: () => void openScenarioLink(run, link),
+    })
+  }
   void restoreLinkIntroduction(run, currentBrowserNavigation().signal)
 }
 
