@@ -10,7 +10,6 @@ import {
   dialogByTitle,
   expectPaused,
   HEADER_DIALOGS,
-  jumpTo,
   libraryScenarioWithoutSteps,
   logGrid,
   openApp,
@@ -62,7 +61,7 @@ test.describe('on a small phone', () => {
     await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
     await actionBar(page).getByRole('button', { name: 'Crash S2' }).tap()
     await expect(serverButton(page, 2, 'crashed')).toBeVisible()
-    await jumpTo(page, 'Undo')
+    await page.locator('.playback-bar').getByRole('button', { name: 'Undo' }).tap()
     await expect(serverButton(page, 2, 'crashed')).toBeHidden()
     await serverButton(page, 2).tap()
 
