@@ -25,7 +25,7 @@ import {
 } from '../testing/ring-runs.ts'
 import { listCards } from './decision-cards.ts'
 import type { Label, LabelPart } from './label.ts'
-import { listMessageLabels } from './message-labels.ts'
+import { listMessageLabels, listRoutineLabels } from './message-labels.ts'
 import { buildRingScene } from './ring-scene.ts'
 import type { RingScene } from './shapes.ts'
 
@@ -205,6 +205,12 @@ class RingOracle {
     const flights = [...this.world.network.inFlight.all(), ...this.world.hosts.flatMap(({ inbox }) => inbox)]
     const serials = (list: readonly { serial: number }[]) => list.map(({ serial }) => serial).sort()
     expect(serials(scene.messages.map(({ flight }) => flight))).toEqual(serials(flights))
+    const { setup, interventionCount } = this.world
+    const delayed = setup.script
+      .slice(0, interventionCount)
+      .flatMap(({ act }) => (act.kind === 'Delay' ? act.message : []))
+    const held = scene.messages.filter(({ isHeld }) => isHeld).map(({ flight }) => flight)
+    expect(delayed).toEqual(expect.arrayContaining(held.map(({ id }) => id)))
     for (const { message, serial } of flights) {
       const labels = labelsOf(serial)
       const drawn = scene.messages.find(({ flight }) => flight.serial === serial)?.label
@@ -216,7 +222,9 @@ class RingOracle {
         labels.map(read).filter((text) => /^(\[\d+\] ?)+$/.test(text)),
         'bare numbers',
       ).toEqual([])
-      if (drawn != null) expect(labels).toContainEqual(drawn)
+      // A routine message has a label only while it is held.
+      const heldLabels = held.filter((flight) => flight.serial === serial).flatMap(listRoutineLabels)
+      if (drawn != null) expect(labels.length > 0 ? labels : heldLabels).toContainEqual(drawn)
       if (message.kind === 'AppendEntries' && message.entries.length > 0) {
         const parts = labels[0]?.rows.flat() ?? []
         const terms = parts.flatMap((part) => ('term' in part ? part.term : []))
