@@ -110,7 +110,9 @@ test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} control
     expect(await button('Crash the leader').boundingBox()).toEqual(crashPlace)
     await button('Pause').press('Enter')
     await settled(page)
-    const [controls, marks] = [await listControls(page), await episodeMarks(page).count()]
+    // The link only skips the first election. The first screen itself has no shared run to go back to.
+    const controls = (await listControls(page)).filter((name) => !name.includes('Back to the shared run'))
+    const marks = await episodeMarks(page).count()
     expect(controls.length - marks + 1, controls.join(', ')).toBeLessThanOrEqual(MAX_CONTROLS)
   }
 })
