@@ -361,9 +361,10 @@ test.describe('on a phone', () => {
     expect(await serverCenter(page, 4)).toEqual(s4)
   })
 
-  test('a long press opens a menu without a contextmenu event, and its release does nothing', async ({
+  test('a long press opens a menu without a contextmenu event, and its release chooses nothing', async ({
     page,
   }) => {
+    await page.clock.install()
     await openApp(page, quiet)
     await page.evaluate(() => addEventListener('contextmenu', (event) => event.stopPropagation(), true))
     const browser = await page.context().newCDPSession(page)
@@ -371,8 +372,9 @@ test.describe('on a phone', () => {
       type: 'touchStart',
       touchPoints: [await serverCenter(page, 2)],
     })
-    await expect(page.getByRole('menu', { name: 'S2' })).toBeVisible()
+    await page.clock.runFor(600)
     await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
+    await expect(page.getByRole('menu', { name: 'S2' })).toBeVisible()
     await settled(page)
     await expect(serverButton(page, 2, 'follower')).toHaveAttribute('aria-pressed', 'true')
     await menuItem(page, 'Crash').tap()
