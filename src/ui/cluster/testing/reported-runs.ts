@@ -1,7 +1,7 @@
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 
-/** The links of runs that version 1.3 told badly. Append one to the app's address to see it. */
+/** The links of runs that earlier versions told badly. Append one to the app's address to see it. */
 export const REPORTED_LINKS = {
   'split-write-heal':
     '#w0.SKrKknMBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwTYixcJAgIDBAMBAgUBAXEEAQF4ATHQ8SJxAgEBeQEy3rkHDQiXz4IBAAAACcWSNTI',
@@ -28,6 +28,21 @@ export const REPORTED_LINKS = {
     '#w0.XGfVGhkBBgIfAAAABC5UaHJlZSBtZW1iZXJzaGlwIGNoYW5nZXMgYXJlIHJlcXVlc3RlZCBhdCBvbmNlBwTewRkOBAEBeAExAQEdAQYAAQIdAQcAAQMdAAEBCN_BGQUAAA',
   'three-disks-stall':
     '#w1.UZfc-0pjZGOSZ2BgYJEJyShKTVVIy8_JyS9PLSpWSE7My8svUSgvyixJZWc9s1i-gLGhfTkfI2MBE5hmKmAB08yFLIyMFYyGjCySi5g4zi6WZ2NgAAA',
+  'five-commands':
+    '#w1.SzU9IFljZGOSZ2BgYOF1K0otzlBIziktLkktYmfdtVCikIWRsYLRcNNEJhCrktHoIjcjRMx47hlGRoigyUMxqKApx-mPU5mAZnGu2bnrPgA',
+  snapshots:
+    '#w1.b2Y_X6VjZGOSZ2BgYOF1K0otzlBIziktLkktYuf99tVPhFGYmZFRgZGpkIWRsYLRkJFZchETIwuIV8loxMgquYiFkQ0iZ8zILrmI7eFldkaIrAkjk-QiDkZmiKwpI4vkIq57pwM0Oa7O3cEItI7TY7byUwA',
+  'lossy-crash':
+    '#w1.UJrNBKZjZGPiYWBgYOF1K0otzlBIziktLkktYmVkn7CQn51172lJxkJWRsYKRsNFt5hArEpGo_MfGRmVL90T1-k4yFPIDJI05nh5pApoCue74gMxAA',
+  'new-server-down':
+    '#w0.RDWles4BBgIfAAAAAwMEDUZyZXNoIGNsdXN0ZXIHBcycN3EEAQF4ATHX-QMBIAECHQEEALD9JiPW3lUpCNG-0AEAAAAJ_lCN4g',
+  'one-cut-link':
+    '#w0.Pk14HMsBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwSMwj4LAwQBAQsEA9SbDCDWyTVxBAEBeAExCM35qgEBAAAJ59dE4A',
+  'tied-timers': '#w0.NRNzUIEBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwOA6jAiAQGOAQJaAQKOAQVaCK3YnQEAAAAJrh7ctQ',
+  partition:
+    '#w1.UX-Dr0xjZGOSZ2BgYOF1K0otzlBIziktLkktYmfteSVeyMLIWMFoeKJRgZOJmZGJlYmZZcolRpBoJaPRr16NQiaQvPG_Lhlejq1nZzABjeF03PfzBAA',
+  crash:
+    '#w0.Q3TYGPUBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwS2lBhxBAEBeAExg50CASLctkRxAwEBeQEyqYIKASsIm6uSAQAAAAm8MTgD',
 }
 
 /** Decodes one of `REPORTED_LINKS`. Its `view` is where the link opens. */
