@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
+import { chooseFollower } from '../story/repairs.ts'
+import type { StoryOptions } from '../story/story.ts'
 import { RepairTracker } from './repairs.ts'
 
 const byFollower =
@@ -18,16 +20,20 @@ const requestTo = (to: number, missing: number, conflicting = 0) =>
 
 interface Setup {
   readonly sent?: MessageRecord[]
-  readonly firstToDelete?: number
-  readonly prefersLargest?: boolean
 }
 
-/** Reads events, each given by its facts, with S4 selected. Returns what the last one is to its repair. */
-function read(events: object[][], { sent = [], firstToDelete, prefersLargest = false }: Setup = {}) {
-  const tracker = new RepairTracker({ selected: 4, prefersLargest })
+/** Reads events, each given by its facts. Returns what the last one is to its repair. */
+function read(events: object[][], { sent = [] }: Setup = {}) {
+  const tracker = new RepairTracker()
   tracker.readEvent([], sent)
-  const toRecord = (fact: object) => ({ fact, cause: 0, firstToDelete }) as FactRecord
-  return events.map((facts) => tracker.readEvent(facts.map(toRecord), [])).at(-1)
+  return events
+    .map((facts, event) =>
+      tracker.readEvent(
+        facts.map((fact) => ({ fact, event, cause: 0 }) as FactRecord),
+        [],
+      ),
+    )
+    .at(-1)
 }
 
 test.for<[string, object[][], string | undefined]>([
@@ -41,7 +47,7 @@ test.for<[string, object[][], string | undefined]>([
   ['the leader’s retry', [[rejects(2)], [{ kind: 'NextBackedUp', server: 1, follower: 2 }]], 'backUp'],
   ['the first batch', [[rejects(2)], [copies(2)]], 'match copy'],
   ['a later batch', [[rejects(2)], [copies(2, { catchUp: 'partial' })], [copies(2)]], 'copy'],
-  ['an unforeseen conflict', [[rejects(2)], [deletes(2), copies(2)]], 'request match delete copy'],
+  ['an unforeseen conflict', [[rejects(2)], [deletes(2), copies(2)]], 'match delete copy'],
   ['a rejection after a crash', [[rejects(2)], [crashes(2)], [rejects(2)]], 'request reject'],
   [
     'a rejection after a pause',
@@ -64,28 +70,29 @@ test.for<[string, object[][], string | undefined]>([
 })
 
 test.for<[string, object[], boolean]>([
-  ['S3’s is not featured', [copies(2, { catchUp: 'partial' }), rejects(3)], false],
-  ['that of the selected S4 takes over', [rejects(4)], true],
-  ['the first deletion takes over', [deletes(3)], true],
-  ['the second does not', [deletes(2), deletes(3)], false],
+  ['S3’s joins its round', [copies(2, { catchUp: 'partial' }), rejects(3)], false],
   ['S3’s follows its end', [copies(2), rejects(3)], true],
   ['its crash ends the round', [crashes(2), rejects(3)], true],
   ['another crash does not', [crashes(5), rejects(3)], false],
   ['an election ends the round', [{ kind: 'BecameLeader' }, rejects(3)], true],
   ['a server that restarts joins the round', [{ kind: 'ServerRestarted' }, rejects(3)], false],
-])('once S2’s repair has begun, %s', ([, facts, isFeatured]) => {
-  expect(read([rejects(2), ...facts].map((fact) => [fact]))?.isFeatured).toBe(isFeatured)
+])('once S2’s repair has begun, %s', ([, facts, isNewRound]) => {
+  expect(read([rejects(2), ...facts].map((fact) => [fact]))?.repair.round.repairs).toHaveLength(
+    isNewRound ? 1 : 2,
+  )
 })
 
 const SENT = [requestTo(2, 1), requestTo(3, 2, 1), requestTo(5, 2, 2)]
 
-test.for<[string, Setup, number]>([
-  ['the first to delete', { sent: SENT, firstToDelete: 3 }, 3],
-  ['the largest, without a forecast', { sent: SENT }, 5],
-  ['the largest, on request', { sent: SENT, firstToDelete: 3, prefersLargest: true }, 5],
-  ['the selected one', { sent: [...SENT, requestTo(4, 1)], firstToDelete: 3 }, 4],
-])('of several followers, a round features %s', ([, setup, featured]) => {
-  expect(read([[rejects(2)]], setup)?.repair.round.featured).toBe(featured)
+test.for<[string, StoryOptions, object[], number]>([
+  ['the first to delete', { unit: 'stage', selected: null }, [deletes(3), deletes(5)], 3],
+  ['the largest, if none deletes', { unit: 'stage', selected: null }, [], 5],
+  ['the largest, in whole events', { unit: 'event', selected: null }, [deletes(3)], 5],
+  ['the selected one', { unit: 'stage', selected: 2 }, [deletes(3)], 2],
+])('of several followers, the story follows %s', ([, options, later, follower]) => {
+  const events = [rejects(2), rejects(5), rejects(3), ...later].map((fact) => [fact])
+  const { repair } = read(events, { sent: SENT }) ?? expect.unreachable()
+  expect(chooseFollower(repair.round, options)).toBe(follower)
 })
 
 test('a repair is known to delete from its first rejection on', () => {
@@ -103,15 +110,15 @@ test('a repair that was due belongs to the round, however late it begins', () =>
         [deletes(5), copies(5)],
       ],
       { sent: SENT },
-    )?.isFeatured,
-  ).toBe(false)
+    )?.repair.round.repairs,
+  ).toHaveLength(2)
 })
 
 test('a repair that only a later fault makes possible has a round of its own', () => {
   expect(
-    read([[deletes(3), copies(3)], [{ kind: 'Healed' }], [deletes(5), copies(5)]], { sent: SENT })
-      ?.isFeatured,
-  ).toBe(true)
+    read([[deletes(3), copies(3)], [{ kind: 'Healed' }], [deletes(5), copies(5)]], { sent: SENT })?.repair
+      .round.repairs,
+  ).toHaveLength(1)
 })
 
 test('in a trace, only its request shows that an append is a catch-up', () => {

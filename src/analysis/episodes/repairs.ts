@@ -1,7 +1,6 @@
-// The one account of a run's log repairs (§5.3). The schedule, the episodes and the pictures all read it, so they
-// agree on what belongs to a repair, which stages it has, and whose repair is explained.
+// The one account of a run's log repairs (§5.3). The story, the episodes and the pictures all read it, so they
+// agree on what belongs to a repair, and which stages it has.
 
-import { greatest } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import { type FactRecord, findRecord, type MessageRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
@@ -17,6 +16,10 @@ export interface Repair {
   readonly size: number
   /** Whether the follower has conflicting entries. This is usually known before it deletes them. */
   deletes: boolean
+  /** The event in which it first deletes entries. */
+  deletesIn?: number
+  /** The last index of the snapshot that the follower has installed, if any. */
+  snapshotIndex?: number
   /** A repair is interrupted if its follower stops, loses touch with its leader or moves on to another term. */
   status: 'underWay' | 'complete' | 'interrupted'
 }
@@ -24,25 +27,17 @@ export interface Repair {
 /** The repairs that one leader makes at about the same time, as after a partition has healed. */
 export interface RepairRound {
   readonly leader: ServerId
-  /** The follower whose repair is explained from start to end. The others are summed up. */
-  featured: ServerId
-  hasDeletion: boolean
+  /** In the order in which they began. */
+  readonly repairs: Repair[]
+  /** The follower that the story follows from start to end, once it has chosen. The others are summed up. */
+  followed?: number
 }
 
 /** What one event contributes to a repair. */
 export interface RepairEvent {
   readonly repair: Readonly<Repair>
-  readonly isFeatured: boolean
   /** In order, each with its facts, the main one first. The transfer of a snapshot has none. */
   readonly stages: readonly { readonly stage: RepairStage; readonly facts: readonly FactRecord[] }[]
-}
-
-/** Which follower of a round to feature. */
-interface Preferences {
-  /** This one, if it needs repair. */
-  readonly selected?: number | null
-  /** Otherwise, the one with the most to repair. By default, it is the first to delete, if any does. */
-  readonly prefersLargest?: boolean
 }
 
 interface TrackedRepair extends Repair {
@@ -50,8 +45,7 @@ interface TrackedRepair extends Repair {
   rejectedIndex: number
   /** The last index that the follower has accepted, or 0. */
   copiedUpTo: number
-  /** The last index of the snapshot that the follower has installed, if any. */
-  snapshotIndex?: number
+  lastEvent: number
   hasRequestStage: boolean
 }
 
@@ -61,8 +55,6 @@ interface Need extends Pick<Repair, 'leader' | 'follower'> {
   /** The events that sent the first and the latest of those requests. */
   readonly firstSentIn: number
   lastSentIn: number
-  /** Whether the latest request is known to be on its way. */
-  isReachable: boolean
   /** The latest round that began while the repair was due. */
   round?: RepairRound | undefined
 }
@@ -87,6 +79,8 @@ const INTERRUPTIONS: readonly FactKind[] = [
   'TermAdopted',
 ]
 
+/** Bounds the memory of a long run. */
+const MAX_RECENT_REPAIRS = 1000
 /** A deleted entry is a rarer sight than a copied one. */
 const CONFLICT_WEIGHT = 2
 
@@ -96,20 +90,20 @@ export const measureRepair = (gap: LogGap | undefined): number =>
 
 /** Turns the records of a simulated run or a trace into repairs. What it says of an event never depends on later ones. */
 export class RepairTracker {
-  private readonly preferences: Preferences
   private needs: Need[] = []
   private readonly latestByFollower = new Map<ServerId, TrackedRepair>()
   /** The round that new repairs can join. */
   private round: RepairRound | null = null
   private readonly repairsByRecord = new WeakMap<FactRecord, Repair>()
+  private recent: TrackedRepair[] = []
 
-  constructor(preferences: Preferences = {}) {
-    this.preferences = preferences
-  }
-
-  /** Returns the repair that a fact is part of, if any. Its event must have been read. */
-  findRepairOf(record: FactRecord): Readonly<Repair> | undefined {
-    return this.repairsByRecord.get(record)
+  /** Returns the repair that a fact is part of, or that a leader's request leads to, as far as events have been read. */
+  findRepairOf(record: FactRecord | MessageRecord): Readonly<Repair> | undefined {
+    if ('fact' in record) return this.repairsByRecord.get(record)
+    return this.recent.find(
+      ({ leader, follower, lastEvent }) =>
+        leader === record.from && follower === record.to && lastEvent > record.event,
+    )
   }
 
   /** Reads the next event's facts, and the messages that it sent. Returns `null` if it is no part of a repair. */
@@ -121,10 +115,10 @@ export class RepairTracker {
     return event
   }
 
-  private readRequest({ from, to, event, gap, significantTransitTime }: MessageRecord): void {
+  private readRequest({ from, to, event, gap }: MessageRecord): void {
     if (gap === undefined) return
     const servers = { leader: from as ServerId, follower: to as ServerId }
-    const latest = { gap, lastSentIn: event, isReachable: significantTransitTime !== undefined }
+    const latest = { gap, lastSentIn: event }
     const need = this.findNeed(servers)
     if (need === undefined) this.needs.push({ ...servers, ...latest, firstSentIn: event })
     else Object.assign(need, latest)
@@ -140,8 +134,7 @@ export class RepairTracker {
       this.needs = this.needs.filter(({ leader }) => leader !== fact.server)
       this.round = null
     }
-    if (CHANGES_REACH.has(fact.kind))
-      for (const need of this.needs) Object.assign(need, { isReachable: false, round: undefined })
+    if (CHANGES_REACH.has(fact.kind)) for (const need of this.needs) need.round = undefined
   }
 
   private assignToRepair(record: FactRecord): TrackedRepair | undefined {
@@ -153,14 +146,12 @@ export class RepairTracker {
     if (!isSame && !beginsRepair(record, this.findNeed(servers))) return undefined
     const repair = isSame ? latest : this.begin(servers, record)
     this.repairsByRecord.set(record, repair)
+    repair.lastEvent = record.event
     return repair
   }
 
   /** Replies, the entries after a snapshot and the news of a commit can all come after a repair has seemed complete. */
-  private continues(
-    { status, round, follower, copiedUpTo, snapshotIndex }: TrackedRepair,
-    fact: Fact,
-  ): boolean {
+  private continues({ status, round, copiedUpTo, snapshotIndex }: TrackedRepair, fact: Fact): boolean {
     switch (fact.kind) {
       case 'NextBackedUp':
       case 'SnapshotAcknowledged':
@@ -171,7 +162,7 @@ export class RepairTracker {
         return status === 'underWay' || (fact.catchUp !== undefined && fact.first - 1 === snapshotIndex)
       case 'CommitLearned':
         if (status !== 'complete') return status === 'underWay'
-        return round === this.round && round.featured === follower && fact.last <= copiedUpTo
+        return round === this.round && fact.last <= copiedUpTo
       default:
         return status === 'underWay'
     }
@@ -179,8 +170,7 @@ export class RepairTracker {
 
   private begin(servers: Servers, record: FactRecord): TrackedRepair {
     const need = this.findNeed(servers)
-    const round = this.findRoundToJoin(servers.leader, need) ?? this.beginRound(servers, record)
-    if (servers.follower === this.preferences.selected) round.featured = servers.follower
+    const round = this.findRoundToJoin(servers.leader, need) ?? this.beginRound(servers.leader)
     const repair: TrackedRepair = {
       ...servers,
       round,
@@ -189,58 +179,38 @@ export class RepairTracker {
       status: 'underWay',
       rejectedIndex: 0,
       copiedUpTo: 0,
+      lastEvent: record.event,
       hasRequestStage: false,
     }
+    round.repairs.push(repair)
+    if (this.recent.push(repair) > MAX_RECENT_REPAIRS) this.recent.shift()
     this.latestByFollower.set(servers.follower, repair)
     return repair
   }
 
-  /** A repair joins the current round if it was already due when that began, or if it overlaps the featured one. */
+  /** A repair joins the current round if it was already due when that began, or if it overlaps one of its repairs. */
   private findRoundToJoin(leader: ServerId, need: Need | undefined): RepairRound | null {
     const { round } = this
     if (round?.leader !== leader) return null
-    const featured = this.latestByFollower.get(round.featured)
-    return need?.round === round || (featured?.round === round && featured.status === 'underWay')
-      ? round
-      : null
+    return need?.round === round || round.repairs.some(({ status }) => status === 'underWay') ? round : null
   }
 
-  private beginRound({ leader, follower: earliest }: Servers, { firstToDelete }: FactRecord): RepairRound {
-    const { selected, prefersLargest } = this.preferences
-    const needs = this.needs.filter((need) => need.leader === leader)
-    const reachable = [
-      earliest,
-      ...needs.flatMap(({ follower, isReachable }) => (isReachable ? follower : [])),
-    ]
-    const featured =
-      reachable.find((follower) => follower === selected) ??
-      (prefersLargest ? undefined : firstToDelete) ??
-      greatest(reachable, (follower) => measureRepair(this.findNeed({ leader, follower })?.gap))
-    this.round = { leader, featured: featured as ServerId, hasDeletion: false }
-    for (const need of needs) need.round = this.round
+  private beginRound(leader: ServerId): RepairRound {
+    this.round = { leader, repairs: [] }
+    for (const need of this.needs) if (need.leader === leader) need.round = this.round
     return this.round
   }
 
   private advance(repair: TrackedRepair, facts: readonly FactRecord[]): RepairEvent {
-    if (findRecord(facts, 'EntriesErased') !== undefined) this.noteDeletion(repair)
-    const isFeatured = repair.round.featured === repair.follower
+    const erasure = findRecord(facts, 'EntriesErased')
+    if (erasure !== undefined)
+      Object.assign(repair, { deletes: true, deletesIn: repair.deletesIn ?? erasure.event })
     const stages = listStages(facts, repair)
-    repair.hasRequestStage ||= isFeatured && stages[0]?.stage === 'request'
+    repair.hasRequestStage ||= stages[0]?.stage === 'request'
     for (const { fact } of facts) noteProgress(repair, fact)
     if (facts.some(({ fact }) => fact.kind === 'EntriesAppended' || fact.kind === 'SnapshotInstalled'))
       this.needs = this.needs.filter(({ follower }) => follower !== repair.follower)
-    return { repair, isFeatured, stages }
-  }
-
-  /** A round's first deletion is the one to explain, even if an intervention has upset the forecast. */
-  private noteDeletion(repair: TrackedRepair): void {
-    const { selected, prefersLargest } = this.preferences
-    const { round } = repair
-    if (!round.hasDeletion && round.featured !== selected && !prefersLargest) round.featured = repair.follower
-    round.hasDeletion = true
-    // What looked like a catch-up may have been passed over so far, so name the request again.
-    repair.hasRequestStage &&= repair.deletes
-    repair.deletes = true
+    return { repair, stages }
   }
 
   private findNeed({ leader, follower }: Servers): Need | undefined {

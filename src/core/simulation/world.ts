@@ -197,11 +197,6 @@ export class World {
     return this.eventCount - 1
   }
 
-  /** False if the servers run a learner's program. */
-  get runsBuiltInRaft(): boolean {
-    return this.handleInput === handleInputWithBugs
-  }
-
   hostOf(id: ServerId): Host | undefined {
     return this.hosts[id - 1]
   }

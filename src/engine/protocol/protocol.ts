@@ -410,7 +410,11 @@ export interface RunRecordsDelta {
   readonly changed: readonly MessageRecord[]
   readonly statusChanges: readonly ServerStatusChange[]
   readonly facts: readonly FactRecord[]
-  /** The time up to which the run has been simulated. */
+  /** Whether the run has no events from `endEvent` on. */
+  readonly isLast: boolean
+  /** The most events that any frame has had. The records of later ones are only the story's look ahead. */
+  readonly reachedEventCount: number
+  /** The time of the last of those events. */
   readonly simulatedTo: Micros
   /** Whether the worker has more records to send, which another frame request will fetch. */
   readonly unfinished: boolean

@@ -119,7 +119,8 @@ class FakeUi {
 
   /** Asserts that the frame and the records match a simulation from scratch. */
   check(): void {
-    const { frame, records, scenario } = this
+    const { frame, scenario } = this
+    const records = this.records.withLookAhead
     const known: SimulationHistory<SafetyViolation> | null = this.session['history']
     if (known === null) throw new Error('nothing is loaded')
     const reference = new SimulationHistory(scenario, (world) => new SafetyChecker(world))

@@ -9,6 +9,8 @@ import { SimulationForkPoint } from '#analysis/ask/forked-simulation.ts'
 import { ElectionDiagnoser } from '#analysis/causes/election-obstacles.ts'
 import { findCheckedEventCauses, findQuorumCauses } from '#analysis/causes/event-causes.ts'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
+import { LOOK_AHEAD_EVENTS } from '#analysis/story/look-ahead.ts'
+import type { Micros } from '#core/base/ids.ts'
 import {
   createSafetyCheckedHistory,
   type SafetyCheckedSimulationHistory,
@@ -56,6 +58,10 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   private isSeeking = true
   /** The position of the last frame sent, as a number of processed events. */
   private lastEventCount = 0
+  /** The furthest that a frame has been: its number of events, and the time of the last one. */
+  private reached = { eventCount: 0, at: 0 as Micros }
+  /** The number of events in the whole run, or Infinity until the look ahead has found its end. */
+  private totalEventCount = Infinity
   /** Hash computations in progress, keyed by position. */
   private readonly hashes = new Map<string, Generator<void, number>>()
   /** Returns the real time in ms. It affects how much work a request does, never the results. */
@@ -78,6 +84,10 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     // The diagnoser explains elections by replaying events, and assumes that the servers follow Raft.
     const runsLearnerProgram = this.history.raft !== undefined
     this.diagnoser = runsLearnerProgram ? null : new ElectionDiagnoser(this.history)
+    const { simulatedCount, simulatedTo } = this.history
+    if (simulatedCount < this.reached.eventCount)
+      this.reached = { eventCount: simulatedCount, at: simulatedTo }
+    this.totalEventCount = Infinity
     this.hashes.clear()
     this.scenario = scenario
     this.epoch = epoch
@@ -104,11 +114,13 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     const { isSeekDone, breakpoint } = this.seek({ position, breakpoints }, isOutOfTime)
     this.isSeeking = !isSeekDone
 
-    const { eventCount } = history.world
-    const areRecordsMissing = isSeekDone && !this.recordAround(eventCount, isOutOfTime)
+    const { eventCount, now } = history.world
+    if (eventCount > this.reached.eventCount) this.reached = { eventCount, at: now }
+    const isRecorded = isSeekDone && this.recordAround(eventCount, isOutOfTime)
     this.lastEventCount = eventCount
     // Recording replays events, which moves the history away from the position.
     if (history.world.eventCount !== eventCount) history.seek(eventCount)
+    const areRecordsMissing = isSeekDone && !(isRecorded && this.lookAhead(eventCount, isOutOfTime))
     const diagnosis = isSeekDone ? (this.diagnoser?.diagnose() ?? null) : null
     const recordDelta = this.takeRecordBatch({ acknowledgedBatch, areRecordsMissing })
 
@@ -143,12 +155,32 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     acknowledgedBatch: number
     areRecordsMissing: boolean
   }): RunRecordsDelta {
-    const { recording, simulatedTo } = this.requireHistory()
+    const { recording } = this.requireHistory()
     const batch = this.recordBatcher.next(recording, request.acknowledgedBatch)
     const hasUnsentEvents = batch.endEvent < recording.end
     const hasUnsentMessageUpdates = recording.changed.size > 0
     const unfinished = request.areRecordsMissing || hasUnsentEvents || hasUnsentMessageUpdates
-    return { ...batch, simulatedTo, unfinished }
+    const { eventCount: reachedEventCount, at: simulatedTo } = this.reached
+    return {
+      ...batch,
+      isLast: batch.endEvent >= this.totalEventCount,
+      reachedEventCount,
+      simulatedTo,
+      unfinished,
+    }
+  }
+
+  /** Records as far past a position as the story needs, and returns whether that is done. */
+  private lookAhead(eventCount: number, isOutOfTime: () => boolean): boolean {
+    const history = this.requireHistory()
+    // With very little memory, a full look ahead would evict the records of the position itself.
+    const distance = Math.min(LOOK_AHEAD_EVENTS, (this.memoryLimits?.records ?? Infinity) / 10)
+    const end = eventCount + distance
+    const isDone = () => history.recording.end >= Math.min(end, this.totalEventCount)
+    // Go a little further, so that the next frames need not.
+    if (!isDone() && history.recordAhead(end + distance / 8, isOutOfTime))
+      this.totalEventCount = history.recording.end
+    return isDone()
   }
 
   /**

@@ -212,7 +212,7 @@ function useRenderedImage(
         time: formatMillisWithoutUnit(moment.now),
       })
       const layout = layOutExportImage(sections, moment.frame)
-      const caption = showsCaption ? getVideoCaption(run, moment, run.player.currentSchedule) : null
+      const caption = showsCaption ? getVideoCaption(run, moment) : null
       setImage(renderer.render(layout, moment, { title, focus: { subject, isAtRest }, caption }))
       setOutdated(false)
       renderer.dispose()

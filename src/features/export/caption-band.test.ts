@@ -32,8 +32,7 @@ test.for(['word ', '字', 'x'])('a caption of 200 times “%s” shrinks until a
 
 test('a video has the opening and the status, but no invitation', () => {
   const playback = new HeadlessPlayback(FRESH_SCENARIO)
-  const captionAt = (ms: number) =>
-    getVideoCaption(new Run(FRESH_SCENARIO), playback.momentAt(ms), playback.schedule)
+  const captionAt = (ms: number) => getVideoCaption(new Run(FRESH_SCENARIO), playback.momentAt(ms))
   expect(captionAt(0).headline).not.toBe('')
   expect(captionAt(25_000).detail).toBe(STATE_MESSAGES.heartbeatsResetTimers)
 })

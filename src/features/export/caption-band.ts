@@ -4,7 +4,6 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import { findCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
 import { buildCaptionText, type CaptionText } from '#ui/cluster/caption/caption-text.ts'
 import { chooseOpening, formatOpening } from '#ui/cluster/caption/opening.ts'
@@ -15,9 +14,9 @@ import { measureTextWidth, renderTextAsSvg } from '#ui/images/svg-text.ts'
 
 export type VideoCaption = Pick<CaptionText, 'headline' | 'detail'>
 
-/** Returns the caption that the page shows while it plays through a moment of `schedule`, without any advice. */
-export function getVideoCaption(run: Run, moment: PlaybackMoment, schedule: PlaybackSchedule): VideoCaption {
-  const subject = findCaptionSubject(moment, { schedule, isPaused: false })
+/** Returns the caption that the page shows while it plays through a moment, without any advice. */
+export function getVideoCaption(run: Run, moment: PlaybackMoment): VideoCaption {
+  const subject = findCaptionSubject(moment)
   if (subject === null) {
     const { servers } = moment.frame
     const opening = chooseOpening(servers.length, currentLeader(servers)?.id)

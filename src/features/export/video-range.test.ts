@@ -3,7 +3,6 @@ import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import { millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { estimateReadingMs } from '#engine/client/schedule/reading-time.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findLibraryEntry } from '#services/persistence/library.ts'
 import {
@@ -16,7 +15,7 @@ import {
 } from './video-range.ts'
 
 const scenario = findLibraryEntry('figure-7')?.scenario as Scenario
-const playback = new HeadlessPlayback(scenario, { pacing: 'stepping' })
+const playback = new HeadlessPlayback(scenario, { level: 'detail' })
 playback.frameAt({ kind: 'time', at: millis(1500) })
 const { schedule, records } = playback
 const AUTO = { autoRate: 1 } as const
@@ -47,17 +46,15 @@ test('the video of an episode shows all of it, and each erasure in motion', () =
 test('the video of an episode leaves time to read each caption, including the last', () => {
   for (const episode of findEpisodes(records)) {
     const shown = film({ ...getEpisodeRange(episode, episode.end.at, schedule), ...AUTO }).map(
-      ({ position }) => schedule.findKeyEventGroup(position),
+      ({ position }) => schedule.findBeat(position),
     )
-    const groups = schedule.keyEventGroups.filter(
+    const groups = schedule.beats.filter(
       ({ event }) => event >= episode.start.event && event <= episode.end.event,
     )
     expect(groups).not.toEqual([])
     for (const group of groups) {
       const frameCount = shown.filter((other) => other === group).length
-      expect((frameCount + 1) / 20).toBeGreaterThanOrEqual(
-        estimateReadingMs(group, group.facts.slice(0, 1)) / 1000,
-      )
+      expect((frameCount + 1) / 20).toBeGreaterThanOrEqual((group.readMs - group.viewingMs) / 1000)
     }
   }
 })

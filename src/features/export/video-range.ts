@@ -5,7 +5,6 @@ import type { Episode } from '#analysis/episodes/episode.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Player } from '#engine/client/run/player.ts'
 import type { RunState } from '#engine/client/run/state.ts'
-import { estimateReadingMs } from '#engine/client/schedule/reading-time.ts'
 import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 
 /** What a video shows: the events from `from` through `to`, in simulated µs, at one of the page's speeds. */
@@ -35,8 +34,8 @@ const BEFORE_ALL_EVENTS = -1
 /** Returns a video's duration in seconds, including the pause at the end. `schedule` must cover the range. */
 export function getVideoDurationSeconds(range: VideoRange, schedule: PlaybackSchedule): number {
   const { startMs, endMs } = getViewingSpan(range, schedule)
-  const last = schedule.findKeyEventGroup(schedule.positionAt(endMs))
-  const unreadMs = last === null ? 0 : last.viewingMs + estimateReadingMs(last, last.facts) - endMs
+  const last = schedule.findBeat(schedule.positionAt(endMs))
+  const unreadMs = last === null ? 0 : last.readMs - endMs
   return ((endMs - startMs) / range.autoRate + Math.max(MIN_FINAL_HOLD_MS, unreadMs / range.autoRate)) / 1000
 }
 
@@ -94,7 +93,7 @@ export function getDefaultVideoRange(
   return { from: now, to, autoRate }
 }
 
-/** Returns the range from just before an episode until `to` (µs), given the `stepping` schedule. It is never empty. */
+/** Returns the range from just before an episode until `to` (µs), given the schedule for stepping. It is never empty. */
 export function getEpisodeRange(
   episode: Episode,
   to: number,

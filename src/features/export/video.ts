@@ -78,7 +78,7 @@ export async function renderVideo(
       const moment = await run.momentAt(viewingMs, getSchedule, EXPORT_LOG_WINDOW, previousMoment)
       if (moment === null) throw new Error('the simulation does not answer')
       previousMoment = moment
-      const caption = hasCaptions ? getVideoCaption(run, moment, getSchedule()) : null
+      const caption = hasCaptions ? getVideoCaption(run, moment) : null
       await drawSvgOnCanvas(canvas, renderer.render(layout, moment, { caption }))
       await encoder.addFrame(i)
       if (signal.aborted) return null

@@ -50,7 +50,7 @@ function* replayAsTrace(scenario: Scenario): Generator<PlaybackMoment> {
   const replay = new TraceReplay(parseTraceLines(writer.lines))
   const session = new TraceReplaySession(replay, new TraceLineStore(), () => 0)
   const records = new RunRecordsCache()
-  const schedule = new PlaybackSchedule(scenario)
+  const schedule = new PlaybackSchedule(scenario.settings)
   for (let eventCount = 1; eventCount <= replay.length; eventCount++) {
     const frame = session.frame({
       position: { kind: 'events', eventCount },

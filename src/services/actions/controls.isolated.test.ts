@@ -93,7 +93,7 @@ test('stepping rests once at a lost majority, and at the same places in both dir
   const findNext = (from: Omit<Rest, 'kind'>) => findNextRest(run, from, () => false)
   const rests: Rest[] = []
   for (let rest = await findNext({ at: millis(55) }); rest; rest = await findNext(rest)) rests.push(rest)
-  expect(rests.map(({ kind }) => kind)).toEqual(['keyEvents', 'stuck', 'keyEvents'])
+  expect(rests.map(({ kind }) => kind)).toEqual(['beat', 'stuck', 'beat'])
   for (const [i, rest] of rests.slice(1).entries())
     expect(await findPreviousRest(run, rest, () => false)).toEqual(rests[i])
 })

@@ -60,11 +60,12 @@ const shown = () => ({ ...frame(), epoch: null, recordDelta: null, now: run.play
 /** Asserts that the cached records match a simulation from scratch. */
 function expectTrueRecords(): void {
   const history = new SimulationHistory(run.state.getState().scenario, (world) => new SafetyChecker(world))
-  while (history.world.nextAt() <= run.records.simulatedTo && history.end === null)
-    history.seek(history.simulatedCount + 1)
-  expect(run.records.messages).toEqual(history.recording.messages)
-  expect(run.records.facts).toEqual(history.recording.facts)
-  expect(run.records.statusChanges).toEqual(history.recording.statusChanges)
+  const { endEvent, withLookAhead } = run.records
+  history.seek(withLookAhead.endEvent)
+  for (const list of ['messages', 'facts', 'statusChanges'] as const) {
+    expect(withLookAhead[list]).toEqual(history.recording[list])
+    expect(run.records[list]).toEqual(history.recording[list].filter(({ event }) => event < endEvent))
+  }
 }
 
 beforeEach(async () => {

@@ -3,6 +3,7 @@
 // Stepping and the other relative moves go through a queue, so that each of several rapid key presses starts where the
 // previous one ended.
 
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -16,7 +17,6 @@ import {
 } from '#engine/client/run/find-rest.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
-import type { PlaybackPosition } from '#engine/client/schedule/playback-position.ts'
 import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'

@@ -131,9 +131,6 @@ interface WaitingActions {
 /** Returns the store of a run's waiting actions. Rewinding, undoing or opening a scenario drops them. */
 export const getWaitingActionsStore = memoizePerRun((run) => {
   const store = createStore<WaitingActions>(() => ({ actions: [], requestedAtEventCount: 0 }))
-  // Playback normally slows down to explain some events in stages. Skip those stages while an action is
-  // waiting.
-  run.player.skipStagesWhile(() => store.getState().actions.length > 0)
   run.state.subscribe((state, before) => {
     const { actions, requestedAtEventCount } = store.getState()
     if (actions.length === 0) return

@@ -52,7 +52,7 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
   // drives this run (`isFollowing`), the frame lags behind the seek, so its position proves nothing.
   const isPastStart = frame === null || (frame.eventCount > start.event + 1 && !player.isFollowing())
   if (current !== scenario || isPastStart) return
-  await player.playTo(findSettledPosition(run, end), { maxMs: MAX_REPLAY_MS, playsOn, pacing: 'stepping' })
+  await player.playTo(findSettledPosition(run, end), { maxMs: MAX_REPLAY_MS, playsOn, level: 'detail' })
 }
 
 /**
@@ -63,8 +63,8 @@ function findSettledPosition(run: Run, end: Episode['end']): RunPosition {
   const schedule = run.player.getSteppingSchedule()
   const settled = schedule.positionAt(schedule.viewingTimeOfLastStage(end) + SETTLE_MS)
   // A stage that has begun by then is shown to its end, as when the followers learn of a commit.
-  const group = schedule.findKeyEventGroup(settled)
-  const settledAt = Math.max(settled.at, group?.stage === undefined ? 0 : group.rest.at)
+  const beat = schedule.beats.findLast(({ start }) => start.at <= settled.at)
+  const settledAt = Math.max(settled.at, beat?.stage === undefined ? 0 : beat.rest.at)
   const next = listEpisodes(run).find(({ start }) => start.event > end.event)
   const justBeforeNext = next === undefined ? Infinity : next.start.at - 1
   const at = Math.floor(Math.min(settledAt, justBeforeNext)) as Micros

@@ -45,10 +45,10 @@ export async function freezeRun(run: Run, step: LessonPosition | null): Promise<
   // A run plays the steps that its scenario carries as a lesson. The frozen run gets only `step`, below.
   const frozenRun = new Run({ ...scenario, steps: [] })
   // A run normally gets its records from its worker, in updates called deltas. Give it all of them in one.
-  const { facts, messages, statusChanges } = records
+  const { facts, messages, statusChanges } = records.withLookAhead
   frozenRun.records.applyDelta({
     ...frame.recordDelta,
-    firstEvent: 0, // The update starts at the first event.
+    firstEvent: -Infinity, // The update starts at the first event.
     changed: [], // There are no messages from earlier updates to correct.
     facts,
     messages,
@@ -57,7 +57,7 @@ export async function freezeRun(run: Run, step: LessonPosition | null): Promise<
   frozenRun.state.setState({ frame, playing: false, stepping, stage })
   frozenRun.player.copyTimeFrom(player)
   // Unless the run is at a rest, draw its last event as complete.
-  frozenRun.player.skipStagesWhile(() => true)
+  frozenRun.player.isPacedByLesson = () => true
   if (step !== null) attachStep(frozenRun, step)
   return frozenRun
 }

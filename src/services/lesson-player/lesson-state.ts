@@ -9,6 +9,7 @@ import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { StepPosition } from '#analysis/episodes/step-stages.ts'
+import { comparePositions } from '#analysis/story/position.ts'
 import {
   BLANK_LESSON,
   findMomentInsertionIndex,
@@ -27,7 +28,6 @@ import {
 } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
-import { comparePositions } from '#engine/client/schedule/playback-position.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
@@ -137,7 +137,7 @@ export const getLessonStore = memoizePerRun((run) => {
     return getLessonStore(run).getState().attempt === null ? 'pausedBySlide' : 'pausedByGoal'
   })
   // Playback normally explains some events in stages. Skip those while the lesson's text does the explaining.
-  run.player.skipStagesWhile(() => isPacedByLesson(run))
+  run.player.isPacedByLesson = () => isPacedByLesson(run)
   return createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
 })
 

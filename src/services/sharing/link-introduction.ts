@@ -65,10 +65,10 @@ export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState):
   const { openCount } = state.getState()
   const isScenarioReplaced = () => state.getState().openCount !== openCount
   const hasEarlierKeyEvent = () => {
-    // A long run discards its oldest facts, so `keyEventGroups` may lack the earliest key events. In that case, assume
+    // A long run discards its oldest facts, so `beats` may lack the earliest key events. In that case, assume
     // that there was one.
     if (records.evicted.facts > 0) return true
-    const firstAt = player.schedule.keyEventGroups[0]?.at
+    const firstAt = player.schedule.beats[0]?.at
     if (firstAt === undefined) return false
     // A key event at exactly the shared time counts only if some of the events at that time have run by the shared
     // position.

@@ -10,7 +10,7 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
-import { estimateReadingMs, MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
+import { MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
@@ -98,7 +98,7 @@ test('the walkthrough hurries through heartbeats, but leaves each caption its ti
   const shownMs = new Map<number | undefined, number>()
   run.player.onTick((_now, _frame, elapsedMs) => {
     const viewingMs = run.player.getViewingTime()
-    const event = run.player.schedule.keyEventGroups.findLast((group) => group.viewingMs <= viewingMs)?.event
+    const event = run.player.schedule.beats.findLast((group) => group.viewingMs <= viewingMs)?.event
     if (run.state.getState().playing) shownMs.set(event, (shownMs.get(event) ?? 0) + elapsedMs)
   })
   playWalkthrough(run)
@@ -106,12 +106,12 @@ test('the walkthrough hurries through heartbeats, but leaves each caption its ti
   expectPausedAt(18_600)
   const totalMs = [...shownMs.values()].reduce((a, b) => a + b)
   expect(totalMs).toBeLessThan(run.player.getViewingTime() - 100_000)
-  const groups = run.player.schedule.keyEventGroups
+  const groups = run.player.schedule.beats
   expect(groups.length).toBeGreaterThan(5)
   const FRAME_TOLERANCE_MS = 200
   for (const group of groups)
     expect(shownMs.get(group.event), group.topic).toBeGreaterThan(
-      estimateReadingMs(group, group.facts.slice(0, 1)) - FRAME_TOLERANCE_MS,
+      group.readMs - group.viewingMs - FRAME_TOLERANCE_MS,
     )
 })
 

@@ -126,7 +126,9 @@ function listMarks({ stageMarks, rows }: LogsScene): string[] {
 
 test('the messages that a caption is about get their labels first', () => {
   const { moment, caption, subject } =
-    [...stepToRests(libraryRun('split-vote').scenario, 3)].at(-1) ?? expect.unreachable()
+    [...stepToRests(libraryRun('split-vote').scenario, 3)].findLast(
+      ({ moment }) => moment.beat?.topic === 'voteGranted',
+    ) ?? expect.unreachable()
   const [first] = buildRingScene(moment, { ...RING, subject, isAtRest: true }).messages
   expect(first?.flight).toMatchObject({ sentIn: caption.record.event, message: { voteGranted: true } })
 })

@@ -3,13 +3,14 @@
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { isRepairStage } from '#analysis/episodes/stages.ts'
+import type { Level } from '#analysis/story/beat.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { findRecord } from '#core/simulation/history/records.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { crash } from '#core/simulation/testing/short-scripts.ts'
-import { type Pacing, TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
+import { TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findCaptionSubject } from './caption/caption-subject.ts'
 import { chooseCaption } from './caption/caption-text.ts'
@@ -22,20 +23,20 @@ import { findEntry, watchEvents } from './testing/stage-oracle.ts'
 const PANE = { width: 620, height: 490 }
 
 /** Returns each stage that playback shows, as it is once its transition has run. */
-function watchStages(scenario: Scenario, pacing: Pacing = 'auto') {
-  const playback = new HeadlessPlayback(scenario, { pacing })
+function watchStages(scenario: Scenario, level: Level = 'main') {
+  const playback = new HeadlessPlayback(scenario, { level })
   const { schedule } = playback
   playback.frameAt({ kind: 'time', at: micros((scenario.script.at(-1)?.at ?? 0) + millis(400)) })
-  return schedule.keyEventGroups.flatMap(({ stage, event, viewingMs }) => {
+  return schedule.beats.flatMap(({ stage, event, viewingMs }) => {
     if (stage === undefined) return []
     const moment = playback.momentAt(viewingMs + TRANSITION_MS - 1)
-    const subject = findCaptionSubject(moment, { schedule, isPaused: false }) ?? expect.unreachable()
+    const subject = findCaptionSubject(moment) ?? expect.unreachable()
     return { stage, event, moment, headline: chooseCaption(subject, moment).claims[0] }
   })
 }
 
-const watchRepairs = (scenario: Scenario, pacing?: Pacing) =>
-  watchStages(scenario, pacing).filter(({ stage }) => isRepairStage(stage) && stage !== 'otherRepair')
+const watchRepairs = (scenario: Scenario, level?: Level) =>
+  watchStages(scenario, level).filter(({ stage }) => isRepairStage(stage) && stage !== 'otherRepair')
 
 test.for([
   ['split-write-heal', 'S4: request delete copy apply'],
@@ -81,13 +82,13 @@ test('a request that is delivered by hand is shown like any other', async () => 
   })
 })
 
-test('if the first command goes to the minority, the first that commits has its stages too', async () => {
+test('writes that are clicked straight through a partition go without their middle stages', async () => {
   const stages = watchStages(await loadReportedRun('split-write-heal')).map(({ stage }) => stage)
-  expect(stages.slice(0, 7).join(' ')).toBe('append send store append send store commit')
+  expect(stages.slice(0, 4).join(' ')).toBe('append append commit request')
 })
 
 test('of several commands at once, the logs count the one that the caption is about', async () => {
-  const counted = watchStages(await loadReportedRun('quick-commands'))
+  const counted = watchStages(await loadReportedRun('quick-commands'), 'detail')
     .filter(({ stage }) => stage !== 'learn')
     .map(({ stage, moment }) => `${stage} ${buildLogsScene(moment, PANE).tallies[0]?.index}`)
   expect(counted.join()).toBe(
@@ -101,28 +102,29 @@ test('a snapshot that replaces a conflicting log says so', () => {
   const { schedule } = playback
   playback.frameAt({ kind: 'time', at: millis(1800) })
   const { viewingMs, facts } =
-    schedule.keyEventGroups.find(({ facts }) => findRecord(facts, 'SnapshotInstalled')) ??
-    expect.unreachable()
+    schedule.beats.find(({ facts }) => findRecord(facts, 'SnapshotInstalled')) ?? expect.unreachable()
   const moment = playback.momentAt(viewingMs)
-  const subject = findCaptionSubject(moment, { schedule, isPaused: false }) ?? expect.unreachable()
+  const subject = findCaptionSubject(moment) ?? expect.unreachable()
   expect(chooseCaption(subject, moment).claims.map(({ id }) => id)).toEqual([
     'installedSnapshot',
     'discardedLog',
     'commandsWereLost',
   ])
-  expect(facts.flatMap((record) => schedule.findRepairOf(record) ?? [])).toMatchObject([{ deletes: true }])
+  expect(facts.flatMap((record) => schedule.story.findRepairOf(record) ?? [])).toMatchObject([
+    { deletes: true },
+  ])
 })
 
-test('if the follower crashes in mid-repair, its earlier stages stay, and the first to delete takes over', async () => {
+test('if the follower crashes in mid-repair, the story follows the first that does delete', async () => {
   const run = await loadReportedRun('three-followers')
   const told = watchRepairs({ ...run, script: [...run.script, scriptItemAt(3700, crash(3))] })
   expect(told.map(({ stage, headline }) => `${stage} ${headline?.values.server}`).join()).toBe(
-    'request 3,stepDown 3,reject 3,backUp 3,request 5,match 5,delete 5,copy 5,apply 5',
+    'request 5,reject 5,backUp 5,match 5,delete 5,copy 5,apply 5',
   )
 })
 
 test('no other stage interrupts a round of repairs', async () => {
-  const stages = watchStages(await loadReportedRun('nine-servers'), 'stepping').map(({ stage }) => stage)
+  const stages = watchStages(await loadReportedRun('nine-servers'), 'detail').map(({ stage }) => stage)
   expect(stages.slice(stages.indexOf('request')).filter((stage) => !isRepairStage(stage))).toEqual([])
 })
 
@@ -159,6 +161,6 @@ test.for(range(byTestSize({ quick: 2, full: 50 })))(
       if (stage !== 'backUp') expect(moment.request?.message).toEqual(events[event]?.received)
     }
     const listHeadlines = (stages: typeof watched) => stages.map(({ headline }) => headline)
-    expect(listHeadlines(watched)).toEqual(listHeadlines(watchRepairs(scenario, 'stepping')))
+    expect(listHeadlines(watched)).toEqual(listHeadlines(watchRepairs(scenario, 'detail')))
   },
 )

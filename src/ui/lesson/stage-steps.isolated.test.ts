@@ -1,5 +1,6 @@
 import { afterEach, beforeAll, expect, test } from 'vitest'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
+import type { Beat } from '#analysis/story/beat.ts'
 import { BLANK_LESSON, BLANK_STEP, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -10,7 +11,6 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
-import type { KeyEventGroup } from '#engine/client/schedule/key-event-groups.ts'
 import { getStepStage } from '#engine/client/schedule/stage-rests.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
@@ -45,10 +45,8 @@ beforeAll(async () => {
   for (;;) {
     const [rest] = await stepper.press(1, 1)
     if (rest === undefined) break
-    if (rest.kind !== 'keyEvents') continue
-    const stage = getStepStage(
-      player.currentSchedule.findKeyEventGroup(rest.moment.position) as KeyEventGroup,
-    )
+    if (rest.kind !== 'beat') continue
+    const stage = getStepStage(player.currentSchedule.findBeat(rest.moment.position) as Beat)
     steps.push({ ...BLANK_STEP, scene, ...player.currentPosition(rest.moment.frame), stage })
     pictures.push(describePicture(stepper.run))
   }

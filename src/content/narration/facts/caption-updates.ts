@@ -70,7 +70,7 @@ export const CAPTION_UPDATES = {
   leaderWasSuperseded: (server: ServerId) =>
     claim('leaderWasSuperseded', 'But another leader was elected after {server}.', { server }),
   leaderLacksMajority: (server: ServerId) =>
-    claim('leaderLacksMajority', 'But {server} is cut off from a majority.', { server }),
+    claim('leaderLacksMajority', 'But {server} cannot reach a majority.', { server }),
   entryAwaitsDisk: claim('entryAwaitsDisk', 'The entry is waiting to be written to disk.'),
   entryAwaitsStalledDisk: claim(
     'entryAwaitsStalledDisk',

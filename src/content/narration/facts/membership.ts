@@ -174,7 +174,7 @@ const UNKNOWN_COMMIT_REASON: Reason = [
 /** Why a leader postpones a change. Each reason is worded first for beginners, and then technically. */
 const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'], Reason>> = {
   CatchingUp: [
-    claim('changeAwaitsCatchUp', 'Changes are made one at a time.'),
+    claim('changeAwaitsCatchUp', 'It is waiting for new servers to catch up.'),
     claim('changeAwaitsCatchUp', 'The previous change is waiting for new servers to catch up.'),
   ],
   AnotherChange: [

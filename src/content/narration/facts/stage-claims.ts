@@ -68,6 +68,7 @@ export const STAGE_MESSAGES = {
   // A repair begins with a request.
   leaderSendsEntries: msg('{leader}, the leader of term {term}, sends {contents} to {server}.'),
   leaderSendsHeartbeat: msg('{leader}, the leader of term {term}, sends a heartbeat to {server}.'),
+  requestWasInFlight: msg('{server} gets a request that {leader} sent as the leader of term {term}.'),
   followsNewerTerm: msg('{server} follows it, because that term is newer than its own.'),
   isInLeadersTerm: msg('{server} is already in that term.'),
   stillLeadsOldTerm: msg('{server} still acts as the leader of term {oldTerm}.'),

@@ -303,6 +303,22 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
     return isDone
   }
 
+  /**
+   * Simulates and records up to an event count, and returns to the seek position. Returns true if the run has no
+   * events after those that are recorded.
+   */
+  recordAhead(end: number, shouldYield = neverYield): boolean {
+    const { eventCount } = this.world
+    this.keyframes.pin('displayed', this.createKeyframe())
+    this.seek(this.recording.end)
+    this.isFastForwarding = false
+    this.run(() => this.recording.end >= end, shouldYield)
+    const isExhausted = this.nextEventTime() === Infinity
+    this.keyframes.pin('recorder', this.createKeyframe())
+    this.seek(eventCount)
+    return isExhausted
+  }
+
   /** Extends the recording past `eventCount`, or starts a new one if it is too far away. False if interrupted. */
   private recordAround(eventCount: number, shouldYield: () => boolean): boolean {
     if (!this.canExtendRecordingTo(eventCount)) {

@@ -1,12 +1,13 @@
 import { dequal } from 'dequal'
 import { NEVER } from '../../base/ids.ts'
+import { hasQuorum } from '../../raft/model/configuration.ts'
+import { currentConfiguration } from '../../raft/model/server.ts'
 import type { Host } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { findSides, type Sides } from '../cluster/partition.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 import type { World } from '../world.ts'
 import { noteErasedMajority } from './erasures.ts'
-import { noteFirstToDelete } from './first-deletion.ts'
 import { recordMessage } from './message-significance.ts'
 import { type ExecutedEvent, factImportance } from './notable-events.ts'
 import {
@@ -49,7 +50,7 @@ export class RunRecorder extends RunRecords {
   recordFact(reported: Fact, { event, at, cause, trigger }: ExecutedEvent, world: World): void {
     const fact = this.addDetailsFromHistory(reported, world)
     if (factImportance(fact) === 'quiet') return
-    const record = { event, at, cause, fact }
+    const record = noteMinority({ event, at, cause, fact }, world)
     const isIntervention = trigger.kind === 'Act'
     this.facts.push(isIntervention ? this.noteChangeOfSides(record, world) : record)
   }
@@ -90,7 +91,6 @@ export class RunRecorder extends RunRecords {
 
   /** Finishes recording the current event. */
   finishEvent(world: World): void {
-    if (world.runsBuiltInRaft) noteFirstToDelete(this.facts, world)
     this.recordStatusChanges(world)
     this.end = world.eventCount
     this.evictOldest()
@@ -141,6 +141,25 @@ export class RunRecorder extends RunRecords {
       this.latestStatuses[server] = status
     }
   }
+}
+
+/** Adds `minority` to the record of a campaign that too few servers can hear. */
+function noteMinority(record: FactRecord, { hosts, network }: World): FactRecord {
+  const { fact } = record
+  if (fact.kind !== 'BecameCandidate' && fact.kind !== 'PreVoteStarted') return record
+  const reached = hosts.filter(
+    ({ id, up, paused }) =>
+      id === fact.server ||
+      (up && !paused && !network.isCut(id, fact.server) && !network.isCut(fact.server, id)),
+  )
+  const minority = reached.map(({ id }) => id)
+  // A server that has missed a membership change cannot win by its outdated configuration.
+  const bestInformed = reached.reduce(
+    (a, b) => (b.server.log.length > a.server.log.length ? b : a),
+    hosts[fact.server - 1] as Host,
+  )
+  const configuration = currentConfiguration(bestInformed.server)
+  return hasQuorum(configuration, (id) => minority.includes(id)) ? record : { ...record, minority }
 }
 
 function getProcessState({ up, paused }: Host): ServerStatusChange['state'] {

@@ -121,6 +121,8 @@ export interface MessageRecord extends MessageOutcome {
   /** The indexes of the entries that a simulated AppendEntries was sent with, if any. */
   readonly entries?: { readonly first: number; readonly last: number }
   readonly sentAt: Micros
+  /** `endsAt` as of when the message was sent. */
+  readonly plannedEndsAt: Micros
   /** The index of the event that sent the message. */
   readonly event: number
   /** Whether an imported trace lacks this message's sending or its arrival. The timeline draws only the known half. */
@@ -162,8 +164,8 @@ export interface FactRecord {
   readonly fact: Fact
   /** Set if the fact began, changed or ended a partition: the groups that the network was split into until then. */
   readonly sidesBefore?: Sides
-  /** Set where repairs may begin: the first of this leader's followers that will delete entries, if nobody intervenes. */
-  readonly firstToDelete?: ServerId
+  /** Set if a server campaigns without a majority in reach: the servers that it does reach, including itself. */
+  readonly minority?: readonly ServerId[]
 }
 
 /** The record of a fact of a given kind. */
@@ -182,11 +184,19 @@ export function isOneLinkChange(first: FactRecord | undefined, second: FactRecor
   return isCutOrRestoration(first.fact) && isCutOrRestoration(second.fact)
 }
 
+/** The records of one event, with its index and its time in µs. */
+export interface RecordedEvent {
+  readonly event: number
+  readonly at: number
+  readonly facts: readonly FactRecord[]
+  readonly sent: readonly MessageRecord[]
+}
+
 /** Yields the facts and the sent messages of each event that has either, from the event `first` on. */
 export function* groupByEvent(
   { facts, messages }: { readonly facts: readonly FactRecord[]; readonly messages: readonly MessageRecord[] },
   first = -Infinity,
-) {
+): Generator<RecordedEvent> {
   let nextFact = countLeadingMatches(facts, ({ event }) => event < first)
   let nextMessage = countLeadingMatches(messages, ({ event }) => event < first)
   while (nextFact < facts.length || nextMessage < messages.length) {
@@ -195,7 +205,13 @@ export function* groupByEvent(
     while (facts[nextFact]?.event === event) nextFact++
     // The messages of a trace are not strictly in event order.
     while ((messages[nextMessage]?.event ?? Infinity) <= event) nextMessage++
-    yield { event, facts: facts.slice(firstFact, nextFact), sent: messages.slice(firstMessage, nextMessage) }
+    const at = (nextFact > firstFact ? facts[firstFact]?.at : messages[firstMessage]?.sentAt) as number
+    yield {
+      event,
+      at,
+      facts: facts.slice(firstFact, nextFact),
+      sent: messages.slice(firstMessage, nextMessage),
+    }
   }
 }
 
@@ -219,6 +235,7 @@ export function toMessageRecord(flight: InFlightMessage, isSignificant?: boolean
     tone,
     routine,
     sentAt,
+    plannedEndsAt: flight.endsAt,
     event,
     ...plannedMessageOutcome(flight),
   }

@@ -12,10 +12,11 @@
 // slower one.
 
 import type { StoreApi } from 'zustand/vanilla'
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import { isFrameAt, type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
+import { isFrameAt, toSeekPosition } from '../schedule/playback-position.ts'
 import { measureHurriedAdvance } from '../schedule/quiet-stretches.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import type { ApproachingMode } from './player-mode.ts'

@@ -1,22 +1,23 @@
 // Finds where the Step back (‹) and Step forward (›) buttons stop, simulating no further than it takes to know.
 //
 // This file calls a `Rest` a stop. There is a stop:
-// - after each group of key events;
+// - at each beat;
 // - at each safety violation, and at the end of the run;
 // - where only routine heartbeats are in flight (the cluster is *quiet*), if the cluster is stuck in a new way, such
 //   as without a majority.
 
+import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import { micros } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/model/settings.ts'
 import { type Frame, SMALLEST_LOG_WINDOW } from '../../protocol/protocol.ts'
-import type { KeyEventGroup } from '../schedule/key-event-groups.ts'
-import { comparePositions, type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
+import { toSeekPosition } from '../schedule/playback-position.ts'
+import type { TimedBeat } from '../schedule/schedule.ts'
 import type { Run } from './run.ts'
 import type { RestKind } from './state.ts'
 import { isStillSettling, listStuckStates } from './stuck-states.ts'
 
 /**
- * If this many of the longest election timeouts pass without a key event or a scripted action, the run counts
+ * If this many of the longest election timeouts pass without a beat or a scripted action, the run counts
  * as idle. The `patient` limit applies where something can still happen after a long silence. Both are kept low,
  * because the seek bar grows to cover whatever has been simulated.
  */
@@ -43,7 +44,7 @@ export async function findNextRest(
 ): Promise<Rest | null> {
   const { frame } = run.state.getState()
   if (frame === null) return null
-  const { electionTimeoutMax, latencyMax } = frame.settings
+  const { latencyMax } = frame.settings
   const idleAt = findIdleTime(run, frame, from)
   let searchTo = from.at + Math.max(1, latencyMax)
   for (;;) {
@@ -52,30 +53,17 @@ export async function findNextRest(
     const hasRunEnded = frameAhead.end !== null
     const candidates = listCandidateStops(run, frameAhead).filter((stop) => comparePositions(stop, from) > 0)
     const stop = await findFirstConfirmedStop(run, candidates, isCancelled)
-    if (stop === undefined) {
-      if (searchTo >= idleAt || hasRunEnded) return null
-      // Look twice as far ahead.
-      searchTo = Math.min(idleAt, searchTo + (searchTo - from.at))
-    } else {
-      if (hasRunEnded || isStopCertain(run, stop, searchTo)) return stop
-      // More events may still join the stop's group and move the stop. Look a little past it, and check again.
-      searchTo = Math.max(searchTo, stop.at) + electionTimeoutMax
-    }
+    // A stop beyond the frame may come after a violation that has not been seen yet.
+    if (stop !== undefined && (hasRunEnded || stop.at <= searchTo)) return stop
+    if (stop === undefined && (searchTo >= idleAt || hasRunEnded)) return null
+    searchTo = stop?.at ?? Math.min(idleAt, searchTo + (searchTo - from.at))
   }
 }
-
-/**
- * Whether searching beyond the time `searchedTo` (µs) could not change the first stop. A stop beyond that
- * time may come after a violation that has not been seen yet. An earlier one still moves if more events join
- * its group.
- */
-const isStopCertain = ({ player }: Run, stop: Rest, searchedTo: number): boolean =>
-  stop.at <= searchedTo && player.getSteppingSchedule().isRestFinal(stop, searchedTo)
 
 const fetchFrame = (run: Run, at: number, isCancelled: () => boolean): Promise<Frame | null> =>
   run.frameAt({ kind: 'time', at: micros(at) }, SMALLEST_LOG_WINDOW, isCancelled)
 
-/** Returns the time at which a search for the next key event gives up, in µs. */
+/** Returns the time at which a search for the next beat gives up, in µs. */
 function findIdleTime({ state, records }: Run, frame: Frame, from: PlaybackPosition): number {
   const { electionTimeoutMax, heartbeatInterval } = frame.settings
   const needsPatience = canMissHeartbeats(frame) || isAnyoneWaiting(frame)
@@ -109,10 +97,7 @@ export async function findPreviousRest(
   from: PlaybackPosition,
   isCancelled: () => boolean,
 ): Promise<Rest> {
-  // Simulate a little ahead first. In the middle of a round of votes, the latest vote would otherwise look
-  // like the end of its group, and so like a stop.
-  const { frame, scenario } = run.state.getState()
-  await run.simulateTo(micros(from.at + (frame ?? scenario).settings.electionTimeoutMax), isCancelled)
+  const { frame } = run.state.getState()
   const findLastStop = (knownFrame: Frame | null) => {
     if (knownFrame === null) return undefined
     const candidates = listCandidateStops(run, knownFrame).filter((stop) => comparePositions(stop, from) < 0)
@@ -135,8 +120,8 @@ async function fetchEarlierRecords(run: Run): Promise<Frame | null> {
     : null
 }
 
-/** Makes a stop that needs no check for a stuck cluster. All such stops have the kind `keyEvents`. */
-const toUnconditionalStop = (position: PlaybackPosition): Rest => ({ ...position, kind: 'keyEvents' })
+/** Makes a stop that needs no check for a stuck cluster. All such stops have the kind `beat`. */
+const toUnconditionalStop = (position: PlaybackPosition): Rest => ({ ...position, kind: 'beat' })
 
 /** Returns the first candidate that really is a stop. A quiet position is one only if the cluster is newly stuck. */
 async function findFirstConfirmedStop(
@@ -171,30 +156,30 @@ async function isNewlyStuck(
 }
 
 /**
- * Lists the quiet positions: a group's messages have arrived, except for routine heartbeats, and the next group has
+ * Lists the quiet positions: a beat's messages have arrived, except for routine heartbeats, and the next beat has
  * not begun. Each is a candidate for a `stuck` stop, which `isNewlyStuck` has yet to confirm.
  */
 function listQuietPositions(run: Run): Rest[] {
   // We cannot predict whether an imported trace or a learner's program is stuck.
   const isOtherImplementation = run.isTrace || run.hasProgram
   if (isOtherImplementation) return []
-  const groups = listCachedGroups(run)
-  return groups.flatMap(({ quietAt: at }, i) => {
+  const beats = listCachedBeats(run)
+  return beats.flatMap(({ quietAt: at }, i) => {
     if (at === null) return []
-    // Suppose that the user stops here and crashes S1. The crash starts a group at this very time. The time alone
+    // Suppose that the user stops here and crashes S1. The crash starts a beat at this very time. The time alone
     // would then not put the stop before the crash, so also count the events that precede it.
-    const nextGroup = groups[i + 1]
-    const eventCount = nextGroup?.at === at ? nextGroup.event : undefined
+    const nextBeat = beats[i + 1]
+    const eventCount = nextBeat?.at === at ? nextBeat.event : undefined
     return { kind: 'stuck', at, eventCount }
   })
 }
 
-/** Lists the groups of key events whose records the page still has. */
-const listCachedGroups = ({ player, records }: Run): KeyEventGroup[] =>
-  player.getSteppingSchedule().keyEventGroups.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
+/** Lists the beats whose records the page still has. */
+const listCachedBeats = ({ player, records }: Run): TimedBeat[] =>
+  player.getSteppingSchedule().beats.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
 
 /**
- * Lists, in order, the stops of the cached groups, the quiet positions between them, the violations up to
+ * Lists, in order, the stops of the cached beats, the quiet positions between them, the violations up to
  * `frame`, and the end of the run if `frame` has reached it.
  */
 function listCandidateStops(run: Run, frame: Frame): Rest[] {
@@ -207,7 +192,7 @@ function listCandidateStops(run: Run, frame: Frame): Rest[] {
     return lastFact?.event === event ? { at: lastFact.at, eventCount } : []
   })
   const end = frame.end === null ? [] : [{ at: frame.lastEventAt, eventCount: frame.eventCount }]
-  const positions = [...listCachedGroups(run).map((group) => group.rest), ...violations, ...end]
+  const positions = [...listCachedBeats(run).map((beat) => beat.rest), ...violations, ...end]
   return [...positions.map(toUnconditionalStop), ...listQuietPositions(run)]
     .filter(({ at }) => at <= (frame.end?.at ?? Infinity))
     .sort(comparePositions)

@@ -1,15 +1,14 @@
 import type { Repair } from '#analysis/episodes/repairs.ts'
 import type { InnerStage, Stage } from '#analysis/episodes/stages.ts'
+import type { Beat } from '#analysis/story/beat.ts'
+import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import type { KeyEventGroup } from '../schedule/key-event-groups.ts'
-import type { PlaybackPosition } from '../schedule/playback-position.ts'
 import { MAX_READING_MS } from '../schedule/reading-time.ts'
-import type { PlaybackSchedule } from '../schedule/schedule.ts'
-import { TRANSITION_MS } from '../schedule/schedule.ts'
+import { type PlaybackSchedule, type TimedBeat, TRANSITION_MS } from '../schedule/schedule.ts'
 import { countFactsAfter, getFrameAfterStage } from './partial-frame.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 
@@ -40,18 +39,24 @@ export interface PlaybackMoment {
   readonly statusChanges: readonly ServerStatusChange[]
   /** Returns how long ago playback reached an earlier event, in milliseconds of viewing time. */
   ageOf(record: { readonly event: number; readonly at: number }): number
-  /** The stages of the latest two captions, latest first. A caption that is not about a stage is left out. */
+  /** The viewing time in `schedule`, in milliseconds. */
+  readonly viewingMs: number
+  /** Its later beats lie in the future. */
+  readonly schedule: PlaybackSchedule
+  /** The latest beat that has had its caption. */
+  readonly beat: TimedBeat | null
+  /** The last two beats to which the picture has turned, latest first. It turns to one shortly before its caption. */
+  readonly beatsInView: readonly TimedBeat[]
+  /** Those of them that are stages. */
   readonly stages: readonly ShownStage[]
-  /** Whether commands and repairs can have stages. They cannot in a trace, for example. */
-  readonly hasStages: boolean
   /** The AppendEntries of a repair that has just arrived, while playback shows what it causes. */
   readonly request: (InFlightMessage & { readonly message: AppendEntries }) | null
-  /** Returns the repair that a fact is part of, if any. Its mutable fields may describe the future. */
-  findRepairOf(record: FactRecord): Readonly<Repair> | undefined
+  /** Returns the repair that a fact or a request is part of, if any. Its mutable fields may describe the future. */
+  findRepairOf(record: FactRecord | MessageRecord): Readonly<Repair> | undefined
 }
 
 /** A stage that playback has reached. Times are in milliseconds of viewing time. */
-export interface ShownStage {
+export interface ShownStage extends Pick<Beat, 'event'> {
   readonly kind: Stage
   /** The stage's facts that have happened so far. The first one determines its kind. */
   readonly facts: readonly FactRecord[]
@@ -81,15 +86,23 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   const { stage, transition } =
     scheduled.eventCount === eventCount ? scheduled : { stage: undefined, transition: 1 }
   const position = { at: now, eventCount, stage }
+  const begunCount = countLeadingMatches(
+    schedule.beats,
+    ({ start }) => comparePositions(start, position) <= 0,
+  )
+  const beatsInView = schedule.beats.slice(Math.max(0, begunCount - 2), begunCount).reverse()
   return {
     frame: getFrameAfterStage(frame, stage),
     position,
     now,
     transition,
-    stages: listShownStages(source, position),
-    hasStages: schedule.hasStages,
-    request: findHandledRequest(source, position),
-    findRepairOf: (record) => schedule.findRepairOf(record),
+    viewingMs,
+    schedule,
+    beat: schedule.findBeat(position),
+    beatsInView,
+    stages: listShownStages(source, beatsInView),
+    request: findHandledRequest(source, beatsInView[0]),
+    findRepairOf: (record) => schedule.story.findRepairOf(record),
     facts: records.facts,
     factCount: countShownFacts(records, eventCount, stage),
     messages: records.messages,
@@ -99,16 +112,16 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
 }
 
 function findHandledRequest(
-  { frame, records, schedule }: PlaybackMomentSource,
-  position: PlaybackPosition,
+  { frame, now, records, schedule }: PlaybackMomentSource,
+  beat: Beat | undefined,
 ): PlaybackMoment['request'] {
   const { lastEventAt, eventCount, lastEvent } = frame
   const flight = lastEvent?.delivered
-  if (!schedule.hasStages || position.at !== lastEventAt || flight?.message.kind !== 'AppendEntries')
+  if (schedule.telling.unit === 'event' || now !== lastEventAt || flight?.message.kind !== 'AppendEntries')
     return null
   const facts = records.facts.slice(records.factsUpTo(eventCount - 1), records.factsUpTo(eventCount))
-  const isInCaption = schedule.findKeyEventGroup(position)?.facts.some((record) => facts.includes(record))
-  return isInCaption && facts.some((record) => schedule.findRepairOf(record))
+  const isInCaption = beat?.facts.some((record) => facts.includes(record))
+  return isInCaption && facts.some((record) => schedule.story.findRepairOf(record))
     ? (flight as PlaybackMoment['request'])
     : null
 }
@@ -128,44 +141,23 @@ function countShownFacts(
   return count - countFactsAfter(stage, lastEventFacts)
 }
 
-/** Builds `PlaybackMoment.stages`. The schedule has one group of events for each caption. */
 function listShownStages(
-  { schedule, viewingMs, isStepping }: PlaybackMomentSource,
-  position: PlaybackPosition & { readonly eventCount: number },
+  { schedule, frame, now, viewingMs, isStepping }: PlaybackMomentSource,
+  beats: readonly TimedBeat[],
 ): ShownStage[] {
-  const count = schedule.countGroupsUpTo(position)
-  const lastTwoGroups = schedule.keyEventGroups.slice(Math.max(0, count - 2), count)
-  const stages = lastTwoGroups.flatMap((group, i) => {
-    if (group.stage === undefined) return []
-    const facts = group.facts.filter(({ event }) => event < position.eventCount)
-    // The reading time counts from the caption's latest fact, or else from the group's first event.
-    const latestEvent = facts.at(-1) ?? group
-    const readingEndsMs = schedule.viewingTimeOfEvent(latestEvent) + MAX_READING_MS
-    const nextCaptionMs = lastTwoGroups[i + 1]?.viewingMs ?? Infinity
-    const stuckCheckMs = (isStepping ? findStuckCheckMs(schedule, group, position) : null) ?? Infinity
-    const endMs = Math.min(readingEndsMs, stuckCheckMs, nextCaptionMs)
-    return {
-      kind: group.stage,
-      facts,
-      ageMs: viewingMs - group.viewingMs,
-      lifetimeMs: endMs - group.viewingMs,
-    }
+  return beats.flatMap((beat, i) => {
+    const { stage: kind, event, startMs, quietAt } = beat
+    if (kind === undefined) return []
+    // Stepping can stop at `quietAt` to explain that the cluster is stuck. The stage must be over by then.
+    const isQuiet = isStepping && quietAt !== null && now >= quietAt
+    const endMs = Math.min(
+      beat.viewingMs + MAX_READING_MS,
+      isQuiet ? schedule.viewingTimeOf({ at: quietAt - 1 }) : Infinity,
+      beats[i - 1]?.startMs ?? Infinity,
+    )
+    const facts = beat.facts.filter((record) => record.event < frame.eventCount)
+    return { kind, event, facts, ageMs: viewingMs - startMs, lifetimeMs: endMs - startMs }
   })
-  return stages.reverse()
-}
-
-/**
- * The Step forward button can stop at `quietAt`, when a group's messages have all arrived, to explain that the cluster
- * is stuck. The group's caption must be gone by then. Returns the viewing time 1 µs before that stop, or `null` if
- * playback has not reached it.
- */
-function findStuckCheckMs(
-  schedule: PlaybackSchedule,
-  { quietAt }: KeyEventGroup,
-  position: PlaybackPosition,
-): number | null {
-  const hasReachedCheck = quietAt !== null && position.at >= quietAt
-  return hasReachedCheck ? schedule.viewingTimeOf({ at: quietAt - 1 }) : null
 }
 
 /** Returns how far the animation of an event, or of one of its facts, has run, from 0 to 1. */

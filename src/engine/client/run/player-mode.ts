@@ -1,7 +1,7 @@
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
+import type { Level } from '#analysis/story/beat.ts'
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
-import type { PlaybackPosition } from '../schedule/playback-position.ts'
-import type { Pacing } from '../schedule/schedule.ts'
 import type { SharedClockFollower } from './shared-clock.ts'
 
 /**
@@ -39,7 +39,7 @@ export interface ApproachingMode {
 export interface Destination {
   readonly position: RunPosition
   readonly stage?: StepStage | undefined
-  readonly pacing?: Pacing | undefined
+  readonly level?: Level | undefined
   /** Whether ordinary playback takes over on arrival, instead of a pause. */
   readonly playsOn: boolean
   /** Resolves the promise that `playTo` returned. */

@@ -150,7 +150,7 @@ test('the position while playback waits for an event does not include that event
 })
 
 test.for([
-  [Infinity, 7000, 10_000],
+  [Infinity, 7000, 11_000],
   [1000, 900, 1300],
 ] as const)('playing to a position within %f ms pauses exactly there', async ([maxMs, least, most]) => {
   const run = await open(FRESH_SCENARIO, false)

@@ -1,5 +1,7 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
+import type { Level } from '#analysis/story/beat.ts'
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import {
   beforeEventsAt,
@@ -8,8 +10,8 @@ import {
   toRunPosition,
 } from '#core/simulation/history/position.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
-import { type PlaybackPosition, toSeekPosition } from '../schedule/playback-position.ts'
-import { type Pacing, type PlaybackSchedule, TRANSITION_MS } from '../schedule/schedule.ts'
+import { toSeekPosition } from '../schedule/playback-position.ts'
+import { AUTO_TELLING, type PlaybackSchedule, type Telling, TRANSITION_MS } from '../schedule/schedule.ts'
 import { findStageRest } from '../schedule/stage-rests.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { PlaybackAdvancer } from './advancer.ts'
@@ -64,18 +66,16 @@ export class Player {
   private readonly clock: ViewingClock
   private readonly state: StoreApi<RunState>
   private readonly run: PlayerHost
-  private readonly skipStagesConditions: (() => boolean)[] = []
+  /** Whether a lesson sets the pace at present. It shows whole events, unless its step stops at a stage. */
+  isPacedByLesson = (): boolean => false
+  /** The server that stepping follows wherever there is a choice. */
+  private followedServer: number | null = null
   private stopLoop: (() => void) | null = null
   private readonly listeners = new Set<PlaybackTickListener>()
 
   constructor(state: StoreApi<RunState>, records: RunRecordsCache, run: PlayerHost) {
     this.run = run
-    this.clock = new ViewingClock(state, records, {
-      // Stages are impossible for a trace or a learner's program, whose order of rules is unknown. Compared runs have
-      // no stages either: they share only the time, so they would differ if one of them stopped inside an event.
-      hasStages: () => !run.isTrace && !run.hasProgram && this.companion === null && !this.isFollowing(),
-      choosePacing: () => this.choosePacing(),
-    })
+    this.clock = new ViewingClock(state, records, () => this.chooseTelling())
     this.state = state
     this.playhead = new Playhead({
       state,
@@ -202,7 +202,7 @@ export class Player {
    * store a schedule, because an edit replaces it.
    */
   get schedule(): PlaybackSchedule {
-    return this.clock.getSchedule('auto')
+    return this.clock.getSchedule(this.getTelling('main'))
   }
 
   /** The schedule that the picture and the caption use now. It differs from `schedule` while stepping, for example. */
@@ -213,35 +213,34 @@ export class Player {
   /** Returns the schedule for stepping, and makes it show the stages of the selected server from now on. */
   getSteppingSchedule(): PlaybackSchedule {
     const { selection } = this.state.getState()
-    this.clock.followServer(selection?.kind === 'server' ? selection.server : null)
-    return this.clock.getSchedule('stepping')
+    this.followedServer = selection?.kind === 'server' ? selection.server : null
+    return this.detailSchedule
   }
 
-  /** Makes playback show whole events instead of their stages while a condition holds, unless the user is stepping. */
-  skipStagesWhile(condition: () => boolean): void {
-    this.skipStagesConditions.push(condition)
+  private get detailSchedule(): PlaybackSchedule {
+    return this.clock.getSchedule(this.getTelling('detail'))
   }
 
-  private skipsStages(): boolean {
-    return this.skipStagesConditions.some((holds) => holds())
+  private getTelling(level: Level): Telling {
+    // The order of the rules is unknown in a trace or a learner's program. Compared runs share only the time, so they
+    // would differ if one of them stopped inside an event.
+    const isIndivisible =
+      this.run.isTrace || this.run.hasProgram || this.companion !== null || this.isFollowing()
+    return {
+      level,
+      unit: isIndivisible ? 'event' : 'stage',
+      selected: level === 'detail' ? this.followedServer : null,
+    }
   }
 
-  /** Chooses the schedule to use: the one for the ‹ and › buttons, the one without stages, or the usual one. */
-  private choosePacing(): Pacing {
+  /** Decides how the run is told at present. */
+  private chooseTelling(): Telling {
     const { stepping, playing, frame } = this.state.getState()
-    if (stepping !== null) return 'stepping'
+    if (stepping !== null) return this.getTelling('detail')
     // A seek to an event, as when the user moves by single events, shows that event whole.
-    const isPausedAtEvent = !playing && !this.hasExactViewingTime() && this.now === frame?.lastEventAt
-    if (isPausedAtEvent || this.skipsStages()) return 'wholeEvents'
-    return this.getDestination()?.pacing ?? 'auto'
-  }
-
-  /**
-   * Whether the clock holds a viewing time (`displayed`), which can lie in the middle of an event's animation.
-   * Without one, as after a plain seek, the frame's last event is shown as complete.
-   */
-  private hasExactViewingTime(): boolean {
-    return this.clock.displayed !== null
+    const isPausedAtEvent = !playing && this.clock.displayed === null && this.now === frame?.lastEventAt
+    if (isPausedAtEvent || this.isPacedByLesson()) return { ...AUTO_TELLING, unit: 'event' }
+    return this.getTelling(this.getDestination()?.level ?? 'main')
   }
 
   /** Returns the displayed viewing time in milliseconds, by default in the schedule of Auto speed. */
@@ -273,7 +272,7 @@ export class Player {
     return this.playhead.requestVia(position, (frame) => {
       const reached = { at: frame.time, eventCount: frame.eventCount }
       const rest = this.followStage(frame, reached, stage)
-      const kind = stage === 'stuck' ? stage : 'keyEvents'
+      const kind = stage === 'stuck' ? stage : 'beat'
       // Playback may have started in the meantime, and then continues from the stage.
       if (!this.state.getState().playing) this.state.setState({ stepping: rest && kind })
       void (rest === null || rest === reached ? this.requestPosition(position) : this.requestRest(rest))
@@ -282,17 +281,17 @@ export class Player {
 
   /** Returns the rest of a stage at a position that has been simulated, or `null` if the stage does not occur there. */
   findStageRest(position: PlaybackPosition, stage: StepStage): PlaybackPosition | null {
-    return findStageRest(this.clock.getSchedule('stepping'), position, stage)
+    return findStageRest(this.detailSchedule, position, stage)
   }
 
-  /** Like `findStageRest`, but if the stage is in a repair that is not featured, stepping follows that repair. */
+  /** Like `findStageRest`, but if the stage is in a repair that is only summed up, stepping follows that repair. */
   private followStage(
     { servers }: Frame,
     position: PlaybackPosition,
     stage: StepStage,
   ): PlaybackPosition | null {
     for (const server of [null, ...servers.map(({ id }) => id)]) {
-      this.clock.followServer(server)
+      this.followedServer = server
       const rest = this.findStageRest(position, stage)
       if (rest !== null) return rest
     }
@@ -300,16 +299,17 @@ export class Player {
   }
 
   /** Takes over the displayed time of another player, whose frame and records this run has copied. */
-  copyTimeFrom({ now, clock }: Player): void {
+  copyTimeFrom({ now, clock, followedServer }: Player): void {
     this.now = now
-    this.clock.copyFrom(clock)
+    this.clock.displayed = clock.displayed
+    this.followedServer = followedServer
   }
 
   /** Like `seek`, but to a viewing time in milliseconds. It can stop in the middle of a transition. */
-  seekToViewingTime(viewingMs: number, pacing: Pacing = 'auto'): Promise<void> {
+  seekToViewingTime(viewingMs: number, telling = this.getTelling('main')): Promise<void> {
     return this.queueSeek(() => {
       const ms = Math.max(0, viewingMs)
-      const schedule = this.clock.getSchedule(pacing)
+      const schedule = this.clock.getSchedule(telling)
       return this.requestPosition(toSeekPosition(schedule.positionAt(ms)), { schedule, ms })
     })
   }
@@ -342,14 +342,14 @@ export class Player {
    */
   playTo(position: RunPosition, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
-    const { playsOn = false, stage, pacing } = options
+    const { playsOn = false, stage, level } = options
     // Leaving a stage for the next must not show the whole event in between.
     if (stage === undefined) this.stopStepping()
     this.dropPlayTo()
     return new Promise((resolve) => {
-      const destination = { position, stage, pacing, playsOn, resolve }
+      const destination = { position, stage, level, playsOn, resolve }
       this.mode = { kind: 'planning', destination }
-      this.state.setState({ playing: true, stepping: stage === undefined ? null : 'keyEvents' })
+      this.state.setState({ playing: true, stepping: stage === undefined ? null : 'beat' })
       void this.planApproach(destination, options)
     })
   }
@@ -360,7 +360,7 @@ export class Player {
    */
   playToRest(kind: RestKind, end: PlaybackPosition): void {
     this.dropPlayTo()
-    const schedule = this.clock.getSchedule('stepping')
+    const schedule = this.detailSchedule
     const durationMs = schedule.viewingTimeOf(end) - this.getViewingTime(schedule)
     const rate = kind === 'heartbeats' ? Math.min(1, durationMs / MIN_HEARTBEAT_ROUND_MS) : 1
     this.mode = { kind: 'stepping', end, rate, playedMs: 0 }
@@ -400,13 +400,13 @@ export class Player {
       lastEvent?.trigger?.kind === 'Act' && lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
     const isPausedAtEvent = this.now === lastEventAt && !this.state.getState().playing
     if (!hasUserAppendedCommand || !isPausedAtEvent) return
-    if (this.isFollowing() || this.skipsStages()) return
+    if (this.isFollowing() || this.isPacedByLesson()) return
     const schedule = this.getSteppingSchedule()
     this.clock.displayed = {
       schedule,
       ms: schedule.viewingTimeOf({ at: lastEventAt, eventCount, stage: 'append' }),
     }
-    this.state.setState({ stepping: 'keyEvents' })
+    this.state.setState({ stepping: 'beat' })
     this.playhead.publishStage()
   }
 

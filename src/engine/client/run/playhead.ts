@@ -10,17 +10,12 @@
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
 import type { InnerStage } from '#analysis/episodes/stages.ts'
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { type RunPosition, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import { trackWork } from '../pending-work.ts'
-import {
-  countEventsShownAt,
-  isFrameAt,
-  isFramePast,
-  type PlaybackPosition,
-  toSeekPosition,
-} from '../schedule/playback-position.ts'
+import { countEventsShownAt, isFrameAt, isFramePast, toSeekPosition } from '../schedule/playback-position.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { requestRedraw } from './frame-loop.ts'
 import type { PlaybackMoment } from './moment.ts'
@@ -361,12 +356,23 @@ export class Playhead {
   /** Whether a frame is still wanted, and is either the requested one or progress toward it. */
   private isWorthDisplaying(frame: Frame, request: PositionRequest): boolean {
     if (request.kind === 'playback' && request !== this.pending) return false
-    if (frame.isSeekDone) return true
+    if (frame.isSeekDone) return !this.awaitsLookAhead(frame)
     // Skip intermediate frames while catching up with the other run's clock.
     if (this.playback.isFollowing()) return false
     // Show only forward progress, because the worker resumes from a saved state that can lie well before the
     // displayed position.
     return this.isAheadOfDisplay(frame)
+  }
+
+  /** Whether only the look ahead is missing, which takes no time worth showing a frame without its beat for. */
+  private awaitsLookAhead({ eventCount, recordDelta }: Frame): boolean {
+    const { records } = this
+    return (
+      recordDelta.unfinished &&
+      eventCount > 0 &&
+      records.endEvent >= eventCount &&
+      records.lacksFactsUpTo(eventCount)
+    )
   }
 
   /**
@@ -377,7 +383,7 @@ export class Playhead {
     if (request !== this.pending || request.time === undefined) return null
     // The clock may have built a new schedule since the request, because a long run keeps only some of its records.
     // The same position can have another viewing time in the new schedule, so convert the time.
-    const schedule = this.clock.getSchedule(request.time.schedule.pacing)
+    const schedule = this.clock.getSchedule(request.time.schedule.telling)
     const ms = convertViewingTime(request.time, schedule)
     return { time: { schedule, ms }, position: schedule.positionAt(ms) }
   }

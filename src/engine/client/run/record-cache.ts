@@ -1,13 +1,57 @@
+import { LOOK_AHEAD_EVENTS } from '#analysis/story/look-ahead.ts'
+import type { StorySource } from '#analysis/story/story.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { RunRecords } from '#core/simulation/history/records.ts'
 import type { RunRecordsDelta } from '../../protocol/protocol.ts'
 
+type Update = Pick<
+  RunRecordsDelta,
+  'firstEvent' | 'endEvent' | 'messages' | 'changed' | 'statusChanges' | 'facts'
+>
+
+/** A copy of the worker's records. */
+class CopiedRecords extends RunRecords {
+  /** The index of the first event whose records may be missing. */
+  endEvent = 0
+
+  /** Replaces the end of the records with an update's, updates changed messages, and evicts the oldest records. */
+  update(update: Update): void {
+    if (update.firstEvent < this.endEvent) this.copyLists()
+    this.truncateFrom(update.firstEvent)
+    for (const record of update.messages) this.messages.push(record)
+    for (const change of update.statusChanges) this.statusChanges.push(change)
+    for (const fact of update.facts) this.facts.push(fact)
+    for (const record of update.changed) {
+      const index = this.indexOfMessage(record.serial)
+      if (index >= 0) this.messages[index] = record
+    }
+    if (this.isOverfull) this.copyLists()
+    this.evictOldest()
+    this.endEvent = update.endEvent
+  }
+
+  /**
+   * Copies the lists of messages and facts before any are removed. What is on screen may still be drawn from the old
+   * lists, and refer to their elements by index.
+   */
+  private copyLists(): void {
+    this.messages = this.messages.slice()
+    this.facts = this.facts.slice()
+  }
+}
+
 /**
  * The page's copy of what the worker has recorded about a run: messages, server status changes and facts. The worker
  * sends them in numbered updates, or deltas. The cache is mutated in place, so check `version` to detect changes.
+ *
+ * Its lists end at the furthest position that has been asked for, so that no view gives away what comes next.
  */
-export class RunRecordsCache extends RunRecords {
-  /** How far the run has been simulated, in µs. */
+export class RunRecordsCache extends CopiedRecords {
+  /** All that the worker has sent, including the look ahead. Only the story and its schedules read it. */
+  readonly withLookAhead = new CopiedRecords()
+  /** See `StorySource`. */
+  knownEventCount = 0
+  /** The time at which the lists end, in µs. */
   simulatedTo = 0
   /** Incremented on every update, even one that only appends records. */
   version = 0
@@ -23,51 +67,51 @@ export class RunRecordsCache extends RunRecords {
   truncationCount = 0
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
-  /** The index of the first event whose records may not have arrived from the worker yet. */
-  private firstMissingEvent = 0
 
   /** Returns the number to send with the next request, so that the worker knows which records the page has. */
   lastDeltaNumber(): number {
     return this.deltaNumber
   }
 
-  /** Replaces the end of the records with the delta's, updates changed messages, and evicts the oldest records. */
+  /** Takes in the worker's next update. */
   applyDelta(delta: RunRecordsDelta): void {
-    const { firstEvent, endEvent, simulatedTo, changed } = delta
-    const isTruncating = firstEvent < this.firstMissingEvent
-    if (isTruncating || changed.length > 0) this.rewriteCount++
-    if (isTruncating) {
-      this.truncationCount++
-      this.copyLists()
-    }
-    this.truncateFrom(firstEvent)
-    for (const record of delta.messages) this.messages.push(record)
-    for (const change of delta.statusChanges) this.statusChanges.push(change)
-    for (const fact of delta.facts) this.facts.push(fact)
-    for (const record of changed) {
-      const index = this.indexOfMessage(record.serial)
-      if (index >= 0) this.messages[index] = record
-    }
-    if (this.isOverfull) this.copyLists()
-    this.evictOldest()
+    const { withLookAhead } = this
+    // An edit can also make a run go on that had come to its end.
+    const isResumed =
+      this.knownEventCount === Infinity && (delta.endEvent > delta.firstEvent || !delta.isLast)
+    const isTruncating = delta.firstEvent < withLookAhead.endEvent || isResumed
+    if (isTruncating || delta.changed.length > 0) this.rewriteCount++
+    if (isTruncating) this.truncationCount++
+    withLookAhead.update(delta)
+    const endEvent = Math.min(delta.endEvent, delta.reachedEventCount)
+    const firstEvent = Math.min(delta.firstEvent, this.endEvent, endEvent)
+    const slice = <T extends { readonly event: number }>(list: readonly T[]) =>
+      list.slice(
+        ...[firstEvent, endEvent].map((end) => countLeadingMatches(list, ({ event }) => event < end)),
+      )
+    this.update({
+      firstEvent,
+      endEvent,
+      changed: delta.changed,
+      messages: slice(withLookAhead.messages),
+      statusChanges: slice(withLookAhead.statusChanges),
+      facts: slice(withLookAhead.facts),
+    })
     this.deltaNumber = delta.number
-    this.firstMissingEvent = endEvent
-    this.simulatedTo = simulatedTo
+    this.knownEventCount = delta.isLast ? Infinity : delta.endEvent
+    this.simulatedTo = delta.simulatedTo
     this.version++
   }
 
-  /**
-   * Copies the lists of messages and facts before any are removed. What is on screen may still be drawn from the old
-   * lists, and refer to their elements by index.
-   */
-  private copyLists(): void {
-    this.messages = this.messages.slice()
-    this.facts = this.facts.slice()
+  /** What the story reads. */
+  get storySource(): StorySource {
+    const { facts, messages } = this.withLookAhead
+    return { facts, messages, knownEventCount: this.knownEventCount }
   }
 
-  /** Whether some facts of the run's first `eventCount` events have yet to arrive. */
+  /** Whether some of the records that it takes to tell the run's first `eventCount` events have yet to arrive. */
   lacksFactsUpTo(eventCount: number): boolean {
-    return this.firstMissingEvent < eventCount
+    return this.knownEventCount < eventCount + LOOK_AHEAD_EVENTS
   }
 
   /** Counts the cached facts that precede the given event index. */

@@ -3,10 +3,10 @@
 
 import { dequal } from 'dequal'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
+import type { Level } from '#analysis/story/beat.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import type { Pacing } from '../schedule/schedule.ts'
 
 /** How `Player.playTo` gets to its position. */
 export interface PlayToOptions {
@@ -18,8 +18,8 @@ export interface PlayToOptions {
   readonly maxSpeedup?: number
   /** Whether to fast-forward through long stretches in which nothing important happens. */
   readonly hurriesWhenQuiet?: boolean
-  /** Overrides the pacing on the way. */
-  readonly pacing?: Pacing
+  /** How much to tell on the way. By default, as much as at Auto speed. */
+  readonly level?: Level
   /** Whether to keep playing after reaching the position. By default, playback pauses there. */
   readonly playsOn?: boolean
   /** The stage to stop at, as in `Player.seek`. Playback then moves as it does while stepping. */

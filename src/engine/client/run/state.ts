@@ -108,7 +108,7 @@ export const hasInterventionsAhead = ({ frame, scenario }: RunState): boolean =>
 /** What playback shows at a rest. */
 export type RestKind =
   /** A group of key events, such as a round of votes. */
-  | 'keyEvents'
+  | 'beat'
   /** A problem that will not go away by itself, such as the lack of a majority. */
   | 'stuck'
   /** One round of heartbeats, when nothing else will happen. */

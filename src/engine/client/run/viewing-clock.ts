@@ -1,8 +1,8 @@
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import type { PlaybackPosition } from '../schedule/playback-position.ts'
-import { type Pacing, PlaybackSchedule } from '../schedule/schedule.ts'
+import { PlaybackSchedule, type Telling } from '../schedule/schedule.ts'
 import { createPlaybackMoment, type PlaybackMoment } from './moment.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import type { RunState } from './state.ts'
@@ -13,15 +13,8 @@ export interface ViewingTime {
   readonly ms: number
 }
 
-interface ClockOptions {
-  /** Whether events may be shown in stages at present. If not, no schedule has any. */
-  hasStages(): boolean
-  /** Returns the pacing that playback has at present. */
-  choosePacing(): Pacing
-}
-
 /**
- * Keeps a run's schedules, one for each `Pacing`, up to date with the worker's records of it, and tracks the displayed
+ * Keeps a run's schedules, one for each `Telling`, up to date with the worker's records of it, and tracks the displayed
  * viewing time. The displayed frame does not determine that time, because one frame stays on screen throughout all the
  * stages of its last event.
  */
@@ -33,57 +26,39 @@ export class ViewingClock {
   displayed: ViewingTime | null = null
   private readonly state: StoreApi<RunState>
   private readonly records: RunRecordsCache
-  private readonly options: ClockOptions
-  /** The schedules that have been asked for, each with the version of the records that it has read. */
-  private readonly schedules = new Map<
-    Pacing,
-    { readonly schedule: PlaybackSchedule; version: number | null }
-  >()
-  /** The values that the schedules were built from. If any of them changes, the schedules are discarded. */
-  private dependencies: readonly unknown[] = []
-  private selectedServer: number | null = null
+  private readonly chooseTelling: () => Telling
+  /** The schedules that have been asked for. */
+  private schedules: PlaybackSchedule[] = []
+  /** The records' `truncationCount` when the schedules were begun. */
+  private truncationCount = 0
 
-  constructor(state: StoreApi<RunState>, records: RunRecordsCache, options: ClockOptions) {
+  constructor(state: StoreApi<RunState>, records: RunRecordsCache, chooseTelling: () => Telling) {
     this.state = state
     this.records = records
-    this.options = options
+    this.chooseTelling = chooseTelling
   }
 
   /** The schedule that playback uses at present. */
   get schedule(): PlaybackSchedule {
-    return this.getSchedule(this.options.choosePacing())
+    return this.getSchedule(this.chooseTelling())
   }
 
-  /** Returns the schedule for a pacing, extended with the latest records. After an edit, it builds a new schedule. */
-  getSchedule(pacing: Pacing): PlaybackSchedule {
-    const { scenario } = this.state.getState()
-    const { truncationCount, version } = this.records
-    const hasStages = this.options.hasStages()
-    // A schedule can only grow. `truncationCount` rises when records that it may have read are discarded.
-    const dependencies = [scenario.script, truncationCount, hasStages]
-    if (dependencies.some((value, i) => value !== this.dependencies[i])) this.schedules.clear()
-    this.dependencies = dependencies
-    const selected = pacing === 'stepping' ? this.selectedServer : null
-    const entry = this.schedules.get(pacing) ?? {
-      schedule: new PlaybackSchedule(scenario, { pacing, selected, hasStages }),
-      version: null,
+  /** Returns the schedule of a telling, extended with the latest records. After an edit, it builds a new schedule. */
+  getSchedule(telling: Telling): PlaybackSchedule {
+    const { truncationCount, storySource } = this.records
+    // A story can only grow. `truncationCount` rises when records that it may have read are discarded.
+    if (truncationCount !== this.truncationCount) this.schedules = []
+    this.truncationCount = truncationCount
+    const ofSameStory = this.schedules.filter(
+      ({ telling: { unit, selected } }) => unit === telling.unit && selected === telling.selected,
+    )
+    let schedule = ofSameStory.find((other) => other.telling.level === telling.level)
+    if (schedule === undefined) {
+      schedule = new PlaybackSchedule(this.state.getState().scenario.settings, telling, ofSameStory[0]?.story)
+      this.schedules.push(schedule)
     }
-    this.schedules.set(pacing, entry)
-    if (entry.version !== version) entry.schedule.extend(this.records)
-    entry.version = version
-    return entry.schedule
-  }
-
-  /** Chooses the server whose stages are shown while stepping. `null` chooses the one whose log needs most repair. */
-  followServer(server: number | null): void {
-    if (server !== this.selectedServer) this.schedules.delete('stepping')
-    this.selectedServer = server
-  }
-
-  /** Displays the same time as the clock of another run with the same records. */
-  copyFrom(other: ViewingClock): void {
-    this.displayed = other.displayed
-    this.followServer(other.selectedServer)
+    schedule.extend(storySource)
+    return schedule
   }
 
   /** Returns the displayed viewing time in a schedule, given the displayed frame and simulated time (µs). */

@@ -59,8 +59,6 @@ export class Pace {
   private nextRiseAt = 0
   /** The viewing time spent under a rate limit since the last hold. */
   private trafficMs = 0
-  /** The viewing time since the last hold or rate limit. */
-  idleMs = 0
 
   constructor(settings: PaceSettings) {
     this.settings = settings
@@ -96,7 +94,6 @@ export class Pace {
   restartAfterHold(): void {
     this.openingEndsAt = 0
     this.trafficMs = 0
-    this.idleMs = 0
     const slowRate = getAverageLatency(this.settings) / CROSSING_MS
     this.rate = Math.min(this.rate, slowRate)
     this.nextRiseAt = this.at + this.rate * ACCELERATION.intervalMs
@@ -110,11 +107,15 @@ export class Pace {
       const { at, rate } = this
       stretches.push({ at, rate, isIdle: this.rateLimits.size === 0 && at >= this.openingEndsAt })
       const ms = (until - at) / rate
-      this.idleMs = this.rateLimits.size === 0 ? this.idleMs + ms : 0
       if (this.rateLimits.size > 0) this.trafficMs += ms
       this.at = until
     }
     return stretches
+  }
+
+  /** Returns the viewing time that it takes to reach the simulated time `to` at the present rate. */
+  estimateMsUntil(to: number): number {
+    return (to - this.at) / this.rate
   }
 
   /** Returns the stretches that follow if nothing more happens. The last one never ends. */

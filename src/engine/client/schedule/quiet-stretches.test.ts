@@ -6,10 +6,10 @@ import { measureHurriedAdvance } from './quiet-stretches.ts'
 import { PlaybackSchedule } from './schedule.ts'
 
 test('a walkthrough hurries only between the reading of a caption and the approach to what comes next', () => {
-  const schedule = new PlaybackSchedule(FRESH_SCENARIO)
+  const schedule = new PlaybackSchedule(FRESH_SCENARIO.settings)
   const facts = [1, 2].map((event) => ({ ...recordOf({ kind: 'Healed' }), event, at: millis(5000 * event) }))
-  schedule.extend({ facts, messages: [] })
-  const [first = 0, next = 0] = schedule.keyEventGroups.map(({ viewingMs }) => viewingMs)
+  schedule.extend({ facts, messages: [], knownEventCount: Infinity })
+  const [first = 0, next = 0] = schedule.beats.map(({ viewingMs }) => viewingMs)
   const advance = (fromMs: number, endMs = Infinity) =>
     Math.round(measureHurriedAdvance(schedule, { fromMs, endMs }, 10))
   expect(advance(first + 9900)).toBe(10)

@@ -1,9 +1,7 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MAX_READING_MS } from './reading-time.ts'
-import type { PlaybackSchedule } from './schedule.ts'
+import { type PlaybackSchedule, STATUS_READING_MS } from './schedule.ts'
 
-/** After a key event's caption, normal speed lasts this long, for a caption about what is still unsettled. */
-const STATUS_READING_MS = 4000
 /** Normal speed resumes this long before the next key event, so that a timer is seen running out. */
 const BEFORE_NEXT_MS = 1200
 /** Fast-forwarding is at least this many times as fast as normal speed. */
@@ -22,15 +20,11 @@ export function measureHurriedAdvance(
   { fromMs, endMs }: { readonly fromMs: number; readonly endMs: number },
   elapsedMs: number,
 ): number {
-  const groups = schedule.keyEventGroups
-  const begunCount = countLeadingMatches(groups, ({ viewingMs }) => viewingMs <= fromMs)
-  const latest = groups[begunCount - 1]
-  const captionedAtMs = latest ? schedule.viewingTimeOfLastStage(latest.facts.at(-1) ?? latest) : 0
-  const isStillReading = fromMs < captionedAtMs + MAX_READING_MS + STATUS_READING_MS
+  const { beats } = schedule
+  const begunCount = countLeadingMatches(beats, ({ startMs }) => startMs <= fromMs)
+  const isStillReading = fromMs < (beats[begunCount - 1]?.viewingMs ?? 0) + MAX_READING_MS + STATUS_READING_MS
   if (isStillReading) return elapsedMs
-
-  const nextKeyEventMs = groups[begunCount]?.viewingMs ?? Infinity
-  const skippableMs = Math.min(endMs, nextKeyEventMs) - BEFORE_NEXT_MS - fromMs
+  const skippableMs = Math.min(endMs, beats[begunCount]?.startMs ?? Infinity) - BEFORE_NEXT_MS - fromMs
   const speedup = Math.max(MIN_SPEEDUP, skippableMs / SKIP_MS)
   const hurriedMs = Math.min(skippableMs, elapsedMs * speedup)
   return Math.max(elapsedMs, hurriedMs)

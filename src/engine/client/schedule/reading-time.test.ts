@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import type { Beat, BeatContent } from '#analysis/story/beat.ts'
 import { type FactSketch, recordOf } from '../../worker/testing/examples.ts'
 import { estimateReadingMs, MAX_READING_MS } from './reading-time.ts'
 
@@ -12,7 +13,7 @@ test.for<[erasure: string, wholeMs: number, stageMs: number, facts: FactSketch[]
   ['by a deposed leader', 5400, MAX_READING_MS, [{ kind: 'SteppedDown' }, ERASURE, LOSS, LOSS]],
   ['with too much to say', MAX_READING_MS, MAX_READING_MS, [{ ...ERASURE, wasOnMajority: true }, LOSS]],
 ])('an erasure %s is read in %i ms, or %i ms as a stage', ([, wholeMs, stageMs, facts]) => {
-  const category = { topic: 'erasure', kind: 'EntriesErased' } as const
-  expect(estimateReadingMs(category, facts.map(recordOf))).toBe(wholeMs)
-  expect(estimateReadingMs({ ...category, stage: 'delete' }, facts.map(recordOf))).toBe(stageMs)
+  const content: BeatContent = { topic: 'erasure', kind: 'EntriesErased', facts: facts.map(recordOf) }
+  expect(estimateReadingMs(content as Beat, [])).toBe(wholeMs)
+  expect(estimateReadingMs({ ...content, stage: 'delete' } as Beat, [])).toBe(stageMs)
 })

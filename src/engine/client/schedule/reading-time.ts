@@ -4,9 +4,9 @@
 
 import { sum } from 'd3-array'
 import type { Stage } from '#analysis/episodes/stages.ts'
-import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { Beat } from '#analysis/story/beat.ts'
+import { isEssentialFact, isUserCommandMilestone, type Topic } from '#analysis/story/topics.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import { isEssentialFact, type KeyEventCategory, type KeyEventTopic } from './key-event-topics.ts'
 
 /** The least time from the start of one caption to the start of the next. */
 export const MIN_CAPTION_MS = 2000
@@ -20,14 +20,14 @@ export const MAX_READING_MS = 6000
  * topic gets `MIN_CAPTION_MS`. `reading-times.test.ts` checks the captions of common runs against that
  * speed.
  */
-const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
+const READING_MS: Readonly<Partial<Record<Topic, number>>> = {
   serverFault: 3100,
   environment: 3100,
   stepDown: 2700,
   erasure: 3600,
-  newLeader: 2800,
+  newLeader: 2900,
   splitVote: 3000,
-  timeout: 2900,
+  timeout: 2950,
   preVote: 3400,
   configuration: 3500,
   changeHeld: 3500,
@@ -36,23 +36,28 @@ const READING_MS: Readonly<Partial<Record<KeyEventTopic, number>>> = {
   catchUp: 2400,
   commitHeld: 3400,
   append: 3300,
-  voteRefused: 2600,
-  voteGranted: 2550,
+  voteRefused: 2800,
+  voteGranted: 2650,
   concession: 2800,
   preVoteAbandoned: 2600,
   retry: 2800,
   resend: 3300,
   reply: 2600,
+  lostRequest: 3000,
+  snapshotTaken: 2800,
+  snapshotSent: 3300,
+  snapshotInstalled: 3300,
+  staleTerm: 2200,
 }
 
 /** The same for each stage. */
 const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   append: 2700,
   send: 3700,
-  store: 3700,
+  store: 3000,
   resend: 4500,
   commit: 4900,
-  learn: 4800,
+  learn: 4200,
   request: 5000,
   reject: 4800,
   backUp: 5000,
@@ -62,8 +67,33 @@ const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   apply: 3700,
 }
 
-/** Returns the milliseconds that the caption of an event needs, given all the facts of the event. */
-export function estimateReadingMs({ topic, stage }: KeyEventCategory, facts: readonly FactRecord[]): number {
+/** What one more name adds to a sentence. */
+const NAME_MS = { command: 300, server: 200 } as const
+/** A commit's caption is shorter once its guarantee has been read, or if it is a summary, which has no count. */
+const SHORT_COMMIT_SAVING_MS = 1700
+
+/** Returns the milliseconds that a beat's caption needs, given the beats that were told before it. */
+export function estimateReadingMs(beat: Beat, earlier: readonly Beat[]): number {
+  const commandCount = countCommands(beat)
+  const servers = new Set(
+    beat.facts.map(({ fact }) => fact.kind === beat.kind && 'server' in fact && fact.server),
+  )
+  servers.delete(false)
+  const namesMs =
+    NAME_MS.command * Math.max(0, commandCount - 1) + NAME_MS.server * Math.max(0, servers.size - 1)
+  const isSameWording = (other: Beat) => other.stage === 'commit' && countCommands(other) <= 1
+  const isShort =
+    beat.stage === 'commit' && (beat.isSummary || (commandCount <= 1 && earlier.some(isSameWording)))
+  return Math.min(MAX_READING_MS, estimateUsualMs(beat) + namesMs - (isShort ? SHORT_COMMIT_SAVING_MS : 0))
+}
+
+const countCommands = ({ kind, facts }: Beat): number =>
+  sum(facts, ({ fact }) => {
+    if (fact.kind !== kind || !isUserCommandMilestone(fact)) return 0
+    return fact.kind === 'Committed' ? fact.commands?.length : 1
+  })
+
+function estimateUsualMs({ topic, stage, facts }: Beat): number {
   const stageMs = stage && STAGE_READING_MS[stage]
   if (stageMs !== undefined) {
     const hasLongCaption = facts.some(({ fact }) => fact.kind === 'CommandLost' || erasesMajorityEntry(fact))
@@ -74,8 +104,7 @@ export function estimateReadingMs({ topic, stage }: KeyEventCategory, facts: rea
   if (byKind.has('EntriesErased')) byKind.delete('EntriesAppended')
   const sentencesMs = SENTENCE_MS * sum(byKind.values(), countSentences)
   const usualMs = READING_MS[topic] ?? MIN_CAPTION_MS
-  const neededMs = Math.max(usualMs, sentencesMs)
-  return Math.min(MAX_READING_MS, neededMs)
+  return Math.max(usualMs, sentencesMs)
 }
 
 /** Estimates how many short sentences a fact adds to its caption, whatever else happens in the same event. */

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { LOOK_AHEAD_EVENTS } from '#analysis/story/look-ahead.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
@@ -12,7 +13,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { MIN_CAPTION_MS } from './reading-time.ts'
-import { HOLD_MS, type Pacing, PlaybackSchedule, TRANSITION_MS } from './schedule.ts'
+import { HOLD_MS, PlaybackSchedule, type Telling, TRANSITION_MS } from './schedule.ts'
 import { HeadlessPlayback, playMoments } from './testing/play-moments.ts'
 
 const ROUNDING_MS = 1e-6
@@ -25,15 +26,15 @@ const scenarioWith = (settings: Partial<Settings>, ...acts: [ms: number, act: In
   script: acts.map(([ms, act]) => ({ at: millis(ms), skip: 0, act })),
 })
 
-function simulate(scenario: Scenario, until: number, pacing: Pacing = 'auto'): HeadlessPlayback {
-  const playback = new HeadlessPlayback(scenario, { pacing })
+function simulate(scenario: Scenario, until: number, unit: Telling['unit'] = 'stage'): HeadlessPlayback {
+  const playback = new HeadlessPlayback(scenario, { unit })
   playback.frameAt({ kind: 'time', at: until as Micros })
   return playback
 }
 
-const listTopics = ({ schedule }: HeadlessPlayback) => schedule.keyEventGroups.map(({ topic }) => topic)
+const listTopics = ({ schedule }: HeadlessPlayback) => schedule.beats.map(({ topic }) => topic)
 const findGroup = ({ schedule }: HeadlessPlayback, topic: string) =>
-  schedule.keyEventGroups.find((group) => group.topic === topic)
+  schedule.beats.find((group) => group.topic === topic)
 
 const LIBRARY_RUNS = SCENARIO_LIBRARY.map(({ id, scenario }) => ({
   id,
@@ -64,9 +65,9 @@ function checkSchedule(scenario: Scenario, until: number): void {
   checkOrder(playback, scenario)
 }
 
-/** Key events stay two seconds, and every loss is seen happening. */
+/** Captions stay two seconds, and every loss is seen happening. */
 function checkHolds({ schedule, records }: HeadlessPlayback): void {
-  const starts = schedule.keyEventGroups.map(({ viewingMs }) => viewingMs)
+  const starts = schedule.beats.map(({ viewingMs }) => viewingMs)
   const gaps = starts.slice(1).map((ms, i) => ms - (starts[i] ?? 0))
   expect(Math.min(...gaps)).toBeGreaterThan(MIN_CAPTION_MS - ROUNDING_MS)
   for (const record of records.facts.filter(({ fact }) => isLoss(fact))) {
@@ -79,27 +80,34 @@ function checkHolds({ schedule, records }: HeadlessPlayback): void {
   }
 }
 
-/** Events keep their order, and their times do not depend on later records. */
+/** Events keep their order, and their times do not depend on records beyond the look ahead. */
 function checkOrder({ schedule, records }: HeadlessPlayback, scenario: Scenario): void {
-  const growing = new PlaybackSchedule(scenario)
+  const growing = new PlaybackSchedule(scenario.settings)
   const sampled = records.facts.filter((_, i) => i % Math.ceil(records.facts.length / 40) === 0)
   const times = sampled.map((record) => {
-    const isKnown = ({ event }: { event: number }) => event <= record.event
-    growing.extend({ facts: records.facts.filter(isKnown), messages: records.messages.filter(isKnown) })
+    const { facts, messages } = records.storySource
+    const knownEventCount = record.event + 1 + LOOK_AHEAD_EVENTS
+    const isKnown = ({ event }: { event: number }) => event < knownEventCount
+    growing.extend({ facts: facts.filter(isKnown), messages: messages.filter(isKnown), knownEventCount })
     return growing.viewingTimeOfEvent(record)
   })
   expect(times).toEqual(sampled.map((record) => expect.closeTo(schedule.viewingTimeOfEvent(record), 5)))
+  const listBeats = ({ beats }: PlaybackSchedule) =>
+    beats
+      .filter(({ event }) => event <= (sampled.at(-1)?.event ?? -1))
+      .map(({ position, rest, level, viewingMs }) => ({ position, rest, level, viewingMs }))
+  expect(listBeats(growing)).toEqual(listBeats(schedule))
   expect(times).toEqual(times.toSorted((a, b) => a - b))
 }
 
 describe('the pace', () => {
-  test('a fresh cluster holds at a timeout, the first vote and the new leader, within eight seconds', () => {
+  test('a fresh cluster holds at a timeout, the last vote and the new leader, within nine seconds', () => {
     const playback = simulate(FRESH_SCENARIO, millis(600))
     expect(listTopics(playback)).toEqual(['timeout', 'voteGranted', 'newLeader'])
     const votes = findGroup(playback, 'voteGranted')?.facts.filter(({ fact }) => fact.kind === 'VoteGranted')
     expect(votes).toHaveLength(4)
     expect(findGroup(playback, 'newLeader')?.viewingMs).toBeGreaterThan(5000)
-    expect(findGroup(playback, 'newLeader')?.viewingMs).toBeLessThan(8000)
+    expect(findGroup(playback, 'newLeader')?.viewingMs).toBeLessThan(9000)
   })
 
   test('the first command has stages, the next goes round in about eight seconds, and its commit is shown', () => {
@@ -111,10 +119,7 @@ describe('the pace', () => {
       scenarioWith({}, [300, { ...PUT, server }], [600, { ...PUT, server }]),
       millis(900),
     )
-    const [first, next] = [
-      playback.schedule.keyEventGroups.slice(3, 10),
-      playback.schedule.keyEventGroups.slice(10),
-    ]
+    const [first, next] = [playback.schedule.beats.slice(3, 10), playback.schedule.beats.slice(10)]
     expect(first.map(({ stage, topic }) => stage ?? topic).join(' ')).toBe(
       'request append send store commit reply learn',
     )
@@ -130,13 +135,13 @@ describe('the pace', () => {
 
   test('in a lesson, Figure 7 is repaired in about 40 seconds, holding at the probes of the worst log', () => {
     const { scenario, until } = LIBRARY_RUNS.find(({ id }) => id === 'figure-7') ?? expect.unreachable()
-    const { schedule, records } = simulate(scenario, until, 'wholeEvents')
+    const { schedule, records } = simulate(scenario, until, 'event')
     const held = records.facts.filter(
       (record) => schedule.positionAt(schedule.viewingTimeOfEvent(record)).eventCount === record.event + 1,
     )
     const refusers = held.flatMap(({ fact }) => (fact.kind === 'AppendRefused' ? [fact.server] : []))
     expect(refusers).toEqual([7, 7])
-    const catchUps = schedule.keyEventGroups.filter(({ topic }) => topic === 'catchUp')
+    const catchUps = schedule.beats.filter(({ topic }) => topic === 'catchUp')
     expect(catchUps).toHaveLength(2)
     expect(schedule.viewingTimeOf({ at: until })).toBeLessThan(43_000)
   })
@@ -149,7 +154,7 @@ describe('the pace', () => {
     ]
     const { schedule } = simulate(scenarioWith({}, ...missWrite(300), ...missWrite(800)), millis(1300))
     const listAfter = (ms: number) =>
-      schedule.keyEventGroups
+      schedule.beats
         .filter(({ at }) => at > millis(ms) && at < millis(ms + 200))
         .map(({ stage, topic }) => stage ?? topic)
     expect([listAfter(500), listAfter(1000)]).toEqual([['request', 'copy', 'apply'], ['otherRepair']])
@@ -176,7 +181,7 @@ describe('the pace', () => {
 
   test('after the leader crashes, the timers are seen running out', () => {
     const playback = simulate(scenarioWith({}, [600, { kind: 'Crash', server: s3 }]), millis(1000))
-    const [crash, timeout] = playback.schedule.keyEventGroups.slice(3)
+    const [crash, timeout] = playback.schedule.beats.slice(3)
     expect([crash?.topic, timeout?.topic]).toEqual(['serverFault', 'timeout'])
     const raceMs = (timeout?.viewingMs ?? 0) - (crash?.viewingMs ?? 0) - HOLD_MS
     expect(raceMs).toBeGreaterThan(2300)
@@ -245,12 +250,12 @@ describe('the pace', () => {
 })
 
 test('a very long run keeps only recent groups, at unchanged viewing times', { tags: 'slow' }, () => {
-  const schedule = new PlaybackSchedule(FRESH_SCENARIO)
+  const schedule = new PlaybackSchedule(FRESH_SCENARIO.settings)
   const heal = (event: number) => ({ event, at: millis(event), cause: -1, fact: { kind: 'Healed' } }) as const
   const facts = Array.from({ length: 40_000 }, (_, i) => heal(500 * i))
-  schedule.extend({ facts: facts.slice(0, 3000), messages: [] })
+  schedule.extend({ facts: facts.slice(0, 3000), messages: [], knownEventCount: 500 * 3000 })
   const gapMs = schedule.viewingTimeOfEvent(heal(1000)) - schedule.viewingTimeOfEvent(heal(500))
-  schedule.extend({ facts, messages: [] })
-  expect(schedule.keyEventGroups.length).toBeLessThan(10_000)
-  expect(schedule.keyEventGroups.at(-1)?.viewingMs).toBeCloseTo(39_999 * gapMs, -1)
+  schedule.extend({ facts, messages: [], knownEventCount: Infinity })
+  expect(schedule.beats.length).toBeLessThan(10_000)
+  expect(schedule.beats.at(-1)?.viewingMs).toBeCloseTo(39_999 * gapMs, -1)
 })

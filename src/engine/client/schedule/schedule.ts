@@ -2,34 +2,29 @@
 // schedule therefore maps viewing time to positions in a run. It is a list of segments. For example:
 //
 // - Travel: simulated time passes, quickly while the cluster is idle and slowly while messages matter.
-// - Hold: S1 times out, and simulated time stands still to show that. This key event gets a caption.
+// - Hold: S1 times out, and simulated time stands still to show that. Its beat gets a caption.
 // - Travel: its RequestVotes cross the network.
 // - Wait: the first vote is next, but simulated time stands still until the previous caption has been read.
-// - Hold: S2 votes. The other votes join the same group, and share its caption.
-//
-// The schedule also works out each group's rest.
+// - Travel: the servers vote, one after another.
+// - Hold: the last of them has voted, and one caption names them all.
 
-import type { Repair } from '#analysis/episodes/repairs.ts'
+import { group } from 'd3-array'
 import { INNER_STAGES, type Stage } from '#analysis/episodes/stages.ts'
+import { type Beat, type EventPosition, isToldAt, type Level } from '#analysis/story/beat.ts'
+import { isCampaign } from '#analysis/story/elections.ts'
+import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
+import { Story, type StoryOptions, type StorySource } from '#analysis/story/story.ts'
+import { getTraits } from '#analysis/story/topics.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
-import {
-  type FactRecord,
-  groupByEvent,
-  type MessageRecord,
-  type RunRecords,
-} from '#core/simulation/history/records.ts'
+import { groupByEvent } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import { type EventPart, EventSplitter, type StagedEvents } from './event-parts.ts'
-import { type KeyEventGroup, KeyEventGrouper, ROUND_MS } from './key-event-groups.ts'
-import { getKeyEventTraits, type KeyEventCategory, needsCaption } from './key-event-topics.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import { Pace, type Stretch } from './pace.ts'
-import { comparePositions, type PlaybackPosition } from './playback-position.ts'
-import { estimateReadingMs } from './reading-time.ts'
+import { estimateReadingMs, MAX_READING_MS } from './reading-time.ts'
 
-/** The viewing time in which a key event's change to the picture is animated, at the start of its hold. */
+/** The viewing time in which an event's change to the picture is animated, at the start of its hold. */
 export const TRANSITION_MS = 600
-/** The viewing time for which simulated time stands still at the first event of a group. */
+/** The viewing time for which simulated time stands still when a caption appears. */
 export const HOLD_MS = 1200
 /** The number of segments that a long run keeps. Older ones are merged into one. */
 const MIN_RETAINED_SEGMENTS = 30_000
@@ -48,31 +43,30 @@ const END_OF_SCHEDULE_MS = Number.MAX_SAFE_INTEGER
 /** The stages with which a follower can finish handling a repair's request. */
 const ANSWERING_STAGES: readonly (Stage | undefined)[] = ['reject', 'copy', 'apply']
 
-/** The fraction of its path that a message has covered when stepping stops to show it in flight. */
-const UNDER_WAY_FRACTION = 0.45
-/** The shortest wait before a new caption while stepping. See `waitForReader`. */
-const MIN_STEPPING_WAIT_MS = 1
+/** The shortest wait before a beat of the `detail` level, so that a rest just before it has a viewing time of its own. */
+const MIN_DETAIL_WAIT_MS = 1
+/** A caption gives way to the cluster's status only if that can stay this long. */
+export const STATUS_READING_MS = 4000
 
-/**
- * How a schedule paces a run.
- * - `auto` hurries through repetition, and shows only the instructive commands and repairs in stages.
- * - `wholeEvents` is the same without stages. Lessons use it.
- * - `stepping` is for the ‹ and › buttons and for replays. It shows every stage, and has no limit on repetition.
- */
-export type Pacing = 'auto' | 'wholeEvents' | 'stepping'
-
-interface ScheduleOptions {
-  readonly pacing?: Pacing
-  /** The server that the user has selected. If several logs are repaired at once, playback shows this one's repair. */
-  readonly selected?: number | null
-  /** If false, no event is divided into stages, whatever the pacing. */
-  readonly hasStages?: boolean
+/** Which of a run's beats playback shows, and how finely the run is divided into them. */
+export interface Telling extends StoryOptions {
+  readonly level: Level
 }
 
-const STAGED_EVENTS: Readonly<Record<Pacing, StagedEvents>> = {
-  auto: 'instructive',
-  wholeEvents: 'none',
-  stepping: 'all',
+/** The telling of Auto speed. */
+export const AUTO_TELLING: Telling = { level: 'main', unit: 'stage', selected: null }
+
+/** A beat with its times, in milliseconds of viewing time. */
+export interface TimedBeat extends Beat {
+  /** Where and when the picture turns to it: at its first change after the previous caption appeared. */
+  readonly start: EventPosition
+  readonly startMs: number
+  /** When its caption appears. */
+  readonly viewingMs: number
+  /** When its caption has been read. */
+  readonly readMs: number
+  /** When its caption gives way to the next, or to the cluster's status. */
+  endMs: number
 }
 
 /**
@@ -86,26 +80,19 @@ interface Segment extends Stretch, PlaybackPosition {
   readonly isHold: boolean
 }
 
-type MutableGroup = { -readonly [Key in keyof KeyEventGroup]: KeyEventGroup[Key] }
-
 /**
- * Converts between viewing time, in milliseconds, and positions in a run. Call `extend` as the run's records come in.
- *
- * The schedule up to a position depends only on the records before it and on the script's actions at that
- * instant, so neither simulating further nor editing the future changes it. Beyond its records, it assumes
- * that nothing more happens. Missing records count as idle time.
+ * Times the beats of one level of a story, and converts between viewing time, in milliseconds, and positions in the
+ * run. Call `extend` as the run's records come in. Beyond the final beats, it assumes that nothing more happens.
  */
 export class PlaybackSchedule {
-  readonly pacing: Pacing
-  /** Whether commands and repairs can have stages. */
-  readonly hasStages: boolean
-  private readonly groups: MutableGroup[] = []
+  readonly telling: Telling
+  readonly story: Story
+  /** The beats that are told, in order. Some lie ahead of the displayed position. */
+  readonly beats: TimedBeat[] = []
   /** The first `settledCount` segments are final. The others are a forecast, which `extend` replaces. */
   private readonly segments: Segment[] = []
   private settledCount = 0
   private readonly pace: Pace
-  private readonly grouper: KeyEventGrouper
-  private readonly splitter: EventSplitter
   /** The viewing time of each fact that belongs to the second or a later stage of its event. */
   private readonly delayedFacts = new WeakMap<Fact, number>()
   /** The index of the first event whose records have not been read. */
@@ -113,59 +100,25 @@ export class PlaybackSchedule {
   /** Where the settled segments end, in simulated µs and in viewing time. */
   private at = 0
   private endMs = 0
-  /** The total viewing time for which simulated time has stood still. */
-  private stillMs = 0
-  /** The viewing time until which the latest group's caption stays, so that it can be read. */
-  private captionEndMs = 0
-  /** The hold that unfinished parts have left to the part that finishes them. */
-  private deferredHoldMs = 0
-  /** The value of `travelMs` when the latest group began. */
-  private groupTravelMs = 0
-  /** The simulated time at which the last significant message in flight arrives, in µs. */
-  private significantMessagesArriveAt = 0
+  /** Where and when the picture turned to the beat whose caption comes next, if it has. */
+  private upcoming: Pick<TimedBeat, 'start' | 'startMs'> | null = null
 
-  constructor(
-    scenario: Pick<Scenario, 'settings' | 'script'>,
-    { pacing = 'auto', selected = null, hasStages = true }: ScheduleOptions = {},
-  ) {
-    this.pacing = pacing
-    this.hasStages = hasStages && pacing !== 'wholeEvents'
-    this.grouper = new KeyEventGrouper({ isStepping: pacing === 'stepping' })
-    this.splitter = new EventSplitter(scenario, {
-      staged: hasStages ? STAGED_EVENTS[pacing] : 'none',
-      selected,
-    })
-    this.pace = new Pace(scenario.settings)
+  /** @param story Can be shared by the schedules whose tellings differ only in their level. */
+  constructor(settings: Settings, telling = AUTO_TELLING, story = new Story(settings, telling)) {
+    this.telling = telling
+    this.story = story
+    this.pace = new Pace(settings)
     this.addForecast()
   }
 
-  /** The groups of key events that playback holds at, in order. Some may lie ahead of the displayed position. */
-  get keyEventGroups(): readonly KeyEventGroup[] {
-    return this.groups
+  /** Returns how many of the `beats` have had their caption at a position. */
+  countBeatsUpTo(position: PlaybackPosition): number {
+    return countLeadingMatches(this.beats, (beat) => comparePositions(beat.position, position) <= 0)
   }
 
-  /** Returns the repair that a fact is part of, if any. */
-  findRepairOf(record: FactRecord): Readonly<Repair> | undefined {
-    return this.splitter.repairs.findRepairOf(record)
-  }
-
-  /** Returns how many of the `keyEventGroups` have started at a position. */
-  countGroupsUpTo(position: PlaybackPosition): number {
-    return countLeadingMatches(this.groups, ({ start }) => comparePositions(start, position) <= 0)
-  }
-
-  /** Returns the latest group that has started at a position, or `null`. */
-  findKeyEventGroup(position: PlaybackPosition): KeyEventGroup | null {
-    return this.groups[this.countGroupsUpTo(position) - 1] ?? null
-  }
-
-  /**
-   * Whether a rest can no longer move, given the records up to `simulatedTo` µs. That is so once a later group
-   * has started, or once it is too late for another event to join the rest's group.
-   */
-  isRestFinal(rest: PlaybackPosition, simulatedTo: number): boolean {
-    if (this.countGroupsUpTo(rest) < this.groups.length) return true
-    return this.viewingTimeOf({ at: simulatedTo }) - this.viewingTimeOf(rest) > HOLD_MS + ROUND_MS
+  /** Returns the latest beat that has had its caption at a position, or `null`. */
+  findBeat(position: PlaybackPosition): TimedBeat | null {
+    return this.beats[this.countBeatsUpTo(position) - 1] ?? null
   }
 
   /**
@@ -242,220 +195,100 @@ export class PlaybackSchedule {
     return next !== undefined && next.at <= at ? next.startMs : findViewingMsInTravel(current, at)
   }
 
-  /**
-   * Extends the schedule with the records that were appended since the last call. They must not end in the
-   * middle of an event.
-   */
-  extend(records: Pick<RunRecords, 'facts' | 'messages'>): void {
+  /** Extends the story and the schedule with the records that have come in since the last call. */
+  extend(source: StorySource): void {
+    const { story } = this
+    story.extend(source)
+    if (story.finalEventCount <= this.nextEvent) return
     this.segments.length = this.settledCount
-    for (const { event, facts, sent } of groupByEvent(records, this.nextEvent)) {
-      this.readEvent(facts, sent, records.messages)
-      for (const message of sent) this.readMessage(message)
-      this.nextEvent = event + 1
+    const changes = group(this.listChanges(), ({ position }) => position.eventCount - 1)
+    for (const { event, at, facts, sent } of groupByEvent(source, this.nextEvent)) {
+      if (event >= story.finalEventCount) break
+      for (const { fact } of facts) this.readFact(fact, at)
+      for (const [i, { beat, position }] of changes.get(event)?.entries() ?? [])
+        this.readChange(beat, position, i > 0)
+      for (const { sentAt, significantTransitTime = 0 } of sent) {
+        if (significantTransitTime <= 0) continue
+        this.travelTo(sentAt)
+        this.pace.addSignificantMessage(significantTransitTime)
+      }
     }
+    this.nextEvent = story.finalEventCount
     this.mergeOldSegments()
-
     this.settledCount = this.segments.length
     this.addForecast()
   }
 
-  /** Slows playback down for a significant message. Only such a message has a `significantTransitTime`. */
-  private readMessage(message: MessageRecord): void {
-    const { sentAt, significantTransitTime = 0 } = message
-    this.restWhileUnderWay(message)
-    if (significantTransitTime <= 0) return
-    this.travelTo(sentAt)
-    this.pace.addSignificantMessage(significantTransitTime)
-    this.significantMessagesArriveAt = Math.max(
-      this.significantMessagesArriveAt,
-      sentAt + significantTransitTime,
+  /** Lists the changes of the beats that have not been timed yet, in order. */
+  private listChanges(): { readonly beat: Beat; readonly position: EventPosition }[] {
+    const changes = new Map<EventPosition, Beat>()
+    let previous = this.beats.at(-1)?.position ?? { at: -1 }
+    for (const beat of this.story.listBeatsFrom(this.nextEvent)) {
+      const isTold = isToldAt(this.telling.level, beat)
+      // A summary comes after the beats that it stands in for, and takes over their changes.
+      if (beat.isSummary && !isTold) continue
+      for (const position of beat.changes)
+        if (position === beat.position || comparePositions(position, previous) > 0)
+          changes.set(position, beat)
+      if (isTold) previous = beat.position
+    }
+    return Array.from(changes, ([position, beat]) => ({ beat, position })).sort((a, b) =>
+      comparePositions(a.position, b.position),
     )
-    this.postponeQuiet(sentAt)
   }
 
-  /** If a significant message is sent before the latest group's `quietAt`, this postpones that time. */
-  private postponeQuiet(sentAt: number): void {
-    const group = this.groups.at(-1)
-    if (group?.quietAt == null || sentAt >= group.quietAt) return
-    group.quietAt = Math.max(group.quietAt, justAfter(this.significantMessagesArriveAt))
-    // For some groups, such as a split vote, stepping stops only once the messages have arrived.
-    if (getKeyEventTraits(group.topic).steppingStopsWhen === 'delivered')
-      group.rest = { at: this.significantMessagesArriveAt }
-  }
-
-  /** If the latest group shows messages being sent, moves its rest to where the fastest of them is well under way. */
-  private restWhileUnderWay({ event, sentAt, endsAt, significantTransitTime }: MessageRecord): void {
-    const group = this.groups.at(-1)
-    if (group?.event !== event || getKeyEventTraits(group.topic).steppingStopsWhen !== 'underWay') return
-    const transitTime = significantTransitTime ?? endsAt - sentAt
-    const at = sentAt + Math.floor(UNDER_WAY_FRACTION * transitTime)
-    // `group.rest` is the very object `group.start` until something moves it.
-    const isRestUnmoved = group.rest === group.start
-    const isFastestSoFar = isRestUnmoved || at < group.rest.at
-    if (at > sentAt && isFastestSoFar) group.rest = { at }
-    group.quietAt = Math.max(group.quietAt ?? 0, justAfter(sentAt + transitTime))
-  }
-
-  /** Reads all the facts of one event, given the messages that it sent and those of the whole run. */
-  private readEvent(
-    facts: FactRecord[],
-    sent: readonly MessageRecord[],
-    messages: readonly MessageRecord[],
-  ): void {
-    const parts = this.splitter.split(facts, sent)
-    if (parts.length === 0) parts.push(...this.splitter.listResending(sent, messages))
-    const first = parts[0]?.facts[0]
-    if (first === undefined) return
-    const { event, at } = first
+  private readFact(fact: Fact, at: number): void {
+    if (fact.kind !== 'SettingsChanged' && fact.kind !== 'ServerCrashed') return
     this.travelTo(at)
-    for (const { fact } of facts) {
-      if (fact.kind === 'SettingsChanged') this.pace.changeSettings(fact.settings)
-      if (fact.kind === 'ServerCrashed' && fact.wasLeader) this.pace.slowDownForElectionTimers()
-    }
-    let before: PlaybackPosition = { at, eventCount: event }
-    for (const part of parts) {
-      const after = { at, eventCount: event + 1, stage: part.endsAfter }
-      this.readPart(part, before, after)
-      before = after
-    }
+    if (fact.kind === 'SettingsChanged') this.pace.changeSettings(fact.settings)
+    else if (fact.wasLeader) this.pace.slowDownForElectionTimers()
   }
 
-  /**
-   * Adds a part of an event (the whole event, or one stage) to a group, and holds for it if need be.
-   * @param before The position just before the part.
-   * @param after The position just after it.
-   */
-  private readPart(part: EventPart, before: PlaybackPosition, after: PlaybackPosition): void {
-    const { category, facts } = part
-    const hasJoined = this.grouper.join(category, facts, this.travelMs)
-    if (hasJoined) {
-      this.moveRest(part, after)
-      if (this.isSecondCandidateInRepeatedElection(category, facts[0]?.event ?? 0)) this.waitForReader(before)
-    } else if (!this.startGroup(part, before, after)) return
-
-    const isLaterStage = before.stage !== undefined
-    if (isLaterStage) for (const { fact } of facts) this.delayedFacts.set(fact, this.endMs)
-
-    // The reading time starts when a caption appears, and again when an event adds to the caption.
-    if (!hasJoined || needsCaption(category, facts))
-      this.captionEndMs = Math.max(this.captionEndMs, this.endMs + estimateReadingMs(category, facts))
-
-    const holdMs = Math.max(this.deferredHoldMs, this.chooseHoldMs(part, after, hasJoined))
-    this.deferredHoldMs = part.isUnfinished ? holdMs : 0
-    if (holdMs === 0 || part.isUnfinished) return
-    this.standStill({ ...after, isHold: true }, holdMs)
+  /** Adds the wait before one of a beat's changes, and the hold after it. */
+  private readChange(beat: Beat, position: EventPosition, isLaterStage: boolean): void {
+    this.travelTo(position.at)
+    const isTold = isToldAt(this.telling.level, beat)
+    if (isTold && (this.upcoming === null || position === beat.position)) this.waitForReader(beat, position)
+    for (const { event, fact } of isLaterStage ? beat.facts : [])
+      if (event === position.eventCount - 1) this.delayedFacts.set(fact, this.endMs)
+    if (!isTold) return this.passOver(beat)
+    this.upcoming ??= { start: position, startMs: this.endMs }
+    if (position === beat.position) this.addBeat({ ...beat, ...this.upcoming })
+    const holdMs = chooseHoldMs(beat, position)
+    if (holdMs === 0) return
+    this.standStill({ ...position, isHold: true }, holdMs)
     this.pace.restartAfterHold()
   }
 
-  /** Returns how long to hold at `position`, just after a part of an event, or 0 for no hold. */
-  private chooseHoldMs(
-    { category, facts }: EventPart,
-    position: PlaybackPosition,
-    hasJoined: boolean,
-  ): number {
-    // Always hold at a rest inside an event. Without a hold, it would have the same viewing time as the
-    // event's end.
-    if (position.stage !== undefined && position === this.groups.at(-1)?.rest) return HOLD_MS
-    // The request stays in the picture only while time stands still, so hold for most of the caption.
-    if (ANSWERING_STAGES.includes(category.stage)) return estimateReadingMs(category, facts) - HOLD_MS
-    const { showsEveryTransition, isBrief } = getKeyEventTraits(category.topic)
-    // A fact has `sidesBefore` if a partition begins, changes or ends. The picture then regroups the servers.
-    const movesServers = facts.some(({ sidesBefore }) => sidesBefore !== undefined)
-    if (hasJoined) return showsEveryTransition || movesServers ? TRANSITION_MS : 0
-    return isBrief ? TRANSITION_MS : HOLD_MS
+  /** A caption that has been read does not stay while an untold campaign makes it obsolete. */
+  private passOver(beat: Beat): void {
+    const latest = this.beats.at(-1)
+    if (latest && isCampaign(beat)) latest.endMs = Math.min(latest.endMs, Math.max(latest.readMs, this.endMs))
   }
 
-  /**
-   * Starts a group, and so a new caption, with a part of an event. Returns false if the part is too minor to
-   * replace a caption that is still being read, or if its topic has exceeded its repetition limit.
-   */
-  private startGroup(part: EventPart, before: PlaybackPosition, start: PlaybackPosition): boolean {
-    const { category } = part
-    const facts = [...part.facts]
-    if (getKeyEventTraits(category.topic).isMinor && this.getRemainingCaptionMs() > 0) return false
-    if (!this.grouper.start(category, facts, this.travelMs)) return false
-    this.endLatestGroup(before)
-    this.waitForReader(before)
-    const { event, at } = facts[0] as FactRecord
-    const quietAt = justAfter(Math.max(at, this.significantMessagesArriveAt))
-    this.groups.push({ ...category, event, at, viewingMs: this.endMs, facts, start, rest: start, quietAt })
-    this.groupTravelMs = this.travelMs
-    return true
+  private addBeat(beat: Beat & Pick<TimedBeat, 'start' | 'startMs'>): void {
+    const { endMs: viewingMs, beats } = this
+    const latest = beats.at(-1)
+    if (latest !== undefined && beat.startMs < latest.endMs + STATUS_READING_MS) latest.endMs = viewingMs
+    const readMs = viewingMs + estimateReadingMs(beat, beats)
+    beats.push({ ...beat, viewingMs, readMs, endMs: viewingMs + MAX_READING_MS })
+    this.upcoming = null
   }
 
-  /** Keeps the latest group's `rest` and `quietAt` from lying beyond `end`, where the next group starts. */
-  private endLatestGroup(end: PlaybackPosition): void {
-    const group = this.groups.at(-1)
-    if (group === undefined) return
-    const restsDuringTravel = group.rest.eventCount === undefined
-    if (restsDuringTravel && group.rest.at >= end.at) group.rest = end
-    if (group.quietAt === null || group.quietAt <= end.at) return
-    // The next group starts before the network falls quiet, so this group normally gets no `quietAt`. But stepping
-    // looks for a stuck cluster only at those times, and on a slow network, endless elections never fall quiet. The
-    // start of an election therefore keeps a `quietAt`, right after its `rest`.
-    const startsElection = group.topic === 'timeout' || group.topic === 'preVote'
-    group.quietAt = startsElection && group.rest.at < end.at ? justAfter(group.rest.at) : null
-  }
-
-  /**
-   * Moves the latest group's rest to `position`, just after a part that has joined the group. A part that
-   * comes more than a round after the group's start leaves the rest alone, and is seen on the way to the
-   * next one.
-   */
-  private moveRest({ category, facts }: EventPart, position: PlaybackPosition): void {
-    const group = this.groups.at(-1)
-    // The part may have joined an earlier group instead. But no rest follows the news of a commit, so the last one
-    // waits for all the followers.
-    const isSameNews = category.stage === 'learn' && group?.stage === 'learn'
-    if (group === undefined || (group.facts.at(-1) !== facts.at(-1) && !isSameNews)) return
-    if (this.travelMs - this.groupTravelMs > ROUND_MS || position.at < group.rest.at) return
-    group.rest = position
-    group.quietAt = justAfter(Math.max(position.at, this.significantMessagesArriveAt))
-  }
-
-  /** The viewing time so far, not counting holds and waits. */
-  private get travelMs(): number {
-    return this.endMs - this.stillMs
-  }
-
-  /**
-   * Whether `event`, which has just joined the latest group, adds the second candidate to a repeated election. That
-   * rewrites the whole caption, so the reader must get time to finish the old one. In a first election, the caption
-   * hardly changes.
-   */
-  private isSecondCandidateInRepeatedElection({ topic }: KeyEventCategory, event: number): boolean {
-    const group = this.groups.at(-1)
-    if (topic !== 'timeout' || group === undefined) return false
-    const isRepeatedElection = group.facts.some(
-      ({ fact }) => fact.kind === 'BecameCandidate' && fact.isRepeat,
-    )
-    if (!isRepeatedElection) return false
-    const firstCandidacy = group.event
-    const hasThirdCandidate = group.facts.some(
-      (record) => record.event !== firstCandidacy && record.event !== event,
-    )
-    return !hasThirdCandidate
-  }
-
-  /**
-   * Stands still at `position` until the current caption has had its reading time. The wait comes here, just
-   * before the next caption, because the previous hold could not know how soon that caption would come.
-   */
-  private waitForReader(position: PlaybackPosition): void {
-    // A rest can lie just before the next group. Stepping finds it only if it has a viewing time of its own.
-    const minWaitMs = this.pacing === 'stepping' ? MIN_STEPPING_WAIT_MS : 0
-    const waitMs = Math.max(this.getRemainingCaptionMs(), minWaitMs)
-    if (waitMs > 0) this.standStill({ ...position, isHold: false }, waitMs)
-  }
-
-  private getRemainingCaptionMs(): number {
-    return this.captionEndMs - this.endMs
+  /** Stands still before a change, so that the current caption has been read by the time that the beat's own appears. */
+  private waitForReader(beat: Beat, { at, eventCount }: EventPosition): void {
+    const latest = this.beats.at(-1)
+    const unreadMs = (latest?.readMs ?? 0) - this.endMs - this.pace.estimateMsUntil(beat.position.at)
+    const minWaitMs = this.telling.level === 'detail' && this.upcoming === null ? MIN_DETAIL_WAIT_MS : 0
+    const waitMs = Math.max(unreadMs, minWaitMs)
+    const isInsideEvent = latest?.position.eventCount === eventCount
+    const before = isInsideEvent ? latest.position : { at, eventCount: eventCount - 1 }
+    if (waitMs > 0) this.standStill({ ...before, isHold: false }, waitMs)
   }
 
   private standStill(position: PlaybackPosition & Pick<Segment, 'isHold'>, ms: number): void {
     this.segments.push({ ...position, at: this.at, rate: 0, startMs: this.endMs })
     this.endMs += ms
-    this.stillMs += ms
   }
 
   /** Lets simulated time pass until `at` µs, unless the schedule has already reached that time. */
@@ -465,7 +298,6 @@ export class PlaybackSchedule {
     const last = this.segments.at(-1) as Segment
     this.endMs = findViewingMsInTravel(last, at)
     this.at = at
-    this.grouper.resetAfterIdle(this.pace.idleMs)
   }
 
   private addForecast(): void {
@@ -484,21 +316,30 @@ export class PlaybackSchedule {
 
   /**
    * Bounds the memory of a long run by replacing its old segments with one at their average rate, and
-   * dropping their groups. Recent positions keep their viewing times.
+   * dropping their beats. Recent positions keep their viewing times.
    */
   private mergeOldSegments(): void {
-    const { segments, groups } = this
+    const { segments, beats } = this
     if (segments.length < 2 * MIN_RETAINED_SEGMENTS) return
     const count = segments.length - MIN_RETAINED_SEGMENTS
     const { at, startMs } = segments[count] as Segment
     segments.splice(0, count, { at: 0, rate: at / startMs, startMs: 0, isHold: false })
-    const oldGroupCount = countLeadingMatches(groups, ({ viewingMs }) => viewingMs < startMs)
-    groups.splice(0, oldGroupCount)
+    beats.splice(
+      0,
+      countLeadingMatches(beats, ({ viewingMs }) => viewingMs < startMs),
+    )
   }
 }
 
-/** Returns the next instant of simulated time, one µs later. */
-const justAfter = (at: number): number => at + 1
+/** Returns how long to hold just after one of a beat's changes, or 0 for no hold. */
+function chooseHoldMs(beat: Beat, position: EventPosition): number {
+  const { showsEveryTransition, isBrief } = getTraits(beat.topic)
+  if (position !== beat.position) return showsEveryTransition ? TRANSITION_MS : 0
+  if (position.stage !== undefined) return HOLD_MS
+  // The request stays in the picture only while time stands still, so hold for most of the caption.
+  if (ANSWERING_STAGES.includes(beat.stage)) return estimateReadingMs(beat, []) - HOLD_MS
+  return isBrief ? TRANSITION_MS : HOLD_MS
+}
 
 /** Returns the viewing time at which a travel segment reaches the simulated time `at`, in µs. */
 const findViewingMsInTravel = (segment: Segment, at: number): number =>

@@ -1,13 +1,12 @@
-// Converts between the groups of the `stepping` schedule and the stages that a lesson's steps name.
+// Converts between the beats of the `detail` level and the stages that a lesson's steps name.
 
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
-import type { KeyEventGroup } from './key-event-groups.ts'
-import { getKeyEventTraits } from './key-event-topics.ts'
-import { comparePositions, type PlaybackPosition } from './playback-position.ts'
+import type { Beat } from '#analysis/story/beat.ts'
+import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import type { PlaybackSchedule } from './schedule.ts'
 
-/** Returns the `stage` with which a step at a group's rest shows that rest. */
-export function getStepStage({ stage, topic, rest }: KeyEventGroup): StepStage {
+/** Returns the `stage` with which a step at a beat's rest shows that rest. */
+export function getStepStage({ stage, topic, rest }: Beat): StepStage {
   if (stage !== undefined) return stage === 'copy' ? 'append' : stage
   if (topic === 'reply' || topic === 'stepDown') return topic
   return rest.stage === 'roleChange' ? 'roleChange' : 'event'
@@ -15,7 +14,7 @@ export function getStepStage({ stage, topic, rest }: KeyEventGroup): StepStage {
 
 /**
  * Returns where playback stops to show a stage at the time of `position`, or `null` if it does not occur then. The
- * result is `position` itself unless the rest lies before it, so the schedule need not reach any further.
+ * result is `position` itself unless the rest lies before it.
  */
 export function findStageRest(
   schedule: PlaybackSchedule,
@@ -24,12 +23,13 @@ export function findStageRest(
 ): PlaybackPosition | null {
   // A stuck state lasts, so the step's own time will do.
   if (stage === 'stuck') return position
-  const group = schedule.keyEventGroups
-    .slice(0, schedule.countGroupsUpTo(position))
-    .findLast((group) => getStepStage(group) === stage)
-  if (group === undefined || group.rest.at < position.at) return null
-  const showsMessages = getKeyEventTraits(group.topic).steppingStopsWhen !== undefined
-  if (!showsMessages && !group.facts.some(({ at }) => at === position.at)) return null
-  const hasReachedRest = group.rest.eventCount !== undefined && comparePositions(group.rest, position) <= 0
-  return hasReachedRest ? group.rest : position
+  const isReached = (other: PlaybackPosition) => comparePositions(other, position) <= 0
+  for (const beat of schedule.beats.filter((other) => getStepStage(other) === stage).reverse()) {
+    // Once its messages are under way, any time up to the rest shows a beat.
+    if (beat.position.at < beat.rest.at && isReached(beat.position) && position.at <= beat.rest.at)
+      return position
+    const change = beat.changes.findLast((other) => other.at === position.at && isReached(other))
+    if (change !== undefined) return change
+  }
+  return null
 }

@@ -4,18 +4,14 @@
 
 import { greatest, least, range } from 'd3-array'
 import type { Episode } from '#analysis/episodes/episode.ts'
-import {
-  ELECTION_TOPICS,
-  isFaultTopic,
-  type KeyEventTopic,
-} from '#engine/client/schedule/key-event-topics.ts'
+import { ELECTION_TOPICS, isFaultTopic, type Topic } from '#analysis/story/topics.ts'
 
 /** What places a rest among the episodes. */
 export interface RestOutline {
   /** The indexes of the first and the last event of its caption. At a stuck state, those of the caption before. */
   readonly firstEvent: number
   readonly lastEvent: number
-  readonly topic: KeyEventTopic
+  readonly topic: Topic
   readonly isStuck: boolean
 }
 

@@ -1,11 +1,11 @@
 import { dequal } from 'dequal'
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import { BLANK_LESSON, type LessonStep } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
-import type { PlaybackPosition } from '#engine/client/schedule/playback-position.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { navigate } from '#services/routing/navigation.ts'
@@ -49,9 +49,9 @@ export async function prepareRunChoice(run: Run, signal?: AbortSignal): Promise<
 /** Of a run with too many rests, the stretch around the playhead is offered. Two thirds of it lie in the past. */
 function findExcerptStart({ player }: Run): PlaybackPosition | undefined {
   const schedule = player.getSteppingSchedule()
-  if (schedule.keyEventGroups.length < MAX_RESTS) return undefined
-  const skippedCount = schedule.countGroupsUpTo({ at: player.now }) - Math.floor((2 / 3) * MAX_RESTS)
-  return schedule.keyEventGroups[skippedCount - 1]?.rest
+  if (schedule.beats.length < MAX_RESTS) return undefined
+  const skippedCount = schedule.countBeatsUpTo({ at: player.now }) - Math.floor((2 / 3) * MAX_RESTS)
+  return schedule.beats[skippedCount - 1]?.rest
 }
 
 /**

@@ -44,12 +44,10 @@ export function getPlayheadPosition(run: Run): StepPosition {
 
 /** Returns the stage that a run shows, or `null` if it shows whole events. */
 function findShownStage({ player, state }: Run): StepStage | null {
-  const position = player.getMoment()?.position
-  const group = position && player.currentSchedule.findKeyEventGroup(position)
-  if (!position || !group) return null
-  const stage = getStepStage(group)
-  const isInStages =
-    state.getState().stepping === 'keyEvents' || (group.stage ?? position.stage) !== undefined
+  const { position, beat } = player.getMoment() ?? {}
+  if (!position || !beat) return null
+  const stage = getStepStage(beat)
+  const isInStages = state.getState().stepping === 'beat' || (beat.stage ?? position.stage) !== undefined
   if (!isInStages || stage === 'event') return null
   return player.findStageRest(position, stage) && stage
 }

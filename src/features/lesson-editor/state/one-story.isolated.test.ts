@@ -86,15 +86,11 @@ async function open(scene: Scenario): Promise<Stepper> {
 function look({ player, state }: Run) {
   const { playing, stepping } = state.getState()
   const moment = player.getMoment() as PlaybackMoment
-  const subject = findCaptionSubject(moment, {
-    schedule: player.currentSchedule,
-    isPaused: !playing,
-    stepping,
-  })
+  const subject = findCaptionSubject(moment, { playing, stepping })
   return {
     ...moment.position,
     innerStage: moment.position.stage,
-    stage: subject?.isStuck ? 'stuck' : subject?.stage,
+    stage: subject?.phase === 'stuck' ? 'stuck' : subject?.stage,
     event: subject?.firstEvent ?? -1,
     logs: moment.frame.servers
       .map(({ role, lastIndex, commitIndex }) => [role, lastIndex, commitIndex])

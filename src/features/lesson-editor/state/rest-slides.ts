@@ -44,16 +44,15 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
     shows: choosePanes(frame),
     title: toTitle(headline),
     text: joinSentences(...details) || elaborate(subject, frame),
-    notes: subject.isStuck ? '' : buildCaptionText(subject, moment).event,
+    notes: subject.phase === 'stuck' ? '' : buildCaptionText(subject, moment).event,
   }
   return { step, claims }
 }
 
-/** Returns `undefined` for a rest that is no key event, as a violation can be. */
-function findRestStage({ player, state }: Run, { position }: PlaybackMoment): StepStage | undefined {
+/** Returns `undefined` for a rest that has no beat, as a violation can be. */
+function findRestStage({ player, state }: Run, { position, beat }: PlaybackMoment): StepStage | undefined {
   if (state.getState().stepping === 'stuck') return 'stuck'
-  const group = player.currentSchedule.findKeyEventGroup(position)
-  const stage = group && getStepStage(group)
+  const stage = beat && getStepStage(beat)
   return stage && player.findStageRest(position, stage) ? stage : undefined
 }
 
@@ -65,8 +64,8 @@ const STAGE_RULES: Partial<Record<Stage, string>> = {
 }
 
 /** Chooses the text under a caption of one sentence: the rule or reason behind it, or else who leads. */
-function elaborate({ record, stage, isStuck }: CaptionSubject, frame: Frame): string {
-  if (isStuck) return t('A leader needs a majority to commit a command.')
+function elaborate({ record, stage, phase }: CaptionSubject, frame: Frame): string {
+  if (phase === 'stuck') return t('A leader needs a majority to commit a command.')
   if (stage !== undefined) return STAGE_RULES[stage] ?? formatClaim(describeLeadership(frame))
   const fact = 'fact' in record && record.event === frame.eventCount - 1 ? record.fact : undefined
   if (fact?.kind === 'ClientSent') return t('A client does not know the outcome until it gets a reply.')

@@ -3,13 +3,14 @@
 
 import { sort, union } from 'd3-array'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import { findNextRest } from '#engine/client/run/find-rest.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { type PlaybackPosition, toSeekPosition } from '#engine/client/schedule/playback-position.ts'
+import { toSeekPosition } from '#engine/client/schedule/playback-position.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { findCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
@@ -84,7 +85,7 @@ async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExt
   let laterRounds = 0
   player.setLogWindow(FROZEN_LOG_WINDOW)
   await player.settled()
-  await player.jumpToRest('keyEvents', from)
+  await player.jumpToRest('beat', from)
   for (let position = from; rests.length < MAX_RESTS; ) {
     const rest = await findNextRest(run, position, () => signal?.aborted === true)
     signal?.throwIfAborted()
@@ -110,16 +111,15 @@ async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExt
 /** Returns the rest at which a run is paused, or `null` if it has no caption. */
 function readRest(run: Run): (RunSlide & RestOutline) | null {
   const { stepping } = run.state.getState()
-  const schedule = run.player.currentSchedule
   const moment = run.player.getMoment()
-  const subject = moment && findCaptionSubject(moment, { schedule, isPaused: true, stepping })
+  const subject = moment && findCaptionSubject(moment, { playing: false, stepping })
   if (moment === null || subject === null) return null
-  const group = moment.frame.violation === null ? schedule.findKeyEventGroup(moment.position) : null
+  const beat = moment.frame.violation === null ? moment.beat : null
   return {
     ...createRestSlide(run, subject, moment),
     firstEvent: subject.firstEvent,
-    lastEvent: subject.neighbors.at(-1)?.event ?? subject.firstEvent,
-    topic: group?.topic ?? 'violation',
+    lastEvent: Math.max(subject.firstEvent, ...subject.neighbors.map(({ event }) => event)),
+    topic: beat?.topic ?? 'violation',
     isStuck: stepping === 'stuck',
   }
 }

@@ -1,4 +1,5 @@
 import { least } from 'd3-array'
+import { LOOK_AHEAD_EVENTS } from '#analysis/story/look-ahead.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { LessonProblem } from '#content/lessons/markdown/check-lesson.ts'
 import { STAGE_NAMES } from '#content/lessons/markdown/stage.ts'
@@ -25,13 +26,15 @@ export function findStageProblems(step: LessonStep): LessonProblem[] {
   const { eventCount } = history.world
   history.goTo({ kind: 'time', at: micros(at + LOOKAHEAD) }, isTooLong)
   history.record(eventCount)
+  history.recordAhead(eventCount + LOOK_AHEAD_EVENTS)
+  const { facts, messages } = history.recording
 
   const times: number[] = []
   for (const selected of [null, ...history.world.ids()]) {
-    const schedule = new PlaybackSchedule(scene, { pacing: 'stepping', selected })
-    schedule.extend(history.recording)
+    const schedule = new PlaybackSchedule(scene.settings, { level: 'detail', unit: 'stage', selected })
+    schedule.extend({ facts, messages, knownEventCount: Infinity })
     if (findStageRest(schedule, { at, eventCount }, stage) !== null) return []
-    for (const group of schedule.keyEventGroups) if (getStepStage(group) === stage) times.push(group.rest.at)
+    for (const beat of schedule.beats) if (getStepStage(beat) === stage) times.push(beat.rest.at)
   }
   const nearest = least(times, (time) => Math.abs(time - at))
   const name = STAGE_NAMES[stage]

@@ -193,7 +193,7 @@ function getExactStop(run: Run, position: Status['position']): Rest | null {
   // Ordinary playback also pauses at stages. Those are reported too, so that an action in the speaker window, such as
   // a crash, applies to exactly what the audience sees.
   if (stepping === null && stage === undefined) return null
-  const kind = stepping ?? 'keyEvents'
+  const kind = stepping ?? 'beat'
   const isAfterAllEventsAtTime = position.skip === null
   const eventCount = isAfterAllEventsAtTime ? undefined : frame?.eventCount
   return { kind, at: position.at, eventCount, stage }

@@ -166,7 +166,13 @@ export class TraceReplaySession implements TraceWorkerApi {
     const batch = this.batcher.next(this.timelineCache, lastBatchNumber)
     const hasUnsentEvents = batch.endEvent < this.timelineCache.end
     // Unlike a simulation, a trace is known to its end from the start. If `unfinished`, the page asks for more.
-    return { ...batch, simulatedTo: traceEndsAt, unfinished: !isFilled || hasUnsentEvents }
+    return {
+      ...batch,
+      isLast: batch.endEvent >= this.replay.length,
+      reachedEventCount: this.replay.length,
+      simulatedTo: traceEndsAt,
+      unfinished: !isFilled || hasUnsentEvents,
+    }
   }
 
   /** Returns the number of events that have been played at a position. */

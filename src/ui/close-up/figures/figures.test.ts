@@ -53,7 +53,7 @@ const draw = (ids: FigureId[], moment: PlaybackMoment, options: Partial<FigureOp
   })
 
 function momentAt(scenario: Scenario, ms: number): PlaybackMoment {
-  const playback = new HeadlessPlayback(scenario, { window: WINDOW, pacing: 'wholeEvents' })
+  const playback = new HeadlessPlayback(scenario, { window: WINDOW, unit: 'event' })
   playback.frameAt({ kind: 'time', at: millis(ms + 500) })
   return playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms) }))
 }

@@ -20,11 +20,11 @@ import { findCaptionSubject } from './caption-subject.ts'
 import { buildCaptionText } from './caption-text.ts'
 
 function captionAt(scenario: Scenario, ms: number, source?: Parameters<typeof buildCaptionText>[2]) {
-  const playback = new HeadlessPlayback(scenario, { pacing: 'wholeEvents' })
+  const playback = new HeadlessPlayback(scenario, { unit: 'event' })
   playback.frameAt({ kind: 'time', at: millis(ms + 100) })
   const { schedule } = playback
   const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
-  const subject = findCaptionSubject(moment, { schedule, isPaused: true }) ?? expect.unreachable()
+  const subject = findCaptionSubject(moment, { playing: false }) ?? expect.unreachable()
   return buildCaptionText(subject, moment, source)
 }
 

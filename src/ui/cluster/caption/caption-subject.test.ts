@@ -17,29 +17,38 @@ import { findCaptionSubject } from './caption-subject.ts'
 import { chooseCaption } from './caption-text.ts'
 
 /** Returns the caption's claim IDs 15 ms after S1's cluster meets `acts`, as if its events were `ageMs` old. */
-function readCaption(acts: Act[], ageMs: number, stepping: 'keyEvents' | 'stuck' | null, source = {}) {
+function readCaption(acts: Act[], ageMs: number, stepping: 'beat' | 'stuck' | null, source = {}) {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...shortRun({}, ELECT_S1, [50, ...acts]) })
   const { schedule } = playback
   playback.frameAt({ kind: 'time', at: millis(65) })
-  const moment = { ...playback.momentAt(schedule.viewingTimeOf({ at: millis(65) })), ageOf: () => ageMs }
-  const subject = findCaptionSubject(moment, { schedule, isPaused: true, stepping }) ?? expect.unreachable()
+  const shown = playback.momentAt(schedule.viewingTimeOf({ at: millis(65) }))
+  const moment = { ...shown, viewingMs: (shown.beat?.viewingMs ?? 0) + ageMs }
+  const subject = findCaptionSubject(moment, { playing: false, stepping }) ?? expect.unreachable()
   return chooseCaption(subject, moment, source).claims.map(({ id }) => id)
 }
 
 const TWO_FAULTS = [cut(2, 3), disk(2, 5)]
 
 test.for<[string, ClaimId, Parameters<typeof readCaption>]>([
-  ['an event lasts six seconds', 'isDown', [[crash(2)], 6000, null]],
+  ['an event lasts six seconds', 'isDown', [[crash(2)], 5999, null]],
   ['the status follows', 'serversStopped', [[crash(2)], 6001, null]],
   ['a trace has no status', 'isDown', [[crash(2)], 6001, null, { isTrace: true }]],
-  ['stepping keeps the event', 'isDown', [[crash(2)], 6001, 'keyEvents']],
-  ['before an election, an event lasts twice as long', 'isDown', [[crash(1)], 12_000, null]],
-  ['but no longer', 'noLeader', [[crash(1)], 12_001, null]],
+  ['stepping keeps the event', 'isDown', [[crash(2)], 6001, 'beat']],
   ['a status has a turn of seven seconds', 'cannotHear', [TWO_FAULTS, 12_999, null]],
-  ['the next one follows', 'diskIsSlow', [TWO_FAULTS, 13_000, null]],
-  ['the first one returns', 'cannotHear', [TWO_FAULTS, 20_000, null]],
+  ['the next one follows', 'diskIsSlow', [TWO_FAULTS, 13_001, null]],
+  ['the first one returns', 'cannotHear', [TWO_FAULTS, 20_001, null]],
   ['a stuck cluster is explained at once', 'tooFewUp', [[crash(1), crash(2)], 0, 'stuck']],
   ['so is a stuck write', 'writeIsStuck', [[isolate(1), put()], 0, 'stuck']],
 ])('%s: %s', ([, id, situation]) => {
   expect(readCaption(...situation)).toContain(id)
+})
+
+test('a caption stays past six seconds if the status could not be read before the next', () => {
+  const { schedule } = new HeadlessPlayback({
+    ...FRESH_SCENARIO,
+    ...shortRun({}, ELECT_S1, [50, crash(2)], [1000, crash(3)]),
+  })
+  const [first, next] = schedule.beats.filter(({ topic }) => topic === 'serverFault')
+  expect((next?.viewingMs ?? 0) - (first?.viewingMs ?? 0)).toBeGreaterThan(6000)
+  expect(first?.endMs).toBe(next?.viewingMs)
 })

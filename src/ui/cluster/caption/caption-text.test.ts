@@ -19,7 +19,7 @@ const STEP_MS = 130
 
 function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: boolean) {
   const moment = playback.momentAt(viewingMs)
-  const subject = findCaptionSubject(moment, { schedule: playback.schedule, isPaused })
+  const subject = findCaptionSubject(moment, { playing: !isPaused })
   return {
     viewingMs,
     frame: moment.frame,
@@ -106,13 +106,13 @@ test.for([
   'in %s, each step describes its own event, forward and backward',
   { tags: 'sized' },
   ([, scenario]) => {
-    const playback = new HeadlessPlayback(scenario, { pacing: 'wholeEvents' })
+    const playback = new HeadlessPlayback(scenario, { unit: 'event' })
     const { schedule, records } = playback
     const stepTo = (eventCount: number) => {
       const frame = playback.frameAt({ kind: 'events', eventCount })
       const viewingMs = schedule.viewingTimeOf({ eventCount: frame.eventCount, at: frame.lastEventAt })
       const moment = createPlaybackMoment({ frame, now: frame.lastEventAt, viewingMs, records, schedule })
-      const subject = findCaptionSubject(moment, { schedule, isPaused: true })
+      const subject = findCaptionSubject(moment, { playing: false })
       expect(subject?.record.event).toBe(eventCount - 1)
       const text = subject && buildCaptionText(subject, moment)
       expect(text?.isIdle).toBeUndefined()
@@ -132,7 +132,7 @@ test('the voters share one caption, and a quiet cluster says who leads', () => {
 
 test('a commit names its command', () => {
   expect(listHeadlines(findScenario('minority-leader'))).toContain(
-    sourceText('commandIsCommitted', { command: 'x←3' }),
+    sourceText('committedByCount', { commands: 'x←3', length: 1, copyCount: 3, total: 5 }),
   )
 })
 
@@ -142,7 +142,7 @@ test('at Auto speed, the caption samples a steady workload slowly enough to read
   const shownSince = new Map<number | undefined, number>()
   for (let viewingMs = 60_000; viewingMs < 80_000; viewingMs += STEP_MS) {
     const moment = playback.momentAt(viewingMs)
-    const record = findCaptionSubject(moment, { schedule: playback.schedule, isPaused: false })?.record
+    const record = findCaptionSubject(moment)?.record
     expect(record?.event).toBeLessThan(moment.frame.eventCount)
     expect(record && moment.ageOf(record)).toBeLessThan(6000)
     if (!shownSince.has(record?.event)) shownSince.set(record?.event, viewingMs)

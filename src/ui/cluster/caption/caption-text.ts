@@ -1,6 +1,7 @@
 // Puts the caption below the ring into words. While its subject is new, the caption describes those events. Later, it
 // switches to the cluster's status.
 
+import { findCategory, isUserCommandMilestone, type Topic } from '#analysis/story/topics.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {
   describeEventWithoutFacts,
@@ -16,13 +17,6 @@ import { t } from '#core/i18n/translate.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import {
-  ELECTION_TOPICS,
-  findKeyEventCategory,
-  isUserCommandMilestone,
-  type KeyEventTopic,
-} from '#engine/client/schedule/key-event-topics.ts'
-import { MAX_READING_MS } from '#engine/client/schedule/reading-time.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { describeStage, describeStuckWrite } from './describe-stage.ts'
 import { describeSubject } from './describe-subject.ts'
@@ -35,7 +29,6 @@ import {
   isAdvice,
 } from './status/cluster-status.ts'
 import { describeObstacle } from './status/election-causes.ts'
-import { isElectionDue } from './status/unsettled.ts'
 
 /** A translated caption. */
 export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
@@ -77,37 +70,17 @@ export interface RunSource {
   readonly suggestsDrag?: boolean
 }
 
-/**
- * The age at which a caption about events expires and is replaced by the status. Ages are in milliseconds of
- * playback at the default speed.
- */
-const LIFETIME_MS = MAX_READING_MS
-/**
- * The longer lifetime while an election or a repair's next stage is due, because that would replace the status
- * before it could be read.
- */
-const EXTENDED_LIFETIME_MS = 12_000
 /** If the status has several captions, each is shown for this long in turn. */
 const STATUS_TURN_MS = 7000
 /** How many facts back to look for the latest commit, or for the first candidate of a term. */
 const MAX_LOOKBACK = 100
-/** When events on these topics keep repeating, as under load or without a majority, the status replaces them. */
-const SUMMARIZED_TOPICS: readonly (KeyEventTopic | undefined)[] = [
-  ...ELECTION_TOPICS,
-  'append',
-  'commit',
-  'catchUp',
-  'reply',
-  'retry',
-  'gaveUp',
-]
-
 /** The topics that interrupt the status even while elections keep repeating, as the user's own commands do. */
-const TOPICS_SHOWN_AMID_ELECTIONS: readonly (KeyEventTopic | undefined)[] = [
+const TOPICS_SHOWN_AMID_ELECTIONS: readonly (Topic | undefined)[] = [
   'violation',
   'erasure',
   'lostWrite',
   'duplicate',
+  'lostRequest',
 ]
 
 /** Returns the caption that `chooseCaption` picks, in the user's language and with its technical line. */
@@ -143,9 +116,10 @@ export function chooseCaption(
     const claims = [describeRoutineEvent(record).statement, findNoQuorumWarning(moment.frame)]
     return { claims: claims.filter((claim) => claim !== null) }
   }
-  const status = subject.isStuck
-    ? describeStuckState(record, subject, moment)
-    : chooseStatus(record, subject, moment, source)
+  const status =
+    subject.phase === 'stuck'
+      ? describeStuckState(record, subject, moment)
+      : chooseStatus(subject, moment, source)
   if (status)
     return {
       ...status,
@@ -153,8 +127,7 @@ export function chooseCaption(
       isStatus: true,
     }
   const caption = describeEvents(record, neighbors, moment, source)
-  const { stage } = subject
-  return stage ? { ...caption, claims: describeStage(stage, neighbors, moment, caption.claims) } : caption
+  return subject.stage ? { ...caption, claims: describeStage(subject, moment, caption.claims) } : caption
 }
 
 /**
@@ -182,27 +155,20 @@ function findPossibleLeader(fact: Fact): ServerId | null {
 
 /** Returns the status caption whose turn it is, or `undefined` if the subject should be described instead. */
 function chooseStatus(
-  record: FactRecord,
-  subject: CaptionSubject,
+  { phase, stage, neighbors }: CaptionSubject,
   moment: PlaybackMoment,
   source: RunSource,
 ): Caption | undefined {
-  if (source.isTrace || subject.isPausedHere) return undefined
-  const expiredMs = measureTimeSinceExpiry(record, subject, moment)
-  const repeatedElections = describeRepeatedElections(moment.frame)
-  const isSubjectNew = expiredMs <= 0
-  if (repeatedElections !== null) {
-    const interruptsStatus = isSubjectNew && (subject.stage || subject.neighbors.some(isShownAmidElections))
-    return interruptsStatus ? undefined : repeatedElections
-  }
-  if (isSubjectNew) return undefined
-  const turns = listStatusCaptions(moment, source)
-  return turns[Math.floor(expiredMs / STATUS_TURN_MS) % turns.length]
+  if (source.isTrace || phase === 'chosen') return undefined
+  const repeatedElections = describeRepeatedElections(moment.frame) ?? undefined
+  if (phase === 'new') return stage || neighbors.some(isShownAmidElections) ? undefined : repeatedElections
+  const turns = repeatedElections ? [repeatedElections] : listStatusCaptions(moment, source)
+  const statusMs = Math.max(0, moment.viewingMs - (moment.beat?.endMs ?? 0))
+  return turns[Math.floor(statusMs / STATUS_TURN_MS) % turns.length]
 }
 
 const isShownAmidElections = (record: FactRecord): boolean =>
-  isUserCommandMilestone(record.fact) ||
-  TOPICS_SHOWN_AMID_ELECTIONS.includes(findKeyEventCategory([record])?.topic)
+  isUserCommandMilestone(record.fact) || TOPICS_SHOWN_AMID_ELECTIONS.includes(findCategory([record])?.topic)
 
 /**
  * Lists the captions that take turns once the subject has expired. If one of the user's commands was
@@ -216,23 +182,6 @@ function listStatusCaptions(moment: PlaybackMoment, source: RunSource): Caption[
     .findLast(({ fact }) => fact.kind === 'Committed' || fact.kind === 'CommandDuplicated')
   if (latest?.fact.kind !== 'CommandDuplicated' || latest.fact.client !== MANUAL_CLIENT_ID) return statuses
   return [describeEvents(latest, [latest], moment, source), ...statuses.filter(({ isIdle }) => !isIdle)]
-}
-
-/** Returns how many milliseconds ago the subject's caption expired, or at most 0 if it has not expired yet. */
-function measureTimeSinceExpiry(record: FactRecord, subject: CaptionSubject, moment: PlaybackMoment): number {
-  const { neighbors, routineMs } = subject
-  // A caption about a repeating topic expires as soon as the repetition has become routine, `routineMs` ago.
-  if (routineMs !== undefined && SUMMARIZED_TOPICS.includes(findKeyEventCategory([record])?.topic))
-    return routineMs
-  const ageMs = moment.ageOf(neighbors.at(-1) ?? record)
-  return ageMs - chooseLifetimeMs(subject, moment)
-}
-
-/** Returns the age at which the subject's caption expires. */
-function chooseLifetimeMs({ hasNothingAhead, stage }: CaptionSubject, { frame }: PlaybackMoment): number {
-  // If only heartbeats are left to step through, the caption expires at once.
-  if (hasNothingAhead) return 0
-  return isElectionDue(frame) || stage === 'reject' || stage === 'backUp' ? EXTENDED_LIFETIME_MS : LIFETIME_MS
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   ELECT_S1_SCRIPT,
   scriptItemAt,
 } from '#core/simulation/testing/observed-run.ts'
+import { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame, RunRecordsDelta } from '#engine/protocol/protocol.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
@@ -22,7 +23,7 @@ import { buildCaptionText } from './caption-text.ts'
 /** Describes a record in a frame, as if it had only just happened. */
 const buildEventCaptionText = (record: FactRecord, frame: Frame) =>
   buildCaptionText(
-    { firstEvent: record.event, record, neighbors: [record] },
+    { firstEvent: record.event, record, neighbors: [record], phase: 'new' },
     {
       frame,
       now: frame.time,
@@ -33,7 +34,10 @@ const buildEventCaptionText = (record: FactRecord, frame: Frame) =>
       statusChanges: [],
       position: { at: frame.lastEventAt },
       stages: [],
-      hasStages: false,
+      viewingMs: 0,
+      schedule: new PlaybackSchedule(frame.settings),
+      beat: null,
+      beatsInView: [],
       request: null,
       findRepairOf: () => undefined,
       ageOf: () => 0,

@@ -12,13 +12,13 @@ import { describeStuckWrite } from './describe-stage.ts'
 
 /** Returns the claims at the rests of the stages up to `ms`, as their IDs and values. */
 function listStageClaims(setup: SimulationConfig, ms: number) {
-  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { pacing: 'stepping' })
+  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { level: 'detail' })
   playback.frameAt({ kind: 'time', at: millis(ms) })
   const { schedule } = playback
-  const stages = schedule.keyEventGroups.filter(({ stage }) => stage !== undefined)
+  const stages = schedule.beats.filter(({ stage, at }) => stage !== undefined && at <= millis(ms))
   return stages.flatMap(({ rest }) => {
     const moment = playback.momentAt(schedule.viewingTimeOf(rest))
-    const subject = findCaptionSubject(moment, { schedule, isPaused: true, stepping: 'keyEvents' })
+    const subject = findCaptionSubject(moment, { playing: false, stepping: 'beat' })
     return chooseCaption(subject ?? expect.unreachable(), moment).claims.map(({ id, values }) => ({
       ...values,
       id,

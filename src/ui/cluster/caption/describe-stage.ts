@@ -13,10 +13,10 @@ import {
   countVotersTowardQuorum,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import { isEssentialFact } from '#analysis/story/topics.ts'
 import { CAPTION_UPDATES, describeErasedMajority } from '#content/narration/facts/caption-updates.ts'
 import { type Claim, stageClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
-import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
@@ -25,8 +25,8 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
-import { isEssentialFact } from '#engine/client/schedule/key-event-topics.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { CaptionSubject } from './caption-subject.ts'
 import { describePartialApplying, describeSkipping, MAX_NAMED_COMMANDS } from './describe-applying.ts'
 import { doGuaranteesHold } from './status/cluster-status.ts'
 import { nameServers } from './status/problem.ts'
@@ -34,30 +34,30 @@ import { describeStalledDisks } from './status/tolerated-faults.ts'
 
 /**
  * Returns the sentences about one stage, headline first.
- * @param records The stage's facts. The headline is about the first one.
  * @param ordinary The caption that these facts would have outside a stage. It is the fallback for unusual
  * cases.
  */
 export function describeStage(
-  stage: Stage,
-  records: readonly FactRecord[],
+  subject: CaptionSubject,
   moment: PlaybackMoment,
   ordinary: readonly Claim[],
 ): readonly Claim[] {
   const { frame } = moment
+  const { stage, neighbors: records } = subject
   const [record] = records
-  if (record === undefined) return ordinary
+  if (stage === undefined || record === undefined) return ordinary
   if (stage === 'otherRepair') return describeOtherRepair(records, frame, ordinary)
   if (stage === 'request') return describeRequest(records, moment, ordinary)
-  if (stage === 'send') return describeSending(record, moment) ?? ordinary
-  if (stage === 'resend') return describeResending(record, moment) ?? ordinary
+  if (stage === 'send') return describeSending(subject, frame) ?? ordinary
+  if (stage === 'resend') return describeResending(subject, moment) ?? ordinary
   const { fact } = record
   const servers = listServersWith(fact.kind, records)
   switch (fact.kind) {
     case 'CommandAppended':
       return describeAppend(fact, ordinary)
     case 'Committed':
-      return addSkipping(describeCommit(fact, frame, ordinary), fact, moment)
+      // The commits of a summary each have their own count.
+      return servers.length > 1 ? ordinary : addSkipping(describeCommit(fact, frame, ordinary), fact, moment)
     case 'AppendRefused':
       return describeRejection(fact)
     case 'NextBackedUp':
@@ -120,15 +120,9 @@ function describeAppend(fact: FactOfKind<'CommandAppended'>, ordinary: readonly 
   return mentionsCopying ? (listFactClaims(fact).summary ?? ordinary) : ordinary
 }
 
-/**
- * Says which followers the leader asks to store its newest entries. Returns `null` if the event's messages
- * are no longer on record.
- */
-function describeSending({ event }: FactRecord, { frame, messages }: PlaybackMoment): Claim[] | null {
-  const countMessagesBefore = (end: number) => countLeadingMatches(messages, (message) => message.event < end)
-  const requests = messages
-    .slice(countMessagesBefore(event), countMessagesBefore(event + 1))
-    .flatMap(({ from, to, entries }) => (entries ? { from, to, ...entries } : []))
+/** Says which followers the leader asks to store its newest entries. */
+function describeSending({ messages = [] }: CaptionSubject, frame: Frame): Claim[] | null {
+  const requests = messages.flatMap(({ from, to, entries }) => (entries ? { from, to, ...entries } : []))
   // A follower that lags is sent older entries, which are not what this stage is about.
   const newest = greatest(requests, (a, b) => a.last - b.last || a.first - b.first)
   if (newest === undefined) return null
@@ -146,15 +140,18 @@ function describeSending({ event }: FactRecord, { frame, messages }: PlaybackMom
 }
 
 /** Says what the leader sends again, and which messages were lost. `null` if they are no longer on record. */
-function describeResending({ event, fact }: FactRecord, { frame, messages }: PlaybackMoment): Claim[] | null {
-  const resends = listResends(event, messages)
-  if (fact.kind !== 'EntriesSent' || resends.length === 0) return null
-  const leader = fact.server
+function describeResending(
+  { firstEvent, entries }: CaptionSubject,
+  { frame, messages }: PlaybackMoment,
+): Claim[] | null {
+  const resends = listResends(firstEvent, messages)
+  if (entries === undefined || resends.length === 0) return null
+  const leader = entries.leader as ServerId
   const losses = groups(resends, ({ loss }) =>
     loss.from === leader ? 'requestsWereLost' : 'repliesWereLost',
   )
   return [
-    stageClaim('sendsAgain', { leader, ...nameEntries(fact, frame) }),
+    stageClaim('sendsAgain', { leader, ...nameEntries({ ...entries, server: leader }, frame) }),
     ...losses.map(([id, lost]) =>
       stageClaim(id, { leader, servers: lost.map(({ to }) => to), count: lost.length }),
     ),
@@ -264,10 +261,14 @@ function describeRequest(
   const { from: leader, to: server, term, prevLogIndex, entries } = request.message
   const values = { leader, server, term }
   const range = { first: prevLogIndex + 1, last: prevLogIndex + entries.length }
-  const headline =
+  const sending =
     entries.length === 0
       ? stageClaim('leaderSendsHeartbeat', values)
       : stageClaim('leaderSendsEntries', { ...values, ...nameRange(entries, range) })
+  const isStillLeader = runningLeaders(frame.servers).some(
+    ({ id, currentTerm }) => id === leader && currentTerm === term,
+  )
+  const headline = isStillLeader ? sending : stageClaim('requestWasInFlight', values)
   const { role, currentTerm: oldTerm } = frame.servers[server - 1] as ServerViewModel
   if (role === 'leader') return [headline, stageClaim('stillLeadsOldTerm', { ...values, oldTerm })]
   const change = records[1]?.fact

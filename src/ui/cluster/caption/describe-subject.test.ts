@@ -22,12 +22,12 @@ import { buildCaptionText, chooseCaption } from './caption-text.ts'
 import { RARE_CAPTION_SCENARIOS } from './testing/rare-caption-scenarios.ts'
 
 function captionAt(setup: SimulationConfig, ms: number) {
-  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
+  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { unit: 'event' })
   // As after rewinding, the future is known, and must make no difference.
   playback.frameAt({ kind: 'time', at: millis(ms + 500) })
   const { schedule } = playback
   const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
-  const subject = findCaptionSubject(moment, { schedule, isPaused: false }) ?? expect.unreachable()
+  const subject = findCaptionSubject(moment) ?? expect.unreachable()
   return { ...buildCaptionText(subject, moment), claims: chooseCaption(subject, moment).claims }
 }
 
@@ -56,7 +56,17 @@ test('a restarted follower catches up, but an ordinary append is not called that
 })
 
 test('in a contested election, the headline stays with the first vote and the detail adds the rival', () => {
-  const run = shortRun({ servers: 5 }, [1, timeOut(2), timeOut(5)], [2, hurry(2, 3)], [3, hurry(5, 1)])
+  const run = shortRun(
+    { servers: 5 },
+    [1, timeOut(2), timeOut(5)],
+    [
+      2,
+      { kind: 'Delay', message: { from: 2, to: 4, n: 1, copy: 0 }, by: millis(50) },
+      { kind: 'Delay', message: { from: 5, to: 4, n: 1, copy: 0 }, by: millis(50) },
+      hurry(2, 3),
+    ],
+    [3, hurry(5, 1)],
+  )
   expect(captionAt(run, 4)).toMatchObject({
     headline: sourceText('votesFor', { server: 'S3', candidate: 'S2' }),
     detail: sourceText('votesFor', { server: 'S1', candidate: 'S5' }),
@@ -210,9 +220,9 @@ test.for<[number, object[]]>([
 })
 
 test('cuts and restorations of one instant share a rest, and playback holds only after the last', () => {
-  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...GESTURES }, { pacing: 'stepping' })
+  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...GESTURES }, { level: 'detail' })
   playback.frameAt({ kind: 'time', at: millis(65) })
-  const [group = expect.unreachable(), ...others] = playback.schedule.keyEventGroups.filter(
+  const [group = expect.unreachable(), ...others] = playback.schedule.beats.filter(
     ({ at }) => at === millis(60),
   )
   expect(others).toEqual([])

@@ -1,9 +1,9 @@
+import { findCategory, isFaultTopic } from '#analysis/story/topics.ts'
 import { CAPTION_UPDATES, describeFirstTimeouts } from '#content/narration/facts/caption-updates.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { type Fact, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { findKeyEventCategory, isFaultTopic } from '#engine/client/schedule/key-event-topics.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** After this many events, the records may no longer reach back to a run's first election. */
@@ -59,7 +59,7 @@ function isNaturalTimeoutWithoutRetry(fact: FactOfKind<'BecameCandidate' | 'PreV
  */
 function isInterference(record: FactRecord): boolean {
   if (isForcedTimeout(record.fact) || record.fact.kind === 'TimerEdited') return true
-  const topic = findKeyEventCategory([record])?.topic
+  const topic = findCategory([record])?.topic
   return record.at > 0 && topic !== undefined && (isFaultTopic(topic) || topic === 'messageFault')
 }
 

@@ -4,11 +4,12 @@
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
 import type { Stage } from '#analysis/episodes/stages.ts'
+import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { hasInterventionsAhead } from '#engine/client/run/state.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
-import { comparePositions, type PlaybackPosition } from '#engine/client/schedule/playback-position.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -20,7 +21,7 @@ import type { CaptionText, RunSource } from './caption-text.ts'
 interface Caption {
   /** What the caption's headline describes. */
   readonly record: CaptionSubject['record'] | null
-  /** The index of the first of the events that share the caption. It stays the same as more of them happen. */
+  /** The index of the first of the events that share the caption. */
   readonly firstEvent: number | null
   /** The stage that is being shown, if the event has stages. */
   readonly stage?: Stage | undefined
@@ -49,8 +50,7 @@ export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 /** Returns the store that holds a run's current caption, creating it on first use. */
 export const getCaptionStore = memoizePerRun((run) => {
   const caption = createErrorIsolatingStore(LOADING_CAPTION)
-  let wordedAt: PlaybackPosition = { at: 0 }
-
+  let shown: CaptionPlace | undefined
   const update = (): void => {
     const moment = run.player.getMoment()
     // After an edit, keep the old caption, like the old picture, until the worker has sent the new state.
@@ -59,18 +59,12 @@ export const getCaptionStore = memoizePerRun((run) => {
       if (!caption.getState().isLoading) caption.setState(LOADING_CAPTION)
       return
     }
-    const { playing, stepping } = run.state.getState()
-    // Past a group's rest, something later may have replaced its caption, such as the status. A step keeps that
-    // until it reaches the next group.
-    const group = run.player.currentSchedule.findKeyEventGroup(moment.position)
-    const isHeadingForRest = playing && stepping !== null && stepping !== 'heartbeats'
-    if (isHeadingForRest && group !== null && comparePositions(wordedAt, group.rest) > 0) return
-    wordedAt = moment.position
-    const subject = findCaptionSubject(moment, {
-      schedule: run.player.currentSchedule,
-      isPaused: !playing,
-      stepping,
-    })
+    const state = run.state.getState()
+    const subject = findCaptionSubject(moment, state)
+    const place = findPlace(subject, moment)
+    // Playing and stepping tell different beats. After a switch between them, the caption must not go back.
+    if (state.playing && shown !== undefined && goesBack(shown, place)) return
+    shown = place
     const { record = null, firstEvent = null, stage } = subject ?? {}
     const text =
       subject && wordingModule
@@ -88,6 +82,25 @@ export const getCaptionStore = memoizePerRun((run) => {
   })
   return caption
 })
+
+/** The position at which a caption is worded, the one since which it applies, and the scenario's revision. */
+interface CaptionPlace {
+  readonly position: PlaybackPosition
+  readonly since: PlaybackPosition
+  readonly epoch: number
+}
+
+function findPlace(subject: CaptionSubject | null, { position, beat, frame }: PlaybackMoment): CaptionPlace {
+  const isAboutEvents = subject?.phase === 'new' || subject?.phase === 'chosen'
+  const since = isAboutEvents && subject.firstEvent === beat?.event ? beat.position : position
+  return { position, since, epoch: frame.epoch }
+}
+
+/** Whether playback has moved on, but to an earlier caption. */
+const goesBack = (shown: CaptionPlace, next: CaptionPlace): boolean =>
+  next.epoch === shown.epoch &&
+  comparePositions(next.position, shown.position) >= 0 &&
+  comparePositions(next.since, shown.since) < 0
 
 /** Returns what limits the caption about a subject in this run. */
 export function getRunSource(run: Run, { record, neighbors }: CaptionSubject): RunSource {

@@ -77,17 +77,17 @@ function* findUnreadable(scene: LogsScene): Generator<string> {
 }
 
 const CASES = byTestSize({ full: [2, 3, 5, 9], long: range(2, 10) }).flatMap((servers) =>
-  (['wholeEvents', 'auto'] as const).map((pacing) => ({ servers, pacing })),
+  (['event', 'stage'] as const).map((unit) => ({ servers, unit })),
 )
 
 test.for(CASES)(
-  'what $servers servers erase can be read, paced by $pacing',
+  'what $servers servers erase can be read, paced by $unit',
   { tags: 'slow' },
-  ({ servers, pacing }) => {
+  ({ servers, unit }) => {
     const run = createRepairRun(servers)
     const problems = new Set<string>()
     const panesWithErased = new Set<string>()
-    for (const moment of playRun(run, 700, pacing))
+    for (const moment of playRun(run, 700, unit))
       for (const [pane, options] of Object.entries(PANES)) {
         // Entries cross each other during a transition, so look at its end.
         const scene = buildRunScene(run, moment, { ...options, isAtRest: moment.transition < 1 })

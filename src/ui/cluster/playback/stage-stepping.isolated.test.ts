@@ -256,11 +256,11 @@ test('a run that is compared with another never rests inside an event', async ()
   expect(rests.flatMap(({ moment }) => moment.position.stage ?? [])).toEqual([])
 })
 
-test('an action that is waiting does not wait for the stages of a command', async () => {
+test('an action that is waiting does not change how the run is told', async () => {
   const stepper = await openIdleCluster()
   await act(stepper, 'split')
   resumePlayback(stepper.run)
-  expect(stepper.run.player.currentSchedule.pacing).toBe('auto')
+  expect(stepper.run.player.currentSchedule.telling.unit).toBe('stage')
   await act(stepper, 'sendToMajority')
-  expect(stepper.run.player.currentSchedule.pacing).toBe('wholeEvents')
+  expect(stepper.run.player.currentSchedule.telling.unit).toBe('stage')
 })

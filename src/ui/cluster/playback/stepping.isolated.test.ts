@@ -4,6 +4,7 @@
 
 import { range } from 'd3-array'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { getTraits } from '#analysis/story/topics.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
@@ -17,7 +18,6 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
-import { getKeyEventTraits } from '#engine/client/schedule/key-event-topics.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import {
   isPlayingOn,
@@ -69,11 +69,7 @@ async function play(maxMs = 20_000): Promise<number[]> {
 
 function readHeadline() {
   const { playing, stepping } = run.state.getState()
-  const subject = findCaptionSubject(getMoment(), {
-    schedule: run.player.currentSchedule,
-    isPaused: !playing,
-    stepping,
-  })
+  const subject = findCaptionSubject(getMoment(), { playing, stepping })
   return subject && chooseCaption(subject, getMoment()).claims[0]?.id
 }
 
@@ -223,7 +219,7 @@ test('going back from the middle of a round of votes leaves that round', async (
   await open()
   await run.player.seek({ kind: 'events', eventCount: 3 })
   await run.player.seek({ kind: 'time', at: micros(run.player.now + 1) })
-  expect(readHeadline()).toBe('groupVoted')
+  expect(getMoment().beatsInView[0]?.topic).toBe('voteGranted')
   expect(await press(-1)).toEqual(['startsElection'])
 })
 
@@ -295,11 +291,11 @@ describe('stepping reaches every group for which Auto speed holds, and every vio
     const atLast = auto.frameAt({ kind: 'events', eventCount: last })
     const later = micros(atLast.lastEventAt + 40 * atLast.settings.electionTimeoutMax)
     const { eventCount, safety } = rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later }) : atLast
-    const groups = auto.schedule.keyEventGroups.filter(({ event }) => event < eventCount)
+    const groups = auto.schedule.beats.filter(({ event }) => event < eventCount)
     const told = run.player
       .getSteppingSchedule()
-      .keyEventGroups.flatMap(({ facts }) => facts.map(({ event }) => event))
-    const major = groups.filter(({ topic }) => !getKeyEventTraits(topic).isMinor)
+      .beats.flatMap(({ facts }) => facts.map(({ event }) => event))
+    const major = groups.filter(({ topic }) => !getTraits(topic).isMinor)
     expect(major.filter(({ event }) => event >= last || !told.includes(event))).toEqual([])
     expect(rests).toEqual(expect.arrayContaining(safety.pauseEvents.map((event) => event + 1)))
   })

@@ -3,7 +3,8 @@ import type { RunOccurrence } from '#core/scenario/conditions.ts'
 import type { DecisionQuestion, HighlightTarget, ScenarioStep } from '#core/scenario/step.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
-import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import { type CaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
 
 /**
  * The servers, entries, messages, links and decisions that a picture is about. The ring and the logs give the subject
@@ -36,33 +37,30 @@ export interface PictureSubject {
   readonly showsGoalOutcome?: true
 }
 
-/** What the caption describes at a rest: some of the facts of one group of key events. */
+/** What the caption describes at a rest: some of the facts of one beat. */
 export interface RestCaption {
   /** The facts that the caption describes, in order. */
   readonly facts: readonly FactRecord[]
-  /** The fact with which the group begins. The pictures hide their annotations of anything earlier. */
-  readonly start: FactRecord
-  /** The facts of the previous group. Empty if there is none. */
-  readonly before: readonly FactRecord[]
+  /** The fact or event with which the beat begins. The pictures hide their annotations of anything earlier. */
+  readonly start: Pick<FactRecord, 'event' | 'at'>
+  /** The first event of the previous beat, or 0 if there is none. */
+  readonly previousEvent: number
 }
 
-/** Finds the group that a caption's facts belong to, and the group before it. Returns `null` without any facts. */
-export function toRestCaption(facts: readonly FactRecord[], schedule: PlaybackSchedule): RestCaption | null {
-  const [firstCaptionFact] = facts
-  if (firstCaptionFact === undefined) return null
-  const group = schedule.findKeyEventGroup(positionAfter(firstCaptionFact))
-  const firstGroupFact = group?.facts[0] ?? firstCaptionFact
-  const previousGroup = schedule.findKeyEventGroup(positionBefore(firstGroupFact))
-  // One event can record several facts. Skip those of the group's first event that precede the caption's own.
-  const start = firstGroupFact.event === firstCaptionFact.event ? firstCaptionFact : firstGroupFact
-  return { facts, start, before: previousGroup?.facts ?? [] }
+/** Returns what the pictures show of a subject. It is `null` for an event without facts. */
+export function toRestCaption(
+  subject: CaptionSubject,
+  { schedule, frame }: PlaybackMoment,
+): RestCaption | null {
+  const facts = listDescribedFacts(subject)
+  if (facts.length === 0) return null
+  const { firstEvent: event, neighbors, messages } = subject
+  const start = [...facts, ...neighbors].find((record) => record.event === event) ?? {
+    event,
+    at: messages?.[0]?.sentAt ?? frame.lastEventAt,
+  }
+  return { facts, start, previousEvent: schedule.findBeat({ at: start.at, eventCount: event })?.event ?? 0 }
 }
-
-/** The position just before a fact's event. `event` is a 0-based index, so that many events have run by then. */
-const positionBefore = ({ at, event }: FactRecord) => ({ at, eventCount: event })
-
-/** The position just after a fact's event. */
-const positionAfter = ({ at, event }: FactRecord) => ({ at, eventCount: event + 1 })
 
 /** Returns the subject that consists of some highlighted things. */
 export const toSubject = (targets: readonly HighlightTarget[]): PictureSubject => ({

@@ -1,6 +1,6 @@
-import { useMemo } from 'react'
+import { dequal } from 'dequal'
+import { useMemo, useRef } from 'react'
 import { useStore } from 'zustand'
-import { useShallow } from 'zustand/react/shallow'
 import { createStore } from 'zustand/vanilla'
 import { listRuleEntries } from '#content/algorithm/rule-highlights.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
@@ -12,7 +12,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
-import { findCaptionFact, findCaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
+import { findCaptionFact, findCaptionSubject, toCaptionSubject } from '../caption/caption-subject.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import {
   getOutcomeSubject,
@@ -124,20 +124,19 @@ const isFromLastEvent = ({ event }: FactRecord, frame: Frame | null): boolean =>
  */
 function useRestCaption(): RestCaption | null {
   const { player } = useRun()
-  const describedFacts = useRunState(
-    useShallow(({ playing, stepping }) => {
-      if (stepping === null || stepping === 'heartbeats') return []
-      const moment = player.getMoment()
-      if (moment === null) return []
-      const subject = findCaptionSubject(moment, {
-        schedule: player.currentSchedule,
-        isPaused: !playing,
-        stepping,
-      })
-      return subject === null ? [] : listDescribedFacts(subject)
-    }),
-  )
-  return useMemo(() => toRestCaption(describedFacts, player.currentSchedule), [describedFacts, player])
+  const latest = useRef<RestCaption | null>(null)
+  return useRunState((state) => {
+    const moment = state.stepping === null || state.stepping === 'heartbeats' ? null : player.getMoment()
+    if (moment === null) return null
+    const [beat] = moment.beatsInView
+    const subject =
+      beat && beat !== moment.beat
+        ? toCaptionSubject(beat, moment, 'chosen')
+        : findCaptionSubject(moment, state)
+    const caption = subject && toRestCaption(subject, moment)
+    if (!dequal(caption, latest.current)) latest.current = caption
+    return latest.current
+  })
 }
 
 /**

@@ -28,7 +28,9 @@ export function listFalseStageClaims(
     if (caption?.stage === undefined) return []
     const { eventCount } = moment.frame
     run.advanceTo(eventCount)
-    const told = [...new Set(caption.neighbors.flatMap(({ event }) => events[event] ?? []))]
+    const told = [
+      ...new Set((caption.messages ?? caption.neighbors).flatMap(({ event }) => events[event] ?? [])),
+    ]
     const isTrue = (claim: Claim): boolean => {
       const { id, values } = claim
       if (id === null) return true

@@ -14,7 +14,7 @@ import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/mo
 import { toSeekPosition } from '#engine/client/schedule/playback-position.ts'
 import { findStageRest } from '#engine/client/schedule/stage-rests.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { findCaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
+import { findCaptionSubject } from '../caption/caption-subject.ts'
 import {
   getOutcomeSubject,
   getStepSubject,
@@ -73,21 +73,21 @@ export function listRestingPictures(steps: readonly LessonStep[]): RestingPictur
 export function* stepToRests(scenario: Scenario, count: number) {
   const playback = new HeadlessPlayback(scenario, {
     window: { first: 'head', columns: 64 },
-    pacing: 'stepping',
+    level: 'detail',
   })
   const { records, schedule } = playback
   const until = micros(Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(600))
   playback.frameAt({ kind: 'time', at: until })
-  for (const { rest } of schedule.keyEventGroups.slice(0, count)) {
+  for (const { rest } of schedule.beats.slice(0, count)) {
     const frame = playback.frameAt(toSeekPosition(rest))
     const viewingMs = schedule.viewingTimeOf(rest)
     const moment = createPlaybackMoment({ frame, now: rest.at, viewingMs, records, schedule })
-    const caption = findCaptionSubject(moment, { schedule, isPaused: true, stepping: 'keyEvents' })
+    const caption = findCaptionSubject(moment, { playing: false, stepping: 'beat' })
     if (caption === null) continue
     yield {
       moment,
       caption,
-      subject: { ...NO_SUBJECT, caption: toRestCaption(listDescribedFacts(caption), schedule) },
+      subject: { ...NO_SUBJECT, caption: toRestCaption(caption, moment) },
     }
   }
 }
@@ -95,25 +95,25 @@ export function* stepToRests(scenario: Scenario, count: number) {
 function restAtStage(scenario: Scenario, step: LessonStep, stage: StepStage) {
   const playback = new HeadlessPlayback(scenario, {
     window: { first: 'head', columns: 64 },
-    pacing: 'stepping',
+    level: 'detail',
   })
   const { schedule } = playback
   const { eventCount } = playback.frameAt(toRunPosition(step))
   const rest = findStageRest(schedule, { at: step.at, eventCount }, stage)
   if (rest === null) throw new Error(`the step ${step.id} is not at the stage ${stage}`)
   const moment = playback.momentAt(schedule.viewingTimeOf(rest))
-  const caption = findCaptionSubject(moment, { schedule, isPaused: true, stepping: 'keyEvents' })
+  const caption = findCaptionSubject(moment, { playing: false, stepping: 'beat' })
   const subject = step.targets.length === 0 ? NO_SUBJECT : getStepSubject(step, step.assertions.happened)
   return {
     moment,
-    subject: { ...subject, caption: caption && toRestCaption(listDescribedFacts(caption), schedule) },
+    subject: { ...subject, caption: caption && toRestCaption(caption, moment) },
   }
 }
 
 function restAt(scenario: Scenario, { at, skip }: StoredPosition): PlaybackMoment {
   const playback = new HeadlessPlayback(scenario, {
     window: { first: 'head', columns: 64 },
-    pacing: 'wholeEvents',
+    unit: 'event',
   })
   const frame = playback.frameAt(toRunPosition({ at, skip }))
   const { records, schedule } = playback

@@ -259,6 +259,7 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
   },
   leaderSendsHeartbeat: (values, evidence) =>
     comesFromLeader(values, evidence) && findTurn(values.server, evidence).request.entries.length === 0,
+  requestWasInFlight: (values, evidence) => comesFromLeader(values, evidence),
   followsNewerTerm: ({ server, leader, term }, evidence) => {
     const { old, now } = findTurn(server, evidence)
     return old.currentTerm < term && now.currentTerm === term && now.leaderId === leader

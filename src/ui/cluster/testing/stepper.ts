@@ -7,7 +7,7 @@ import { Run } from '#engine/client/run/run.ts'
 import type { RestKind } from '#engine/client/run/state.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
-import { type CaptionSubject, findCaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
+import { type CaptionSubject, findCaptionSubject } from '../caption/caption-subject.ts'
 import { chooseCaption } from '../caption/caption-text.ts'
 import { NO_SUBJECT, type PictureSubject, toRestCaption } from '../scene/subject.ts'
 
@@ -61,14 +61,13 @@ export class Stepper {
     await player.settled()
     const { stepping } = state.getState()
     const moment = player.getMoment() as PlaybackMoment
-    const schedule = player.currentSchedule
-    const caption = findCaptionSubject(moment, { schedule, isPaused: true, stepping })
+    const caption = findCaptionSubject(moment, { playing: false, stepping })
     return {
-      kind: stepping ?? 'keyEvents',
+      kind: stepping ?? 'beat',
       moment,
       caption,
       claims: caption === null ? [] : chooseCaption(caption, moment).claims,
-      subject: { ...NO_SUBJECT, caption: caption && toRestCaption(listDescribedFacts(caption), schedule) },
+      subject: { ...NO_SUBJECT, caption: caption && toRestCaption(caption, moment) },
     }
   }
 }

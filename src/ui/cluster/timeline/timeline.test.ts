@@ -23,6 +23,7 @@ import {
 
 const message = (sentAt: number, endsAt: number, more: Partial<MessageRecord> = {}): MessageRecord => ({
   serial: sentAt,
+  plannedEndsAt: endsAt as MessageRecord['endsAt'],
   n: 1,
   copy: 0,
   routine: false,

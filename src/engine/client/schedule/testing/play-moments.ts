@@ -7,7 +7,7 @@ import { SimulationWorkerSession } from '../../../worker/session.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '../../run/moment.ts'
 import { RunRecordsCache } from '../../run/record-cache.ts'
 import { isFrameAt, toSeekPosition } from '../playback-position.ts'
-import { type Pacing, PlaybackSchedule } from '../schedule.ts'
+import { AUTO_TELLING, PlaybackSchedule, type Telling } from '../schedule.ts'
 
 /** Shows a scenario at any viewing time, as playback at Auto speed would, without a browser or a worker. */
 export class HeadlessPlayback {
@@ -22,12 +22,12 @@ export class HeadlessPlayback {
     {
       window = { first: 'head', columns: 12 },
       session = new SimulationWorkerSession(() => 0),
-      pacing = 'auto',
+      ...telling
     }: HeadlessOptions = {},
   ) {
     this.session = session
     this.window = window
-    this.schedule = new PlaybackSchedule(scenario, { pacing })
+    this.schedule = new PlaybackSchedule(scenario.settings, { ...AUTO_TELLING, ...telling })
     this.session.load({ scenario, epoch: 1 })
     this.frame = this.frameAt({ kind: 'events', eventCount: 0 })
   }
@@ -57,17 +57,16 @@ export class HeadlessPlayback {
         lastDelta: this.records.lastDeltaNumber(),
       })
       this.records.applyDelta(frame.recordDelta)
-      this.schedule.extend(this.records)
+      this.schedule.extend(this.records.storySource)
       if (frame.isSeekDone && !frame.recordDelta.unfinished) return frame
     }
   }
 }
 
-interface HeadlessOptions {
+interface HeadlessOptions extends Partial<Telling> {
   readonly window?: LogWindow
   /** Defaults to one with the built-in Raft. */
   readonly session?: SimulationWorkerSession
-  readonly pacing?: Pacing
 }
 
 interface PlayMomentsOptions extends HeadlessOptions {
@@ -90,7 +89,7 @@ export function* playMoments(scenario: Scenario, options: PlayMomentsOptions): G
 
 /** Returns the moment of a run at the simulated time `ms`, at a lesson's pace. */
 export function playTo(ms: number, setup: SimulationConfig): PlaybackMoment {
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
+  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { unit: 'event' })
   const { eventCount } = playback.frameAt({ kind: 'time', at: millis(ms) })
   return playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms), eventCount }))
 }

@@ -2,10 +2,11 @@
 
 import { greatest } from 'd3-array'
 import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-obstacles.ts'
+import { compareLogRecency } from '#analysis/queries/cluster.ts'
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { getLongestLatency } from '#core/simulation/model/settings.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Problem } from './problem.ts'
 import { areSplitVotesMereChance, chooseTimeouts } from './timing.ts'
 
@@ -128,14 +129,22 @@ const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
  * Explains elections that repeat because messages from `from` do not reach `to`. Two servers that cannot hear
  * each other and keep winning get their own headline. Returns `null` if `to` hears everyone again.
  */
-function describeCutLink({ from, to, recentWinners }: StandingCause, { cuts }: Frame): Problem | null {
+function describeCutLink(
+  { from, to, recentWinners }: StandingCause,
+  { cuts, servers }: Frame,
+): Problem | null {
   const unheardServers = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
   if (unheardServers.length === 0) return null
   const pair = { servers: [from, to].sort((a, b) => a - b) }
   const isOnlyCutLink = cuts.flat().every((id) => pair.servers.includes(id))
   const isCutBothWays = cuts.some(([sender, recipient]) => sender === to && recipient === from)
+  // The one whose log has fallen behind can still depose the other, but may never win again (§5.4.1).
+  const areLogsEqual =
+    compareLogRecency(servers[from - 1] as ServerViewModel, servers[to - 1] as ServerViewModel) === 0
   const doBothKeepWinning =
-    new Set(recentWinners).size === 2 && recentWinners.every((id) => pair.servers.includes(id))
+    areLogsEqual &&
+    new Set(recentWinners).size === 2 &&
+    recentWinners.every((id) => pair.servers.includes(id))
   const remedy = isOnlyCutLink ? stateClaim('restoreLinkToSettle', pair) : stateClaim('healToSettle')
   const problem =
     isCutBothWays && doBothKeepWinning

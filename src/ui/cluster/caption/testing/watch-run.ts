@@ -13,7 +13,7 @@ export function watchRun(
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
   return Array.from({ length: viewingMs / stepMs }, (_, i) => {
     const moment = playback.momentAt(i * stepMs)
-    const subject = findCaptionSubject(moment, { schedule: playback.schedule, isPaused: false })
+    const subject = findCaptionSubject(moment)
     const claims = subject === null ? [] : chooseCaption(subject, moment).claims
     return {
       atMs: i * stepMs,

@@ -5,9 +5,9 @@
 // A repair's failed consistency checks and deletions also need space beside a row. Durations are in milliseconds of
 // playback.
 
+import { isDivisibleEvent } from '#analysis/story/topics.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import { isDivisibleEvent } from '#engine/client/schedule/event-parts.ts'
 import type { Phase, SceneTiming, Topic } from './timing.ts'
 
 /** How long erased entries stay visible. */
@@ -88,7 +88,7 @@ function listLatestErasures(timing: SceneTiming): Erasure[] {
  */
 const isShownAsStage = (timing: SceneTiming, record: FactRecord): boolean =>
   record.fact.kind === 'EntriesErased' &&
-  timing.hasStages &&
+  timing.unit === 'stage' &&
   // Even then, an event that involves a fault, a bug or a safety violation is shown whole.
   isDivisibleEvent(timing.facts.filter(({ event }) => event === record.event))
 

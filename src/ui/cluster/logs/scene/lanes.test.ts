@@ -44,7 +44,7 @@ test.for(SEEDS.map(loadedRun))(
   'load alone shows no repair and moves no row: $name',
   { tags: 'slow' },
   (run) => {
-    const playback = new HeadlessPlayback(run.scenario, { window: PAGE_LOG_WINDOW, pacing: 'wholeEvents' })
+    const playback = new HeadlessPlayback(run.scenario, { window: PAGE_LOG_WINDOW, unit: 'event' })
     const end = playback.frameAt({ kind: 'time', at: millis(4000) })
     const duration = playback.schedule.viewingTimeOfEvent({
       event: end.eventCount - 1,

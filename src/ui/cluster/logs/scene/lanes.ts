@@ -6,6 +6,7 @@
 
 import { group, sum } from 'd3-array'
 import { measureRepair } from '#analysis/episodes/repairs.ts'
+import { isFollowed } from '#analysis/story/story.ts'
 import { indexOfLastNewEntry } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
@@ -39,8 +40,8 @@ export interface RepairLane {
   readonly requests: readonly InFlightMessage[]
   /** When the latest of `facts` happened, or when the follower's reply to it arrives. `null` without facts. */
   readonly end: EventTime | null
-  /** See `Repair.size`. */
-  readonly size: number
+  /** Whether the story follows this repair. */
+  readonly isFollowed: boolean
   /** The repair's share of the focus. The shares of all repairs add up to at most 1. */
   readonly focus: number
   /** The log index that the repair has reached, which the logs scroll to. See `findReachedIndex`. */
@@ -51,7 +52,7 @@ type FoundRepair = Omit<RepairLane, 'focus'>
 
 /**
  * Lists the repairs that are under way or have just ended. The first is the one to follow: that of the
- * selected server, or else the one with the most to do.
+ * selected server, or else the story's.
  */
 export function listRepairLanes(frame: Frame, timing: SceneTiming, selected: number | null): RepairLane[] {
   const { isChosenByLesson, showsGoalOutcome } = timing.subject
@@ -65,7 +66,7 @@ export function listRepairLanes(frame: Frame, timing: SceneTiming, selected: num
     .filter((repair) => !isChosenByLesson || isLessonSubject(frame, timing, repair))
     // When a lesson shows that the user has reached its goal, a repair that has yet to begin is left out.
     .filter((repair) => !showsGoalOutcome || repair.facts.length > 0)
-    .sort((a, b) => b.size - a.size)
+    .sort((a, b) => Number(b.isFollowed) - Number(a.isFollowed))
   const selectedFirst = [
     ...ranked.filter(({ server }) => server === selected),
     ...ranked.filter(({ server }) => server !== selected),
@@ -161,14 +162,14 @@ export const sumFocus = (repairs: readonly RepairLane[]): number => sum(repairs,
 const MIN_SIZE = 2
 
 function isRequestInLane(
-  { hasStages }: SceneTiming,
+  { unit }: SceneTiming,
   { kind, tone, gap }: MessageRecord,
   isUnderWay = false,
 ): boolean {
   if (gap === undefined) return false
   return (
     kind === 'InstallSnapshot' ||
-    (!hasStages && (isUnderWay || tone === 'heartbeat' || measureRepair(gap) >= MIN_SIZE))
+    (unit === 'event' && (isUnderWay || tone === 'heartbeat' || measureRepair(gap) >= MIN_SIZE))
   )
 }
 
@@ -177,7 +178,7 @@ function isFactInLane(timing: SceneTiming, record: FactRecord): boolean {
   const repair = timing.findRepairOf(record)
   if (repair === undefined || fact.kind === 'CommitLearned') return false
   if ('lastIncludedIndex' in fact) return true
-  if (timing.hasStages) return false
+  if (timing.unit === 'stage') return false
   const isRejection = (other: FactRecord) =>
     other.fact.kind === 'AppendRefused' && timing.findRepairOf(other) === repair
   return repair.size >= MIN_SIZE || (repair.size > 0 && timing.facts.some(isRejection))
@@ -212,22 +213,19 @@ function findLane(
     (flight) => willHaveEffect(server, flight) && hasLane(flight) && isDrawn(flight),
   )
   const last = facts.at(-1)
-  const repair = last && timing.findRepairOf(last)
   const [request] = requests
+  const record = (request && timing.findMessageRecord(request)) ?? last
+  const repair = (record && timing.findRepairOf(record)) ?? (last && timing.findRepairOf(last))
   const leader = request?.message.from ?? repair?.leader
   if (leader === undefined || frame.servers[leader - 1] === undefined) return null
   const end = last === undefined ? null : timing.findReplyTime(last, server.id)
-  const size = Math.max(
-    repair?.leader === leader ? repair.size : 0,
-    measureRepair(request && timing.findMessageRecord(request)?.gap),
-  )
   return {
     server: server.id,
     leader,
     facts,
     requests,
     end,
-    size,
+    isFollowed: repair !== undefined && isFollowed(repair),
     index: findReachedIndex(timing, facts, requests),
   }
 }

@@ -3,7 +3,7 @@ import { millis } from '#core/base/ids.ts'
 import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
 import { initialDiskState } from '#core/simulation/model/script-builders.ts'
-import type { Pacing } from '#engine/client/schedule/schedule.ts'
+import type { Telling } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import {
   buildRunScene,
@@ -16,9 +16,9 @@ import {
 import { buildLogsScene, createLogsSceneBuilder, type LogsScene, listShapeGroups } from './logs-scene.ts'
 import type { LogsSceneOptions } from './options.ts'
 
-const PACINGS: readonly Pacing[] = ['auto', 'wholeEvents']
+const UNITS: readonly Telling['unit'][] = ['stage', 'event']
 const withEachPacing = <Case>(cases: readonly Case[]) =>
-  PACINGS.flatMap((pacing) => cases.map((one) => ({ ...one, pacing })))
+  UNITS.flatMap((unit) => cases.map((one) => ({ ...one, unit })))
 
 describe('between two frames, no entry jumps or vanishes', () => {
   /** In CSS pixels at 40 frames per second. It is less than a column, but allows for a quick scroll. */
@@ -39,13 +39,13 @@ describe('between two frames, no entry jumps or vanishes', () => {
     { name: 'long-absent', plan: 'a plan that it outgrows', options: { plannedLength: 3 } },
   ]
   test.for(withEachPacing(cases))(
-    '$name with $plan, $pacing',
+    '$name with $plan, $unit',
     { tags: 'slow' },
-    ({ name: id, options, pacing }) => {
+    ({ name: id, options, unit }) => {
       const run = libraryRun(id)
       const problems: string[] = []
       let before: ReturnType<typeof locateEntries> = new Map()
-      for (const moment of playRun(run, 25, pacing)) {
+      for (const moment of playRun(run, 25, unit)) {
         const scene = buildRunScene(run, moment, options)
         const after = locateEntries(scene)
         for (const [name, { box, index, server, opacity }] of before) {
@@ -95,7 +95,7 @@ test.for(splitByTestSize(['figure-7', 'figure-8', 'minority-leader'], 3).map(lib
   (run) => {
     const stepMs = 1730
     const played = [...mapLazily(playRun(run, stepMs), (moment) => describeScene(buildRunScene(run, moment)))]
-    const playback = new HeadlessPlayback(run.scenario, { window: PAGE_LOG_WINDOW, pacing: 'wholeEvents' })
+    const playback = new HeadlessPlayback(run.scenario, { window: PAGE_LOG_WINDOW, unit: 'event' })
     for (let step = played.length - 1; step >= 0; step--)
       expect(describeScene(buildRunScene(run, playback.momentAt(step * stepMs)))).toEqual(played[step])
   },

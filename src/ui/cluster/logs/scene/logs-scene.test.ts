@@ -69,7 +69,7 @@ describe('the picture agrees with the simulation, nothing is clipped, and what s
     })
     // Auto speed stops inside events, where the oracle has no state to compare.
     let count = 0
-    for (const moment of playRun(run, STEP_MS * STEPS_PER_LAYOUT, 'auto')) checkLayout(run, moment, count++)
+    for (const moment of playRun(run, STEP_MS * STEPS_PER_LAYOUT, 'stage')) checkLayout(run, moment, count++)
   }
 })
 

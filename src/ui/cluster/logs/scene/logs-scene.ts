@@ -139,7 +139,7 @@ function canReuse(
 ): boolean {
   const hasSameInputs =
     cached.moment.frame === moment.frame &&
-    cached.moment.hasStages === moment.hasStages &&
+    cached.moment.schedule === moment.schedule &&
     cached.moment.stages[0]?.kind === moment.stages[0]?.kind &&
     dequal(cached.options, options)
   if (!hasSameInputs) return false

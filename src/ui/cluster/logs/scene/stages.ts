@@ -53,6 +53,7 @@ export function toRepairStage(stage: StageInView, { request }: PlaybackMoment): 
 export function addsEntry({ kind, facts }: StageInView, server: number, index: number): boolean {
   // These stages have the same `EntriesAppended` fact as the copying, but are shown before it.
   if (kind === 'request' || kind === 'match') return false
+  if (kind === 'send' || kind === 'resend') return false
   return facts.some(({ fact }) => {
     if (fact.kind === 'CommandAppended') return fact.server === server && fact.index === index
     if (fact.kind !== 'EntriesAppended') return false

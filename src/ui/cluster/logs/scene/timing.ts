@@ -9,6 +9,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { getTransitionOf, isStageCurrent, type ShownStage } from '#engine/client/run/moment.ts'
+import type { Telling } from '#engine/client/schedule/schedule.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { messageProgressFraction } from '../../selectors/messages.ts'
@@ -56,7 +57,7 @@ export class SceneTiming {
    * So read it only after the whole picture has been built.
    */
   steadyMs = Infinity
-  readonly hasStages: PlaybackMoment['hasStages']
+  readonly unit: Telling['unit']
   readonly request: PlaybackMoment['request']
   readonly findRepairOf: PlaybackMoment['findRepairOf']
   private readonly moment: PlaybackMoment
@@ -69,7 +70,7 @@ export class SceneTiming {
   ) {
     const { reducedMotion = false, isAtRest = false, subject = NO_SUBJECT } = options
     this.moment = moment
-    this.hasStages = moment.hasStages
+    this.unit = moment.schedule.telling.unit
     this.request = moment.request
     this.findRepairOf = moment.findRepairOf
     this.subject = subject
@@ -175,9 +176,7 @@ export class SceneTiming {
     const { caption } = this.subject
     const isStepping = caption !== null
     if (!isStepping || event >= caption.start.event) return 1
-    // If there is no previous caption, all events from the first one count.
-    const previousCaptionStart = caption.before[0]?.event ?? 0
-    const isOfPreviousCaption = event >= previousCaptionStart
+    const isOfPreviousCaption = event >= caption.previousEvent
     return isOfPreviousCaption ? 1 - this.easeAfter(caption.start) : 0
   }
 

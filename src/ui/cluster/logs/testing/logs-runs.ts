@@ -9,7 +9,7 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import type { Pacing } from '#engine/client/schedule/schedule.ts'
+import type { Telling } from '#engine/client/schedule/schedule.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { OracleRun, Random } from '../../ring/testing/oracle-run.ts'
 import { randomIntervention, randomSetup } from '../../ring/testing/random-runs.ts'
@@ -85,10 +85,10 @@ export const PAGE_LOG_WINDOW = { first: 'head', columns: 48 } as const
 export function playRun(
   { scenario }: NamedRun,
   stepMs: number,
-  pacing: Pacing = 'wholeEvents',
+  unit: Telling['unit'] = 'event',
 ): Generator<PlaybackMoment> {
   const until = Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(500)
-  return playMoments(scenario, { stepMs, until, window: PAGE_LOG_WINDOW, pacing })
+  return playMoments(scenario, { stepMs, until, window: PAGE_LOG_WINDOW, unit })
 }
 
 /** Returns a moment shortly after a run's script has ended. */

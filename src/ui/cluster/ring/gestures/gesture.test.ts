@@ -42,7 +42,7 @@ const NOW_MS = 65
 /** A cluster that S1 leads, paused at `NOW_MS`. A drag's `after` is the cluster once the simulator has applied it. */
 function createCluster(acts: Act[] = [], { servers = 5, allowed = ALL_MOVES, edits = [] as Act[] } = {}) {
   const setup = shortRun({ servers }, ELECT_S1, [50, ...acts], [NOW_MS, ...edits])
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { pacing: 'wholeEvents' })
+  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup }, { unit: 'event' })
   const now = millis(NOW_MS)
   const frame = playback.frameAt({ kind: 'time', at: now })
   const { records, schedule } = playback

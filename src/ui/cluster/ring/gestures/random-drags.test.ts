@@ -43,7 +43,7 @@ function stopRandomRun(seed: number, pane: RingOptions) {
       ...whole.script.filter(({ at }) => at < now),
       ...acts.map((act, skip) => ({ at: now, skip, act })),
     ]
-    const playback = new HeadlessPlayback({ ...whole, script }, { pacing: 'wholeEvents' })
+    const playback = new HeadlessPlayback({ ...whole, script }, { unit: 'event' })
     const frame = playback.frameAt({ kind: 'time', at: micros(now + duration) })
     return { frame, records: playback.records, schedule: playback.schedule }
   }

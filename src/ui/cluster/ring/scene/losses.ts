@@ -41,8 +41,8 @@ export function listLosses(moment: PlaybackMoment, layout: RingLayout): SceneLos
 
 /** Lists the losses that the caption of a `resend` stage names. They are marked however old they are. */
 function listNamedLosses({ stages: [stage], messages }: PlaybackMoment): ShownLoss[] {
-  const [sending] = stage?.kind === 'resend' && isStageCurrent(stage) ? stage.facts : []
-  return sending ? listResends(sending.event, messages).map(({ loss }) => ({ record: loss, opacity: 1 })) : []
+  if (stage?.kind !== 'resend' || !isStageCurrent(stage)) return []
+  return listResends(stage.event, messages).map(({ loss }) => ({ record: loss, opacity: 1 }))
 }
 
 /** Lists the recent messages that have been lost by now, the last one sent first. */

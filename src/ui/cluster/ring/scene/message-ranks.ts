@@ -56,7 +56,9 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
       ),
   )
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
-  const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event))
+  const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event)).add(
+    subject.caption?.start.event ?? -1,
+  )
   const comesFirst = ({ flight, rank }: RankedMessage) =>
     rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.sentIn))
   return flights

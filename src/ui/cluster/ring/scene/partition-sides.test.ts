@@ -211,7 +211,7 @@ describe.for<[string, Step[]]>([
       playMoments(createRun(3, ELECT_S1, [40, put()], ...steps), {
         stepMs: 16,
         until: millis(59),
-        pacing: 'wholeEvents',
+        unit: 'event',
       }),
       (moment) => buildRingScene(moment, options),
     )

@@ -61,7 +61,7 @@ const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 export const listMarkedFacts = (
   moment: PlaybackMoment,
   isScriptedTimeout?: (record: FactRecord) => boolean,
-  since?: FactRecord,
+  since?: Pick<FactRecord, 'event' | 'at'>,
 ): RecentFact[] =>
   listRecentFacts(moment, Math.max(LONGEST_MARK_MS, since ? moment.ageOf(since) : 0))
     .filter(({ fact }) => MARKED_KINDS.has(fact.kind))

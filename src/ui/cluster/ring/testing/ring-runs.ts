@@ -71,7 +71,7 @@ export function getLibraryScenario(id: string): Scenario {
 
 /** Yields the moment after each event, as stepping shows it, until a while after the script has ended. */
 export function* stepThrough(scenario: Scenario, maxEvents: number): Generator<PlaybackMoment> {
-  const playback = new HeadlessPlayback(scenario, { pacing: 'wholeEvents' })
+  const playback = new HeadlessPlayback(scenario, { unit: 'event' })
   const until = (scenario.script.at(-1)?.at ?? 0) + millis(500)
   for (let eventCount = 1; eventCount <= maxEvents; eventCount++) {
     const frame = playback.frameAt({ kind: 'events', eventCount })

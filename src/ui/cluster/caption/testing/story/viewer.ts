@@ -75,6 +75,11 @@ export class Viewer {
     while (this.nowMs < endMs) await this.sample(Math.min(SAMPLE_INTERVAL_MS.active, endMs - this.nowMs))
   }
 
+  /** What has been seen so far. */
+  get viewing(): Viewing {
+    return { scenario: this.run.state.getState().scenario, samples: this.samples }
+  }
+
   /** Plays until nothing has changed for `REST_MS`. Throws if the cluster never comes to rest. */
   async watchUntilRest(): Promise<Viewing> {
     let latest = { summary: '', atMs: this.nowMs }
@@ -84,7 +89,7 @@ export class Viewer {
       const summary = summarizeProgress(this.moment.frame)
       if (summary !== latest.summary) latest = { summary, atMs: this.nowMs }
     }
-    return { scenario: this.run.state.getState().scenario, samples: this.samples }
+    return this.viewing
   }
 
   private get moment(): PlaybackMoment {
@@ -105,7 +110,7 @@ export class Viewer {
     })
     this.nowMs += durationMs
     const schedule = player.currentSchedule
-    await player.seekToViewingTime(player.getViewingTime(schedule) + durationMs, schedule.pacing)
+    await player.seekToViewingTime(player.getViewingTime(schedule) + durationMs, schedule.telling)
     await this.settle()
   }
 
@@ -118,7 +123,7 @@ export class Viewer {
 
   private readCaption(): readonly Claim[] {
     const { moment } = this
-    const subject = findCaptionSubject(moment, { schedule: this.run.player.currentSchedule, isPaused: false })
+    const subject = findCaptionSubject(moment)
     return subject === null ? [] : chooseCaption(subject, moment).claims
   }
 }

@@ -1,48 +1,39 @@
-// Says which events are key events, judging by their facts. Each key event has a topic that sets how playback treats
-// it.
+// Says which events are worth a beat, judging by their facts. Each has a topic, which sets how it is told.
 
-import type { Stage } from '#analysis/episodes/stages.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Stage } from '../episodes/stages.ts'
 
-/** How playback treats the key events of one topic. */
-interface KeyEventTraits {
-  /** After this many groups of the topic, continuous playback stops pausing for it, until the count is reset. */
+/** How the beats of one topic are told. */
+interface Traits {
+  /** After this many beats of the topic, the `main` level leaves it out, until the count is reset. */
   readonly repetitionLimit: number
-  /** The count is reset once the cluster has been idle for this long, in ms of playback at the default speed. */
-  readonly resetAfterIdleMs: number
-  /** Whether every event of a group gets time to animate its change, and not only the first. */
+  /** The count is reset once nothing has happened for this many of the longest election timeouts. */
+  readonly resetAfterTimeouts: number
+  /** Whether every event of a beat gets time to animate its change, and not only the last. */
   readonly showsEveryTransition?: true
   /** Whether the hold ends as soon as the change is animated, because what follows matters more. */
   readonly isBrief?: true
-  /** Whether the event is skipped while another caption is still being read, so that a busy run keeps moving. */
+  /** Whether the event gets no beat right after another, so that a busy run keeps moving. */
   readonly isMinor?: true
   /** Whether a caption must mention the event even if something more important happens too. See `isEssentialFact`. */
   readonly isEssential?: true
-  /**
-   * Where stepping stops for a group. By default, it is right after the events.
-   * - `underWay`: once the messages that the events sent are partway across the network.
-   * - `delivered`: once all messages other than routine heartbeats have arrived.
-   */
-  readonly steppingStopsWhen?: 'underWay' | 'delivered'
 }
 
-/**
- * The usual limit. While the cluster is idle, the shortest election timeout takes 1 s on screen, so an isolated
- * candidate can wait about 2 s between elections. A reset takes longer, or that wait would reset the count.
- */
-const REPEATABLE = { repetitionLimit: 3, resetAfterIdleMs: 2500 } as const
+/** The usual limit. A reset takes longer than an isolated candidate waits between two elections. */
+const REPEATABLE = { repetitionLimit: 3, resetAfterTimeouts: 1.25 } as const
 /**
  * Elections get a higher limit. After several failed ones, a caption explains why they keep failing, and playback must
  * still be pausing for them by then. An election that a fault interrupts also counts toward the limit.
  */
 const PER_ELECTION = { ...REPEATABLE, repetitionLimit: 4 } as const
-const PER_COMMAND = { repetitionLimit: 3, resetAfterIdleMs: 1000 } as const
-const ALWAYS = { repetitionLimit: Infinity, resetAfterIdleMs: 0 } as const
+const PER_COMMAND = { repetitionLimit: 3, resetAfterTimeouts: 0.5 } as const
+const ALWAYS = { repetitionLimit: Infinity, resetAfterTimeouts: 0 } as const
 
-/** The topics of key events, most important first. An event with several takes the first. */
-const KEY_EVENT_TOPICS = {
+/** The topics, most important first. An event with several takes the first. */
+const TOPICS = {
   violation: ALWAYS,
   serverFault: { ...ALWAYS, showsEveryTransition: true },
   // A change to the network, a disk, a clock or the settings.
@@ -52,8 +43,7 @@ const KEY_EVENT_TOPICS = {
   lostWrite: { ...ALWAYS, showsEveryTransition: true, isEssential: true },
   snapshotInstalled: { ...REPEATABLE, showsEveryTransition: true, isEssential: true },
   newLeader: { ...REPEATABLE, isEssential: true },
-  // The vote is split once all votes are cast, but the tallies show that only when they have arrived.
-  splitVote: { ...REPEATABLE, isEssential: true, steppingStopsWhen: 'delivered' },
+  splitVote: { ...REPEATABLE, isEssential: true },
   timeout: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   preVote: { ...PER_ELECTION, showsEveryTransition: true, isEssential: true },
   configuration: { ...REPEATABLE, repetitionLimit: 6 },
@@ -78,10 +68,12 @@ const KEY_EVENT_TOPICS = {
   concession: { ...REPEATABLE, isBrief: true, isEssential: true },
   preVoteAbandoned: { ...REPEATABLE, isBrief: true, isEssential: true },
   snapshotSent: REPEATABLE,
-  snapshotTaken: { ...REPEATABLE, repetitionLimit: 2 },
+  snapshotTaken: { ...REPEATABLE, repetitionLimit: 1 },
   reply: { ...PER_COMMAND, isBrief: true },
   // A client times out or is redirected.
   retry: { ...REPEATABLE, repetitionLimit: 2, isBrief: true },
+  // The network loses one of the user's requests, or its reply.
+  lostRequest: REPEATABLE,
   staleTerm: { ...REPEATABLE, repetitionLimit: 1, isBrief: true, isMinor: true },
   // A retry that makes up for a dropped message.
   resend: ALWAYS,
@@ -90,7 +82,7 @@ const KEY_EVENT_TOPICS = {
   request: { ...PER_COMMAND, isBrief: true },
   // All the remaining topics occur only where playback shows a command, or the repair of a follower's log (§5.3), in
   // stages.
-  send: { ...ALWAYS, isBrief: true, steppingStopsWhen: 'underWay' },
+  send: { ...ALWAYS, isBrief: true },
   backUp: { ...REPEATABLE, repetitionLimit: 8 },
   // A follower that is being repaired receives some of the entries that it lacks, but not all.
   batch: { ...REPEATABLE, repetitionLimit: 4 },
@@ -98,16 +90,16 @@ const KEY_EVENT_TOPICS = {
   followers: ALWAYS,
   // Any other stage, such as the comparison of two logs.
   stage: ALWAYS,
-} as const satisfies Record<string, KeyEventTraits>
+} as const satisfies Record<string, Traits>
 
-/** A class of key events that playback treats alike, such as `commit`. */
-export type KeyEventTopic = keyof typeof KEY_EVENT_TOPICS
+/** A class of events that are told alike, such as `commit`. */
+export type Topic = keyof typeof TOPICS
 
-/** Returns how playback treats the key events of a topic. */
-export const getKeyEventTraits = (topic: KeyEventTopic): KeyEventTraits => KEY_EVENT_TOPICS[topic]
+/** Returns how the beats of a topic are told. */
+export const getTraits = (topic: Topic): Traits => TOPICS[topic]
 
 /** The topics of an election that has not been won yet. */
-export const ELECTION_TOPICS: readonly KeyEventTopic[] = [
+export const ELECTION_TOPICS: readonly Topic[] = [
   'preVote',
   'timeout',
   'voteGranted',
@@ -118,31 +110,45 @@ export const ELECTION_TOPICS: readonly KeyEventTopic[] = [
 ]
 
 /** Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its healing. */
-export const isFaultTopic = (topic: KeyEventTopic): boolean =>
-  topic === 'serverFault' || topic === 'environment'
+export const isFaultTopic = (topic: Topic): boolean => topic === 'serverFault' || topic === 'environment'
 
-/** How a key event is classified. Events of the same category that happen at about the same time form a group. */
-export interface KeyEventCategory {
-  readonly topic: KeyEventTopic
-  /** The kind of fact that makes it a key event. */
+const OUTLINE_TOPICS: readonly Topic[] = [
+  'request',
+  'messageFault',
+  'lostRequest',
+  'violation',
+  'newLeader',
+  'splitVote',
+  'commit',
+  'duplicate',
+  'lostWrite',
+  'gaveUp',
+  'readAnswered',
+  'erasure',
+  'catchUp',
+  'snapshotInstalled',
+  'configuration',
+  'transfer',
+]
+
+/** Whether the events of a topic are done to the cluster, or are how an episode ends. */
+export const isOutlineTopic = (topic: Topic): boolean => isFaultTopic(topic) || OUTLINE_TOPICS.includes(topic)
+
+/** How an event is classified. Events of the same category and round share a beat. */
+export interface Category {
+  readonly topic: Topic
+  /** The kind of fact that makes it worth a beat. */
   readonly kind: Fact['kind']
-  /** What else the events of a group have in common: why a server refused, or which entries are involved. */
+  /** What else the events of a beat have in common: why a server refused. */
   readonly reason?: string
-  /** The term of an election. Its events can form one group however long the election takes. */
+  /** The term of an election. */
   readonly term?: number
   /** Set if the event is shown as a stage of a command or a repair. */
-  readonly stage?: Stage
-  /**
-   * Which similar groups the event may join. By default, it may join any recent one.
-   * - `uninterrupted`: only a group that has been followed by nothing but groups of the same topic.
-   * - `latest`: only the group whose caption is showing.
-   * - `never`: none.
-   */
-  readonly joins?: 'uninterrupted' | 'latest' | 'never'
+  readonly stage?: Stage | undefined
 }
 
-/** The kinds of fact that always make a key event, and whose category needs no term or reason. */
-const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
+/** The kinds of fact that are always worth a beat, and whose category needs no term or reason. */
+const TOPIC_OF_FACT: Partial<Record<Fact['kind'], Topic>> = {
   // A server has reached a state that correct Raft rules out.
   Impossible: 'violation',
   ServerCrashed: 'serverFault',
@@ -210,9 +216,9 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], KeyEventTopic>> = {
 }
 
 /** Returns `null` if the fact is routine. */
-function findCategoryOfFact(fact: Fact): KeyEventCategory | null {
+function findCategoryOfFact(fact: Fact): Category | null {
   const { kind } = fact
-  // A retry is a key event only if it makes up for a dropped message.
+  // A retry gets a beat only if it makes up for a dropped message.
   if ('afterDrop' in fact) return { topic: 'resend', kind }
   switch (kind) {
     case 'BecameCandidate':
@@ -237,7 +243,7 @@ function findCategoryOfFact(fact: Fact): KeyEventCategory | null {
 }
 
 /** Returns the topic of a fact whose kind is routine except in one case, or `null` if it is routine. */
-function findConditionalTopic(fact: Fact): KeyEventTopic | null {
+function findConditionalTopic(fact: Fact): Topic | null {
   switch (fact.kind) {
     case 'TermAdopted':
       if (fact.role === 'candidate') return 'concession'
@@ -254,7 +260,8 @@ function findConditionalTopic(fact: Fact): KeyEventTopic | null {
     case 'ClientSent':
       return fact.attempt === 1 ? 'request' : null
     case 'MessageLost':
-      return fact.why === 'Dropped' ? 'messageFault' : null
+      if (fact.why === 'Dropped') return 'messageFault'
+      return fact.from === MANUAL_CLIENT_ID || fact.to === MANUAL_CLIENT_ID ? 'lostRequest' : null
     case 'MessageDuplicated':
       return fact.byHand ? 'messageFault' : null
     default:
@@ -269,14 +276,22 @@ function findConditionalTopic(fact: Fact): KeyEventTopic | null {
 export function isEssentialFact(fact: Fact): boolean {
   const category = findCategoryOfFact(fact)
   if (category === null) return false
-  return getKeyEventTraits(category.topic).isEssential ?? isUserCommandMilestone(fact)
+  return getTraits(category.topic).isEssential ?? isUserCommandMilestone(fact)
 }
 
-/** Whether the caption must mention a key event: it is a fault, or one of its facts is essential. */
-export const needsCaption = (
-  { topic }: KeyEventCategory,
-  facts: readonly { readonly fact: Fact }[],
-): boolean => isFaultTopic(topic) || facts.some(({ fact }) => isEssentialFact(fact))
+/** Whether a beat must be told: it is a fault, or one of its facts is essential. */
+export const needsCaption = ({
+  topic,
+  facts,
+}: Category & { readonly facts: readonly FactRecord[] }): boolean =>
+  isFaultTopic(topic) || facts.some(({ fact }) => isEssentialFact(fact))
+
+/** Whether an event can have stages. One that is a fault, triggers a bug or stops the run is shown whole. */
+export const isDivisibleEvent = (facts: readonly FactRecord[]): boolean =>
+  facts.every(({ fact }) => {
+    const topic = findCategoryOfFact(fact)?.topic
+    return topic === undefined || !(isFaultTopic(topic) || topic === 'bug' || topic === 'violation')
+  })
 
 /**
  * Whether a fact reports that one of the user's own commands was sent, appended, committed, answered or
@@ -299,13 +314,13 @@ export function isUserCommandMilestone(fact: Fact): boolean {
   }
 }
 
-const TOPICS_BY_IMPORTANCE = Object.keys(KEY_EVENT_TOPICS)
+const TOPICS_BY_IMPORTANCE = Object.keys(TOPICS)
 /** Lower ranks are more important. */
-const rank = ({ topic }: KeyEventCategory): number => TOPICS_BY_IMPORTANCE.indexOf(topic)
+const rank = ({ topic }: Category): number => TOPICS_BY_IMPORTANCE.indexOf(topic)
 
-/** Returns the most important category among the facts of one event, or `null` if it is not a key event. */
-export function findKeyEventCategory(records: readonly { readonly fact: Fact }[]): KeyEventCategory | null {
-  let best: KeyEventCategory | null = null
+/** Returns the most important category among the facts of one event, or `null` if it is routine. */
+export function findCategory(records: readonly { readonly fact: Fact }[]): Category | null {
+  let best: Category | null = null
   for (const { fact } of records) {
     const category = findCategoryOfFact(fact)
     if (category !== null && (best === null || rank(category) < rank(best))) best = category

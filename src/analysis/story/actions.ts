@@ -1,0 +1,34 @@
+// One action of the user's can take several events. A stroke drops the messages in its way and then cuts each link, and
+// a crash between appending and sending drops the requests first. Those drops are not told.
+
+import { findRecord, type RecordedEvent } from '#core/simulation/history/records.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
+
+const isDrop = (fact: Fact) => fact.kind === 'MessageLost' && fact.why === 'Dropped'
+
+const listSimultaneousFacts = ({ at }: RecordedEvent, ahead: readonly RecordedEvent[]): Fact[] =>
+  ahead.filter((other) => other.at === at).flatMap(({ facts }) => facts.map(({ fact }) => fact))
+
+/** Whether an event drops a message, and the next thing done at that instant is a cut or the sender's crash. */
+export function isDropBeforeFault(event: RecordedEvent, ahead: readonly RecordedEvent[]): boolean {
+  const drop = findRecord(event.facts, 'MessageLost')?.fact
+  if (drop === undefined || !isDrop(drop)) return false
+  const next = listSimultaneousFacts(event, ahead).find((fact) => !isDrop(fact))
+  if (next?.kind === 'ServerCrashed') return next.server === drop.from
+  return next?.kind === 'LinkCut' || next?.kind === 'Partitioned' || next?.kind === 'Isolated'
+}
+
+/**
+ * Whether a leader crashes between appending an entry and sending it. The simulation does both in one event, so a
+ * script imitates such a crash by dropping all the requests and crashing the leader at that instant.
+ */
+export function crashesBeforeSending(event: RecordedEvent, ahead: readonly RecordedEvent[]): boolean {
+  const later = listSimultaneousFacts(event, ahead)
+  const sendings = event.facts.flatMap(({ fact }) => (fact.kind === 'EntriesSent' ? fact : []))
+  return (
+    later.some((fact) => fact.kind === 'ServerCrashed' && fact.server === sendings[0]?.server) &&
+    sendings.every(({ server, to }) =>
+      later.some((fact) => fact.kind === 'MessageLost' && fact.from === server && fact.to === to),
+    )
+  )
+}

@@ -1,0 +1,92 @@
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
+import type { Repair } from '../episodes/repairs.ts'
+import { INNER_STAGES, type InnerStage, type Stage } from '../episodes/stages.ts'
+import type { PlaybackPosition } from './position.ts'
+import type { Category } from './topics.ts'
+
+/**
+ * How much of a story is told. Each level includes those before it.
+ * - `outline`: what was done to the cluster, and how each episode ended.
+ * - `main`: also the stages of what is new. Auto speed tells this much.
+ * - `detail`: every stage, as for stepping and replays.
+ */
+export type Level = 'outline' | 'main' | 'detail'
+
+/** What a beat is about. An event yields one for each thing that can be told of it. */
+export interface BeatContent extends Category {
+  /** Never empty. A stage's main fact comes first. If sending an entry recorded none, this is the entry's append. */
+  readonly facts: readonly FactRecord[]
+  /** The requests of a `send` or `resend` stage. */
+  readonly messages?: readonly MessageRecord[] | undefined
+  /** The entries that a command's stage is about. */
+  readonly entries?: EntryRange | undefined
+  /** The repair that a repair's stage belongs to. */
+  readonly repair?: Readonly<Repair>
+  /** Set if more of the event follows. */
+  readonly endsAfter?: InnerStage | undefined
+}
+
+/** One thing to tell, with one caption. It can cover similar events of one round, such as four votes. */
+export interface Beat extends BeatContent {
+  /** The briefest telling that includes it. */
+  readonly level: Level
+  /** Set if it stands in for several beats, which the `detail` level tells one by one instead. */
+  readonly isSummary?: true
+  /** The index of its first event, and that event's time in µs. */
+  readonly event: number
+  readonly at: number
+  /** The position just after each of its events, in order. */
+  readonly changes: readonly EventPosition[]
+  /** The last of `changes`. The caption appears only there, so it is written once and foretells nothing. */
+  readonly position: EventPosition
+  /** Where stepping stops: at `position`, or once the messages are under way or have arrived. */
+  readonly rest: PlaybackPosition
+  /** When all significant messages have arrived, in µs, or `null` if another beat comes first. */
+  readonly quietAt: number | null
+}
+
+/** A position inside an event, or just after it. */
+export type EventPosition = PlaybackPosition & { readonly eventCount: number }
+
+/** Some consecutive entries of a leader's log. */
+export interface EntryRange {
+  readonly leader: number
+  readonly first: number
+  readonly last: number
+}
+
+/** What the story knows when it chooses a beat's level. */
+export interface Hindsight {
+  /** The latest beat of the `main` level. */
+  readonly previous: Beat | undefined
+  /** The time that a round of messages takes to cross the network, in µs. */
+  readonly roundMicros: number
+  /** Lists the beats that follow within a number of rounds, or else within the look ahead. They have no level yet. */
+  listAhead(rounds?: number): readonly Beat[]
+}
+
+/** Whether a telling at `level` includes a beat. */
+export function isToldAt(level: Level, beat: Beat): boolean {
+  if (level === 'detail') return !beat.isSummary
+  return beat.level === level || beat.level === 'outline'
+}
+
+/** Returns the content that shows a fact as a stage. */
+export const toStage = (stage: Stage, record: FactRecord, content: Partial<BeatContent>): BeatContent => ({
+  topic: 'stage',
+  kind: record.fact.kind,
+  stage,
+  facts: [record],
+  endsAfter: stage === 'stepDown' ? 'roleChange' : INNER_STAGES.find((inner) => inner === stage),
+  ...content,
+})
+
+/** Returns one beat that covers two, at the position of the later. */
+export const joinBeats = (earlier: Beat, later: Beat): Beat => ({
+  ...earlier,
+  facts: [...earlier.facts, ...later.facts],
+  changes: [...earlier.changes, ...later.changes],
+  position: later.position,
+  rest: later.rest,
+  quietAt: later.quietAt,
+})

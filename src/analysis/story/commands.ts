@@ -1,0 +1,232 @@
+// The beats of a command: append, send, store, commit, reply and learn (§5.3). Commands that are under way together
+// are one episode. The story follows the first, and the others ride along.
+
+import { dequal } from 'dequal'
+import {
+  type FactRecord,
+  findRecord,
+  type MessageRecord,
+  type RecordedEvent,
+  type RecordOf,
+} from '#core/simulation/history/records.ts'
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
+import { listResends } from '../episodes/resends.ts'
+import { type Beat, type BeatContent, type EntryRange, type Hindsight, toStage } from './beat.ts'
+import { isFaultTopic, isUserCommandMilestone, type Topic } from './topics.ts'
+
+type Append = RecordOf<'CommandAppended'>
+
+/** A command that its leader is still trying to commit. */
+interface PendingCommand {
+  readonly append: Append
+  isSent: boolean
+  resendCount: number
+}
+
+const COMMIT_FACTS: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
+/** Bounds the work for each event under load. */
+const MAX_TRACKED_COMMANDS = 200
+/** A link that loses everything would otherwise give one command endless stages. */
+const MAX_RESEND_STAGES = 3
+
+/** Finds the stages of commands. It must be given the events in order. */
+export class CommandStages {
+  private readonly appends: Append[] = []
+  private pending: PendingCommand[] = []
+  /** By leader, the index of the first entry of its term. From there on, its log holds no other leader's commands. */
+  private readonly firstIndexOfOwnTerm = new Map<number, number>()
+
+  /** Returns the stages of an event, in order. */
+  read(event: RecordedEvent): BeatContent[] {
+    for (const { fact } of event.facts) this.readLeadership(fact)
+    return [
+      ...this.listAppend(event.facts),
+      ...this.listCommit(event.facts),
+      ...this.listSending(event),
+      ...event.facts.flatMap((record) => this.listFollowerStage(record)),
+    ]
+  }
+
+  /** Returns the stage in which an event makes up for lost messages, if it does. `messages` are the run's. */
+  listResending({ event, sent }: RecordedEvent, messages: readonly MessageRecord[]): BeatContent[] {
+    const leader = sent.find(({ entries }) => entries)?.from
+    if (leader === undefined) return []
+    const waiting = this.pending.filter(
+      ({ append, resendCount }) => append.fact.server === leader && resendCount < MAX_RESEND_STAGES,
+    )
+    for (const { first, last } of waiting.length === 0 ? [] : listResends(event, messages)) {
+      const entries = { leader, first, last }
+      const append = waiting.findLast((command) => includes(entries, command.append))?.append
+      if (append === undefined) continue
+      for (const command of waiting) command.resendCount++
+      return [toStage('resend', append, { topic: 'send', entries, messages: sent })]
+    }
+    return []
+  }
+
+  private readLeadership(fact: Fact): void {
+    if (fact.kind === 'BecameLeader') this.firstIndexOfOwnTerm.delete(fact.server)
+    const isAppend = fact.kind === 'NoOpAppended' || fact.kind === 'CommandAppended'
+    if (isAppend && !this.firstIndexOfOwnTerm.has(fact.server))
+      this.firstIndexOfOwnTerm.set(fact.server, fact.index)
+    // A slow disk can release a former leader's requests, but they no longer replicate anything.
+    if (fact.kind === 'SteppedDown' || fact.kind === 'TermAdopted' || fact.kind === 'ServerCrashed')
+      this.pending = this.pending.filter(({ append }) => append.fact.server !== fact.server)
+  }
+
+  private listAppend(facts: readonly FactRecord[]): BeatContent[] {
+    const append = findRecord(facts, 'CommandAppended')
+    if (append === undefined) return []
+    if (this.appends.push(append) > MAX_TRACKED_COMMANDS) this.appends.shift()
+    if (this.pending.push({ append, isSent: false, resendCount: 0 }) > MAX_TRACKED_COMMANDS)
+      this.pending.shift()
+    const { server: leader, index } = append.fact
+    return [toStage('append', append, { topic: 'append', entries: { leader, first: index, last: index } })]
+  }
+
+  private listCommit(eventFacts: readonly FactRecord[]): BeatContent[] {
+    const commit = findRecord(eventFacts, 'Committed')
+    if (commit === undefined) return []
+    const { server: leader, first, last } = commit.fact
+    const entries = { leader, first, last }
+    this.pending = this.pending.filter(({ append }) => !includes(entries, append))
+    const facts = eventFacts.filter(({ fact }) => COMMIT_FACTS.includes(fact.kind))
+    return this.holdsCommand(entries) ? [toStage('commit', commit, { topic: 'commit', entries, facts })] : []
+  }
+
+  /** A heartbeat or a finished disk write can be the first to send a command, and neither records a fact for that. */
+  private listSending({ facts, sent }: RecordedEvent): BeatContent[] {
+    const ranges = sent.flatMap(({ from, entries }) => (entries ? { leader: from, ...entries } : []))
+    let stages: BeatContent[] = []
+    for (const command of ranges.length === 0 ? [] : this.pending) {
+      const entries = !command.isSent && ranges.find((range) => includes(range, command.append))
+      if (!entries) continue
+      command.isSent = true
+      // The messages of a fact with `heldFor` are still waiting for the disk.
+      const record = facts.find(({ fact }) => fact.kind === 'EntriesSent' && !('heldFor' in fact))
+      stages = [toStage('send', record ?? command.append, { topic: 'send', entries, messages: sent })]
+    }
+    return stages
+  }
+
+  private listFollowerStage(record: FactRecord): BeatContent[] {
+    const { fact } = record
+    if (fact.kind !== 'EntriesAppended' && fact.kind !== 'CommitLearned') return []
+    const entries = { leader: fact.leader, first: fact.first, last: fact.last }
+    const stage = fact.kind === 'EntriesAppended' ? 'store' : 'learn'
+    return this.holdsCommand(entries) ? [toStage(stage, record, { topic: 'followers', entries })] : []
+  }
+
+  /** Whether some entries include a command, which their leader has appended or inherited from an earlier one. */
+  private holdsCommand({ leader, first, last }: EntryRange): boolean {
+    const firstOwnIndex = this.firstIndexOfOwnTerm.get(leader) ?? Infinity
+    return this.appends.some(
+      ({ fact: { server, index } }) =>
+        index >= first && index <= last && (server === leader || index < firstOwnIndex),
+    )
+  }
+}
+
+const includes = ({ leader, first, last }: EntryRange, { fact }: Append): boolean =>
+  fact.server === leader && fact.index >= first && fact.index <= last
+
+/** The user's commands that one leader has under way together. */
+interface CommandEpisode {
+  /** The append of the first, which the story follows. */
+  readonly first: Append
+  /** When the latest was appended, in µs. */
+  lastAt: number
+  /** The stages that have yet to be explained. */
+  readonly stages: Set<Beat['stage']>
+}
+
+/** A command takes this many rounds from its append to its reply, and one more from its request. */
+const COMMAND_ROUNDS = 3
+const MAX_NAMED_REPLIES = 10
+
+/** Whether a beat is about the user's own commands, and has one of some topics. */
+export const isUsers = (beat: Beat, ...topics: Topic[]): boolean =>
+  topics.includes(beat.topic) && beat.facts.some(({ fact }) => isUserCommandMilestone(fact))
+
+/** Whether a beat tells only that the user's writes succeeded, so that one sentence can name them all. */
+const isSuccess = ({ facts }: Beat): boolean =>
+  facts.every(
+    ({ fact }) =>
+      fact.kind === 'ClientAnswered' && fact.result.kind === 'Done' && isUserCommandMilestone(fact),
+  )
+
+/** Chooses the beats of commands for the `main` level. It explains replication until a command has been committed. */
+export class CommandPicker {
+  /** By leader. */
+  private readonly episodes = new Map<number, CommandEpisode>()
+  private hasToldCommit = false
+  private lastRequestAt = -1
+  /** When the latest fault struck, or the election after it was won, in µs. */
+  private lastUpsetAt = -Infinity
+  private untoldReplies: FactRecord[] = []
+
+  /** Returns the beat, a summary to tell in its place, or `null` to leave it out. */
+  pick(beat: Beat, hindsight: Hindsight): Beat | null {
+    if (isSuccess(beat)) return this.pickReply(beat, hindsight)
+    return this.isWorthTelling(beat, hindsight) ? beat : null
+  }
+
+  /** The replies of an episode are told together, at the last. */
+  private pickReply(beat: Beat, { listAhead }: Hindsight): Beat | null {
+    const facts = [...this.untoldReplies, ...beat.facts]
+    const isLast = !listAhead(COMMAND_ROUNDS + 1).some(isSuccess) || facts.length >= MAX_NAMED_REPLIES
+    this.untoldReplies = isLast ? [] : facts
+    if (!isLast) return null
+    return facts.length === beat.facts.length ? beat : { ...beat, facts, isSummary: true }
+  }
+
+  private isWorthTelling(beat: Beat, hindsight: Hindsight): boolean {
+    // Once a commit has been explained, a fault matters more than what is left of the stages.
+    if (isFaultTopic(beat.topic) && this.hasToldCommit) this.episodes.clear()
+    const isRecovery = beat.topic === 'newLeader' && this.lastUpsetAt > 0
+    if (isFaultTopic(beat.topic) || isRecovery) this.lastUpsetAt = beat.at
+    if (isUsers(beat, 'request')) {
+      this.lastRequestAt = beat.position.at
+      // The append of a request that is delivered at once tells both.
+      return !hindsight.listAhead(0).some((next) => isUsers(next, 'append'))
+    }
+    if (isUsers(beat, 'append')) return this.readAppend(beat, hindsight)
+    const episode = beat.entries && this.episodes.get(beat.entries.leader)
+    if (isUsers(beat, 'commit')) {
+      this.hasToldCommit = true
+      for (const stage of ['send', 'store', 'resend'] as const) episode?.stages.delete(stage)
+    }
+    if (beat.topic !== 'send' && beat.topic !== 'followers') return true
+    return episode !== undefined && explainsEpisode(beat, episode, hindsight)
+  }
+
+  private readAppend({ facts, at }: Beat, { previous, roundMicros }: Hindsight): boolean {
+    const first = findRecord(facts, 'CommandAppended') as Append
+    const episode = this.episodes.get(first.fact.server)
+    if (episode === undefined || at - episode.lastAt > COMMAND_ROUNDS * roundMicros) {
+      const isNew = !this.hasToldCommit && episode?.first.fact.term !== first.fact.term
+      // Whoever writes right after a fault wants to see what the fault does to the write.
+      const isProbe = this.lastRequestAt - this.lastUpsetAt <= roundMicros
+      const stages = new Set<Beat['stage']>(isNew && !isProbe ? ['send', 'store', 'learn'] : [])
+      if (isNew) stages.add('resend')
+      this.episodes.set(first.fact.server, { first, lastAt: at, stages })
+      return true
+    }
+    episode.lastAt = at
+    episode.stages.delete('send')
+    const sharesCaption = previous?.topic === 'append' && at - previous.at <= roundMicros
+    return sharesCaption || at === this.lastRequestAt
+  }
+}
+
+/** Whether to tell that an episode's entries are sent, stored or known to be committed. */
+function explainsEpisode(beat: Beat, episode: CommandEpisode, { previous, listAhead }: Hindsight): boolean {
+  const { stage, entries } = beat
+  const isComing = (rounds: number, ...topics: Topic[]) =>
+    listAhead(rounds).some((next) => isUsers(next, ...topics))
+  if (!episode.stages.has(stage)) return false
+  if (stage === 'learn') return !isComing(COMMAND_ROUNDS, 'request', 'commit') && episode.stages.delete(stage)
+  if (!includes(entries as EntryRange, episode.first)) return false
+  if (stage !== 'store') return !isComing(1, 'request', 'append')
+  return !isComing(1, 'request') && (previous?.stage !== 'store' || dequal(previous.entries, entries))
+}

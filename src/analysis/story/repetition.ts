@@ -1,0 +1,36 @@
+import type { Beat, Hindsight } from './beat.ts'
+import { isCampaign } from './elections.ts'
+import { getTraits, isFaultTopic, isUserCommandMilestone, type Topic } from './topics.ts'
+
+/** The ways in which an election ends for a candidate or the old leader. */
+const ELECTION_ENDINGS: readonly Topic[] = ['newLeader', 'splitVote', 'concession', 'stepDown']
+
+/** Keeps a topic that repeats, as under load or in endless elections, out of the `main` level. */
+export class RepetitionLimit {
+  /** How many beats each topic has had. The beats of one term count once. */
+  private readonly counts = new Map<Topic, { readonly count: number; readonly term: number }>()
+
+  /** Makes topics worth telling again after nothing has happened for a number of election timeouts. */
+  noteSilence(timeouts: number): void {
+    for (const topic of this.counts.keys())
+      if (timeouts >= getTraits(topic).resetAfterTimeouts) this.counts.delete(topic)
+  }
+
+  /** Counts a beat, and returns it, or `null` if its topic has worn off. */
+  pick(beat: Beat, { listAhead }: Hindsight): Beat | null {
+    const { topic, term, facts } = beat
+    // After a crash, partition or other fault, everything is worth watching again.
+    if (isFaultTopic(topic)) this.counts.clear()
+    const before = this.counts.get(topic) ?? { count: 0, term: 0 }
+    const isCounted = term !== undefined && term <= before.term && !beat.kind.startsWith('PreVote')
+    if (!isCounted) this.counts.set(topic, { count: before.count + 1, term: term ?? 0 })
+    if (!this.isWornOff(topic) || facts.some(({ fact }) => isUserCommandMilestone(fact))) return beat
+    // An election whose start was told is told to its end, and so is the one that ends a long series.
+    const isLast = () => topic === 'newLeader' && !listAhead().some(isCampaign)
+    return ELECTION_ENDINGS.includes(topic) && (!this.isWornOff('timeout') || isLast()) ? beat : null
+  }
+
+  private isWornOff(topic: Topic): boolean {
+    return (this.counts.get(topic)?.count ?? 0) > getTraits(topic).repetitionLimit
+  }
+}
