@@ -78,7 +78,7 @@ test('the current view exports as self-contained images', async ({ page }) => {
     await expect(exportDialog.getByRole('progressbar')).toBeVisible()
     await exportDialog.getByRole('button', { name: 'Cancel' }).click()
     await expect(exportDialog.getByRole('button', { name: 'Save' })).toBeFocused()
-    // 0.1 s of playback, plus 1 s holding the last frame.
+    // 0.4 s of playback, with the hold at the last vote, plus 1 s holding the last frame.
     await exportDialog.getByRole('spinbutton', { name: 'From (ms)' }).fill('368')
     await exportDialog.getByRole('spinbutton', { name: 'To (ms)' }).fill('372')
     const video = await exportAs('Video')
@@ -92,7 +92,7 @@ test('the current view exports as self-contained images', async ({ page }) => {
       await Promise.all([decoder.completed, decoder.tracks.ready])
       return decoder.tracks.selectedTrack?.frameCount
     }, gif.toString('base64'))
-    expect(frames).toBe(22)
+    expect(frames).toBe(28)
     // The app's Content Security Policy blocks video.
     await page.goto('about:blank')
     const played = await page.evaluate(async (data) => {
@@ -103,7 +103,7 @@ test('the current view exports as self-contained images', async ({ page }) => {
       await new Promise((resolve) => screen.addEventListener('ended', resolve))
       return { duration: screen.duration, width: screen.videoWidth, height: screen.videoHeight }
     }, video.toString('base64'))
-    expect(played.duration).toBeCloseTo(1.1, 1)
+    expect(played.duration).toBeCloseTo(1.4, 1)
     expect(played.width).toBe(1440)
     // The band of captions makes it taller.
     expect(played.height / played.width).toBeGreaterThan((1.1 * svg.height) / svg.width)

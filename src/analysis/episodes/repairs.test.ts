@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
+import type { StoryOptions } from '../story/beat.ts'
 import { chooseFollower } from '../story/repairs.ts'
-import type { StoryOptions } from '../story/story.ts'
 import { RepairTracker } from './repairs.ts'
 
 const byFollower =

@@ -12,6 +12,17 @@ import type { Category } from './topics.ts'
  */
 export type Level = 'outline' | 'main' | 'detail'
 
+/** How a run is divided into beats. */
+export interface StoryOptions {
+  /**
+   * The smallest thing to tell. With `event`, nothing but repetition is left out, because a lesson's author has chosen
+   * what happens, and in someone else's implementation anything may matter.
+   */
+  readonly unit: 'stage' | 'event'
+  /** The server to follow wherever there is a choice. */
+  readonly selected: number | null
+}
+
 /** What a beat is about. An event yields one for each thing that can be told of it. */
 export interface BeatContent extends Category {
   /** Never empty. A stage's main fact comes first. If sending an entry recorded none, this is the entry's append. */

@@ -4,10 +4,9 @@ import { greatest, least } from 'd3-array'
 import { type FactRecord, findRecord } from '#core/simulation/history/records.ts'
 import type { Repair, RepairEvent, RepairRound } from '../episodes/repairs.ts'
 import type { RepairStage } from '../episodes/stages.ts'
-import { type Beat, type BeatContent, type Hindsight, toStage } from './beat.ts'
+import { type Beat, type BeatContent, type Hindsight, type StoryOptions, toStage } from './beat.ts'
 import { isUsers } from './commands.ts'
 import { listRoleChange } from './elections.ts'
-import type { StoryOptions } from './story.ts'
 import { findCategory, isFaultTopic, type Topic } from './topics.ts'
 
 /**

@@ -19,7 +19,7 @@ import {
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { type Repair, type RepairEvent, RepairTracker } from '../episodes/repairs.ts'
 import { crashesBeforeSending, isDropBeforeFault } from './actions.ts'
-import { type Beat, type BeatContent, type Hindsight, joinBeats } from './beat.ts'
+import { type Beat, type BeatContent, type Hindsight, joinBeats, type StoryOptions } from './beat.ts'
 import { CommandPicker, CommandStages, isUsers } from './commands.ts'
 import { ElectionPicker, listRoleChange, listVoteAfterRoleChange } from './elections.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
@@ -27,17 +27,6 @@ import { chooseFollower, listRepairStages, RepairPicker, summarizeRepair } from 
 import { RepetitionLimit } from './repetition.ts'
 import { isSameRound, RoundBuilder } from './rounds.ts'
 import { findCategory, isDivisibleEvent, isOutlineTopic } from './topics.ts'
-
-/** How a run is divided into beats. */
-export interface StoryOptions {
-  /**
-   * The smallest thing to tell. With `event`, nothing but repetition is left out, because a lesson's author has chosen
-   * what happens, and in someone else's implementation anything may matter.
-   */
-  readonly unit: 'stage' | 'event'
-  /** The server to follow wherever there is a choice. */
-  readonly selected: number | null
-}
 
 /** A run's records, as far as they are known. */
 export interface StorySource extends Pick<RunRecords, 'facts' | 'messages'> {

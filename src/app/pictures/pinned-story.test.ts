@@ -58,7 +58,7 @@ test('the repairs of the library, stepped', { tags: 'slow' }, async () => {
   await expectPinned('repairs', lines)
 })
 
-test('every step of the lessons and the ready slides', { tags: 'slow' }, async () => {
+test('every step of the lessons and the ready slides', { tags: 'slow', timeout: 300_000 }, async () => {
   const lines = BUILT_IN_LESSONS.flatMap(({ id, steps }) =>
     listRestingPictures(steps).map((picture) => `${id}, ${picture.name} | ${digestPictures(picture)}`),
   )

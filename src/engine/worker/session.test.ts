@@ -285,9 +285,11 @@ describe('regressions found by random testing', { tags: 'slow' }, () => {
 
   test('an edit preserves record changes that have not been sent yet', () => {
     const { ui, message } = withMessageToS2()
+    // The message must arrive beyond the look ahead.
+    ui.intervene({ kind: 'Delay', message: message.id, by: millis(15_000) })
     ui.intervene({ kind: 'Crash', server: S2 })
     expect(ui.records.messages[message.serial]?.lossReason).toBeNull()
-    ui.hash({ kind: 'time', at: millis(6000) })
+    ui.hash({ kind: 'time', at: millis(40_000) })
     ui.rename()
     expect(ui.records.messages[message.serial]?.lossReason).toBe('ServerDown')
     ui.check()

@@ -172,6 +172,8 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
 
   /** Records as far past a position as the story needs, and returns whether that is done. */
   private lookAhead(eventCount: number, isOutOfTime: () => boolean): boolean {
+    // There is nothing to tell before the first event, so the first picture does not wait, or run a learner's handlers.
+    if (eventCount === 0) return true
     const history = this.requireHistory()
     // With very little memory, a full look ahead would evict the records of the position itself.
     const distance = Math.min(LOOK_AHEAD_EVENTS, (this.memoryLimits?.records ?? Infinity) / 10)

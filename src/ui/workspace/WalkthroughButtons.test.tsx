@@ -68,10 +68,9 @@ test('a link to a moment before the first key event has no walkthrough', async (
 
 test.for([
   [50, true],
-  [70, true],
-  [90, false],
+  [70, false],
 ] as const)(
-  'a link at 80 s whose first beat is at %i s offers a walkthrough: %s',
+  'the search for a walkthrough ends after a minute, so a first key event at %i s offers one: %s',
   async ([seconds, isOffered]) => {
     const timeouts = {
       electionTimeoutMin: millis(1000 * seconds),

@@ -1,6 +1,6 @@
 import type { Repair } from '#analysis/episodes/repairs.ts'
 import type { InnerStage, Stage } from '#analysis/episodes/stages.ts'
-import type { Beat } from '#analysis/story/beat.ts'
+import type { Beat, EventPosition } from '#analysis/story/beat.ts'
 import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
@@ -86,10 +86,9 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   const { stage, transition } =
     scheduled.eventCount === eventCount ? scheduled : { stage: undefined, transition: 1 }
   const position = { at: now, eventCount, stage }
-  const begunCount = countLeadingMatches(
-    schedule.beats,
-    ({ start }) => comparePositions(start, position) <= 0,
-  )
+  // Only the events count, because the clock of a compared run can be ahead of its frame.
+  const isReached = (other: EventPosition) => comparePositions({ ...other, at: now }, position) <= 0
+  const begunCount = countLeadingMatches(schedule.beats, ({ start }) => isReached(start))
   const beatsInView = schedule.beats.slice(Math.max(0, begunCount - 2), begunCount).reverse()
   return {
     frame: getFrameAfterStage(frame, stage),
@@ -98,7 +97,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
     transition,
     viewingMs,
     schedule,
-    beat: schedule.findBeat(position),
+    beat: beatsInView.find((beat) => isReached(beat.position)) ?? null,
     beatsInView,
     stages: listShownStages(source, beatsInView),
     request: findHandledRequest(source, beatsInView[0]),

@@ -367,12 +367,7 @@ export class Playhead {
   /** Whether only the look ahead is missing, which takes no time worth showing a frame without its beat for. */
   private awaitsLookAhead({ eventCount, recordDelta }: Frame): boolean {
     const { records } = this
-    return (
-      recordDelta.unfinished &&
-      eventCount > 0 &&
-      records.endEvent >= eventCount &&
-      records.lacksFactsUpTo(eventCount)
-    )
+    return recordDelta.unfinished && records.endEvent >= eventCount && records.lacksFactsUpTo(eventCount)
   }
 
   /**

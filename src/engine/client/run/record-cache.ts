@@ -111,7 +111,7 @@ export class RunRecordsCache extends CopiedRecords {
 
   /** Whether some of the records that it takes to tell the run's first `eventCount` events have yet to arrive. */
   lacksFactsUpTo(eventCount: number): boolean {
-    return this.knownEventCount < eventCount + LOOK_AHEAD_EVENTS
+    return eventCount > 0 && this.knownEventCount < eventCount + LOOK_AHEAD_EVENTS
   }
 
   /** Counts the cached facts that precede the given event index. */

@@ -10,10 +10,16 @@
 
 import { group } from 'd3-array'
 import { INNER_STAGES, type Stage } from '#analysis/episodes/stages.ts'
-import { type Beat, type EventPosition, isToldAt, type Level } from '#analysis/story/beat.ts'
+import {
+  type Beat,
+  type EventPosition,
+  isToldAt,
+  type Level,
+  type StoryOptions,
+} from '#analysis/story/beat.ts'
 import { isCampaign } from '#analysis/story/elections.ts'
 import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
-import { Story, type StoryOptions, type StorySource } from '#analysis/story/story.ts'
+import { Story, type StorySource } from '#analysis/story/story.ts'
 import { getTraits } from '#analysis/story/topics.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { groupByEvent } from '#core/simulation/history/records.ts'

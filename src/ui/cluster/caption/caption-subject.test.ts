@@ -44,11 +44,12 @@ test.for<[string, ClaimId, Parameters<typeof readCaption>]>([
 })
 
 test('a caption stays past six seconds if the status could not be read before the next', () => {
-  const { schedule } = new HeadlessPlayback({
+  const playback = new HeadlessPlayback({
     ...FRESH_SCENARIO,
     ...shortRun({}, ELECT_S1, [50, crash(2)], [1000, crash(3)]),
   })
-  const [first, next] = schedule.beats.filter(({ topic }) => topic === 'serverFault')
+  playback.frameAt({ kind: 'time', at: millis(1000) })
+  const [first, next] = playback.schedule.beats.filter(({ topic }) => topic === 'serverFault')
   expect((next?.viewingMs ?? 0) - (first?.viewingMs ?? 0)).toBeGreaterThan(6000)
   expect(first?.endMs).toBe(next?.viewingMs)
 })

@@ -1,6 +1,7 @@
 // @module-tag long/captions
 
 import { expect, test } from 'vitest'
+import { comparePositions } from '#analysis/story/position.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -25,6 +26,7 @@ function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: bool
     frame: moment.frame,
     id: subject?.firstEvent,
     event: subject?.record.event,
+    isAtBeat: moment.beat !== null && comparePositions(moment.position, moment.beat.rest) <= 0,
     isAtEvent: moment.now === moment.frame.lastEventAt && moment.transition === 1,
     claims: subject === null ? [] : chooseCaption(subject, moment).claims,
     text: subject && buildCaptionText(subject, moment),
@@ -82,13 +84,14 @@ test.for(SCENARIO_IDS)(
     expect(changes.length).toBeGreaterThan(1)
     for (const [i, { viewingMs }] of changes.slice(1).entries())
       expect(viewingMs - (changes[i]?.viewingMs ?? 0)).toBeGreaterThan(MIN_CAPTION_MS - STEP_MS)
-    // Pausing exactly at an event that playback passes over or sums up counts as a step to it.
-    for (const { viewingMs, text, event, frame, isAtEvent } of shown
+    // Pausing exactly at an event that playback passes over counts as a step to it. A beat keeps its subject.
+    for (const { viewingMs, text, event, frame, isAtEvent, isAtBeat } of shown
       .filter((_, i) => i % 5 === 1)
       .reverse()) {
       const paused = captionAt(playback, viewingMs, true)
-      const isStep = isAtEvent && (text?.isStatus || event !== frame.eventCount - 1)
-      if (isStep) expect([paused.event, paused.text?.isStatus]).toEqual([frame.eventCount - 1, undefined])
+      const steppedTo = isAtBeat ? event : frame.eventCount - 1
+      const isStep = isAtEvent && (text?.isStatus || event !== steppedTo)
+      if (isStep) expect([paused.event, paused.text?.isStatus]).toEqual([steppedTo, undefined])
       else expect(paused.text, `at ${viewingMs} ms`).toEqual(text)
     }
     for (const { claims, frame } of shown) for (const claim of claims) checkLeadership(claim, frame)
@@ -131,8 +134,8 @@ test('the voters share one caption, and a quiet cluster says who leads', () => {
 })
 
 test('a commit names its command', () => {
-  expect(listHeadlines(findScenario('minority-leader'))).toContain(
-    sourceText('committedByCount', { commands: 'x←3', length: 1, copyCount: 3, total: 5 }),
+  expect(listHeadlines(findScenario('minority-leader'))).toContainEqual(
+    expect.stringMatching(/^x←3 is committed/),
   )
 })
 

@@ -164,7 +164,10 @@ function chooseStatus(
   if (phase === 'new') return stage || neighbors.some(isShownAmidElections) ? undefined : repeatedElections
   const turns = repeatedElections ? [repeatedElections] : listStatusCaptions(moment, source)
   const statusMs = Math.max(0, moment.viewingMs - (moment.beat?.endMs ?? 0))
-  return turns[Math.floor(statusMs / STATUS_TURN_MS) % turns.length]
+  // The story leaves out the repeats of a futile election, so the status that follows one begins by summing them up.
+  const sumsUpRepeats = ({ claims }: Caption) => claims.some(({ id }) => id === 'keepTimingOut')
+  const first = moment.beat?.topic === 'timeout' ? Math.max(0, turns.findIndex(sumsUpRepeats)) : 0
+  return turns[(first + Math.floor(statusMs / STATUS_TURN_MS)) % turns.length]
 }
 
 const isShownAmidElections = (record: FactRecord): boolean =>

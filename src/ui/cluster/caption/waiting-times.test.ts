@@ -80,7 +80,7 @@ test('a crashed leader’s request was on its way, and the loss of the user’s 
   const samples = watchRun(await loadReportedRun('lossy-crash'))
   expect(findMs(samples, 'requestWasInFlight')).toBeLessThan(findMs(samples, 'leaderSendsEntries'))
   expect(samples.flatMap(({ claims }) => claims.map(formatClaim)).join('\n')).toMatch(
-    /C1’s .* to S2 was lost/,
+    /Lost in transit: C1’s command to S2/,
   )
 })
 

@@ -330,7 +330,7 @@ export function Outline({ box, outline, isActive, maxGap = Infinity }: OutlinePr
   // A gap sets the outline off from a solid cell, and leaves a cell's dotted border visible.
   const shorterSide = Math.min(box.width, box.height)
   const preferredGap = clamp(OUTLINE_GAP.shareOfCell * shorterSide, OUTLINE_GAP.minPx, OUTLINE_GAP.maxPx)
-  const gap = Math.min(maxGap, preferredGap)
+  const gap = Math.max(-shorterSide / 2, Math.min(maxGap, preferredGap))
   const rx = cellCornerRadius(box.height) + gap
   return <rect className="logs-outline" {...inflate({ ...box, x: 0, y: 0 }, gap)} rx={rx} />
 }
