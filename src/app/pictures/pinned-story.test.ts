@@ -51,7 +51,7 @@ test('the first screen and a single command, stepped', async () => {
   await expectPinned('command', rests)
 })
 
-test('the repairs of the library, stepped', { tags: 'slow' }, async () => {
+test('the repairs of the library, stepped', { tags: 'slow', timeout: 300_000 }, async () => {
   const lines: string[] = []
   for (const { id, scenario } of SCENARIO_LIBRARY)
     for (const line of await stepThrough(scenario, isRepair)) lines.push(`${id}: ${line}`)

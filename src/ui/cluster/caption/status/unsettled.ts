@@ -112,12 +112,6 @@ export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
       !runningLeaders(frame.servers).some((leader) => canSendMessage(frame, leader.id, id)),
   )
 
-/** Whether a voter without a leader will time out within one election timeout. A slow clock can take longer. */
-export const isElectionDue = (frame: Frame): boolean =>
-  listVotersWithoutLeader(frame).some(
-    ({ electionDue }) => electionDue <= frame.lastEventAt + frame.settings.electionTimeoutMax,
-  )
-
 /** What the simulator knows about a command that has no reply. */
 export type CommandOutcome = 'committed' | 'lost' | 'undelivered' | 'retrying' | 'unknown'
 
