@@ -58,7 +58,7 @@ test.for([
   ['a leader that hears nobody', 20, 'leadsOneWay onlyReaches healToRejoin'],
   ['a candidate that reaches nobody', 35, 'noLeaderAndNoMajority onlyHears healAndRestart'],
   ['every server down', 20, 'everyServerDown noLeader tooFewUp restartForMajority'],
-  ['too few servers and a cut', 30, 'noLeader tooFewUp restartAndHeal'],
+  ['too few servers and a cut', 40, 'noLeader tooFewUp restartAndHeal'],
   ['an even split', 25, 'leadsWithoutMajority keepTimingOut healForMajority'],
   ['a joint change without a new majority', 105, 'leadsWithoutJointMajority'],
   ['many stray entries', 65, 'strayEntries nextCommandReplaces'],
@@ -98,7 +98,7 @@ test.for([
   ['a cut between followers, and slow disks', 30, 'leads linkStaysCut disksAreSlow'],
   ['rare heartbeats and some loss', 20, 'heartbeatsLost'],
   ['total loss', 30, 'leadsWithoutMajority networkLoses stopLossToSettle'],
-  ['too few servers and heavy loss', 30, 'noLeader tooFewUp repairsToSettle'],
+  ['too few servers and heavy loss', 45, 'noLeader tooFewUp repairsToSettle'],
   ['too few servers, of which one is paused and isolated', 15, 'noMajorityUp'],
 ] as const)('with %s, the first %i seconds truly say: %s', ([name, seconds, ids]) => {
   const samples = watchRun(SCRIPTED_RUNS[name], { viewingMs: 1000 * seconds, stepMs: 1000 })
