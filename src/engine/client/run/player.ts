@@ -596,10 +596,16 @@ export class Player {
   /** Shows the time of the external clock, and requests another frame if the displayed one does not cover it. */
   private syncToClock(frame: Frame, follower: SharedClockFollower): void {
     const { playhead } = this
+    const position = this.clock.getPosition()
+    // This run may be done with an event while the other still waits before one of the same instant.
+    const isAhead =
+      position !== null &&
+      position.at >= frame.lastEventAt &&
+      follower.clock.getTime().now <= frame.lastEventAt
     const update = follower.sync(
       playhead.isSettledAt(frame) ? frame : null,
       playhead.epoch,
-      this.clock.getPosition()?.eventCount,
+      position?.eventCount ?? (isAhead ? frame.eventCount : undefined),
     )
     if (update === null) return
     if ('now' in update) this.now = update.now
