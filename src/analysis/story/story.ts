@@ -81,16 +81,16 @@ export class Story {
     if (this.beats.length > 2 * MIN_RETAINED_BEATS) this.beats.splice(0, MIN_RETAINED_BEATS)
     this.messages = source.messages
     for (const event of groupByEvent(source, this.nextEvent)) {
-      this.tellEventsBefore(event.event - HORIZON_EVENTS)
+      this.findStagesBefore(event.event - HORIZON_EVENTS)
       this.events.push({ ...event, repair: this.repairs.readEvent(event.facts, event.sent) })
       this.nextEvent = event.event + 1
     }
-    this.tellEventsBefore(source.knownEventCount - HORIZON_EVENTS)
+    this.findStagesBefore(source.knownEventCount - HORIZON_EVENTS)
     this.pickBeatsBefore(source.knownEventCount - 2 * HORIZON_EVENTS)
     this.finalEventCount = source.knownEventCount - 3 * HORIZON_EVENTS
   }
 
-  private tellEventsBefore(end: number): void {
+  private findStagesBefore(end: number): void {
     while ((this.events[0]?.event ?? Infinity) < end) {
       const event = this.events.shift() as TrackedEvent
       this.pickBeatsBefore(event.event - HORIZON_EVENTS)
