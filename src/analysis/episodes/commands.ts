@@ -17,6 +17,7 @@ interface FollowedCommand {
   readonly start: EpisodeBoundary
   end: EpisodeBoundary
   outcome?: CommandEpisodeOutcome
+  otherCommandCount?: number
 }
 
 const OUTCOME_OF_FACT: Partial<Record<FactKind, CommandEpisodeOutcome>> = {
@@ -44,11 +45,32 @@ function followClientRequests(facts: readonly FactRecord[]): Episode[] {
     else if ('client' in fact && 'command' in fact && fact.command.kind !== 'OpenSession')
       tracker.onCommandFact(fact, toEpisodeBoundary(record))
   }
-  return tracker.all.map((request) => toEpisode(request, { isComplete: request.outcome !== undefined }))
+  return joinOverlapping(tracker.all).map((request) =>
+    toEpisode(request, { isComplete: request.outcome !== undefined }),
+  )
+}
+
+/** Makes one episode of the user's commands that are under way together. One that goes wrong keeps its own. */
+function joinOverlapping(requests: readonly Request[]): Request[] {
+  let first: Request | undefined
+  const joined: Request[] = []
+  for (const request of requests) {
+    const { client, command, outcome, start, end } = request
+    const canJoin = client === MANUAL_CLIENT_ID && outcome === 'answered' && isKeyValueCommand(command)
+    if (canJoin && first !== undefined && start.event < first.end.event) {
+      first.otherCommandCount = (first.otherCommandCount ?? 0) + 1
+      if (end.event > first.end.event) first.end = end
+      continue
+    }
+    if (canJoin) first = request
+    joined.push(request)
+  }
+  return joined
 }
 
 interface Request extends FollowedCommand {
   readonly client: ClientId
+  readonly command: ClientCommand
   /** The latest entry that a leader has appended for it. */
   entry?: EntryId
 }
@@ -177,9 +199,17 @@ function followTraceEntries(facts: readonly FactRecord[]): Episode[] {
 }
 
 function toEpisode(
-  { command, start, end, outcome }: FollowedCommand,
+  { command, start, end, outcome, otherCommandCount }: FollowedCommand,
   { isComplete }: Pick<Episode, 'isComplete'>,
 ): Episode {
   const kind = typeof command === 'string' || isKeyValueCommand(command) ? 'command' : 'membership'
-  return { kind, command, start, end, isComplete, ...(outcome && { outcome }) }
+  return {
+    kind,
+    command,
+    start,
+    end,
+    isComplete,
+    ...(outcome && { outcome }),
+    ...(otherCommandCount && { otherCommandCount }),
+  }
 }

@@ -31,6 +31,8 @@ export type Episode = {
       readonly kind: 'command' | 'membership'
       /** A trace has only the text of a command, which may be empty. */
       readonly command: ClientCommand | string
+      /** How many more of the user's commands were under way with it, and were answered too. */
+      readonly otherCommandCount?: number
       /** The outcome. Absent while the client waits and the command is neither committed nor lost, and in a trace. */
       readonly outcome?: CommandEpisodeOutcome
     }

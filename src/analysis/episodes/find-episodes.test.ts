@@ -3,6 +3,7 @@
 // The oracle reads the servers' logs and roles and the clients' operations before and after each event. It never
 // looks at a fact.
 
+import { sum } from 'd3-array'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -145,7 +146,13 @@ function checkAgainstOracle({ seen, episodes }: ReturnType<typeof observe>): voi
     episodes.flatMap((it) => ('outcome' in it && it.outcome === fate ? it.end.event : [])).sort()
   const listOutcomes = (fate: string) =>
     [...seen.outcomes.values()].flatMap((it) => (it.fate === fate ? it.event : [])).sort()
-  for (const fate of ['answered', 'lost']) expect(listEnds(fate)).toEqual(listOutcomes(fate))
+  expect(listEnds('lost')).toEqual(listOutcomes('lost'))
+  // Answered commands can share an episode, which ends at the last of their replies.
+  const answered = episodes.flatMap((it) => ('outcome' in it && it.outcome === 'answered' ? it : []))
+  const replies = listOutcomes('answered')
+  expect(replies).toEqual(expect.arrayContaining(listEnds('answered')))
+  expect(replies.filter((event) => !answered.some((it) => covers(it, event)))).toEqual([])
+  expect(sum(answered, ({ otherCommandCount = 0 }) => 1 + otherCommandCount)).toBe(replies.length)
   // Each request that a client has given up is marked as that, unless its command is committed.
   const unmarkedCount = listOutcomes('given up').length - listEnds('abandoned').length
   expect(unmarkedCount).toBeGreaterThanOrEqual(0)

@@ -17,7 +17,9 @@ export function formatEpisodeLabel(episode: Episode, othersInMark: number): stri
     case 'election':
       return episode.splitTerm === undefined ? t('Election') : t('Split vote')
     case 'command':
-      return othersInMark > 0 ? t('Commands') : formatCommand(episode) || t('Command')
+      return othersInMark > 0 || episode.otherCommandCount
+        ? t('Commands')
+        : formatCommand(episode) || t('Command')
     case 'membership':
       return t('Membership')
     case 'catchUp':
@@ -69,6 +71,7 @@ function describeElection({ winner, term, splitTerm }: Extract<Episode, { kind: 
 type CommandEpisode = Extract<Episode, { command: unknown }>
 
 function describeCommand(episode: CommandEpisode): string {
+  if (episode.otherCommandCount) return t('Replay {count} commands', { count: episode.otherCommandCount + 1 })
   const command = formatCommand(episode)
   switch (episode.outcome) {
     case 'lost':

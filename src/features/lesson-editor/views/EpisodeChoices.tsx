@@ -148,6 +148,7 @@ function namePart({ episode, isRoutine }: RunPart): string {
       return splitTerm === undefined ? t('Undecided election') : label
     }
     case 'command':
+      if (episode.otherCommandCount) return label
       return episode.outcome === 'lost'
         ? t('Command {command} (lost)', { command: label })
         : t('Command {command}', { command: label })

@@ -99,7 +99,7 @@ export function layOutEpisodeMarks(
     }
     const wantedRight = Math.max(placed.right, left + minWidth)
     const right = Math.min(width, wantedRight)
-    marks.push({ episode, count: 1, start: episode.start, end: episode.end, left, right })
+    marks.push({ episode, count: countParts(episode), start: episode.start, end: episode.end, left, right })
   }
   return marks.map((mark, i) => widenForName(mark, minWidth, marks[i + 1]?.left ?? width))
 }
@@ -127,7 +127,7 @@ function widenForName(mark: EpisodeMark, minWidth: number, maxRight: number): Ep
 const addToMark = (mark: EpisodeMark, { episode, right }: PlacedEpisode): EpisodeMark => ({
   ...mark,
   episode: IMPORTANCE[episode.kind] > IMPORTANCE[mark.episode.kind] ? episode : mark.episode,
-  count: mark.count + 1,
+  count: mark.count + countParts(episode),
   end: episode.end.event > mark.end.event ? episode.end : mark.end,
   right: Math.max(mark.right, right),
 })
@@ -162,3 +162,7 @@ export function layOutUpcomingMarks(positions: readonly number[], width: number)
   }
   return marks
 }
+
+/** Commands that share an episode still count one by one in a mark's name. */
+const countParts = (episode: Episode): number =>
+  1 + (('command' in episode && episode.otherCommandCount) || 0)
