@@ -124,7 +124,13 @@ async function playStory(session: Session, pausesMs: readonly number[], isMinori
     await next()
   }
   await waitUntil(() => frame().cuts.length === 0)
-  const offered = () => findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))
+  const offered = () =>
+    findRepairToReplay(
+      frame(),
+      run.state.getState().scenario,
+      listEpisodes(run),
+      run.player.schedule.story.beats,
+    )
   await waitUntil(() => offered() !== 'under way')
   // The replay goes on until the last copy of the minority's write is erased.
   const lostIn = frame().clients[0]?.pending[0]?.lostIn ?? Infinity
@@ -231,9 +237,14 @@ test.each([
     const operations = frame().clients.flatMap(({ pending, done }) => [...pending, ...done])
     expect(operations.find(({ serial }) => serial === 1)?.lostIn).toBeDefined()
     expect(findCommandToRetry(frame())).toEqual(stranded)
-    expect(findRepairToReplay(frame(), run.state.getState().scenario, listEpisodes(run))).toHaveProperty(
-      'end',
-    )
+    expect(
+      findRepairToReplay(
+        frame(),
+        run.state.getState().scenario,
+        listEpisodes(run),
+        run.player.schedule.story.beats,
+      ),
+    ).toHaveProperty('end')
   },
 )
 

@@ -5,7 +5,7 @@
 
 import { dequal } from 'dequal'
 import type { Episode } from '#analysis/episodes/episode.ts'
-import { isWriteStranded, listUnansweredCommands, listUserOperations } from '#analysis/queries/clients.ts'
+import { isWriteStranded, listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
   type ClusterSummary,
   canSendMessage,
@@ -14,13 +14,15 @@ import {
   currentLeader,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import type { Beat } from '#analysis/story/beat.ts'
+import { HORIZON_EVENTS } from '#analysis/story/look-ahead.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
-import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** A command that sets a key. */
 export type PutCommand = Extract<KeyValueCommand, { kind: 'Put' }>
@@ -121,12 +123,15 @@ export function findRepairToReplay(
   frame: Frame,
   { script }: Scenario,
   episodes: readonly Episode[],
+  beats: readonly Beat[],
 ): Span | 'under way' | null {
   const done = script.slice(0, frame.interventionCount)
   const heal = done.findLast(({ act }) => act.kind === 'Heal')
   if (heal === undefined || frame.cuts.length > 0) return null
-  // An episode has only the repairs that have begun, so check the logs as well.
-  if (isOverwriteDue(frame)) return 'under way'
+  // An episode has only the repairs that have begun, but the story knows what is coming.
+  const isComing = (beat: Beat) =>
+    beat.position.eventCount > frame.eventCount && beat.event < frame.eventCount + HORIZON_EVENTS
+  if (beats.some((beat) => beat.topic === 'erasure' && isComing(beat))) return 'under way'
 
   const lastInterventionAt = done.at(-1)?.at ?? heal.at
   const recentRepairs = episodes.filter(({ kind, end }) => kind === 'repair' && end.at >= lastInterventionAt)
@@ -139,36 +144,6 @@ export function findRepairToReplay(
 }
 
 const hasHappened = ({ event }: { readonly event: number }, frame: Frame): boolean => event < frame.eventCount
-
-/**
- * Whether the leader has yet to overwrite the entry of an unanswered command on some running server. For
- * example, S1 appended x←1 in term 2 while it was cut off. Its log still ends in term 2, but the leader's ends
- * in term 3.
- */
-function isOverwriteDue({ servers, clients }: Frame): boolean {
-  const leader = currentLeader(servers)
-  if (leader === null) return false
-  const operations = listUserOperations(clients)
-  const isLeaderAboutToAppend = operations.some(
-    ({ state, server, command }) => state === 'waiting' && server === leader.id && command.kind !== 'Get',
-  )
-  const expectedLastTerm = isLeaderAboutToAppend ? leader.currentTerm : leader.lastTerm
-  const outdatedServers = servers.filter(
-    (server) =>
-      server.state === 'up' && server.lastTerm < expectedLastTerm && endsDifferently(server, leader),
-  )
-  const undecidedTerms = operations.filter(isUndecided).map(({ entry }) => entry?.term)
-  return outdatedServers.some(({ lastTerm }) => undecidedTerms.includes(lastTerm))
-}
-
-/** Whether a server's log ends in another term than the leader's log, or is longer. */
-const endsDifferently = (server: LogEnd, leader: LogEnd): boolean =>
-  server.lastTerm !== leader.lastTerm || server.lastIndex > leader.lastIndex
-
-type LogEnd = Pick<ServerViewModel, 'lastIndex' | 'lastTerm'>
-
-/** Whether a command has no result yet, but is not known to be lost either. */
-const isUndecided = (operation: ClientOperation): boolean => operation.result === null && !isLost(operation)
 
 /** Whether no server has a command's entry, and it can no longer be committed. */
 const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined

@@ -116,7 +116,9 @@ function useBarLayout(): BarLayout {
       buttons: listBarButtons(frame, scenario),
       downServers,
       interruptedCommand: findInterruptedCommand(frame, scenario),
-      hasReplay: hasPlaceForReplay && findRepairToReplay(frame, scenario, listEpisodes(run)) !== null,
+      hasReplay:
+        hasPlaceForReplay &&
+        findRepairToReplay(frame, scenario, listEpisodes(run), run.player.schedule.story.beats) !== null,
     }
   }, [run, frame])
 }
@@ -256,7 +258,10 @@ function ReplayButton() {
 function useRepairReplay(): { readonly replay?: () => void; readonly disabledReason: string | null } {
   const run = useRun()
   const repair = useThrottledRunState(
-    useShallow(({ frame, scenario }) => frame && findRepairToReplay(frame, scenario, listEpisodes(run))),
+    useShallow(
+      ({ frame, scenario }) =>
+        frame && findRepairToReplay(frame, scenario, listEpisodes(run), run.player.schedule.story.beats),
+    ),
   )
   if (repair === null) return { disabledReason: t('No log has been repaired.') }
   if (repair === 'under way') return { disabledReason: t('The repair is still under way.') }
