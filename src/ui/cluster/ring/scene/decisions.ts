@@ -94,58 +94,66 @@ export function placeDecisions(
 /** A subject has a caption only while the user steps through the run. */
 const isUserStepping = ({ caption }: PictureSubject): boolean => caption !== null
 
+/** What the cards are there to explain. */
+type CardPurpose =
+  /** A lesson has asked what this server does with a message. */
+  | { readonly kind: 'answer'; readonly server: ServerId }
+  /** A follower handles a repair's request, and all that matters is why it obeys. */
+  | { readonly kind: 'request' }
+  /** A lesson's step asserts that, say, a vote was refused. */
+  | { readonly kind: 'evidence'; readonly facts: readonly ServerFact[] }
+  /** The user is stepping. */
+  | { readonly kind: 'caption'; readonly caption: RestCaption }
+  | { readonly kind: 'overview' }
+
+function choosePurpose(moment: PlaybackMoment, subject: PictureSubject): CardPurpose {
+  const { exchange, caption } = subject
+  if (exchange !== null) return { kind: 'answer', server: exchange.server }
+  if (moment.request !== null) return { kind: 'request' }
+  const facts = findEvidence(moment, subject)
+  if (facts.length > 0) return { kind: 'evidence', facts }
+  return caption === null ? { kind: 'overview' } : { kind: 'caption', caption }
+}
+
 /** Lists the decisions to draw, the most important first. A decision may be listed more than once. */
 function chooseDecisions(
   moment: PlaybackMoment,
   recent: readonly RecentFact[],
   { subject, isAtRest }: CardOptions,
 ): ShownDecision[] {
-  const { frame } = moment
-  const { servers, exchange, caption, isChosenByLesson } = subject
-
-  // A lesson has asked what a server does with a message. Show only that server's answer.
-  if (exchange !== null) {
-    const answer = recent.find(({ fact, event }) => event === frame.eventCount - 1 && hasCard(fact))?.fact
-    const isFromAskedServer = answer !== undefined && hasCard(answer) && answer.server === exchange.server
-    return isFromAskedServer ? [{ fact: answer, opacity: 1 }] : []
+  const purpose = choosePurpose(moment, subject)
+  const ofLastEvent = recent.filter(({ event }) => event === moment.frame.eventCount - 1)
+  const latest = listLatestDecisions(moment.frame, recent, subject)
+  const bySubjectServers = latest.filter(({ fact }) => subject.servers.includes(fact.server))
+  switch (purpose.kind) {
+    case 'answer': {
+      const answer = ofLastEvent.map(({ fact }) => fact).find(hasCard)
+      return answer?.server === purpose.server ? [{ fact: answer, opacity: 1 }] : []
+    }
+    case 'request':
+      return (isAboutTerm(moment, subject) ? ofLastEvent : []).flatMap(({ fact, transition }) =>
+        fact.kind === 'TermAdopted' ? { fact, opacity: fadeIn(transition) } : [],
+      )
+    case 'evidence':
+      return [
+        ...purpose.facts.map((fact) => ({ fact, opacity: 1 })),
+        ...latest.filter(({ fact }) => subject.evidence.some((occurrence) => isOccurrence(fact, occurrence))),
+      ]
+    case 'caption':
+      return [...bySubjectServers, ...listCaptionDecisions(recent, purpose.caption)]
+    case 'overview': {
+      const showsWrongGrantsFirst = isAtRest && subject.messages.length === 0
+      const wrongGrants = showsWrongGrantsFirst ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
+      return [...wrongGrants, ...bySubjectServers, ...(subject.isChosenByLesson ? [] : latest)]
+    }
   }
+}
 
-  // While a follower handles a repair's request, the only decision that matters is why it obeys.
-  if (moment.request !== null) {
-    const isUntold = caption?.facts.every(({ fact }) => fact.kind !== 'TermAdopted')
-    const isShown =
-      moment.position.stage === 'request' ||
-      moment.position.stage === 'roleChange' ||
-      !(isUntold || moment.stages.some(isStageCurrent))
-    return recent.flatMap(({ fact, event, transition }) =>
-      isShown && event === frame.eventCount - 1 && fact.kind === 'TermAdopted'
-        ? { fact, opacity: fadeIn(transition) }
-        : [],
-    )
-  }
-
-  // A lesson's step asserts that, say, a vote was refused. Show that refusal as evidence, and any others like it.
-  const latest = listLatestDecisions(frame, recent, subject)
-  const evidence = findEvidence(moment, subject).map((fact) => ({ fact, opacity: 1 }))
-  if (evidence.length > 0) {
-    const ofSameKinds = latest.filter(({ fact }) =>
-      subject.evidence.some((occurrence) => isOccurrence(fact, occurrence)),
-    )
-    return [...evidence, ...ofSameKinds]
-  }
-
-  // The user is stepping. Show only the decisions of the subject's servers and of the caption.
-  const bySubjectServers = latest.filter(({ fact }) => servers.includes(fact.server))
-  if (caption !== null) return [...bySubjectServers, ...listCaptionDecisions(recent, caption)]
-
-  // Otherwise, show three groups in this order:
-  // 1. Votes that broke a rule, but only if playback has stopped and the subject is not a particular message.
-  // 2. The decisions of the subject's servers.
-  // 3. All other decisions, unless the subject excludes them.
-  const showsWrongGrantsFirst = isAtRest && subject.messages.length === 0
-  const wrongGrants = showsWrongGrantsFirst ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
-  const others = isChosenByLesson ? [] : latest
-  return [...wrongGrants, ...bySubjectServers, ...others]
+/** Whether the part of a request's handling that is on screen includes the adoption of its term. */
+function isAboutTerm({ position, stages }: PlaybackMoment, { caption }: PictureSubject): boolean {
+  if (position.stage === 'request' || position.stage === 'roleChange') return true
+  const isUntold = caption?.facts.every(({ fact }) => fact.kind !== 'TermAdopted')
+  return !isUntold && !stages.some(isStageCurrent)
 }
 
 /**

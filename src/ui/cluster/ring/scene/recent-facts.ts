@@ -8,10 +8,13 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { getTransitionOf, listRecentFacts, type PlaybackMoment } from '#engine/client/run/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
+import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 
 /** How long the marks of an event stay on the ring, in milliseconds of viewing time. */
 export const MARK_DURATION_MS = { decision: 3200, tally: 5000, crown: 6000, loss: 2500 } as const
 const LONGEST_MARK_MS = MARK_DURATION_MS.crown
+/** The cards of a lesson's subject do not fade, and outlast the two captions that may follow a vote. */
+const LESSON_CARD_MS = 7500
 const FADE_MS = 400
 
 /** Returns a mark's opacity: 1 until shortly before the end of its duration, and 0 after it. */
@@ -56,14 +59,17 @@ const MARKED_KINDS: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
 /**
  * Lists the facts that may still have a mark, newest first.
  * @param isScriptedTimeout Picks the timeouts that a lesson has forced, but which should look ordinary.
- * @param since Extends the list back to this fact, however old it is.
+ * @param subject Extends the list back to the start of its caption, however old that is.
  */
 export const listMarkedFacts = (
   moment: PlaybackMoment,
   isScriptedTimeout?: (record: FactRecord) => boolean,
-  since?: Pick<FactRecord, 'event' | 'at'>,
+  { caption, isChosenByLesson }: PictureSubject = NO_SUBJECT,
 ): RecentFact[] =>
-  listRecentFacts(moment, Math.max(LONGEST_MARK_MS, since ? moment.ageOf(since) : 0))
+  listRecentFacts(
+    moment,
+    Math.max(isChosenByLesson ? LESSON_CARD_MS : LONGEST_MARK_MS, caption ? moment.ageOf(caption.start) : 0),
+  )
     .filter(({ fact }) => MARKED_KINDS.has(fact.kind))
     .map((record) => ({
       fact: isScriptedTimeout?.(record) ? toOrdinaryTimeout(record.fact) : record.fact,

@@ -107,7 +107,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
 
   // Work out what each server shows. The arrays are indexed by server ID − 1.
   const { frame, now } = moment
-  const recent = listMarkedFacts(moment, options.isScriptedTimeout, subject.caption?.start)
+  const recent = listMarkedFacts(moment, options.isScriptedTimeout, subject)
   const timers = frame.servers.map((server) => listTimers(server, frame.settings, now))
   const crowns = frame.servers.map((server) => findCrown(server, frame, recent))
   const crowned = frame.servers.filter((_, i) => crowns[i] !== null).map(({ id }) => id)
