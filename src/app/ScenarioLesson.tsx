@@ -1,7 +1,9 @@
 import { BookOpen, CornerUpLeft, X } from 'lucide-react'
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
+import { createStore } from 'zustand/vanilla'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
+import { memoizePerRun } from '#engine/client/run/run.ts'
 import { leaveLesson } from '#services/lesson-player/lesson-state.ts'
 import { EventCaption } from '#ui/cluster/caption/EventCaption.tsx'
 import { WhyButton } from '#ui/cluster/caption/WhyButton.tsx'
@@ -76,15 +78,16 @@ export function ScenarioStepPanel({
  * The steps that `useRevealNewSteps` saw last. This is kept outside the component, because a change of layout remounts
  * the panel, and that must not move the focus or the timeline again.
  */
-let lastSeenSteps: Lesson['steps'] | null = null
+const getSeenStepsStore = memoizePerRun(() => createStore<{ steps?: Lesson['steps'] }>(() => ({})))
 
 /** When a scenario's steps are opened, fits all of them into the timeline and moves the focus to the panel. */
 function useRevealNewSteps(panel: RefObject<HTMLElement | null>): void {
   const run = useRun()
   const steps = useLessonState((state) => state.lesson.steps)
   useEffect(() => {
-    if (steps === lastSeenSteps) return
-    lastSeenSteps = steps
+    const seen = getSeenStepsStore(run)
+    if (steps === seen.getState().steps) return
+    seen.setState({ steps })
     // Editing the scenario rebuilds the array of steps. They are not new to the user, so nothing should move.
     const { operations, scenario } = run.state.getState()
     const scenarioOfSteps = steps[0]?.scene

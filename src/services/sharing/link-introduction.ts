@@ -54,35 +54,34 @@ export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | 
 }
 
 /**
- * How far `offerWalkthrough` simulates to find a first key event. The shared position may be days of simulated
+ * How far `offerWalkthrough` simulates to find a first beat. The shared position may be days of simulated
  * time away. If the recipient has canceled the long seek to it, the search must not do that same work again.
  */
 const KEY_EVENT_SEARCH_LIMIT = millis(60_000)
 
-/** Offers the walkthrough once the run is displayed, unless no key event comes before the shared position. */
+/** Offers the walkthrough once the run is displayed, unless no beat comes before the shared position. */
 export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState): Promise<void> {
   const { player, records, state } = run
   const { openCount } = state.getState()
   const isScenarioReplaced = () => state.getState().openCount !== openCount
-  const hasEarlierKeyEvent = () => {
-    // A long run discards its oldest facts, so `beats` may lack the earliest key events. In that case, assume
+  const hasEarlierBeat = () => {
+    // A long run discards its oldest facts, so `beats` may lack the earliest beats. In that case, assume
     // that there was one.
     if (records.evicted.facts > 0) return true
     const firstAt = player.schedule.beats[0]?.at
     if (firstAt === undefined) return false
-    // A key event at exactly the shared time counts only if some of the events at that time have run by the shared
+    // A beat at exactly the shared time counts only if some of the events at that time have run by the shared
     // position.
     const includesEventsAtSharedTime = sharedView.skip !== 0
     return includesEventsAtSharedTime ? firstAt <= sharedView.at : firstAt < sharedView.at
   }
   if (sharedView.at === 0) return
   await player.settled()
-  // Simulate ahead if no key event is known yet. After a reload, or with a lead-in, the displayed position
+  // Simulate ahead if no beat is known yet. After a reload, or with a lead-in, the displayed position
   // can lie before the first one.
   const searchEnd = Math.min(sharedView.at, KEY_EVENT_SEARCH_LIMIT) as Micros
-  if (!hasEarlierKeyEvent())
-    await run.simulateTo(searchEnd, () => isScenarioReplaced() || hasEarlierKeyEvent())
-  if (!isScenarioReplaced() && hasEarlierKeyEvent())
+  if (!hasEarlierBeat()) await run.simulateTo(searchEnd, () => isScenarioReplaced() || hasEarlierBeat())
+  if (!isScenarioReplaced() && hasEarlierBeat())
     getLinkIntroductionStore(run).setState({ walkthroughEnd: sharedView })
 }
 

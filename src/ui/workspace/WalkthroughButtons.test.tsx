@@ -61,7 +61,7 @@ async function renderLink(scenario: Partial<Scenario>, sharedMs: number, shownMs
 
 const hasWalkthrough = () => screen.queryByText('Play from the start') !== null
 
-test('a link to a moment before the first key event has no walkthrough', async () => {
+test('a link to a moment before the first beat has no walkthrough', async () => {
   await renderLink({}, 50)
   expect(hasWalkthrough()).toBe(false)
 })
@@ -70,7 +70,7 @@ test.for([
   [50, true],
   [70, false],
 ] as const)(
-  'the search for a walkthrough ends after a minute, so a first key event at %i s offers one: %s',
+  'the search for a walkthrough ends after a minute, so a first beat at %i s offers one: %s',
   async ([seconds, isOffered]) => {
     const timeouts = {
       electionTimeoutMin: millis(1000 * seconds),

@@ -97,13 +97,13 @@ export class PlaybackAdvancer {
   }
 
   /**
-   * Returns the advance after the user has pressed Step forward (›), which plays up to the next key event. Playback
+   * Returns the advance after the user has pressed Step forward (›), which plays up to the next beat. Playback
    * hurries through the idle time before that event, but only where the compared run can hurry too.
    */
   measureSteppingAdvance(elapsedRealMs: number): number {
     const { schedule } = this.clock
     const { currentMs, userSpeed } = this
-    // If no key event is coming, the button shows a round of heartbeats instead. Do not rush those messages.
+    // If no beat is coming, the button shows a round of heartbeats instead. Do not rush those messages.
     const isShowingHeartbeats = this.state.getState().stepping === 'heartbeats'
     if (isShowingHeartbeats && !isPausedAtEvent(schedule, currentMs)) return elapsedRealMs
     const hurriedViewingMs = schedule.measureSteppingAdvance(currentMs, elapsedRealMs * userSpeed)

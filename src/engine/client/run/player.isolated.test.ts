@@ -178,7 +178,7 @@ test('a violation is seen happening before playback pauses at it', async () => {
   expect(transitions.at(-1)).toBe(1)
 })
 
-test('a shared clock holds for the key events of either run', async () => {
+test('a shared clock holds for the beats of either run', async () => {
   const crash = (ms: number, server: number) =>
     ({ at: millis(ms), skip: 0, act: { kind: 'Crash', server: serverId(server) } }) as const
   const original = await open({ ...FRESH_SCENARIO, script: [crash(400, 1)] })

@@ -107,7 +107,7 @@ export const hasInterventionsAhead = ({ frame, scenario }: RunState): boolean =>
 
 /** What playback shows at a rest. */
 export type RestKind =
-  /** A group of key events, such as a round of votes. */
+  /** A beat, such as a round of votes. */
   | 'beat'
   /** A problem that will not go away by itself, such as the lack of a majority. */
   | 'stuck'

@@ -152,7 +152,7 @@ async function listenToElection(autoRate: number): Promise<string[]> {
   return heard.slice(1)
 }
 
-test('at Auto speed, a screen reader hears each group of key events once', async () => {
+test('at Auto speed, a screen reader hears each beat once', async () => {
   expect(await listenToElection(1)).toEqual([
     expect.stringContaining(sourceText('startsElection', { server: 'S4' })),
     expect.stringContaining(sourceText('votesOnce')),

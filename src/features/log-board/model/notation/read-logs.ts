@@ -291,7 +291,10 @@ function checkAlignment(
 function areCommandsNumbered(logs: readonly (readonly Entry[])[]): boolean {
   const first = Number(logs.flat()[0]?.numbers[0])
   const isNumbered = (entry: Entry, i: number) =>
-    entry.command !== null && getPrefix(entry) !== 't' && entry.numbers.join() === `${first + i}`
+    entry.command !== null &&
+    getPrefix(entry) !== 't' &&
+    entry.numbers.length === 1 &&
+    Number(entry.numbers[0]) === first + i
   return logs.some(({ length }) => length > 1) && logs.every((log) => log.every(isNumbered))
 }
 
