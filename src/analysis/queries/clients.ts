@@ -5,7 +5,6 @@ import { dequal } from 'dequal'
 import type { ClientId, Micros } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
-import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { ClusterSummary } from './cluster.ts'
 
 /**
@@ -17,7 +16,7 @@ export function isWriteStranded(
   write: ClientOperation,
   { servers, clients, inFlightMessages, settings, lastEventAt }: ClusterWithClients,
 ): boolean {
-  const { state, server, serial, command, once, sentAt } = write
+  const { state, server, command, once, sentAt } = write
   if (state !== 'waiting' || command.kind === 'Get') return false
   const target = servers[server - 1]
   // A paused server keeps the request, and replies when it resumes, if only with a redirect.
@@ -27,11 +26,20 @@ export function isWriteStranded(
   if (canAnswer && !isOverdue) return false
   // Each client numbers its own requests, so another client's message can have the same serial number.
   const client = clients.find(({ pending }) => pending.some((operation) => dequal(operation, write)))?.id
-  const isRequestOrReply = ({ message }: InFlightMessage) =>
-    (message.kind === 'ClientRequest' && message.from === client && message.serial === serial) ||
-    (message.kind === 'ClientReply' && message.to === client && message.serial === serial)
-  return !inFlightMessages.some(isRequestOrReply)
+  return !isInFlight(write, client, { inFlightMessages })
 }
+
+/** Whether the request for one of a client's operations is in flight, or its reply is. */
+export const isInFlight = (
+  { serial }: ClientOperation,
+  client: ClientId | undefined,
+  { inFlightMessages }: Pick<ClusterSummary, 'inFlightMessages'>,
+): boolean =>
+  inFlightMessages.some(
+    ({ message }) =>
+      (message.kind === 'ClientRequest' && message.from === client && message.serial === serial) ||
+      (message.kind === 'ClientReply' && message.to === client && message.serial === serial),
+  )
 
 interface ClusterWithClients extends ClusterSummary {
   /** The time of the cluster's latest event. */

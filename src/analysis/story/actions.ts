@@ -1,8 +1,9 @@
 // One action of the user's can take several events. A stroke drops the messages in its way and then cuts each link, and
 // a crash between appending and sending drops the requests first. Those drops are not told.
 
-import { findRecord, type RecordedEvent } from '#core/simulation/history/records.ts'
+import { type FactRecord, findRecord, type RecordedEvent } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
+import { findCategory } from './topics.ts'
 
 const isDrop = (fact: Fact) => fact.kind === 'MessageLost' && fact.why === 'Dropped'
 
@@ -32,3 +33,6 @@ export function crashesBeforeSending(event: RecordedEvent, ahead: readonly Recor
     )
   )
 }
+
+/** Whether a fact says what became of one of the user's actions. Its beat is told, however routine it is otherwise. */
+export const isOutcome = (record: FactRecord): boolean => findCategory([record])?.topic === 'outcome'

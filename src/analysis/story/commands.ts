@@ -188,8 +188,14 @@ export class CommandPicker {
     if (isUsers(beat, 'request')) {
       this.lastRequestAt = beat.position.at
       // The append of a request that is delivered at once tells both.
-      return !hindsight.listAhead(0).some((next) => isUsers(next, 'append'))
+      const isItsAppend = ({ fact }: FactRecord) =>
+        fact.kind === 'CommandAppended' &&
+        dequal(fact.command, findRecord(beat.facts, 'ClientSent')?.fact.command)
+      return !hindsight.listAhead(0).some(({ facts }) => facts.some(isItsAppend))
     }
+    // The caption of the commit that follows gives the same rule.
+    if (beat.topic === 'commitHeld')
+      return !hindsight.listAhead(COMMAND_ROUNDS).some((next) => isUsers(next, 'commit'))
     if (isUsers(beat, 'append')) return this.readAppend(beat, hindsight)
     const episode = beat.entries && this.episodes.get(beat.entries.leader)
     if (isUsers(beat, 'commit')) {
@@ -203,7 +209,10 @@ export class CommandPicker {
   private readAppend({ facts, at }: Beat, { previous, roundMicros }: Hindsight): boolean {
     const first = findRecord(facts, 'CommandAppended') as Append
     const episode = this.episodes.get(first.fact.server)
-    if (episode === undefined || at - episode.lastAt > COMMAND_ROUNDS * roundMicros) {
+    if (
+      episode === undefined ||
+      episode.lastAt < Math.max(this.lastUpsetAt, at - COMMAND_ROUNDS * roundMicros)
+    ) {
       const isNew = !this.hasToldCommit && episode?.first.fact.term !== first.fact.term
       // Whoever writes right after a fault wants to see what the fault does to the write.
       const isProbe = this.lastRequestAt - this.lastUpsetAt <= roundMicros
@@ -224,9 +233,10 @@ function explainsEpisode(beat: Beat, episode: CommandEpisode, { previous, listAh
   const { stage, entries } = beat
   const isComing = (rounds: number, ...topics: Topic[]) =>
     listAhead(rounds).some((next) => isUsers(next, ...topics))
+  if (stage === 'store' && previous?.stage === stage) return dequal(previous.entries, entries)
   if (!episode.stages.has(stage)) return false
   if (stage === 'learn') return !isComing(COMMAND_ROUNDS, 'request', 'commit') && episode.stages.delete(stage)
   if (!includes(entries as EntryRange, episode.first)) return false
   if (stage !== 'store') return !isComing(1, 'request', 'append')
-  return !isComing(1, 'request') && (previous?.stage !== 'store' || dequal(previous.entries, entries))
+  return !isComing(1, 'request') && episode.stages.delete(stage)
 }

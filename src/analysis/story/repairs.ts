@@ -68,16 +68,12 @@ export class RepairPicker {
     const { repair, topic, stage, facts } = beat
     if (isFaultTopic(topic)) this.deletionsSinceFault = 0
     // A snapshot that is sent to a crashed server leads nowhere.
-    if (topic === 'snapshotSent')
-      return hindsight.listAhead(SNAPSHOT_ROUNDS).some((next) => findRecord(next.facts, 'SnapshotInstalled'))
-        ? beat
-        : null
+    const isInstallation = (next: Beat) => findRecord(next.facts, 'SnapshotInstalled')
+    if (topic === 'snapshotSent' && !hindsight.listAhead(SNAPSHOT_ROUNDS).some(isInstallation)) return null
     if (repair === undefined) return beat
     if (!this.isExplained.has(repair)) this.isExplained.set(repair, this.admit(repair, hindsight))
     if (this.isExplained.get(repair)) return beat
     if (stage === 'stepDown' || stage === 'delete') return beat
-    // The rejection says why a snapshot is needed.
-    if (stage === 'reject') return repair.snapshotIndex === undefined ? null : beat
     const summary = stage === 'copy' ? summarizeRepair(facts) : listRoleChange(facts)[0]
     return summary ? { ...beat, stage: undefined, ...summary, isSummary: true } : null
   }

@@ -18,7 +18,7 @@ import {
 } from '#core/simulation/history/records.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { type Repair, type RepairEvent, RepairTracker } from '../episodes/repairs.ts'
-import { crashesBeforeSending, isDropBeforeFault } from './actions.ts'
+import { crashesBeforeSending, isDropBeforeFault, isOutcome } from './actions.ts'
 import { type Beat, type BeatContent, type Hindsight, joinBeats, type StoryOptions } from './beat.ts'
 import { CommandPicker, CommandStages, isUsers } from './commands.ts'
 import { ElectionPicker, listRoleChange, listVoteAfterRoleChange } from './elections.ts'
@@ -101,7 +101,9 @@ export class Story {
 
   /** Lists what there is to tell of an event, in order. */
   private listContents(event: TrackedEvent): BeatContent[] {
-    const { facts, repair } = event
+    const { repair } = event
+    // A lesson delays messages and sets timers only to arrange its scene.
+    const facts = event.facts.filter((record) => this.options.unit === 'stage' || !isOutcome(record))
     if (isDropBeforeFault(event, this.events)) return []
     if (repair !== null) repair.repair.round.followed ??= chooseFollower(repair.repair.round, this.options)
     const category = findCategory(facts)
@@ -149,6 +151,7 @@ export class Story {
     const { beats, latestMain } = this
     let told: Beat | null = beat
     for (const picker of [...this.pickers, this.repetition]) told &&= picker.pick(told, hindsight)
+    if (told === null && beat.facts.some(isOutcome)) told = beat
     if (told && latestMain && canSumUp(latestMain, told, hindsight.roundMicros)) {
       const demoted = latestMain.isSummary ? [] : [{ ...latestMain, level: 'detail' } as const]
       beats.splice(beats.lastIndexOf(latestMain), 1, ...demoted)

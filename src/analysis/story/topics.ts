@@ -72,7 +72,9 @@ const TOPICS = {
   reply: { ...PER_COMMAND, isBrief: true },
   // A client times out or is redirected.
   retry: { ...REPEATABLE, repetitionLimit: 2, isBrief: true },
-  // The network loses one of the user's requests, or its reply.
+  // What became of a message that the user held, a timer that they set, or a request that is not repeated.
+  outcome: { ...ALWAYS, isEssential: true },
+  // The network loses any other request of the user's, or a reply.
   lostRequest: REPEATABLE,
   staleTerm: { ...REPEATABLE, repetitionLimit: 1, isBrief: true, isMinor: true },
   // A retry that makes up for a dropped message.
@@ -116,6 +118,7 @@ const OUTLINE_TOPICS: readonly Topic[] = [
   'request',
   'messageFault',
   'lostRequest',
+  'outcome',
   'violation',
   'newLeader',
   'splitVote',
@@ -211,6 +214,9 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], Topic>> = {
   CommandRedirected: 'retry',
   MessageDelayed: 'messageFault',
   MessageExpedited: 'messageFault',
+  MessageArrived: 'outcome',
+  RequestLost: 'outcome',
+  EditedTimerReset: 'outcome',
   BugTriggered: 'bug',
   ClientNeedsSession: 'request',
 }

@@ -6,31 +6,31 @@ import { formatNodeList } from './sentence.ts'
 const MICROS_PER_MS = 1000
 
 /** Something that the user can do to remove one lasting fault. A caption suggests it when the cluster is stuck. */
-export type Repair =
+export type Remedy =
   | { readonly kind: 'restart' | 'resume' | 'resetClocks'; readonly servers: readonly ServerId[] }
   | { readonly kind: 'heal' | 'stopLoss' | 'usePreVote' }
   /** Election timeouts should range from `timeout` to `longestTimeout`, in µs. */
   | { readonly kind: 'raiseTimeouts'; readonly timeout: number; readonly longestTimeout: number }
 
 /** Returns a noun phrase such as `restarting S3 and turning on PreVote`. */
-export function formatRepairs(repairs: readonly Repair[]): string {
+export function formatRemedies(remedies: readonly Remedy[]): string {
   // This avoids the usual list formatter, which is for nouns. Chinese joins actions with different words than nouns,
   // and those words also keep the actions apart from a list of servers inside one of them.
-  const actions = repairs.map(formatRepair)
+  const actions = remedies.map(formatRemedy)
   const lastAction = actions.pop() ?? ''
   return actions.length === 0
     ? lastAction
     : t('{actions} and {lastAction}', { actions: joinPhrases(...actions), lastAction })
 }
 
-function formatRepair(repair: Repair): string {
-  switch (repair.kind) {
+function formatRemedy(remedy: Remedy): string {
+  switch (remedy.kind) {
     case 'restart':
-      return t('restarting {servers}', { servers: formatNodeList(repair.servers) })
+      return t('restarting {servers}', { servers: formatNodeList(remedy.servers) })
     case 'resume':
-      return t('resuming {servers}', { servers: formatNodeList(repair.servers) })
+      return t('resuming {servers}', { servers: formatNodeList(remedy.servers) })
     case 'resetClocks':
-      return t('setting the clock speed of {servers} to 100%', { servers: formatNodeList(repair.servers) })
+      return t('setting the clock speed of {servers} to 100%', { servers: formatNodeList(remedy.servers) })
     case 'heal':
       return t('healing the network')
     case 'stopLoss':
@@ -39,8 +39,8 @@ function formatRepair(repair: Repair): string {
       return t('turning on PreVote')
     case 'raiseTimeouts':
       return t('using election timeouts of {min} to {max} ms', {
-        min: String(repair.timeout / MICROS_PER_MS),
-        max: String(repair.longestTimeout / MICROS_PER_MS),
+        min: String(remedy.timeout / MICROS_PER_MS),
+        max: String(remedy.longestTimeout / MICROS_PER_MS),
       })
   }
 }

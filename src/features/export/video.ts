@@ -6,8 +6,9 @@ import type { Micros } from '#core/base/ids.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { isBetweenCaptions } from '#ui/cluster/caption/caption-subject.ts'
 import { drawSvgOnCanvas } from '#ui/images/svg-image.ts'
-import { CAPTION_BAND_HEIGHT_PX, getVideoCaption } from './caption-band.ts'
+import { CAPTION_BAND_HEIGHT_PX, getVideoCaption, type VideoCaption } from './caption-band.ts'
 import { createGifWriter } from './gif-frame.ts'
 import {
   EXPORT_LOG_WINDOW,
@@ -72,13 +73,14 @@ export async function renderVideo(
   try {
     const frameRate = VIDEO_FRAME_RATES[format]
     const frameCount = Math.round(getVideoDurationSeconds(options, getSchedule()) * frameRate)
+    let caption: VideoCaption | null = null
     let previousMoment: PlaybackMoment | undefined
     for (let i = 0; i < frameCount; i++) {
       const viewingMs = getViewingTimeInVideo(options, getSchedule(), i / frameRate)
       const moment = await run.momentAt(viewingMs, getSchedule, EXPORT_LOG_WINDOW, previousMoment)
       if (moment === null) throw new Error('the simulation does not answer')
       previousMoment = moment
-      const caption = hasCaptions ? getVideoCaption(run, moment) : null
+      if (hasCaptions && !(caption && isBetweenCaptions(moment))) caption = getVideoCaption(run, moment)
       await drawSvgOnCanvas(canvas, renderer.render(layout, moment, { caption }))
       await encoder.addFrame(i)
       if (signal.aborted) return null

@@ -26,6 +26,10 @@ export const describeErasedMajority = ({ fact }: { readonly fact: Fact }): Claim
       })
     : null
 
+/** Returns the second sentence for a leader that postpones a membership change. */
+export const describeAwaitedServers = (peers: readonly ServerId[]): Claim =>
+  claim('changeAwaitsCatchUp', 'It is waiting for {peers} to catch up.', { peers })
+
 /** Says why these servers, and not the others, start the first election that random timeouts decide. */
 export const describeFirstTimeouts = (servers: readonly ServerId[]): Claim =>
   claim(

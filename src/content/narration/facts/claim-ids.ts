@@ -465,6 +465,15 @@ export type EventClaimId =
   | 'siteIsUp'
   | 'siteRestarted'
   | 'siteServers'
+  // What became of the user's actions
+  | 'commitIndexWasKept'
+  | 'copyArrived'
+  | 'delayedMessageArrived'
+  | 'messageTermIsOver'
+  | 'networkLostRequest'
+  | 'recipientHadCrashed'
+  | 'requestWasLost'
+  | 'timerWasReset'
   // Simultaneous events that one action causes, such as crashing all servers
   | 'areNotMembersYet'
   | 'linkCarriesMessagesBothWays'

@@ -23,7 +23,7 @@ import { formatLinkList } from '../link-list.ts'
 import { describeMessageKind } from '../messages.ts'
 import type { OpeningClaimId } from '../opening.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
-import { formatRepairs } from '../repairs.ts'
+import { formatRemedies } from '../remedies.ts'
 import {
   describeDuration,
   formatCommandInSentence,
@@ -181,7 +181,7 @@ const VALUE_FORMATS = {
   groups: formatPartitionGroups,
   cutLinks: formatLinkList,
   restoredLinks: formatLinkList,
-  repairs: formatRepairs,
+  remedies: formatRemedies,
   site: translateStoredName,
   otherSite: translateStoredName,
   sites: (names: readonly string[]) => formatList(names.map((name) => translateStoredName(name))),

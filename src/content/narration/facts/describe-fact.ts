@@ -24,6 +24,7 @@ import type { FactDescription, FactFormatters } from './fact-description.ts'
 import { LEADERSHIP_TRANSFER_FORMATTERS } from './leadership-transfer.ts'
 import { MEMBERSHIP_FACT_FORMATTERS } from './membership.ts'
 import { MESSAGE_FACT_FORMATTERS } from './message-faults.ts'
+import { OUTCOME_FORMATTERS } from './outcomes.ts'
 import { PERFORMANCE_FACT_FORMATTERS } from './pipelining.ts'
 import { CLIENT_READ_FACT_FORMATTERS } from './reads.ts'
 import { REPLICATION_FACT_FORMATTERS } from './replication.ts'
@@ -48,6 +49,7 @@ const FORMATTERS: FactFormatters<FactKind> = {
   ...SITE_FACT_FORMATTERS,
   ...EDIT_FACT_FORMATTERS,
   ...COMBINED_FACT_FORMATTERS,
+  ...OUTCOME_FORMATTERS,
   ...BUG_FORMATTERS,
 }
 

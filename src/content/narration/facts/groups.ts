@@ -114,6 +114,8 @@ function summarizeCommands(fact: Fact, commands: FactGroup['commands']): readonl
       return [claim('commandsSucceeded', '{client} learns that {commands} succeeded.', values)]
     case 'ClientGaveUp':
       return [claim('commandsWereGivenUp', '{client} gives up on {commands}.', values)]
+    case 'RequestLost':
+      return [claim('requestWasLost', '{client}’s {commands} do not reach {server}.', values)]
     case 'CommandLost':
       return [claim('commandsWereLost', 'The commands {commands} are lost.', values)]
     default:
@@ -130,6 +132,14 @@ function summarizeServers({ fact, records, servers }: FactGroup): readonly Claim
   const leader = 'leader' in fact ? fact.leader : null
   const values = leader === null ? { servers } : { servers, leader }
   switch (fact.kind) {
+    case 'EditedTimerReset':
+      return [
+        claim(
+          'timerWasReset',
+          '{servers} get heartbeats from {leader} in time, and reset their timers.',
+          values,
+        ),
+      ]
     case 'BecameCandidate':
       return [
         claim('groupStoodForElection', '{servers} compete for term {term}.', { servers, term: fact.term }),

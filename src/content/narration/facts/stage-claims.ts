@@ -23,6 +23,7 @@ export const STAGE_MESSAGES = {
     '{servers} {count, plural, one {writes} other {write}} {contents} to disk before replying.',
   ),
   cannotApplyYet: msg('{length, plural, one {It} other {They}} cannot be applied yet.'),
+  leaderCannotHear: msg('But {leader} cannot hear {peers}.'),
   sendsAgain: msg('{leader} sends {contents} again.'),
   requestsWereLost: msg(
     'The {count, plural, one {request to {servers} was} other {requests to {servers} were}} lost.',

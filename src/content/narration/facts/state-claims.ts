@@ -34,7 +34,7 @@ export const ADVICE_MESSAGES = {
   usePreVoteToSettle: msg('Turn on PreVote to end this.'),
   resetClockToSettle: msg('Set its speed to 100% to end this.'),
   raiseTimeoutsToSettle: msg('Try election timeouts of {timeout} to {longestTimeout}.'),
-  repairsToSettle: msg('Try {repairs}.'),
+  remediesToSettle: msg('Try {remedies}.'),
 }
 
 /**
@@ -63,6 +63,7 @@ export const STATE_MESSAGES = {
   serversStopped: msg(
     '{leader} leads, and {servers} {count, plural, one {is} other {are}} {state, select, down {down} other {paused}}.',
   ),
+  serversArePaused: msg('{servers} {count, plural, one {is} other {are}} paused.'),
   keepTimingOut: msg('{servers} {count, plural, one {keeps} other {keep}} timing out.'),
   ...ONE_WAY_MESSAGES,
 
@@ -80,6 +81,7 @@ export const STATE_MESSAGES = {
 
   // How the logs differ
   stillCopying: msg('{leader} is still copying entries to its followers.'),
+  awaitsNewServers: msg('{leader} is waiting for {servers} to catch up.'),
   logsDiffer: msg('The log on {servers} differs from {server}’s.'),
   lackEntries: msg('{servers} {count, plural, one {is} other {are}} missing entries.'),
   lackCommands: msg('{servers} {count, plural, one {lacks} other {lack}} {commands}.'),
@@ -149,6 +151,7 @@ export const STATE_MESSAGES = {
   nextCommandReplaces: msg('The next command will replace {count, plural, one {{commands}} other {them}}.'),
   nextCommandCommits: msg('The next command will commit {count, plural, one {{commands}} other {them}} too.'),
   nextCommandRevealsCommit: msg('It will find out with the next command.'),
+  thirdServerWillWin: msg('This ends when a third server wins.'),
   tieWillBreak: msg('Random timeouts will break the tie.'),
   ...ADVICE_MESSAGES,
 }

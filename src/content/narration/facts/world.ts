@@ -9,6 +9,7 @@ import type {
   FactOfKind,
   InterventionNoEffectReason,
   MessageFact,
+  OutcomeFact,
   SimulatorFact,
   SiteFact,
 } from '#core/simulation/model/facts.ts'
@@ -29,6 +30,7 @@ type FaultFact = Exclude<
   | SiteFact
   | EditFact
   | CombinedFact
+  | OutcomeFact
   | { kind: 'CommandLost' | 'CommandDuplicated' | 'VoteSplit' }
 >
 

@@ -468,7 +468,7 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
   private advance(): boolean {
     const { world, recording } = this
     if (this.hasEnded() || !world.advance()) return false
-    if (this.isRecording) recording.finishEvent(world)
+    if (this.isRecording) recording.finishEvent(world, this.latestEvents.lastEvent?.delivered)
     const isNew = world.eventCount > this.simulatedCount
     if (isNew) {
       this.simulatedCount = world.eventCount

@@ -59,6 +59,9 @@ const MINOR: ReadonlySet<Fact['kind']> = new Set<Fact['kind']>([
   'ClientToldNoLeader',
   'ClientToldToWait',
   'ClientNeedsSession',
+  'RequestLost',
+  'MessageArrived',
+  'EditedTimerReset',
 ])
 
 /** The kinds of `Fact` that are normally too routine to record. */

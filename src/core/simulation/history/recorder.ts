@@ -1,15 +1,17 @@
 import { dequal } from 'dequal'
+import { countLeadingMatches } from '../../base/count-while.ts'
 import { NEVER } from '../../base/ids.ts'
 import { hasQuorum } from '../../raft/model/configuration.ts'
 import { currentConfiguration } from '../../raft/model/server.ts'
 import type { Host } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { findSides, type Sides } from '../cluster/partition.ts'
-import type { Fact, MessageLossReason } from '../model/facts.ts'
+import type { Fact, MessageLossReason, OutcomeFact } from '../model/facts.ts'
 import type { World } from '../world.ts'
 import { noteErasedMajority } from './erasures.ts'
 import { recordMessage } from './message-significance.ts'
 import { type ExecutedEvent, factImportance } from './notable-events.ts'
+import { findArrival, findLostRequest } from './outcomes.ts'
 import {
   buildMessageOutcome,
   type FactRecord,
@@ -19,7 +21,7 @@ import {
   type ServerStatusChange,
   toMessageRecord,
 } from './records.ts'
-import { noteRetryAfterDrop } from './retries.ts'
+import { noteRetryAfterDrop, noteStartOfTransfer } from './retries.ts'
 
 /**
  * Records the messages, facts and server status changes of a running simulation. The history calls it as events run. An
@@ -32,6 +34,8 @@ export class RunRecorder extends RunRecords {
   private latestStatuses: (ServerStatusChange | undefined)[] = []
   /** The groups into which the network was partitioned after the last recorded event. */
   private sides: Sides
+  /** The edits of election timers that have not been reset since. */
+  private timerEdits: FactRecord[] = []
   /** Serial numbers of messages whose outcome changed after they were recorded. The consumer clears this set. */
   readonly changed = new Set<number>()
 
@@ -51,16 +55,18 @@ export class RunRecorder extends RunRecords {
     const fact = this.addDetailsFromHistory(reported, world)
     if (factImportance(fact) === 'quiet') return
     const record = noteMinority({ event, at, cause, fact }, world)
+    if (fact.kind === 'TimerEdited') this.timerEdits.push(record)
     const isIntervention = trigger.kind === 'Act'
     this.facts.push(isIntervention ? this.noteChangeOfSides(record, world) : record)
   }
 
   /**
-   * Marks the erasure of an entry that was stored on a majority, and a retry that makes up for a dropped message.
+   * Marks the erasure of an entry that was stored on a majority, and the retries that are worth telling.
    * Any other fact is returned unchanged.
    */
   private addDetailsFromHistory(fact: Fact, world: World): Fact {
     if (fact.kind === 'EntriesErased') return noteErasedMajority(fact, this.facts, world)
+    if (fact.kind === 'SnapshotSent') return noteStartOfTransfer(fact, this.messages, world)
     return noteRetryAfterDrop(fact, this.messages, world)
   }
 
@@ -77,8 +83,28 @@ export class RunRecorder extends RunRecords {
   }
 
   /** Records a message's actual outcome. `lossReason` is `null` if it was delivered. */
-  recordMessageOutcome(flight: InFlightMessage, lossReason: MessageLossReason | null, { now }: World): void {
-    this.updateOutcome(flight, buildMessageOutcome(flight, now, lossReason))
+  recordMessageOutcome(flight: InFlightMessage, lossReason: MessageLossReason | null, world: World): void {
+    this.updateOutcome(flight, buildMessageOutcome(flight, world.now, lossReason))
+    if (lossReason !== null) this.recordOutcome(findLostRequest(flight, lossReason, world), flight, world)
+  }
+
+  /** Records what a message has meant for an action of the user's, ahead of the other facts of the current event. */
+  private recordOutcome(fact: OutcomeFact | null, { sentIn }: InFlightMessage, { event, now }: World): void {
+    if (fact === null) return
+    const index = countLeadingMatches(this.facts, (record) => record.event < event)
+    this.facts.splice(index, 0, { event, at: now, cause: sentIn, fact })
+  }
+
+  private recordDelivery(flight: InFlightMessage, world: World): void {
+    const { message, serial, id } = flight
+    const isUnplanned = id.copy > 0 || this.message(serial)?.plannedEndsAt !== world.now
+    if (isUnplanned) this.recordOutcome(findArrival(flight, world), flight, world)
+    if (message.kind === 'AppendEntries' && this.timerEdits.some((edit) => !isTimerEditInEffect(edit, world)))
+      this.recordOutcome(
+        { kind: 'EditedTimerReset', server: message.to, leader: message.from },
+        flight,
+        world,
+      )
   }
 
   /** Refreshes the outcomes of all undelivered messages after an intervention. */
@@ -89,8 +115,10 @@ export class RunRecorder extends RunRecords {
     }
   }
 
-  /** Finishes recording the current event. */
-  finishEvent(world: World): void {
+  /** Finishes recording the current event, given the message that it has delivered, if any. */
+  finishEvent(world: World, delivered: InFlightMessage | undefined): void {
+    if (delivered !== undefined) this.recordDelivery(delivered, world)
+    this.timerEdits = this.timerEdits.filter((edit) => isTimerEditInEffect(edit, world))
     this.recordStatusChanges(world)
     this.end = world.eventCount
     this.evictOldest()
@@ -101,6 +129,7 @@ export class RunRecorder extends RunRecords {
     this.end = world.eventCount
     this.truncateFrom(this.end)
     this.sides = findWorldSides(world)
+    this.timerEdits = this.facts.filter((record) => isTimerEditInEffect(record, world))
     this.latestStatuses = []
     for (const status of this.statusChanges) this.latestStatuses[status.server] = status
     this.refreshUndeliveredMessages(world)
@@ -142,6 +171,9 @@ export class RunRecorder extends RunRecords {
     }
   }
 }
+
+const isTimerEditInEffect = ({ fact, event }: FactRecord, world: World): boolean =>
+  fact.kind === 'TimerEdited' && world.hostOf(fact.server)?.electionSetIn === event
 
 /** Adds `minority` to the record of a campaign that too few servers can hear. */
 function noteMinority(record: FactRecord, { hosts, network }: World): FactRecord {

@@ -1,7 +1,7 @@
 import type { ServerId } from '../../base/ids.ts'
 import { PRE_VOTE_RULE } from '../../raft/model/election-facts.ts'
 import type { MessageKind } from '../../raft/model/messages.ts'
-import type { Fact } from '../model/facts.ts'
+import type { Fact, FactOfKind } from '../model/facts.ts'
 import type { World } from '../world.ts'
 import type { MessageRecord } from './records.ts'
 
@@ -29,6 +29,21 @@ export function noteRetryAfterDrop(fact: Fact, messages: readonly MessageRecord[
       wasLastAttemptDropped({ kind: retry.kind, from: fact.server, to, event: world.event }, messages),
   )
   return afterDrop.length === 0 ? fact : { ...fact, afterDrop }
+}
+
+/**
+ * A leader keeps sending its snapshot to a follower that is out of reach. For the viewer, the transfer begins with the
+ * first attempt that can arrive, so this gives that attempt the reason of the original.
+ */
+export function noteStartOfTransfer(
+  fact: FactOfKind<'SnapshotSent'>,
+  messages: readonly MessageRecord[],
+  world: World,
+): Fact {
+  const canArrive = world.hostOf(fact.to)?.up && !world.network.isCut(fact.server, fact.to)
+  if (fact.why !== 'Unanswered' || fact.offset > 0 || !canArrive) return fact
+  const loss = messages.findLast(({ kind, to }) => kind === 'InstallSnapshot' && to === fact.to)?.lossReason
+  return loss === 'ServerDown' || loss === 'Cut' ? { ...fact, why: 'TooFarBehind' } : fact
 }
 
 function findRetry(fact: Fact): Retry | null {

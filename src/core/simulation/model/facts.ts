@@ -79,6 +79,7 @@ export type SimulatorFact =
       readonly needed: number
     }
   | CombinedFact
+  | OutcomeFact
   /** An intervention had no effect, for example because an earlier part of the script was edited. */
   | { readonly kind: 'NothingToDo'; readonly why: InterventionNoEffectReason }
   /** The run halted because too many messages were undelivered. */
@@ -89,6 +90,28 @@ export type SimulatorFact =
       readonly what: 'events' | 'entries' | 'commands' | 'terms'
       readonly limit: number
     }
+
+/** Says what became of one of the user's actions. The recorder observes it, so the simulator does not emit it. */
+export type OutcomeFact =
+  /** A request that is sent only once did not reach its server. */
+  | {
+      readonly kind: 'RequestLost'
+      readonly client: ClientId
+      readonly server: ServerId
+      readonly command: ClientCommand
+      readonly why: Exclude<MessageLossReason, 'Dropped'>
+    }
+  /** A delayed message or a duplicate has arrived. `outdated` names a field that its recipient is already past. */
+  | {
+      readonly kind: 'MessageArrived'
+      readonly server: ServerId
+      readonly from: NodeId
+      readonly message: MessageKind
+      readonly isCopy: boolean
+      readonly outdated: 'term' | 'leaderCommit' | null
+    }
+  /** An AppendEntries arrived before an edited election timer ran out. */
+  | { readonly kind: 'EditedTimerReset'; readonly server: ServerId; readonly leader: ServerId }
 
 /**
  * Sums up several facts of one instant, so that a caption names all of an action such as *Crash all servers*. The

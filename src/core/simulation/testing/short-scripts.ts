@@ -42,6 +42,11 @@ export const drop = (from: number, to: number, n: number): Act => ({
   kind: 'Drop',
   message: { from, to, n, copy: 0 },
 })
+export const delay = (from: number, to: number, n: number, ms: number): Act => ({
+  kind: 'Delay',
+  message: { from, to, n, copy: 0 },
+  by: millis(ms),
+})
 export const duplicate = (from: number, to: number, n: number): Act => ({
   kind: 'Duplicate',
   message: { from, to, n, copy: 0 },

@@ -2,7 +2,7 @@ import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MAX_READING_MS } from './reading-time.ts'
 import { type PlaybackSchedule, STATUS_READING_MS } from './schedule.ts'
 
-/** Normal speed resumes this long before the next key event, so that a timer is seen running out. */
+/** Normal speed resumes this long before the next beat, so that a timer is seen running out. */
 const BEFORE_NEXT_MS = 1200
 /** Fast-forwarding is at least this many times as fast as normal speed. */
 const MIN_SPEEDUP = 4
@@ -11,7 +11,7 @@ const SKIP_MS = 250
 
 /**
  * Returns how far to advance from `fromMs`, where normal speed would advance by `elapsedMs`, while a shared link plays
- * up to its position. Stretches without a key event are fast-forwarded. Key events and the time to read their captions
+ * up to its position. Stretches without a beat are fast-forwarded. Beats and the time to read their captions
  * play at normal speed, as does the approach to the destination `endMs`. All values are in milliseconds of viewing
  * time.
  */

@@ -43,6 +43,7 @@ const READING_MS: Readonly<Partial<Record<Topic, number>>> = {
   retry: 2800,
   resend: 3300,
   reply: 2600,
+  outcome: 3400,
   lostRequest: 3000,
   snapshotTaken: 2800,
   snapshotSent: 3300,

@@ -20,7 +20,7 @@ import {
 import { isCampaign } from '#analysis/story/elections.ts'
 import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import { Story, type StorySource } from '#analysis/story/story.ts'
-import { getTraits } from '#analysis/story/topics.ts'
+import { ELECTION_TOPICS, getTraits } from '#analysis/story/topics.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { groupByEvent } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -213,8 +213,10 @@ export class PlaybackSchedule {
       for (const { fact } of facts) this.readFact(fact, at)
       for (const [i, { beat, position }] of changes.get(event)?.entries() ?? [])
         this.readChange(beat, position, i > 0)
-      for (const { sentAt, significantTransitTime = 0 } of sent) {
-        if (significantTransitTime <= 0) continue
+      for (const { sentAt, significantTransitTime = 0, lossReason } of sent) {
+        // A candidate keeps asking unreachable servers for their votes, which has no facts and is not worth the wait.
+        const isFutileRetry = facts.length === 0 && (lossReason === 'ServerDown' || lossReason === 'Cut')
+        if (significantTransitTime <= 0 || isFutileRetry) continue
         this.travelTo(sentAt)
         this.pace.addSignificantMessage(significantTransitTime)
       }
@@ -257,7 +259,7 @@ export class PlaybackSchedule {
     if (isTold && (this.upcoming === null || position === beat.position)) this.waitForReader(beat, position)
     for (const { event, fact } of isLaterStage ? beat.facts : [])
       if (event === position.eventCount - 1) this.delayedFacts.set(fact, this.endMs)
-    if (!isTold) return this.passOver(beat)
+    if (!isTold) return this.passOver(beat, position)
     this.upcoming ??= { start: position, startMs: this.endMs }
     if (position === beat.position) this.addBeat({ ...beat, ...this.upcoming })
     const holdMs = chooseHoldMs(beat, position)
@@ -266,10 +268,12 @@ export class PlaybackSchedule {
     this.pace.restartAfterHold()
   }
 
-  /** A caption that has been read does not stay while an untold campaign makes it obsolete. */
-  private passOver(beat: Beat): void {
+  /** An untold campaign makes the caption about an election obsolete, so it waits until that has been read. */
+  private passOver(beat: Beat, position: EventPosition): void {
     const latest = this.beats.at(-1)
-    if (latest && isCampaign(beat)) latest.endMs = Math.min(latest.endMs, Math.max(latest.readMs, this.endMs))
+    if (latest === undefined || !isCampaign(beat)) return
+    if (ELECTION_TOPICS.includes(latest.topic)) this.waitForReader({ ...beat, position }, position)
+    latest.endMs = Math.min(latest.endMs, Math.max(latest.readMs, this.endMs))
   }
 
   private addBeat(beat: Beat & Pick<TimedBeat, 'start' | 'startMs'>): void {

@@ -3,13 +3,16 @@
 // Watches runs with faults at Auto speed. Every sentence about the state of the cluster must be true, its advice must
 // work, every change must be told, and elections that keep repeating must be explained.
 
-import { greatest, range } from 'd3-array'
+import { greatest, pairs, range } from 'd3-array'
+import { dequal } from 'dequal'
 import { expect, test } from 'vitest'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
+import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+import { ClaimChecker } from './testing/claim-checker.ts'
 import { createRandomRun, SCRIPTED_RUNS } from './testing/fault-runs.ts'
 import { ADVICE_ORACLES } from './testing/oracles/advice.ts'
 import { hasBugOrLostDisk, PREDICTIONS, STATE_ORACLES } from './testing/oracles/state.ts'
@@ -21,12 +24,14 @@ import {
   listClusterStates,
   type ServerState,
 } from './testing/story/cluster-state.ts'
-import { formatOmission, listUntoldChanges } from './testing/story/omissions.ts'
+import { formatOmission, listOmissions, listUntoldChanges } from './testing/story/omissions.ts'
 import { listReadings, type Reading } from './testing/story/reading-times.ts'
+import { formatSequence, watchImpatientUser } from './testing/story/sequences.ts'
 import type { CaptionSample } from './testing/story/viewer.ts'
 import { watchRun } from './testing/watch-run.ts'
 
 const RUN_COUNT = byTestSize({ full: 100, long: 2000 })
+const USER_COUNT = byTestSize({ full: 30, long: 300 })
 /** A later event of a group can still rewrite its caption before that has been read. */
 const HURRIED_CAPTIONS = { perTest: 3, share: 0.06 }
 const DELAYING_ACTS: readonly Intervention['kind'][] = ['Change', 'SetLink', 'Delay', 'SetDisk', 'StallDisk']
@@ -98,7 +103,7 @@ test.for([
   ['a cut between followers, and slow disks', 30, 'leads linkStaysCut disksAreSlow'],
   ['rare heartbeats and some loss', 20, 'heartbeatsLost'],
   ['total loss', 30, 'leadsWithoutMajority networkLoses stopLossToSettle'],
-  ['too few servers and heavy loss', 45, 'noLeader tooFewUp repairsToSettle'],
+  ['too few servers and heavy loss', 45, 'noLeader tooFewUp remediesToSettle'],
   ['too few servers, of which one is paused and isolated', 15, 'noMajorityUp'],
 ] as const)('with %s, the first %i seconds truly say: %s', ([name, seconds, ids]) => {
   const samples = watchRun(SCRIPTED_RUNS[name], { viewingMs: 1000 * seconds, stepMs: 1000 })
@@ -149,11 +154,47 @@ test(`${RUN_COUNT} random runs are told truly and completely, and can be read`, 
   )
 })
 
+test(`${USER_COUNT} impatient users see each action at once, and a true, complete and readable story`, {
+  tags: 'slow',
+}, async () => {
+  const checker = new ClaimChecker()
+  const failures: string[] = []
+  const readings: Reading[] = []
+  for (const seed of range((FUZZ_SEED - 1) * USER_COUNT, FUZZ_SEED * USER_COUNT)) {
+    const viewing = await watchImpatientUser(seed)
+    const { scenario, samples } = viewing
+    checker.checkRun(formatSequence(viewing), scenario, {
+      time: (scenario.script.at(-1)?.at ?? 0) + millis(400),
+    })
+    const found = [
+      ...listFalseClaims(new StateEvidence(scenario), samples),
+      ...listOmissions(viewing).map(formatOmission),
+      ...listUnseenActions(samples),
+    ]
+    failures.push(...found.map((text) => `${formatSequence(viewing)}: ${text}`))
+    readings.push(...listReadings(samples))
+  }
+  expect([...failures, ...checker.failures.values()]).toEqual([])
+  const hurried = readings.filter(({ missingMs }) => missingMs > 0)
+  expect(hurried.length).toBeLessThanOrEqual(
+    HURRIED_CAPTIONS.perTest + HURRIED_CAPTIONS.share * readings.length,
+  )
+})
+
+/** Lists the actions after which the very next caption is still the old one. */
+const listUnseenActions = (samples: readonly CaptionSample[]): string[] =>
+  pairs(samples)
+    .filter(
+      ([before, after]) =>
+        before.isInterrupted && !after.isInterrupted && dequal(before.claims, after.claims),
+    )
+    .map(([{ atMs }]) => `no caption for the action at ${atMs} ms`)
+
 test.for([
   ['one cut link', ['deposeEachOther', 'neitherHears', 'restoreLinkToSettle']],
   ['lost votes', ['electionsRepeat', 'networkLoses', 'stopLossToSettle']],
   ['a removed server', ['electionsRepeat', 'wasLeftOut', 'usePreVoteToSettle']],
-  ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'repairsToSettle']],
+  ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'remediesToSettle']],
   ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'raiseTimeoutsToSettle']],
 ] as const)('with %s, one caption names the cause and stays', { tags: 'slow' }, ([name, ids]) => {
   const captions = watchRun(SCRIPTED_RUNS[name], { viewingMs: 110_000, stepMs: 1000 }).map(({ claims }) =>
@@ -167,7 +208,7 @@ test('a missing majority is named before a removed server', () => {
   expect(samples.at(-1)?.claims).toMatchObject([
     { id: 'noLeader' },
     {},
-    { values: { repairs: [{ kind: 'restart', servers: [1] }, { kind: 'usePreVote' }] } },
+    { values: { remedies: [{ kind: 'restart', servers: [1] }, { kind: 'usePreVote' }] } },
   ])
 })
 

@@ -77,6 +77,13 @@ export function findCaptionSubject(
     : toCaptionSubject(beat, moment, 'past')
 }
 
+/**
+ * Whether the picture has turned to a beat whose caption is still to come, as when the first of three rivals has timed
+ * out. Playback then leaves the previous beat's caption as it is, instead of rewording it for its last second.
+ */
+export const isBetweenCaptions = ({ beat, beatsInView, viewingMs, frame }: PlaybackMoment): boolean =>
+  beat !== null && beat !== beatsInView[0] && viewingMs < beat.endMs && !frame.diagnosis?.standingCause
+
 /** Whether a pause at an event keeps the latest beat's caption. Moving by single events tells each of them instead. */
 function isPausedAtBeat(moment: PlaybackMoment, stepping: RunState['stepping']): boolean {
   const { beat, position, schedule, frame } = moment
@@ -116,12 +123,17 @@ function isCounterpart({ fact, at }: FactRecord, headline: FactRecord): boolean 
 
 /**
  * A request or a fault takes over the caption at once, and can cut short the caption of a command's outcome.
- * For example, "x←3 is committed" is showing when the user crashes S1, and no simulated time passes in between.
+ * For example, "x←3 is committed" is showing when the user crashes S1, or is about to be shown.
  * Given the beat of that request or fault, returns such outcomes, so that the new caption can repeat them.
  */
-function listInterruptedOutcomes({ topic, event, at }: Beat, { facts }: PlaybackMoment): FactRecord[] {
+function listInterruptedOutcomes(
+  { topic, event, at }: Beat,
+  { facts, frame, schedule }: PlaybackMoment,
+): FactRecord[] {
   if (topic !== 'request' && !isFaultTopic(topic)) return []
-  const first = countLeadingMatches(facts, (record) => record.at < at)
+  const previous = schedule.findBeat({ at, eventCount: event })
+  const isCutShort = previous?.topic === 'commit' && at - previous.position.at < frame.settings.latencyMin
+  const first = countLeadingMatches(facts, (record) => record.at < (isCutShort ? previous.at : at))
   const end = countLeadingMatches(facts, (record) => record.event < event)
   return facts
     .slice(first, end)

@@ -81,6 +81,7 @@ const TOPICS_SHOWN_AMID_ELECTIONS: readonly (Topic | undefined)[] = [
   'lostWrite',
   'duplicate',
   'lostRequest',
+  'outcome',
 ]
 
 /** Returns the caption that `chooseCaption` picks, in the user's language and with its technical line. */

@@ -12,6 +12,7 @@ import {
 import { getSides } from '#analysis/queries/partition.ts'
 import {
   CAPTION_UPDATES,
+  describeAwaitedServers,
   describeCopying,
   describeOnlyCopy,
 } from '#content/narration/facts/caption-updates.ts'
@@ -92,6 +93,10 @@ function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
     case 'ServerCrashed':
       // If the crash itself may have cost entries (`unwritten`), keep the original sentence.
       return fact.unwritten === 0 ? describeEntryLeftBehind(fact.server, frame) : null
+    case 'ChangeHeld': {
+      const learners = findServer(frame, fact.server)?.leaderState?.change?.learners ?? []
+      return fact.why === 'CatchingUp' && learners.length > 0 ? describeAwaitedServers(learners) : null
+    }
     case 'TimerEdited':
       return fact.isTolerated ? warnOfHeartbeats([fact.server], frame) : null
     case 'TimersEdited':

@@ -9,6 +9,7 @@ import { listResends } from '#analysis/episodes/resends.ts'
 import type { Stage } from '#analysis/episodes/stages.ts'
 import {
   areConnected,
+  canSendMessage,
   canServerReachQuorum,
   countVotersTowardQuorum,
   runningLeaders,
@@ -54,7 +55,7 @@ export function describeStage(
   const servers = listServersWith(fact.kind, records)
   switch (fact.kind) {
     case 'CommandAppended':
-      return describeAppend(fact, ordinary)
+      return describeAppend(fact, frame, ordinary)
     case 'Committed':
       // The commits of a summary each have their own count.
       return servers.length > 1 ? ordinary : addSkipping(describeCommit(fact, frame, ordinary), fact, moment)
@@ -115,7 +116,14 @@ function describeFaultsOf(
  * Says that the leader appends a command. The ordinary caption may already say that the leader is copying the
  * command to its followers. That is a later stage, so this uses the fact's own summary instead.
  */
-function describeAppend(fact: FactOfKind<'CommandAppended'>, ordinary: readonly Claim[]): readonly Claim[] {
+function describeAppend(
+  fact: FactOfKind<'CommandAppended'>,
+  frame: Frame,
+  ordinary: readonly Claim[],
+): readonly Claim[] {
+  const isCutOff = !canServerReachQuorum(frame, frame.servers[fact.server - 1] as ServerViewModel)
+  if (ordinary.length === 1 && isCutOff)
+    return [...ordinary, CAPTION_UPDATES.leaderLacksMajority(fact.server)]
   const mentionsCopying = ordinary[0]?.id === 'isCopyingCommand'
   return mentionsCopying ? (listFactClaims(fact).summary ?? ordinary) : ordinary
 }
@@ -175,10 +183,10 @@ function describeStoring(
   const nextFact = isBetweenStages ? moment.facts[moment.factCount]?.fact : undefined
   const isAboutToApply = nextFact?.kind === 'CommitLearned' && nextFact.last >= fact.first
   const isUnapplied = !isAboutToApply && followers.every(({ lastApplied }) => lastApplied < fact.first)
-  return [
-    stageClaim(isWriting ? 'writeBeforeReplying' : 'storeAndReply', values),
-    ...(isUnapplied ? [stageClaim('cannotApplyYet', values)] : []),
-  ]
+  const headline = stageClaim(isWriting ? 'writeBeforeReplying' : 'storeAndReply', values)
+  const peers = servers.filter((id) => !canSendMessage(frame, id, fact.leader))
+  if (peers.length > 0) return [headline, stageClaim('leaderCannotHear', { leader: fact.leader, peers })]
+  return isUnapplied ? [headline, stageClaim('cannotApplyYet', values)] : [headline]
 }
 
 /**

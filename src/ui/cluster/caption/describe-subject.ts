@@ -135,5 +135,5 @@ function adaptDetail(detail: Claim, { fact, commands }: Group): Claim | undefine
   const { entryIsNeverLost, entriesAreNeverLost } = CAPTION_UPDATES
   if (commands.length > 0 && detail.id === entryIsNeverLost.id)
     return commands.length === 1 ? entryIsNeverLost : entriesAreNeverLost
-  return commands.length > 1 && 'command' in fact ? undefined : detail
+  return commands.length > 1 && 'command' in fact && detail.id !== 'recipientHadCrashed' ? undefined : detail
 }

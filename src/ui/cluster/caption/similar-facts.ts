@@ -46,6 +46,8 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
       return fact.role === 'candidate' ? [fact.term] : null
     case 'YieldedToLeader':
       return [fact.leader, fact.term, fact.rule]
+    case 'EditedTimerReset':
+      return [fact.leader]
     case 'MessageLost':
       return fact.why === 'Dropped' ? SHARED_BY_ALL : null
     default:
@@ -68,6 +70,8 @@ function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
       return fact.attempt === 1 ? [fact.server] : null
     case 'CommandAppended':
       return [fact.server]
+    case 'RequestLost':
+      return [fact.server, fact.why]
     case 'ClientAnswered':
       return fact.result.kind === 'Done' ? SHARED_BY_ALL : null
     case 'ClientGaveUp':

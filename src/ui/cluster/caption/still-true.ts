@@ -58,6 +58,9 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
     case 'ConfigurationForced':
     case 'MessageLost':
     case 'MessageDelayed':
+    case 'MessageArrived':
+    case 'RequestLost':
+    case 'EditedTimerReset':
       return true
     case 'VoteSplit':
       return dequal(fact.tallies, countVotes(fact.term, frame))

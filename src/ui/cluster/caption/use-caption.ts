@@ -14,7 +14,7 @@ import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
+import { type CaptionSubject, findCaptionSubject, isBetweenCaptions } from './caption-subject.ts'
 import type { CaptionText, RunSource } from './caption-text.ts'
 
 /** What the caption describes, and its text. Both are `null` until something worth a caption happens. */
@@ -64,6 +64,7 @@ export const getCaptionStore = memoizePerRun((run) => {
     const place = findPlace(subject, moment)
     // Playing and stepping tell different beats. After a switch between them, the caption must not go back.
     if (state.playing && shown !== undefined && goesBack(shown, place)) return
+    if (state.playing && isBetweenCaptions(moment) && shown?.since === place.since) return
     shown = place
     const { record = null, firstEvent = null, stage } = subject ?? {}
     const text =

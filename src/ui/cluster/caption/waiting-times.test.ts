@@ -79,12 +79,22 @@ test('a round of votes has one headline', () => {
 test('a crashed leader’s request was on its way, and the loss of the user’s request is told', async () => {
   const samples = watchRun(await loadReportedRun('lossy-crash'))
   expect(findMs(samples, 'requestWasInFlight')).toBeLessThan(findMs(samples, 'leaderSendsEntries'))
-  expect(samples.flatMap(({ claims }) => claims.map(formatClaim)).join('\n')).toMatch(
-    /Lost in transit: C1’s command to S2/,
-  )
+  expect(samples.flatMap(({ claims }) => claims.map(formatClaim)).join('\n')).toMatch(/x←3 does not reach S2/)
 })
 
 test('two servers are not said to depose each other once one has fallen behind', async () => {
   const samples = watchRun(await loadReportedRun('one-cut-link'))
   expect(findMs(samples, 'electionsRepeat')).toBeLessThan(findMs(samples, 'deposeEachOther'))
+})
+
+test.for([
+  ['late-heartbeat', 'commitIndexWasKept'],
+  ['tied-timers', 'timerWasReset'],
+  ['new-server-down', 'awaitsNewServers'],
+  ['snapshots', 'sentSnapshot'],
+  ['one-cut-link', 'thirdServerWillWin'],
+] as const)('the reported run %s says %s', async ([name, id]) => {
+  expect(
+    findMs(watchRun(await loadReportedRun(name), { viewingMs: 110_000, stepMs: 1000 }), id),
+  ).toBeLessThan(Infinity)
 })

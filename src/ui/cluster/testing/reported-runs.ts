@@ -43,6 +43,19 @@ export const REPORTED_LINKS = {
     '#w1.UX-Dr0xjZGOSZ2BgYOF1K0otzlBIziktLkktYmfteSVeyMLIWMFoeKJRgZOJmZGJlYmZZcolRpBoJaPRr16NQiaQvPG_Lhlejq1nZzABjeF03PfzBAA',
   crash:
     '#w0.Q3TYGPUBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwS2lBhxBAEBeAExg50CASLctkRxAwEBeQEyqYIKASsIm6uSAQAAAAm8MTgD',
+  'behind-candidate':
+    '#w1.SqdYrfJjZGNiYWBgYBFISs3IzEvRTU7MS8lMSSxJZWe_wO_yYSZ7IRMjYwWjYcNlPpUDO5hAvEpGowdTJXQZFB5cZ_LgmMfGwMDAyQAEAA',
+  'deposed-leader-votes':
+    '#w0.YsBjUNMBBgIfAAAAAwMENkEgbG93ZXIgdGVybSBpcyB3b24gYmVzaWRlIGEgY2FuZGlkYXRlIG9mIGEgaGlnaGVyIG9uZQcFursiVgEBRAECRLiGAkWlsgMBDQiBwyQAAAAJAAAAAA',
+  'high-term-returns':
+    '#w0.RLA5uOEBBgIIAAAAAwMEEWhpZ2gtdGVybS1yZXR1cm5zBwTQD0Ww0gkJAgEDAgECwLgCcQMBAWsBNIDUYQ0Ihg4AAAAJAAAAAA',
+  'late-heartbeat':
+    '#w0.YG_NDmwBBgIfAAAAAwMEMUEgaGVhcnRiZWF0IHdpdGggYW4gb2xkIGxlYWRlckNvbW1pdCBhcnJpdmVzIGxhdGUHA_2gFgEXIASYAgECcQQBAXgBMQEDGaICCIgEAAAACQAAAAA',
+  'older-last-term':
+    '#w1.ZvZUNzRjZGNiY2BgYGZm4c_PSUkt0s1JLC7RLUktymXnucDvsuESJycTIyMTE_MEv0ImRsZERkMYw-jASnbXBb1sCgt62QqZGRmTGI0fnNXXXDCH0eXASnbFCX68E_xcOOZxMzAwcDIAAQA',
+  'paused-follower':
+    '#w0.OaR8AUkBBgIfAAAAAwIEDkEgY2x1c3RlciBvZiAyBwOW8iYyAQFxAwEBeAExAQIZoQIIl_knAAAACQAAAAA',
+  'rival-yields': '#w0.IzRB3C0BBgICAAAABAxyaXZhbC15aWVsZHMHAqCcAUXwLkgJAAAAAA',
 }
 
 /** Decodes one of `REPORTED_LINKS`. Its `view` is where the link opens. */

@@ -166,6 +166,8 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
   writeBeforeReplying: (values, evidence) =>
     values.servers.every((id) => stores(id, values, evidence)) &&
     values.servers.some((id) => !isOnDisk(id, values, evidence)),
+  leaderCannotHear: ({ leader, peers }, { run }) =>
+    peers.every((id) => !run.canSend(serverId(id), serverId(leader))),
   cannotApplyYet: ({ servers, contents }, evidence) =>
     servers.every((id) => findTurn(id, evidence).now.commitIndex < contents.last),
   committedByCount: (values, evidence) =>
@@ -259,7 +261,11 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
   },
   leaderSendsHeartbeat: (values, evidence) =>
     comesFromLeader(values, evidence) && findTurn(values.server, evidence).request.entries.length === 0,
-  requestWasInFlight: (values, evidence) => comesFromLeader(values, evidence),
+  requestWasInFlight: (values, evidence) =>
+    comesFromLeader(values, evidence) &&
+    !evidence.run.leaders.some(
+      (id) => id === values.leader && evidence.run.server(id).currentTerm === values.term,
+    ),
   followsNewerTerm: ({ server, leader, term }, evidence) => {
     const { old, now } = findTurn(server, evidence)
     return old.currentTerm < term && now.currentTerm === term && now.leaderId === leader

@@ -15,7 +15,7 @@ import { NO_SUBJECT, type PictureSubject, toRestCaption } from '../scene/subject
 export interface SeenRest {
   readonly kind: RestKind
   readonly moment: PlaybackMoment
-  /** `null` before the first key event. */
+  /** `null` before the first beat. */
   readonly caption: CaptionSubject | null
   readonly claims: readonly Claim[]
   /** What the pictures are about. */

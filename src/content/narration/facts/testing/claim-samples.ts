@@ -5,6 +5,7 @@ import type { SimulationEventTrigger } from '#core/simulation/cluster/event-cont
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import {
   CAPTION_UPDATES,
+  describeAwaitedServers,
   describeCopying,
   describeErasedMajority,
   describeFirstTimeouts,
@@ -40,6 +41,7 @@ export const SAMPLE_UPDATES: readonly Claim[] = [
     typeof update === 'function' ? update(serverId(1)) : update,
   ),
   ...SAMPLE_FACTS.flatMap((fact) => describeErasedMajority({ fact }) ?? []),
+  describeAwaitedServers([serverId(4)]),
   describeFirstTimeouts([serverId(1)]),
   describeCopying(serverId(1), { kind: 'Put', key: 'x', value: '3' }),
   describeOnlyCopy({ kind: 'Put', key: 'x', value: '3' }),

@@ -16,6 +16,18 @@ export const WORLD_FACT_SAMPLES = {
     { from: 11, to: 3, message: 'ClientRequest', why: 'Cut' },
     { ...message, why: 'Dropped' },
   ],
+  RequestLost: (['Loss', 'ServerDown'] as const).map((why) => ({
+    client: 11,
+    server: 1,
+    command: { kind: 'Put', key: 'x', value: '1' },
+    why,
+  })),
+  MessageArrived: [
+    { server: 2, from: 1, message: 'AppendEntries', isCopy: false, outdated: 'leaderCommit' },
+    { server: 2, from: 1, message: 'RequestVote', isCopy: false, outdated: 'term' },
+    { server: 2, from: 1, message: 'RequestVote', isCopy: true, outdated: null },
+  ],
+  EditedTimerReset: [{ server: 2, leader: 1 }],
   MessageHeld: [message],
   MessageDelayed: [{ ...message, by: 20_000 }],
   MessageDuplicated: [

@@ -19,7 +19,7 @@ import { describeStandingCause } from './election-causes.ts'
 import { describeLackOfLeader, describeLeadership } from './leadership.ts'
 import { addMissingReplies } from './missing-replies.ts'
 import { type Cluster, nameServers, type Problem } from './problem.ts'
-import { completeRemedy } from './remedies.ts'
+import { completeAdvice } from './remedies.ts'
 import { listProblemsUnderLeader } from './replication.ts'
 import { listToleratedFaults } from './tolerated-faults.ts'
 
@@ -152,7 +152,7 @@ function challengesLeader(server: ServerViewModel, leader: ServerViewModel, fram
  */
 function splitIntoCaptions(problem: Problem, frame: Frame): Caption[] {
   const { headline, findings = [], isCutOff = false, lesson } = problem
-  const remedy = completeRemedy(problem.remedy, frame)
+  const remedy = completeAdvice(problem.remedy, frame)
   const advice = remedy === null ? [] : [remedy]
   const details = [...findings.slice(0, 1), ...advice, ...findings.slice(1)]
   // A problem without details still gets one caption, for its headline.

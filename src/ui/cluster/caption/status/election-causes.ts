@@ -131,7 +131,7 @@ const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
  */
 function describeCutLink(
   { from, to, recentWinners }: StandingCause,
-  { cuts, servers }: Frame,
+  { cuts, servers, highestCommitIndex }: Frame,
 ): Problem | null {
   const unheardServers = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
   if (unheardServers.length === 0) return null
@@ -145,7 +145,11 @@ function describeCutLink(
     areLogsEqual &&
     new Set(recentWinners).size === 2 &&
     recentWinners.every((id) => pair.servers.includes(id))
-  const remedy = isOnlyCutLink ? stateClaim('restoreLinkToSettle', pair) : stateClaim('healToSettle')
+  // Each election that it loses leaves the race open to the servers that reach both.
+  const endsByItself = (servers[to - 1] as ServerViewModel).lastIndex < highestCommitIndex
+  const remedy = isOnlyCutLink
+    ? stateClaim(endsByItself ? 'thirdServerWillWin' : 'restoreLinkToSettle', pair)
+    : stateClaim('healToSettle')
   const problem =
     isCutBothWays && doBothKeepWinning
       ? {

@@ -41,9 +41,15 @@ export function describeLackOfLeader(cluster: Cluster): Problem {
   // Say which members lack committed entries, and which have entries beyond them.
   const committedLength = Math.min(frame.highestCommitIndex, mostUpToDate.lastIndex)
   const logs = describeLogs(members, cluster, committedLength)
+  const paused = members.filter(({ state, role }) => state === 'paused' && role !== 'leader')
   return {
     headline: describeLeadership(frame),
-    findings: [...explainLackOfMajority(frame), ...describeFutileElections(cluster), ...logs.findings],
+    findings: [
+      ...(paused.length > 0 ? [stateClaim('serversArePaused', nameServers(paused))] : []),
+      ...explainLackOfMajority(frame),
+      ...describeFutileElections(cluster),
+      ...logs.findings,
+    ],
     commands: listCommands(listUnansweredCommands(frame.clients)),
     remedy: suggestRestoringMajority(frame),
     isCutOff: listOneWayLinks(frame).length > 0 || listLeadersWithoutQuorum(frame).length > 0,

@@ -1,8 +1,9 @@
 import { groups, least } from 'd3-array'
 import { dequal } from 'dequal'
-import { listUnansweredCommands } from '#analysis/queries/clients.ts'
+import { isInFlight, listUnansweredCommands } from '#analysis/queries/clients.ts'
 import { stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
+import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { findOfferedRetry } from '#services/actions/suggestions.ts'
@@ -33,7 +34,10 @@ export function addMissingReplies(
     ),
   )
   const byOutcome = groups(
-    unanswered.filter(({ command }) => findBlockingProblem(command) === undefined),
+    unanswered.filter(
+      (operation) =>
+        !findBlockingProblem(operation.command) && !isInFlight(operation, MANUAL_CLIENT_ID, frame),
+    ),
     (operation): CommandOutcome => {
       // A command marked `once` is not resent when no reply comes, so its outcome is read from the logs. Those
       // cannot be trusted if Raft's invariants may be broken.

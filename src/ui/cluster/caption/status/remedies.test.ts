@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
-import { formatRepairs } from '#content/narration/repairs.ts'
+import { formatRemedies } from '#content/narration/remedies.ts'
 import { millis } from '#core/base/ids.ts'
 import {
   type Act,
@@ -13,7 +13,7 @@ import {
   slowLink,
 } from '#core/simulation/testing/short-scripts.ts'
 import { changeSettings, frameUnderS1, isolate } from '#engine/worker/testing/examples.ts'
-import { completeRemedy } from './remedies.ts'
+import { completeAdvice } from './remedies.ts'
 
 const fastClock = (server: number): Act => ({ kind: 'SetClock', server, rate: 2000 })
 const loss = (percent: number) => changeSettings({ loss: 10_000 * percent })
@@ -27,7 +27,7 @@ test.for<[StateClaimId, string, Act[]]>([
   ['resetClockToSettle', 'one wrong clock', [fastClock(2)]],
   ['nextCommandCommits', 'a wrong clock that has caused no election', [fastClock(2)]],
 ])('%s is enough with %s', ([id, , acts]) => {
-  expect(completeRemedy(stateClaim(id), frameUnderS1(acts))?.id).toBe(id)
+  expect(completeAdvice(stateClaim(id), frameUnderS1(acts))?.id).toBe(id)
 })
 
 test.for<[StateClaimId, RegExp, Act[]]>([
@@ -41,11 +41,11 @@ test.for<[StateClaimId, RegExp, Act[]]>([
   ['healToRejoin', /150 to 300/, [timeouts(60, 90)]],
   ['healToRejoin', /450 to 900/, [timeouts(400, 409)]],
   ['healToRejoin', /500 to 1000/, [slowLink(2, 3, 50), disk(3, 30)]],
-])('%s gives way to the repairs %s', ([id, expected, acts]) => {
-  const remedy = completeRemedy(stateClaim(id), frameUnderS1(acts))
-  expect(formatRepairs(remedy?.values.repairs ?? [])).toMatch(expected)
+])('%s gives way to the remedies %s', ([id, expected, acts]) => {
+  const remedy = completeAdvice(stateClaim(id), frameUnderS1(acts))
+  expect(formatRemedies(remedy?.values.remedies ?? [])).toMatch(expected)
 })
 
-test('there is no advice if timeouts cannot be made long enough', () => {
-  expect(completeRemedy(stateClaim('healToRejoin'), frameUnderS1([timeouts(40_000, 40_000)]))).toBeNull()
+test('there is no advice if timeouts is impossible long enough', () => {
+  expect(completeAdvice(stateClaim('healToRejoin'), frameUnderS1([timeouts(40_000, 40_000)]))).toBeNull()
 })

@@ -1,15 +1,15 @@
 import { clusterConfiguration, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { type Claim, type ClaimId, stateClaim } from '#content/narration/facts/claim.ts'
-import type { Repair } from '#content/narration/repairs.ts'
+import type { Remedy } from '#content/narration/remedies.ts'
 import { isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { areTimeoutsTooTight, chooseTimeouts } from './timing.ts'
 import { NORMAL_CLOCK_RATE } from './tolerated-faults.ts'
 
-type RepairKind = Repair['kind']
+type RemedyKind = Remedy['kind']
 
-/** The repairs that each remedy asks for, by the ID of its sentence. */
-const REPAIRS_BY_REMEDY: Partial<Record<ClaimId, readonly RepairKind[]>> = {
+/** The remedies that each piece of advice asks for, by the ID of its sentence. */
+const REMEDIES_BY_ADVICE: Partial<Record<ClaimId, readonly RemedyKind[]>> = {
   bringBackForMajority: ['restart', 'resume'],
   restartForMajority: ['restart'],
   restartAndHeal: ['restart', 'heal'],
@@ -24,7 +24,7 @@ const REPAIRS_BY_REMEDY: Partial<Record<ClaimId, readonly RepairKind[]>> = {
   raiseTimeoutsToSettle: ['raiseTimeouts'],
 }
 
-/** These remedies make predictions that come true only if a leader stays in office. */
+/** These sentences make predictions that come true only if a leader stays in office. */
 const NEED_LASTING_LEADER: readonly ClaimId[] = [
   'nextCommandReplaces',
   'nextCommandCommits',
@@ -32,36 +32,37 @@ const NEED_LASTING_LEADER: readonly ClaimId[] = [
   'bringBackToCatchUp',
   'bringBackAndSend',
   'tieWillBreak',
+  'thirdServerWillWin',
 ]
 
 /** A loss rate of up to 5% hardly ever drops enough heartbeats in a row to start an election. */
 const HARMLESS_LOSS_PPM = 50_000
 
 /**
- * A remedy asks for one or two repairs, such as `heal`. Returns `remedy` if no other fault would keep it from working.
- * Otherwise, returns a remedy that lists the repairs for all the faults, most urgent first, or `null` if one of those
- * repairs cannot be made.
+ * Advice asks for one or two remedies, such as `heal`. Returns `advice` if no other fault would keep it from working.
+ * Otherwise, returns advice that lists the remedies for all the faults, most urgent first, or `null` if one of those
+ * remedies is impossible.
  */
-export function completeRemedy(remedy: Claim | null, frame: Frame): Claim | null {
+export function completeAdvice(advice: Claim | null, frame: Frame): Claim | null {
   // A sentence without an ID, such as a general truth about Raft, promises nothing about this run.
-  if (remedy === null || remedy.id === null) return remedy
-  if (NEED_LASTING_LEADER.includes(remedy.id)) return completePrediction(remedy, frame)
-  const asked = REPAIRS_BY_REMEDY[remedy.id]
-  if (asked === undefined) return remedy
-  const needed = listNeededRepairs(frame)
+  if (advice === null || advice.id === null) return advice
+  if (NEED_LASTING_LEADER.includes(advice.id)) return completePrediction(advice, frame)
+  const asked = REMEDIES_BY_ADVICE[advice.id]
+  if (asked === undefined) return advice
+  const needed = listNeededRemedies(frame)
   const isEnough = needed.every((kind) => asked.includes(kind)) && !mustNameServers(asked, frame)
-  return isEnough ? remedy : suggestRepairs([...asked, ...needed], frame)
+  return isEnough ? advice : suggestRemedies([...asked, ...needed], frame)
 }
 
-/** Keeps a remedy that depends on a lasting leader, or replaces it with the needed repairs if the leader is at risk. */
-function completePrediction(remedy: Claim, frame: Frame): Claim | null {
-  if (!isLeaderAtRisk(frame)) return remedy
-  const needed = listNeededRepairs(frame)
-  // The `bringBack…` remedies ask to restart or resume servers, and their replacement must still ask for that.
+/** Keeps advice that depends on a lasting leader, or replaces it with the needed remedies if the leader is at risk. */
+function completePrediction(advice: Claim, frame: Frame): Claim | null {
+  if (!isLeaderAtRisk(frame)) return advice
+  const needed = listNeededRemedies(frame)
+  // The `bringBack…` sentences ask to restart or resume servers, and their replacement must still ask for that.
   // Their value `state` says whether those servers are down or paused. The other predictions have no such value.
-  const stoppedState = remedy.values.state
-  if (!stoppedState) return suggestRepairs(needed, frame)
-  return suggestRepairs([stoppedState === 'down' ? 'restart' : 'resume', ...needed], frame)
+  const stoppedState = advice.values.state
+  if (!stoppedState) return suggestRemedies(needed, frame)
+  return suggestRemedies([stoppedState === 'down' ? 'restart' : 'resume', ...needed], frame)
 }
 
 /**
@@ -69,29 +70,29 @@ function completePrediction(remedy: Claim, frame: Frame): Claim | null {
  * if a fault has caused a recent election, because a leader that they have not disturbed lately is likely to last.
  */
 function isLeaderAtRisk(frame: Frame): boolean {
-  const repairs = listRepairsForLeader(frame)
+  const remedies = listRemediesForLeader(frame)
   const hasFaultCausedElection = Boolean(frame.diagnosis?.obstacle)
-  return hasFaultCausedElection ? repairs.length > 0 : repairs.includes('stopLoss')
+  return hasFaultCausedElection ? remedies.length > 0 : remedies.includes('stopLoss')
 }
 
-const listNeededRepairs = (frame: Frame): RepairKind[] => [
-  ...listRepairsForConnectivity(frame),
-  ...listRepairsForLeader(frame),
+const listNeededRemedies = (frame: Frame): RemedyKind[] => [
+  ...listRemediesForConnectivity(frame),
+  ...listRemediesForLeader(frame),
 ]
 
-/** Lists the repairs that it takes for a majority to be running and for no link to be cut. */
-function listRepairsForConnectivity(frame: Frame): RepairKind[] {
-  const kinds: RepairKind[] = frame.cuts.length > 0 ? ['heal'] : []
+/** Lists the remedies that it takes for a majority to be running and for no link to be cut. */
+function listRemediesForConnectivity(frame: Frame): RemedyKind[] {
+  const kinds: RemedyKind[] = frame.cuts.length > 0 ? ['heal'] : []
   if (findRunningVoterShortage(frame) === null) return kinds
   if (listMembersIn('down', frame).length > 0) kinds.push('restart')
   if (listMembersIn('paused', frame).length > 0) kinds.push('resume')
   return kinds
 }
 
-/** Lists the repairs for the faults that can depose a leader although it reaches every member. */
-function listRepairsForLeader(frame: Frame): RepairKind[] {
+/** Lists the remedies for the faults that can depose a leader although it reaches every member. */
+function listRemediesForLeader(frame: Frame): RemedyKind[] {
   const { settings, linkOverrides } = frame
-  const kinds: RepairKind[] = []
+  const kinds: RemedyKind[] = []
   const lossRates = [settings.loss, ...linkOverrides.map((link) => link.settings.loss)]
   if (lossRates.some((loss) => loss > HARMLESS_LOSS_PPM)) kinds.push('stopLoss')
   const areCandidatesIgnored = settings.preVote || settings.checkQuorum
@@ -103,11 +104,11 @@ function listRepairsForLeader(frame: Frame): RepairKind[] {
 }
 
 /**
- * Whether the usual remedy is too vague, so that it must name the servers to repair. "Restart a server"
+ * Whether the usual advice is too vague, so that it must name the servers. "Restart a server"
  * misleads if restarting some server would not count toward the majority. Asking to reset one clock falls
  * short if several are wrong.
  */
-function mustNameServers(asked: readonly RepairKind[], frame: Frame): boolean {
+function mustNameServers(asked: readonly RemedyKind[], frame: Frame): boolean {
   if (asked.includes('resetClocks')) return listWrongClocks(frame).length > 1
   const { voters, next } = clusterConfiguration(frame.servers)
   // During joint consensus (`next` is set), it matters which server is restarted.
@@ -119,13 +120,13 @@ function mustNameServers(asked: readonly RepairKind[], frame: Frame): boolean {
 }
 
 /**
- * Lists the given repairs in one sentence. Returns `null` if none applies, or if the timeouts cannot be
+ * Lists the given remedies in one sentence. Returns `null` if none applies, or if the timeouts cannot be
  * raised enough.
  */
-function suggestRepairs(kinds: readonly RepairKind[], frame: Frame): Claim | null {
+function suggestRemedies(kinds: readonly RemedyKind[], frame: Frame): Claim | null {
   const timeouts = chooseTimeouts(frame)
   if (timeouts === null && kinds.includes('raiseTimeouts')) return null
-  const mostUrgentFirst: Repair[] = [
+  const mostUrgentFirst: Remedy[] = [
     { kind: 'restart', servers: listMembersIn('down', frame) },
     { kind: 'resume', servers: listMembersIn('paused', frame) },
     { kind: 'heal' },
@@ -134,10 +135,10 @@ function suggestRepairs(kinds: readonly RepairKind[], frame: Frame): Claim | nul
     { kind: 'resetClocks', servers: listWrongClocks(frame) },
     ...(timeouts ? [{ kind: 'raiseTimeouts', ...timeouts } as const] : []),
   ]
-  const repairs = mostUrgentFirst
+  const remedies = mostUrgentFirst
     .filter(({ kind }) => kinds.includes(kind))
-    .filter((repair) => !('servers' in repair) || repair.servers.length > 0)
-  return repairs.length === 0 ? null : stateClaim('repairsToSettle', { repairs })
+    .filter((remedy) => !('servers' in remedy) || remedy.servers.length > 0)
+  return remedies.length === 0 ? null : stateClaim('remediesToSettle', { remedies })
 }
 
 /** Whether a running server has not learned of its removal, and so will keep starting elections (§6). */

@@ -35,9 +35,22 @@ export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
     ...(frame.settings.clientRate > 0 && !hasStuckWrite(frame, leader)
       ? [describeWorkload(cluster)]
       : listReplicationProblems(connected, cluster)),
+    ...describePendingChange(cluster),
     ...describeCutOffServers(cutOff, cluster),
     ...describeStoppedServers('down', cluster),
     ...describeStoppedServers('paused', cluster),
+  ]
+}
+
+/** Says that a membership change waits for its new servers (Thesis §4.2.1), if one does. */
+function describePendingChange({ mostUpToDate: { id, leaderState } }: Cluster): Problem[] {
+  const servers = leaderState?.change?.learners ?? []
+  if (servers.length === 0) return []
+  return [
+    {
+      headline: stateClaim('awaitsNewServers', { leader: id, servers }),
+      remedy: remark('A new server votes only after that.'),
+    },
   ]
 }
 

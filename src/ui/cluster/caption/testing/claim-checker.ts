@@ -7,6 +7,7 @@ import {
   listFactClaims,
 } from '#content/narration/facts/describe-fact.ts'
 import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
+import { OUTCOME_FORMATTERS } from '#content/narration/facts/outcomes.ts'
 import { isServer, logIndex, type NodeId, serverId } from '#core/base/ids.ts'
 import type { NonFatalCheckerFinding, SafetyViolation } from '#core/check/properties.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
@@ -75,6 +76,7 @@ export class ClaimChecker {
       const added = history.recording.facts.filter((record) => record.event === after.eventCount - 1)
       const origin = { event: after.eventCount - 1, at: after.now, cause }
       const records = facts.map((fact) => added.find((record) => record.fact === fact) ?? { ...origin, fact })
+      records.push(...added.filter(({ fact }) => fact.kind in OUTCOME_FORMATTERS))
       simultaneous = [...simultaneous.filter(({ at }) => at === after.now), ...records]
       events[after.eventCount - 1] = event
       recorded.push(...added)
@@ -90,7 +92,7 @@ export class ClaimChecker {
         if (summary !== undefined || record.sidesBefore !== undefined) captions.push({ record, event })
       }
       // Frames are slow to build, and routine traffic changes nothing that a caption says.
-      if (captions.length === 0 || facts.every((fact) => factImportance(fact) === 'quiet')) continue
+      if (captions.length === 0 || records.every(({ fact }) => factImportance(fact) === 'quiet')) continue
       const frame = buildFrame(
         history,
         0,

@@ -123,6 +123,8 @@ export const SCRIPTED_RUNS = {
   ]),
   'a stalled disk': run(3, [50, { kind: 'StallDisk', server: 1, duration: millis(500) }, send(1)]),
   'one cut link': run(5, [100, cut(1, 2), cut(2, 1)]),
+  'one cut link and a write': { ...run(3, [100, cut(1, 2), cut(2, 1), send(1)]), seed: 2 },
+  'a new server that is down': run(3, [50, send(1)], [150, change([4]), crash(4)]),
   'a server that hears nobody': run(3, [50, cut(1, 3), cut(2, 3)]),
   'lost votes': run(5, [50, setLoss(40)], [200, crash(1)]),
   'lossy links': run(2, [50, lossyLink(1, 2, 80), lossyLink(2, 1, 80)]),

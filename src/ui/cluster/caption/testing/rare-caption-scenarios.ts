@@ -8,6 +8,7 @@ import {
   change,
   crash,
   cut,
+  delay,
   disk,
   drop,
   duplicate,
@@ -40,6 +41,18 @@ const setLinks = (set: typeof cut, servers: number[], peers: number[]): Act[] =>
   cross(servers, peers).flatMap(([a, b]) => [set(a, b), set(b, a)])
 
 const ELECTIONS = {
+  'heartbeats reset edited timers': shortRun({}, ELECT_S1, [
+    25,
+    ...[2, 3].map((server): Act => ({ kind: 'SetTimer', server, remaining: millis(45) })),
+  ]),
+  'held messages arrive': shortRun(
+    {},
+    ELECT_S1,
+    [22, delay(1, 2, 2, 130), delay(1, 3, 2, 200), put()],
+    [170, timeOut(2)],
+  ),
+  'requests find a crashed leader': shortRun({}, ELECT_S1, [40, putOnce('1'), putOnce('2'), crash(1)]),
+  'the network loses a request': shortRun({ settings: { loss: 1_000_000 } }, [1, putOnce('1')]),
   'two candidates give way to a third': shortRun({ servers: 5 }, ELECT_S1, [5, timeOut(2), timeOut(3)]),
   'a minority counts as a quorum': shortRun(
     { logs: ['1', '', ''], settings: { countMinority: true, preVote: true, reads: 'readIndex' } },

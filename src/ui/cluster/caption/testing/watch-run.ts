@@ -1,9 +1,7 @@
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { findCaptionSubject } from '../caption-subject.ts'
-import { chooseCaption } from '../caption-text.ts'
-import type { CaptionSample } from './story/viewer.ts'
+import { type CaptionSample, readCaption } from './story/viewer.ts'
 
 /** Plays a run at Auto speed for `viewingMs`, and returns its caption every `stepMs`. */
 export function watchRun(
@@ -11,17 +9,17 @@ export function watchRun(
   { viewingMs = 90_000, stepMs = 200 } = {},
 ): CaptionSample[] {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
+  let previous: CaptionSample | undefined
   return Array.from({ length: viewingMs / stepMs }, (_, i) => {
     const moment = playback.momentAt(i * stepMs)
-    const subject = findCaptionSubject(moment)
-    const claims = subject === null ? [] : chooseCaption(subject, moment).claims
-    return {
+    previous = {
       atMs: i * stepMs,
       durationMs: stepMs,
       eventCount: moment.frame.eventCount,
       stage: moment.position.stage,
-      claims,
+      claims: readCaption(moment, previous),
       isInterrupted: false,
     }
+    return previous
   })
 }

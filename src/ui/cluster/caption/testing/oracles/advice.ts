@@ -2,7 +2,7 @@
 // They do only what the advice says, so the run's other faults stay in place.
 
 import { greatest } from 'd3-array'
-import type { Repair } from '#content/narration/repairs.ts'
+import type { Remedy } from '#content/narration/remedies.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { type Act, put, restart, restore, resume } from '#core/simulation/testing/short-scripts.ts'
@@ -34,6 +34,10 @@ export const ADVICE_ORACLES = {
     const isApart = (id: ServerId) => !run.hasMajority(id) || !run.areConnected(id, findLeader(run) ?? id)
     return servers.every(isApart) && settles(run.after(HEAL))
   },
+  thirdServerWillWin({ servers }, run) {
+    const later = run.after()
+    return later.reaches(({ leaders }) => leaders.some((id) => !servers.includes(id)), 200) && settles(later)
+  },
   tieWillBreak: (_, run) => run.after().reaches((later) => findLeader(later) !== undefined),
   healToSettle: (_, run) => settlesAfter(run, { kind: 'heal' }),
   restoreLinkToSettle: ({ servers: [a = 0, b = 0] }, run) =>
@@ -43,7 +47,7 @@ export const ADVICE_ORACLES = {
   resetClockToSettle: ({ server }, run) => settlesAfter(run, { kind: 'resetClocks', servers: [server] }),
   raiseTimeoutsToSettle: ({ timeout, longestTimeout }, run) =>
     settlesAfter(run, { kind: 'raiseTimeouts', timeout, longestTimeout }),
-  repairsToSettle: ({ repairs }, run) => settlesAfter(run, ...repairs),
+  remediesToSettle: ({ remedies }, run) => settlesAfter(run, ...remedies),
 } satisfies Record<string, StateOracle>
 
 const HEAL: Act = { kind: 'Heal' }
@@ -91,16 +95,16 @@ function restartingIsEnough(count: number, run: StateEvidence): boolean {
   return run.listIn('up').length + count === run.majority && settles(run.after(...restarts))
 }
 
-/** Returns the interventions that make a repair. There are none if the run does not have the fault. */
-function listActs(repair: Repair, run: StateEvidence): Act[] {
-  switch (repair.kind) {
+/** Returns the interventions that apply a remedy. There are none if the run does not have the fault. */
+function listActs(remedy: Remedy, run: StateEvidence): Act[] {
+  switch (remedy.kind) {
     case 'restart':
-      return repair.servers.every((id) => !run.host(id).up) ? repair.servers.map(restart) : []
+      return remedy.servers.every((id) => !run.host(id).up) ? remedy.servers.map(restart) : []
     case 'resume':
-      return repair.servers.every((id) => run.host(id).paused) ? repair.servers.map(resume) : []
+      return remedy.servers.every((id) => run.host(id).paused) ? remedy.servers.map(resume) : []
     case 'resetClocks':
-      return repair.servers.every((id) => run.host(id).clock.rate !== 1000)
-        ? repair.servers.map(resetClock)
+      return remedy.servers.every((id) => run.host(id).clock.rate !== 1000)
+        ? remedy.servers.map(resetClock)
         : []
     case 'heal':
       return hasCut(run) ? [HEAL] : []
@@ -111,7 +115,7 @@ function listActs(repair: Repair, run: StateEvidence): Act[] {
         ? [USE_PRE_VOTE]
         : []
     case 'raiseTimeouts': {
-      const settings = { electionTimeoutMin: repair.timeout, electionTimeoutMax: repair.longestTimeout }
+      const settings = { electionTimeoutMin: remedy.timeout, electionTimeoutMax: remedy.longestTimeout }
       return hasOddTiming(run) ? [{ kind: 'Change', settings }] : []
     }
   }
@@ -138,9 +142,9 @@ const hasOddTiming = (run: StateEvidence) =>
   listLinks(run).some(({ from, to }) => run.link(from, to).latencyMax > DEFAULT_SETTINGS.latencyMax) ||
   run.acts.some(({ kind }) => kind === 'SetDisk' || kind === 'StallDisk')
 
-/** Whether the run has the fault that each repair is for, and settles after those repairs alone. */
-function settlesAfter(run: StateEvidence, ...repairs: readonly Repair[]): boolean {
-  const acts = repairs.map((repair) => listActs(repair, run))
+/** Whether the run has the fault that each remedy is for, and settles after those remedies alone. */
+function settlesAfter(run: StateEvidence, ...remedies: readonly Remedy[]): boolean {
+  const acts = remedies.map((remedy) => listActs(remedy, run))
   return acts.every(({ length }) => length > 0) && settles(run.after(...acts.flat()))
 }
 

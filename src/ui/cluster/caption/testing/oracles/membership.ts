@@ -36,7 +36,7 @@ export const CONFIGURATION_ORACLES = {
 /** Oracles for a leader that is asked to change the members, and for the reply. */
 export const MEMBERSHIP_CHANGE_ORACLES = {
   postponedChange: (e) => findReply(e)?.result === null && e.is.log.length === e.was.log.length,
-  changeAwaitsCatchUp: ({ was }) => was.change !== null,
+  changeAwaitsCatchUp: ({ was, current }) => was.change !== null && { peers: current.change?.learners ?? [] },
   changeIsUnderWay: (e) =>
     currentConfiguration(e.was).next !== null ||
     e.was.configurations.some(({ index }) => index > 0 && !e.wasCommitted(index)),

@@ -9,6 +9,7 @@ import { FAULT_ORACLES, NO_EFFECT_ORACLES } from './faults.ts'
 import { GROUP_ORACLES } from './groups.ts'
 import { CONFIGURATION_ORACLES, MEMBERSHIP_CHANGE_ORACLES, TRANSFER_ORACLES } from './membership.ts'
 import { NETWORK_ORACLES, SITE_ORACLES } from './network.ts'
+import { OUTCOME_ORACLES } from './outcomes.ts'
 import { FOLLOWER_ORACLES, LEADER_ORACLES, PERFORMANCE_ORACLES } from './replication.ts'
 import { SNAPSHOT_ORACLES } from './snapshots.ts'
 
@@ -34,6 +35,7 @@ export const ORACLES: Readonly<Record<EventClaimId, Oracle>> = {
   ...NO_EFFECT_ORACLES,
   ...EDIT_ORACLES,
   ...NETWORK_ORACLES,
+  ...OUTCOME_ORACLES,
   ...SITE_ORACLES,
   ...COMBINED_ORACLES,
   ...GROUP_ORACLES,

@@ -51,6 +51,7 @@ const LEADERSHIP_ORACLES = {
     ),
   serversStopped: ({ leader, servers, state }, run) =>
     isWorking(leader, run) && each(servers, (id) => run.listIn(state).includes(id)),
+  serversArePaused: ({ servers }, run) => each(servers, (id) => run.host(id).paused),
   keepTimingOut: ({ servers }, run) =>
     each(
       servers,
@@ -80,6 +81,7 @@ const LOG_ORACLES = {
   stillCopying: ({ leader }, run) =>
     isWorking(leader, run) &&
     run.server(leader).peers.some(({ matchIndex }) => matchIndex < run.server(leader).log.length),
+  awaitsNewServers: ({ leader, servers }, run) => dequal(servers, run.server(leader).change?.learners),
   logsDiffer: ({ server, servers }, run) =>
     each(servers, (id) => !dequal(run.entries(id), run.entries(server))),
   lackEntries: ({ servers }, run) =>
@@ -120,7 +122,8 @@ const CLIENT_ORACLES = {
   noReply: isUnanswered,
   noReplyMayRetry: isUnanswered,
   mayWaitOrRetry: isUnanswered,
-  committedWithoutReply: (values, run) => isUnanswered(values, run) && areCommitted(values, run),
+  committedWithoutReply: (values, run) =>
+    isUnanswered(values, run) && areCommitted(values, run) && !isReplyInFlight(values, run),
   retryWouldDuplicate: areCommitted,
   lostWithoutReply: (values, run) =>
     isUnanswered(values, run) &&
@@ -293,6 +296,14 @@ function listOperations({ client, commands }: StatedValues, { world }: StateEvid
 function isUnanswered(values: StatedValues, run: StateEvidence): boolean {
   return each(listOperations(values, run), ({ state }) => state !== 'answered')
 }
+
+const isReplyInFlight = (values: StatedValues, run: StateEvidence): boolean =>
+  [...run.world.network.inFlight.all()].some(
+    ({ message }) =>
+      message.kind === 'ClientReply' &&
+      message.to === values.client &&
+      listOperations(values, run).some(({ serial }) => serial === message.serial),
+  )
 
 function isSentOnce(values: StatedValues, run: StateEvidence): boolean {
   return each(listOperations(values, run), ({ once }) => once === true)

@@ -68,6 +68,23 @@ export async function listSequences({
 export const watchSequence = async (sequence: PressSequence): Promise<Viewing> =>
   (await pressAll(sequence)).watchUntilRest()
 
+/** Has a user press six random buttons, 0.3 to 3 s apart, with 3, 5 or 9 servers. *Send a command* is the favorite. */
+export async function watchImpatientUser(seed: number): Promise<Viewing & PressSequence> {
+  const random = new RandomSequence(seed, RandomPurpose.Search, 0)
+  const servers = random.pick([3, 5, 9])
+  const viewer = await Viewer.open(servers)
+  const presses: PressSequence['presses'][number][] = []
+  while (presses.length < 6) {
+    const afterMs = presses.length === 0 ? GAP_MS.late : 100 * random.between(3, 30)
+    await viewer.watch(afterMs)
+    const buttons = viewer.listButtons()
+    const button = random.pick([...buttons.slice(0, 1), ...buttons])
+    await viewer.press(button)
+    presses.push({ afterMs, button })
+  }
+  return { servers, presses, ...(await viewer.watchUntilRest()) }
+}
+
 /** Formats a sequence with the seconds before each press, as in `5 servers: 14 split, 0.7 sendTo S3`. */
 export function formatSequence({ servers, presses }: PressSequence): string {
   const formatButton = (button: BarButton) =>

@@ -7,7 +7,7 @@ import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
-import { findCaptionSubject } from '../../caption-subject.ts'
+import { findCaptionSubject, isBetweenCaptions } from '../../caption-subject.ts'
 import { chooseCaption } from '../../caption-text.ts'
 
 /** The time between two samples. It is longer once the cluster has not changed for `QUIET_MS`. */
@@ -26,7 +26,7 @@ export interface CaptionSample {
   readonly eventCount: number
   /** Set if the last of them has been shown only through this stage. */
   readonly stage?: InnerStage | undefined
-  /** The headline and the detail. Empty before the first key event. */
+  /** The headline and the detail. Empty before the first beat. */
   readonly claims: readonly Claim[]
   /** Whether this is the instant just before one of the user's actions takes effect. */
   readonly isInterrupted: boolean
@@ -105,7 +105,7 @@ export class Viewer {
       durationMs,
       eventCount,
       stage: this.moment.position.stage,
-      claims: this.readCaption(),
+      claims: readCaption(this.moment, this.samples.at(-1)),
       isInterrupted: false,
     })
     this.nowMs += durationMs
@@ -120,12 +120,15 @@ export class Viewer {
     do await player.settled()
     while (player.isSeeking())
   }
+}
 
-  private readCaption(): readonly Claim[] {
-    const { moment } = this
-    const subject = findCaptionSubject(moment)
-    return subject === null ? [] : chooseCaption(subject, moment).claims
-  }
+/** Returns the sentences that the page shows as it plays from one sample to a moment. */
+export function readCaption(moment: PlaybackMoment, previous: CaptionSample | undefined): readonly Claim[] {
+  const isShown =
+    previous?.isInterrupted === false && previous.eventCount >= (moment.beat?.position.eventCount ?? 0)
+  if (isShown && isBetweenCaptions(moment)) return previous.claims
+  const subject = findCaptionSubject(moment)
+  return subject === null ? [] : chooseCaption(subject, moment).claims
 }
 
 /** Returns a text that changes as long as a cluster is not at rest. A minority's elections never end, so they do not count. */
