@@ -132,9 +132,14 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     expect(await readTimeMs(page)).toBe(0)
     await press(page, 'PageDown')
     const caption = page.getByRole('region', { name: 'What happened' })
-    await expect(caption).toContainText(sourcePattern('startsElection'))
+    await expect(caption).toContainText(sourcePattern('timesOut'))
     const votes = sourcePattern('groupVoted', { servers: 'S1, S2, S4 and S5', candidate: 'S3' })
-    for (const sentence of [votes, sourcePattern('isNowLeader', { server: 'S3' })]) {
+    for (const sentence of [
+      /raises its term/,
+      /learns of term 1/,
+      votes,
+      sourcePattern('isNowLeader', { server: 'S3' }),
+    ]) {
       await press(page, 'PageDown')
       await expect(caption).toContainText(sentence)
     }

@@ -4,7 +4,7 @@
 
 import { greatest, groups, max } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { ServerId, Term } from '#core/base/ids.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
@@ -49,8 +49,8 @@ export interface StandingCause extends ElectionObstacle {
 
 /** Why there have been elections lately. */
 export interface ElectionDiagnosis {
-  /** The term of the latest election. */
-  readonly term: Term
+  /** The index of the latest election's first timeout. */
+  readonly event: number
   /** What led to that election, or `null` if no message was obstructed, as at the start or after a leader's crash. */
   readonly obstacle: ElectionObstacle | null
   /** `null` unless elections keep repeating and an obstacle explains why. */
@@ -88,8 +88,7 @@ export class ElectionDiagnoser {
     if (latest === undefined) return null
     // All candidates of one election share a caption. Explain the first, so that it does not change as others join.
     const first = recent.find((timeout) => isInSameElection(timeout, latest)) ?? latest
-    const { term } = latest.fact
-    return { term, obstacle: this.findObstacle(first), standingCause: this.findStandingCause() }
+    return { event: first.event, obstacle: this.findObstacle(first), standingCause: this.findStandingCause() }
   }
 
   private findStandingCause(): StandingCause | null {

@@ -18,19 +18,31 @@ const REPAIR_STAGES = ['request', 'stepDown', 'reject', 'backUp', 'match', 'dele
 export type RepairStage = (typeof REPAIR_STAGES)[number]
 
 /**
- * One rule's share of a command or a log repair (§5.3). `otherRepair` sums up an event of a repair whose own stages are
- * not shown.
+ * A follower times out and campaigns. A voter takes the new term, compares the logs if they differ, and votes. The
+ * outcome is a victory, a split vote or a defeat, and a winner announces itself with a heartbeat (§5.2).
  */
-export type Stage = CommandStage | RepairStage | 'otherRepair'
+const ELECTION_STAGES = ['timeOut', 'campaign', 'newTerm', 'compare', 'vote', 'outcome', 'announce'] as const
 
-/** Whether a stage belongs to a log repair, as opposed to a command. */
+/** Whether a stage belongs to an election. */
+export const isElectionStage = (stage: Stage | undefined): boolean =>
+  ELECTION_STAGES.some((own) => own === stage)
+
+/**
+ * One rule's share of an election, a command or a log repair.
+ * `otherRepair` sums up an event of a repair whose own stages are not shown.
+ */
+export type Stage = (typeof ELECTION_STAGES)[number] | CommandStage | RepairStage | 'otherRepair'
+
+/** Whether a stage belongs to a log repair. */
 export const isRepairStage = (stage: Stage): boolean =>
   stage === 'otherRepair' || REPAIR_STAGES.some((repairStage) => repairStage === stage)
 
 /** The stages after which playback can stop inside an event, in the order in which they come there. */
 export const INNER_STAGES = [
+  'timeOut',
   'request',
   'roleChange',
+  'compare',
   'append',
   'commit',
   'match',

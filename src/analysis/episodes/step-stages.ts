@@ -6,7 +6,7 @@ import type { Stage } from './stages.ts'
  * - `reply`: a client receives its reply.
  * - `roleChange`: a change of role that more of the event follows. If a leader steps down, it is always `stepDown`.
  * - `stuck`: the cluster has fallen quiet in a state that will not change by itself.
- * - `event`: any other rest, such as a round of votes.
+ * - `event`: any other rest, such as a crash.
  *
  * A repair's `copy` is called `append` here, as in Figure 2. No event has both kinds of append.
  */

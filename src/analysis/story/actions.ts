@@ -35,4 +35,4 @@ export function crashesBeforeSending(event: RecordedEvent, ahead: readonly Recor
 }
 
 /** Whether a fact says what became of one of the user's actions. Its beat is told, however routine it is otherwise. */
-export const isOutcome = (record: FactRecord): boolean => findCategory([record])?.topic === 'outcome'
+export const isOutcome = (record: FactRecord): boolean => findCategory([record])?.topic === 'actionOutcome'

@@ -1,30 +1,9 @@
-// The beats of an election (§5.2).
+// Which beats of an election Auto speed tells (§5.2).
 
-import { type FactRecord, findRecord } from '#core/simulation/history/records.ts'
-import type { Beat, BeatContent, Hindsight } from './beat.ts'
-import { type Category, ELECTION_TOPICS, findCategory, isEssentialFact, isFaultTopic } from './topics.ts'
-
-/** Returns a server's change of role as a beat of its own, which the rest of the event follows. */
-export function listRoleChange(eventFacts: readonly FactRecord[]): BeatContent[] {
-  const facts = eventFacts.filter(({ fact }) =>
-    ['TermAdopted', 'YieldedToLeader', 'BecameCandidate'].includes(fact.kind),
-  )
-  const category = findCategory(facts)
-  return category === null ? [] : [{ ...category, facts, endsAfter: 'roleChange' }]
-}
-
-/**
- * Returns a refused or split vote that follows a change of role in the same event. A leader can step down for a
- * candidate and then refuse it (§5.4.1), and a new candidate's own vote can leave nobody able to win.
- */
-export function listVoteAfterRoleChange(eventFacts: readonly FactRecord[]): BeatContent[] {
-  const outcome = findRecord(eventFacts, 'VoteRefused') ?? findRecord(eventFacts, 'VoteSplit')
-  if (outcome === undefined) return []
-  const stepsDown = findRecord(eventFacts, 'TermAdopted')?.fact.role === 'leader'
-  if (!stepsDown && findRecord(eventFacts, 'BecameCandidate') === undefined) return []
-  const facts = eventFacts.slice(eventFacts.indexOf(outcome))
-  return [{ ...(findCategory(facts) as Category), facts }]
-}
+import { findRecord } from '#core/simulation/history/records.ts'
+import { isElectionStage } from '../episodes/stages.ts'
+import type { Beat, Hindsight } from './beat.ts'
+import { type Category, ELECTION_TOPICS, isEssentialFact, isFaultTopic } from './topics.ts'
 
 /** Whether a beat is a server's answer to a request for its vote. */
 export const isBallot = ({ topic }: Category): boolean => topic === 'voteGranted' || topic === 'voteRefused'
@@ -40,19 +19,31 @@ export class ElectionPicker {
   /** By kind of ballot, the latest term in which one was told. */
   private readonly toldBallots = new Map<string, number>()
 
-  /** Returns the beat, or `null` to leave it out. */
+  /** The turns of an election that have had their stage. */
+  private readonly explained = new Set<string>()
+
+  /** Returns the beat, a summary in fewer words, or `null` to leave it out. */
   pick(beat: Beat, hindsight: Hindsight): Beat | null {
+    const turn = nameTurn(beat)
+    const isFirst = turn !== null && !this.explained.has(turn)
+    const isWorthTelling = beat.topic === 'electionRule' ? isFirst : this.isWorthTelling(beat, hindsight)
+    if (!isWorthTelling) return null
+    if (isFirst) this.explained.add(turn)
+    return isFirst || !isElectionStage(beat.stage) ? beat : { ...beat, stage: undefined, isSummary: true }
+  }
+
+  private isWorthTelling(beat: Beat, hindsight: Hindsight): boolean {
     if (isFaultTopic(beat.topic)) {
       this.inMinority.clear()
       this.toldBallots.clear()
     }
     this.decidedTerm = findDecidedTerm(beat) ?? this.decidedTerm
-    if (!ELECTION_TOPICS.includes(beat.topic) && beat.kind !== 'VoteRefused') return beat
+    if (!ELECTION_TOPICS.includes(beat.topic) && beat.kind !== 'VoteRefused') return true
     const servers = beat.facts.flatMap(({ fact }) => ('server' in fact ? (fact.server as number) : []))
     const isFutile = beat.topic !== 'splitVote' && servers.every((id) => this.inMinority.has(id))
     for (const { minority = [] } of beat.facts) for (const id of minority) this.inMinority.add(id)
-    if (isFutile && !(isCampaign(beat) && beat.facts.every(({ minority }) => !minority))) return null
-    return !isBallot(beat) || this.isNews(beat, hindsight) ? beat : null
+    if (isFutile && !(isCampaign(beat) && beat.facts.every(({ minority }) => !minority))) return false
+    return !isBallot(beat) || this.isNews(beat, hindsight)
   }
 
   private isNews(beat: Beat, { previous, listAhead, roundMicros }: Hindsight): boolean {
@@ -68,6 +59,14 @@ export class ElectionPicker {
     this.toldBallots.set(key, term)
     return isFirst || sharesCaption
   }
+}
+
+/** Names the turns that get their stage the first time: a split vote, a deposed leader and a refusal over logs. */
+function nameTurn({ stage, topic, kind, reason }: Beat): string | null {
+  if (!isElectionStage(stage)) return null
+  if (topic === 'splitVote' || topic === 'stepDown') return topic
+  if (stage === 'compare') return kind === 'VoteGranted' ? null : stage
+  return reason === 'LogBehind' ? reason : null
 }
 
 const findDecidedTerm = ({ facts }: Beat): number | undefined =>

@@ -6,7 +6,7 @@ import type { Repair, RepairEvent, RepairRound } from '../episodes/repairs.ts'
 import type { RepairStage } from '../episodes/stages.ts'
 import { type Beat, type BeatContent, type Hindsight, type StoryOptions, toStage } from './beat.ts'
 import { isUsers } from './commands.ts'
-import { listRoleChange } from './elections.ts'
+import { listRoleChange } from './election-stages.ts'
 import { findCategory, isFaultTopic, type Topic } from './topics.ts'
 
 /**

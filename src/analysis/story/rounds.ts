@@ -74,16 +74,19 @@ export class RoundBuilder {
     const latest = beats.at(-1)
     const isCrowded = latest !== undefined && beat.at - latest.at <= roundMicros
     if (getTraits(beat.topic).isMinor && isCrowded && latest.topic !== beat.topic) return
-    if (beat.topic === 'voteRefused' && !needsCaption(beat) && this.addsNothing(beat)) return
+    const continuesEvent = latest?.position.eventCount === beat.position.eventCount
+    if (beat.topic === 'voteRefused' && !needsCaption(beat) && this.addsNothing(beat) && !continuesEvent)
+      return
     const index =
-      beat.repair || beat.messages
+      beat.repair || beat.messages || isAboutOneServer(beat)
         ? -1
         : beats.findLastIndex(
             (other) => isSameRound(other, beat, roundMicros) && dequal(other.entries, beat.entries),
           )
     const [similar, ...between] = index === -1 ? [] : beats.slice(index)
     const joins = similar !== undefined && between.every((other) => this.canPass(similar, other))
-    if (similar !== undefined && !joins && isEcho(beat, between)) return
+    if (similar !== undefined && !joins && !(continuesEvent && isBallot(beat)) && isEcho(beat, between))
+      return
     if (joins) beats.splice(index, 1)
     if (!joins || between.length > 0) this.endLatest(beat)
     beats.push(joins ? joinBeats(similar, beat) : beat)
@@ -102,8 +105,10 @@ export class RoundBuilder {
 
   /** Whether a beat can wait for the rest of its round, although another is then told first. */
   private canPass(beat: Beat, other: Beat): boolean {
+    if (isBallot(beat) && other.topic === 'electionRule')
+      return other.stage === 'newTerm' || other.stage === 'compare'
     if (needsCaption(beat)) return false
-    if (isBallot(beat)) return isBallot(other)
+    if (isBallot(beat)) return isBallot(other) && other.term === beat.term
     const isSelected = beat.facts.some(({ fact }) => 'server' in fact && fact.server === this.selected)
     return beat.topic === 'followers' && other.topic === 'followers' && !isSelected
   }
@@ -129,14 +134,20 @@ export class RoundBuilder {
   }
 }
 
+const isAboutOneServer = ({ topic, stage }: Beat): boolean =>
+  topic === 'electionRule' || stage === 'newTerm' || stage === 'announce'
+
 /** Whether a straggler of a round that has been told is not worth a beat, given the beats since. */
 function isEcho(beat: Beat, since: readonly Beat[]): boolean {
-  if (needsCaption(beat)) return false
+  if (needsCaption(beat) || (beat.topic === 'messageFault' && beat.kind === 'MessageLost')) return false
   if (since.some(({ topic }) => isFaultTopic(topic))) return false
+  // Any vote may turn out to count.
+  if (beat.stage === 'vote')
+    return since.some(({ facts }) => findRecord(facts, 'BecameLeader')?.fact.term === beat.term)
   if (beat.topic !== 'followers') return true
   // The news of a commit is not told again in the middle of a repair.
   const isRepair = ({ stage, topic }: Beat) =>
-    stage === undefined ? topic === 'stepDown' : isRepairStage(stage)
+    topic === 'stepDown' || (stage !== undefined && isRepairStage(stage))
   const hasCaughtUp = since.at(-1)?.stage === 'apply' && !since.some(({ topic }) => topic === 'erasure')
   return beat.stage === 'learn' && since.every(isRepair) && !hasCaughtUp
 }

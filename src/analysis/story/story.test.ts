@@ -69,7 +69,7 @@ test.for<[string, Act]>([
   ['a duplicated heartbeat', duplicate(1, 2, 3)],
   ['a timer that a heartbeat resets', { kind: 'SetTimer', server: 2, remaining: millis(40) }],
 ])('%s has one outcome', ([, act]) => {
-  expect(tell('outline', [75, act])).toMatch(/^\w+ outcome$/)
+  expect(tell('outline', [75, act])).toMatch(/^\w+ actionOutcome$/)
 })
 
 test('a held request is told on arrival, although its stage has worn off', () => {

@@ -21,7 +21,8 @@ import { type Repair, type RepairEvent, RepairTracker } from '../episodes/repair
 import { crashesBeforeSending, isDropBeforeFault, isOutcome } from './actions.ts'
 import { type Beat, type BeatContent, type Hindsight, joinBeats, type StoryOptions } from './beat.ts'
 import { CommandPicker, CommandStages, isUsers } from './commands.ts'
-import { ElectionPicker, listRoleChange, listVoteAfterRoleChange } from './elections.ts'
+import { ElectionStages, listRoleChange } from './election-stages.ts'
+import { ElectionPicker } from './elections.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
 import { chooseFollower, listRepairStages, RepairPicker, summarizeRepair } from './repairs.ts'
 import { RepetitionLimit } from './repetition.ts'
@@ -54,6 +55,7 @@ export class Story {
   private readonly events: TrackedEvent[] = []
   private messages: readonly MessageRecord[] = []
   private readonly commands = new CommandStages()
+  private readonly elections: ElectionStages
   private readonly rounds: RoundBuilder
   private readonly repetition = new RepetitionLimit()
   private readonly pickers: readonly { pick(beat: Beat, hindsight: Hindsight): Beat | null }[]
@@ -65,6 +67,7 @@ export class Story {
     this.settings = settings
     this.toldSettings = settings
     this.options = options
+    this.elections = new ElectionStages(options.selected)
     this.rounds = new RoundBuilder(options.selected)
     this.pickers =
       options.unit === 'stage' ? [new CommandPicker(), new RepairPicker(), new ElectionPicker()] : []
@@ -122,14 +125,19 @@ export class Story {
   private listStages(event: TrackedEvent): BeatContent[] {
     const { facts, repair } = event
     const ofCommands = this.commands.read(event)
+    const ofElection = this.elections.read(event, this.events, measureRound(this.settings))
     if (!isDivisibleEvent(facts)) return []
     // A follower that hears of a command's commit along with the others shares their caption.
     const learnsWithOthers = repair?.stages[0]?.stage === 'apply' && ofCommands.length > 0
     if (repair?.stages.length && isFollowed(repair.repair) && !learnsWithOthers)
       return listRepairStages(repair, facts)
     const summary = summarizeRepair(facts)
-    const stages = summary ? [summary] : [...ofCommands, ...listVoteAfterRoleChange(facts)]
-    return stages.length === 0 ? [] : [...listRoleChange(facts), ...stages]
+    const stages = summary ? [summary] : ofCommands
+    if (stages.length === 0 && ofElection.length > 0) return ofElection
+    const roleChange = listRoleChange(facts)
+    // An event that goes on to something else worth telling, such as a snapshot's installation, is told whole.
+    const others = facts.filter((record) => record !== roleChange[0]?.facts[0])
+    return stages.length === 0 && findCategory(others) !== null ? [] : [...roleChange, ...stages]
   }
 
   private pickBeatsBefore(end: number): void {

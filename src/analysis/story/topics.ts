@@ -73,7 +73,7 @@ const TOPICS = {
   // A client times out or is redirected.
   retry: { ...REPEATABLE, repetitionLimit: 2, isBrief: true },
   // What became of a message that the user held, a timer that they set, or a request that is not repeated.
-  outcome: { ...ALWAYS, isEssential: true },
+  actionOutcome: { ...ALWAYS, isEssential: true },
   // The network loses any other request of the user's, or a reply.
   lostRequest: REPEATABLE,
   staleTerm: { ...REPEATABLE, repetitionLimit: 1, isBrief: true, isMinor: true },
@@ -82,14 +82,15 @@ const TOPICS = {
   messageFault: REPEATABLE,
   bug: REPEATABLE,
   request: { ...PER_COMMAND, isBrief: true },
-  // All the remaining topics occur only where playback shows a command, or the repair of a follower's log (§5.3), in
-  // stages.
+  // All the remaining topics occur only where playback has stages.
   send: { ...ALWAYS, isBrief: true },
   backUp: { ...REPEATABLE, repetitionLimit: 8 },
   // A follower that is being repaired receives some of the entries that it lacks, but not all.
   batch: { ...REPEATABLE, repetitionLimit: 4 },
   // Followers store a command, or learn that it is committed.
   followers: ALWAYS,
+  // A stage that explains a rule of elections, such as why a voter takes a term.
+  electionRule: ALWAYS,
   // Any other stage, such as the comparison of two logs.
   stage: ALWAYS,
 } as const satisfies Record<string, Traits>
@@ -109,6 +110,7 @@ export const ELECTION_TOPICS: readonly Topic[] = [
   'concession',
   'preVoteAbandoned',
   'splitVote',
+  'electionRule',
 ]
 
 /** Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its healing. */
@@ -118,7 +120,7 @@ const OUTLINE_TOPICS: readonly Topic[] = [
   'request',
   'messageFault',
   'lostRequest',
-  'outcome',
+  'actionOutcome',
   'violation',
   'newLeader',
   'splitVote',
@@ -146,7 +148,7 @@ export interface Category {
   readonly reason?: string
   /** The term of an election. */
   readonly term?: number
-  /** Set if the event is shown as a stage of a command or a repair. */
+  /** Set if the event is shown as a stage. */
   readonly stage?: Stage | undefined
 }
 
@@ -214,9 +216,9 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], Topic>> = {
   CommandRedirected: 'retry',
   MessageDelayed: 'messageFault',
   MessageExpedited: 'messageFault',
-  MessageArrived: 'outcome',
-  RequestLost: 'outcome',
-  EditedTimerReset: 'outcome',
+  MessageArrived: 'actionOutcome',
+  RequestLost: 'actionOutcome',
+  EditedTimerReset: 'actionOutcome',
   BugTriggered: 'bug',
   ClientNeedsSession: 'request',
 }

@@ -33,7 +33,7 @@ function digestPictures({ moment, subject }: Pick<SeenRest, 'moment' | 'subject'
 async function stepThrough(scenario: Scenario, isPinned: (rest: SeenRest) => unknown): Promise<string[]> {
   const stepper = await Stepper.open({ ...scenario, view: FRESH_SCENARIO.view })
   const lines: string[] = []
-  for (let i = 0; i < 60; i++) {
+  for (let i = 0; i < 100; i++) {
     const [rest] = await stepper.press(1, 1)
     if (rest === undefined) break
     if (isPinned(rest)) lines.push(`${rest.claims.map(formatClaim).join(' ')} | ${digestPictures(rest)}`)

@@ -29,7 +29,7 @@ export const tSentence = (message: string, values: MessageValues = {}): Sentence
 /** The narration of something that happens in a run: a beginner-friendly summary and a technical sentence. */
 export interface EventSentence {
   /**
-   * A beginner-friendly description of the event in one or two sentences, such as `S3 is now the leader.`
+   * A beginner-friendly description of the event in one or two sentences, such as `S3 is the leader of term 1.`
    * Empty if the technical sentence is simple enough.
    */
   readonly summary: readonly string[]

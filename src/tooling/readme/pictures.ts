@@ -107,7 +107,7 @@ async function saveAnimation(path: string): Promise<void> {
   await film.drag(from, to)
   await film.wait(1000)
   await film.click(button('Send to S1'))
-  await film.waitFor(caption(/is now the leader/), 5)
+  await film.waitFor(caption(/is the leader of term/), 5)
   await film.click(button(/^Send to (majority|S[345])/))
   await film.waitFor(caption(/commits|is committed/), 4)
   await film.click(page.locator('path.partition'))

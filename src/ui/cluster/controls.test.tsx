@@ -695,7 +695,7 @@ describe('the playback bar', () => {
     return press(key)
   }
 
-  // The two votes at 11 ms are one step, but two events.
+  // At 11 ms, a step stops inside the first of two events, where a voter takes the term.
   test.for([
     ['→', false, 'step', () => press('ArrowRight')],
     ['Page Down', false, 'step', () => press('PageDown')],
@@ -712,7 +712,8 @@ describe('the playback bar', () => {
     const run = await renderControls(<Controls hasDebugger={hasDebugger} />, IN_FLIGHT_MS, ELECTION)
     const before = countEvents(run)
     await move()
-    expect([readTimeMs(), countEvents(run) - before]).toEqual([11, unit === 'step' ? 2 : 1])
+    expect([readTimeMs(), countEvents(run) - before]).toEqual([11, 1])
+    expect(run.state.getState().stage).toBe(unit === 'step' ? 'roleChange' : undefined)
   })
 
   test.for([
@@ -727,7 +728,8 @@ describe('the playback bar', () => {
     const run = await renderControls(<Controls hasDebugger={hasDebugger} />, 11, ELECTION)
     const before = countEvents(run)
     await move()
-    expect(before - countEvents(run)).toBe(unit === 'step' ? 2 : 1)
+    expect(before - countEvents(run)).toBe(1)
+    expect(run.state.getState().stage).toBe(unit === 'step' ? 'roleChange' : undefined)
   })
 
   test.for([

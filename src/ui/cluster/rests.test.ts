@@ -9,19 +9,19 @@ import { byTestSize } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { crash, ELECT_S1, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
-import { listDescribedFacts } from './caption/caption-subject.ts'
+import { type CaptionSubject, listDescribedFacts } from './caption/caption-subject.ts'
 import { createRandomRun } from './caption/testing/fault-runs.ts'
 import type { LogsScene } from './logs/scene/logs-scene.ts'
 import { ALL_LIBRARY_IDS, buildRunScene, libraryRun, type NamedRun } from './logs/testing/logs-runs.ts'
 import { findProblemsAtRest } from './logs/testing/scene-problems.ts'
-import { listCards, listFollowingCards } from './ring/scene/decision-cards.ts'
+import { listCards, listFollowingCards, listStageCards } from './ring/scene/decision-cards.ts'
 import { buildRingScene } from './ring/scene/ring-scene.ts'
 import type { RingScene } from './ring/scene/shapes.ts'
 import { NO_SUBJECT } from './scene/subject.ts'
 import { createDeposedLeaderRun } from './testing/deposed-leader.ts'
 import { stepToRests } from './testing/resting-pictures.ts'
 
-const RESTS = 30
+const RESTS = 40
 const RING = { width: 900, height: 700 }
 
 const write = (key: string) =>
@@ -65,7 +65,13 @@ test.for(RUNS)('the rests of $name show what their captions tell', { tags: 'size
     const where = `${record.fact.kind} in event ${record.event}`
     const told = listDescribedFacts(caption)
     const logs = buildRunScene(run, moment, { subject, isAtRest: true })
-    checkCards(buildRingScene(moment, { ...RING, subject, isAtRest: true }), record, told, where)
+    checkCards(
+      buildRingScene(moment, { ...RING, subject, isAtRest: true }),
+      record,
+      told,
+      where,
+      caption.stage,
+    )
     checkTally(logs, record, told, where)
     checkRepair(logs, record, told, where)
     expect.soft(findProblemsAtRest(logs, subject), where).toEqual([])
@@ -126,7 +132,7 @@ function listMarks({ stageMarks, rows }: LogsScene): string[] {
 
 test('the messages that a caption is about get their labels first', () => {
   const { moment, caption, subject } =
-    [...stepToRests(libraryRun('split-vote').scenario, 3)].findLast(
+    [...stepToRests(libraryRun('split-vote').scenario, 5)].findLast(
       ({ moment }) => moment.beat?.topic === 'voteGranted',
     ) ?? expect.unreachable()
   const [first] = buildRingScene(moment, { ...RING, subject, isAtRest: true }).messages
@@ -156,19 +162,23 @@ function checkCards(
   { fact }: FactRecord,
   told: readonly FactRecord[],
   where: string,
+  stage: CaptionSubject['stage'],
 ) {
   for (const { server, label } of decisions) {
     const own = told.filter(({ fact }) => 'server' in fact && fact.server === server)
     expect
       .soft(
         own.flatMap(({ fact }) =>
-          fact.kind === 'TermAdopted' && fact.role !== 'leader' ? listFollowingCards(fact) : listCards(fact),
+          fact.kind === 'TermAdopted' && fact.role !== 'leader'
+            ? listFollowingCards(fact)
+            : [...listCards(fact), ...listStageCards(stage, fact)],
         ),
         where,
       )
       .toContainEqual(label)
   }
-  if (listCards(fact).length > 0) expect.soft(decisions, where).not.toEqual([])
+  // A comparison is drawn in the logs instead.
+  if (listCards(fact).length > 0 && stage !== 'compare') expect.soft(decisions, where).not.toEqual([])
 }
 
 /** A headline about a leader's entries has the tally of one of them. */

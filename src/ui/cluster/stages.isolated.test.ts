@@ -126,7 +126,9 @@ function listUntoldStages(expected: readonly ExpectedStage[], rests: readonly Se
   let previous = -1
   return expected.filter(({ event, names }) => {
     const index = rests.findIndex(({ caption, claims }, i) => {
-      const name = claims.some(({ id }) => id === 'stepsDownForHigherTerm') ? 'stepDown' : caption?.stage
+      const name = claims.some(({ id }) => id === 'stepsDownForHigherTerm' || id === 'takesTermAndStepsDown')
+        ? 'stepDown'
+        : caption?.stage
       return (
         i > previous && names.includes(name ?? '') && caption?.neighbors.some((one) => one.event === event)
       )
@@ -140,7 +142,7 @@ function listUntoldStages(expected: readonly ExpectedStage[], rests: readonly Se
 function checkPartialFrame({ moment: { frame, position } }: SeenRest, events: readonly WatchedEvent[]): void {
   const { stage } = position
   if (stage === undefined) return
-  const { before, after } = events[frame.eventCount - 1] as WatchedEvent
+  const { before, after, received } = events[frame.eventCount - 1] as WatchedEvent
   expect(frame.inFlightMessages.filter(({ sentIn }) => sentIn === frame.eventCount - 1)).toEqual([])
   for (const shown of frame.servers.filter(({ state }) => state !== 'down')) {
     const [old, now] = [before[shown.id - 1], after[shown.id - 1]] as [WatchedServer, WatchedServer]
@@ -150,7 +152,16 @@ function checkPartialFrame({ moment: { frame, position } }: SeenRest, events: re
     expect(shown.entries).toEqual(entries.filter(({ index }) => index >= frame.firstLogIndex))
     const { store, commitIndex, lastApplied } = stage === 'commit' ? now : old
     expect(new Map(shown.store)).toEqual(store)
-    const { role, currentTerm, votedFor } = stage === 'request' && old.role === 'leader' ? old : now
-    expect(shown).toMatchObject({ commitIndex, lastApplied, role, currentTerm, votedFor })
+    const { role, currentTerm, votedFor } =
+      stage === 'timeOut' || (stage === 'request' && old.role === 'leader') ? old : now
+    const isAboutToVote =
+      received?.kind === 'RequestVote' && received.to === shown.id && votedFor === received.from
+    expect(shown).toMatchObject({
+      commitIndex,
+      lastApplied,
+      role,
+      currentTerm,
+      votedFor: isAboutToVote ? null : votedFor,
+    })
   }
 }

@@ -2,7 +2,7 @@
 
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
-import { isRepairStage } from '#analysis/episodes/stages.ts'
+import { isElectionStage, isRepairStage } from '#analysis/episodes/stages.ts'
 import type { Level } from '#analysis/story/beat.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -28,7 +28,7 @@ function watchStages(scenario: Scenario, level: Level = 'main') {
   const { schedule } = playback
   playback.frameAt({ kind: 'time', at: micros((scenario.script.at(-1)?.at ?? 0) + millis(400)) })
   return schedule.beats.flatMap(({ stage, event, viewingMs }) => {
-    if (stage === undefined) return []
+    if (stage === undefined || isElectionStage(stage)) return []
     const moment = playback.momentAt(viewingMs + TRANSITION_MS - 1)
     const subject = findCaptionSubject(moment) ?? expect.unreachable()
     return { stage, event, moment, headline: chooseCaption(subject, moment).claims[0] }

@@ -95,11 +95,11 @@ test('stepping through the walkthrough ends at the shared position, and then sta
   setReducedMotion(true)
   await renderLink(ELECTION, 15)
   const times: number[] = []
-  for (const label of ['Step through', 'Next step', 'Next step', 'Step through']) {
+  for (const label of ['Step through', 'Next step', 'Next step', 'Next step', 'Step through']) {
     await click(label)
     times.push(readTimeMs())
   }
-  expect(times).toEqual([1, 11, 15, 1])
+  expect(times).toEqual([1, 11, 11, 15, 1])
 })
 
 test('an edit withdraws the walkthrough, and Undo offers it again', async () => {

@@ -3,6 +3,13 @@ import { type Syntax, textSyntax, unknownName } from './syntax.ts'
 
 /** How a lesson writes each stage. Saved lessons contain these names, so they must never change. */
 export const STAGE_NAMES: Readonly<Record<StepStage, string>> = {
+  timeOut: 'time out',
+  campaign: 'campaign',
+  newTerm: 'new term',
+  compare: 'compare',
+  vote: 'vote',
+  outcome: 'outcome',
+  announce: 'announce',
   append: 'append',
   send: 'send',
   store: 'store',

@@ -63,7 +63,7 @@ export function describeIssue(
 }
 
 /** The most choices that an error lists in full. */
-const MAX_LISTED_CHOICES = 20
+const MAX_LISTED_CHOICES = 25
 /** If there are more choices than that, the error lists this many of the most similar ones. */
 const SUGGESTED_CHOICE_COUNT = 8
 /** Only this many characters of an unknown name are compared with the choices. */

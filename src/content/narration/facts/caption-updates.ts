@@ -41,7 +41,7 @@ export const describeFirstTimeouts = (servers: readonly ServerId[]): Claim =>
 /** Sentences that replace or supply a caption's second sentence, grouped by the headline that they follow. */
 export const CAPTION_UPDATES = {
   // After the first election that a server wins following a split vote.
-  randomTimeoutsEndedSplit: claim('randomTimeoutsEndedSplit', 'Random timeouts ended the split vote.'),
+  randomTimeoutsEndedSplit: claim('randomTimeoutsEndedSplit', 'Random timeouts broke the tie.'),
 
   // In place of a list of restored links.
   partitionEnded: claim('partitionEnded', 'The partition has healed, but not every link is restored.'),

@@ -36,7 +36,6 @@ export type EventClaimId =
   | 'hadNoRecordOfVote'
   | 'hadNotVoted'
   | 'hadNotVotedAndIsUpToDate'
-  | 'hasEntriesCandidateLacks'
   | 'hasLongerLog'
   | 'hasNoCluster'
   | 'hasNoElectionTimer'
@@ -517,7 +516,7 @@ export type EventClaimId =
   | 'groupStoodForElection'
   | 'groupVoted'
   | 'groupWasAskedAgain'
-  | 'groupWasMoreUpToDate'
+  | 'wasMoreUpToDate'
   | 'groupWasSentEntriesAgain'
   | 'messagesWereDropped'
 

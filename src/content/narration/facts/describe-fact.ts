@@ -1,7 +1,7 @@
 // Turns what happens in a run into translated text for captions and the event list.
 //
 // Each kind of fact has a formatter, which describes it in up to three ways:
-// - `summary`, for beginners: "S1 sees term 3 and steps down."
+// - `summary`, for beginners: "S1 sees term 3 from S2 and steps down."
 // - `statement`, the technical account: "S1 stepped down."
 // - `explanation`, the details that follow the statement, such as which message had the higher term.
 //

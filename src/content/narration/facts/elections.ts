@@ -187,7 +187,10 @@ function describeSplitVote({ term, tallies, needed }: FactOfKind<'VoteSplit'>): 
 
 function describeNewLeader(fact: FactOfKind<'BecameLeader'>, server: ServerId): FactDescription {
   const { term, voters } = fact
-  const headline = claim('isLeader', /* id: isNowLeader */ '{server} is now the leader.', { server })
+  const headline = claim('isLeader', /* id: isNowLeader */ '{server} is the leader of term {term}.', {
+    server,
+    term,
+  })
   // An imported trace may not record the votes.
   if (voters.length === 0)
     return {
@@ -229,7 +232,7 @@ function summarizeWinningVotes({ server, voters, servers: total }: FactOfKind<'B
     return claim('wasElected', 'It won with {votes} of {total} votes.', { votes, total })
   return total === 1
     ? claim('isOnlyMember', 'It is the only voter.')
-    : claim('wonCountingOwnVote', 'It took {votes} votes, counting its own.', { votes })
+    : claim('wonCountingOwnVote', 'It took {votes} of {total} votes.', { votes, total })
 }
 
 /**
@@ -324,12 +327,16 @@ function describeTermChange(
       oldTerm,
     }),
   ]
-  const reason = claim('sawHigherTerm', 'It has seen a higher term, {term}.', { term })
+  const reason = claim('sawHigherTerm', 'That news came from {sender}.', { sender: from })
   switch (formerRole) {
     case 'leader':
       return {
         summary: [
-          claim('stepsDownForHigherTerm', '{server} sees term {term} and steps down.', { server, term }),
+          claim('stepsDownForHigherTerm', '{server} sees term {term} from {sender} and steps down.', {
+            server,
+            term,
+            sender: from,
+          }),
           claim('stepsDown', 'It is a follower again.'),
         ],
         statement: claim('steppedDown', '{server} <b>stepped down</b>.', { server }),
@@ -337,7 +344,10 @@ function describeTermChange(
       }
     case 'candidate':
       return {
-        summary: [claim('abandonsElection', '{server} abandons its election.', { server }), reason],
+        summary: [
+          claim('abandonsElection', '{server} sees term {term} and withdraws.', { server, term }),
+          reason,
+        ],
         statement: claim('abandonedElection', '{server} <b>abandoned its election</b>.', { server }),
         explanation,
       }

@@ -152,6 +152,14 @@ function summarizeServers({ fact, records, servers }: FactGroup): readonly Claim
       ]
     case 'VoteGranted':
       return [claim('groupVoted', '{servers} vote for {candidate}.', { servers, candidate: fact.candidate })]
+    case 'PreVoteGranted':
+      return [
+        claim('grantedPreVote', '{servers} would vote for {candidate}.', {
+          servers,
+          candidate: fact.candidate,
+        }),
+      ]
+    case 'PreVoteRefused':
     case 'VoteRefused':
       return summarizeRefusals(fact, servers)
     case 'AppendRefused':
@@ -163,8 +171,11 @@ function summarizeServers({ fact, records, servers }: FactGroup): readonly Claim
       return [claim('groupCaughtUp', '{servers} receive entries from {leader} and catch up.', values)]
     case 'TermAdopted':
       return [
-        claim('groupBecameFollowers', '{servers} abandon their elections.', values),
-        claim('sawHigherTerm', 'They have seen a higher term, {term}.', { servers, term: fact.term }),
+        claim('groupBecameFollowers', '{servers} see term {term} and withdraw.', {
+          servers,
+          term: fact.term,
+        }),
+        claim('groupBecameFollowers', 'They are followers again.'),
       ]
     case 'YieldedToLeader':
       return fact.rule === PRE_VOTE_RULE
@@ -189,16 +200,20 @@ function explainCandidacies(records: FactGroup['records'], servers: readonly Ser
 }
 
 function summarizeRefusals(
-  { candidate, why }: FactOfKind<'VoteRefused'>,
+  { kind, candidate, why }: FactOfKind<'VoteRefused' | 'PreVoteRefused'>,
   servers: readonly ServerId[],
 ): readonly Claim[] {
   const values = { servers, candidate }
   const reasons = {
-    LogBehind: claim('groupWasMoreUpToDate', 'Their logs are more up-to-date.', values),
+    LogBehind: claim('wasMoreUpToDate', 'Their logs are more up-to-date.', values),
     LogShorter: claim('hasLongerLog', 'Their logs are longer.', values),
     AlreadyVoted: claim('groupHadVoted', 'They already voted.', values),
     StaleTerm: claim('groupHadLaterTerm', 'They are in a later term.', values),
     HearsLeader: claim('groupHeardLeader', 'They believe that there is still a leader.', values),
   }
-  return [claim('groupRefusedVote', '{servers} do not vote for {candidate}.', values), reasons[why.kind]]
+  const headline =
+    kind === 'VoteRefused'
+      ? claim('groupRefusedVote', '{servers} do not vote for {candidate}.', values)
+      : claim('refusedPreVote', '{servers} would not vote for {candidate}.', values)
+  return [headline, reasons[why.kind]]
 }

@@ -1,4 +1,5 @@
 import { msg } from '#core/i18n/translate.ts'
+import { ELECTION_MESSAGES } from './election-claims.ts'
 
 export type StageClaimId = keyof typeof STAGE_MESSAGES
 
@@ -12,6 +13,8 @@ export type StageClaimId = keyof typeof STAGE_MESSAGES
  * - `copyCount`: how many servers the leader knows to have the entry.
  */
 export const STAGE_MESSAGES = {
+  ...ELECTION_MESSAGES,
+
   // A command is replicated, committed and applied.
   asksAllToStore: msg('{leader} asks its followers to store {contents}.'),
   asksSomeToStore: msg('{leader} asks {servers} to store {contents}.'),

@@ -114,7 +114,7 @@ export function explainVoteRefusal({
     }
     case 'LogBehind':
       return [
-        claim('hasEntriesCandidateLacks', 'It has entries that {candidate} lacks.', { candidate }),
+        claim('wasMoreUpToDate', 'Its log is more up-to-date.'),
         explainLogBehind(why, server, candidate),
       ]
     // Only the bug that compares logs by length alone refuses a vote for this reason.

@@ -3,7 +3,6 @@ import type { InnerStage, Stage } from '#analysis/episodes/stages.ts'
 import type { Beat, EventPosition } from '#analysis/story/beat.ts'
 import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
@@ -49,8 +48,8 @@ export interface PlaybackMoment {
   readonly beatsInView: readonly TimedBeat[]
   /** Those of them that are stages. */
   readonly stages: readonly ShownStage[]
-  /** The AppendEntries of a repair that has just arrived, while playback shows what it causes. */
-  readonly request: (InFlightMessage & { readonly message: AppendEntries }) | null
+  /** The message that has just arrived, while the stages of a repair or an election show what it causes. */
+  readonly request: InFlightMessage | null
   /** Returns the repair that a fact or a request is part of, if any. Its mutable fields may describe the future. */
   findRepairOf(record: FactRecord | MessageRecord): Readonly<Repair> | undefined
 }
@@ -110,19 +109,20 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   }
 }
 
+const CAUSED_BY_MESSAGE: readonly (Stage | undefined)[] = ['newTerm', 'compare', 'announce']
+
 function findHandledRequest(
   { frame, now, records, schedule }: PlaybackMomentSource,
   beat: Beat | undefined,
 ): PlaybackMoment['request'] {
   const { lastEventAt, eventCount, lastEvent } = frame
   const flight = lastEvent?.delivered
-  if (schedule.telling.unit === 'event' || now !== lastEventAt || flight?.message.kind !== 'AppendEntries')
-    return null
+  if (schedule.telling.unit === 'event' || now !== lastEventAt || flight === undefined) return null
+  if (beat?.event === eventCount - 1 && CAUSED_BY_MESSAGE.includes(beat.stage)) return flight
+  if (flight.message.kind !== 'AppendEntries') return null
   const facts = records.facts.slice(records.factsUpTo(eventCount - 1), records.factsUpTo(eventCount))
   const isInCaption = beat?.facts.some((record) => facts.includes(record))
-  return isInCaption && facts.some((record) => schedule.story.findRepairOf(record))
-    ? (flight as PlaybackMoment['request'])
-    : null
+  return isInCaption && facts.some((record) => schedule.story.findRepairOf(record)) ? flight : null
 }
 
 /**

@@ -12,17 +12,22 @@ import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
  * first fact of such a kind.
  */
 const NEXT_FACTS: Readonly<Record<InnerStage, readonly FactKind[]>> = {
+  timeOut: ['PreVoteStarted', 'BecameCandidate'],
   // A repair's request arrives. Its recipient adopts the term at once, unless that deposes it as leader.
   request: ['AppendRefused', 'EntriesErased', 'EntriesAppended'],
   // A server changes its role, as when a leader steps down.
   roleChange: [
+    'VoteGranted',
     'VoteRefused',
+    'PreVoteRefused',
     'VoteSplit',
     'AppendRefused',
     'EntriesErased',
     'EntriesAppended',
     'CommitLearned',
   ],
+  // A voter compares a candidate's log with its own.
+  compare: ['VoteGranted', 'VoteRefused', 'PreVoteRefused'],
   // The leader appends a client's command.
   append: ['Committed', 'EntriesSent'],
   // The leader commits entries.
@@ -66,10 +71,11 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
   if (lastEvent === null) return frame
   const shownCount = lastEvent.facts.length - countFactsAfter(stage, lastEvent.facts)
   const laterFacts = lastEvent.facts.slice(shownCount)
+  const servers = frame.servers.map((server) => undoServerFacts(server, laterFacts, frame))
   const inFlightMessages = frame.inFlightMessages.filter(({ sentIn }) => sentIn !== lastEvent.event)
   return {
     ...frame,
-    servers: frame.servers.map((server) => undoServerFacts(server, laterFacts, frame)),
+    servers,
     inFlightMessages,
     inFlightCount: frame.inFlightCount - (frame.inFlightMessages.length - inFlightMessages.length),
     lastEvent: { ...lastEvent, facts: lastEvent.facts.slice(0, shownCount) },
@@ -79,7 +85,8 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
       stage === 'commit'
         ? frame.changes
         : frame.changes.filter(
-            ({ name }) => !laterFacts.some(isStepDown) && (name === 'currentTerm' || name === 'votedFor'),
+            ({ name, server, before }) =>
+              (name === 'currentTerm' || name === 'votedFor') && servers[server - 1]?.[name] !== before,
           ),
     clients: laterFacts.some(({ kind }) => kind === 'EntriesErased') ? undoLosses(frame) : frame.clients,
     // Show a safety violation only once the whole event has been shown.
@@ -118,6 +125,22 @@ function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerView
         leaderId: server.id,
         electionDue: NEVER,
       }
+    case 'PreVoteStarted':
+    case 'BecameCandidate': {
+      const { currentTerm = server.currentTerm, votedFor = server.votedFor } = Object.fromEntries(
+        frame.changes.map(({ name, before }) => [name, before]),
+      ) as Partial<ServerViewModel>
+      return {
+        ...server,
+        role: 'follower',
+        currentTerm,
+        votedFor,
+        electionDue: frame.lastEventAt,
+        writing: null,
+      }
+    }
+    case 'VoteGranted':
+      return { ...server, votedFor: null }
     case 'Applied':
       return { ...server, lastApplied: logIndex(fact.first - 1), store: getStoreBeforeEvent(frame, server) }
     case 'Committed':

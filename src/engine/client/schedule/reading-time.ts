@@ -23,7 +23,7 @@ export const MAX_READING_MS = 6000
 const READING_MS: Readonly<Partial<Record<Topic, number>>> = {
   serverFault: 3100,
   environment: 3100,
-  stepDown: 2700,
+  stepDown: 3100,
   erasure: 3600,
   newLeader: 2900,
   splitVote: 3000,
@@ -43,7 +43,7 @@ const READING_MS: Readonly<Partial<Record<Topic, number>>> = {
   retry: 2800,
   resend: 3300,
   reply: 2600,
-  outcome: 3400,
+  actionOutcome: 3400,
   lostRequest: 3000,
   snapshotTaken: 2800,
   snapshotSent: 3300,
@@ -53,6 +53,12 @@ const READING_MS: Readonly<Partial<Record<Topic, number>>> = {
 
 /** The same for each stage. */
 const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
+  timeOut: 3800,
+  campaign: 4500,
+  newTerm: 4200,
+  compare: 5600,
+  outcome: 4800,
+  announce: 3600,
   append: 2700,
   send: 3700,
   store: 3000,
@@ -94,7 +100,8 @@ const countCommands = ({ kind, facts }: Beat): number =>
     return fact.kind === 'Committed' ? fact.commands?.length : 1
   })
 
-function estimateUsualMs({ topic, stage, facts }: Beat): number {
+function estimateUsualMs({ topic, stage, reason, facts }: Beat): number {
+  if (stage !== undefined && (reason === 'LogBehind' || topic === 'splitVote')) return MAX_READING_MS
   const stageMs = stage && STAGE_READING_MS[stage]
   if (stageMs !== undefined) {
     const hasLongCaption = facts.some(({ fact }) => fact.kind === 'CommandLost' || erasesMajorityEntry(fact))

@@ -72,7 +72,7 @@ export interface RunSource {
 
 /** If the status has several captions, each is shown for this long in turn. */
 const STATUS_TURN_MS = 7000
-/** How many facts back to look for the latest commit, or for the first candidate of a term. */
+/** How many facts back to look for the latest commit. */
 const MAX_LOOKBACK = 100
 /** The topics that interrupt the status even while elections keep repeating, as the user's own commands do. */
 const TOPICS_SHOWN_AMID_ELECTIONS: readonly (Topic | undefined)[] = [
@@ -81,7 +81,7 @@ const TOPICS_SHOWN_AMID_ELECTIONS: readonly (Topic | undefined)[] = [
   'lostWrite',
   'duplicate',
   'lostRequest',
-  'outcome',
+  'actionOutcome',
 ]
 
 /** Returns the caption that `chooseCaption` picks, in the user's language and with its technical line. */
@@ -213,10 +213,7 @@ function describeEvents(
         )
       : null
   const explanation =
-    findNoQuorumWarning(moment.frame) ??
-    findElectionCause(record, neighbors, moment) ??
-    randomTimeoutsNote ??
-    detail
+    findNoQuorumWarning(moment.frame) ?? findElectionCause(neighbors, moment) ?? randomTimeoutsNote ?? detail
   return {
     claims: explanation && appliesToSource(explanation, source) ? [...statements, explanation] : statements,
     ...(statements.some(({ id }) => id === 'committedAgain') && { lesson: 'carried-out-twice' }),
@@ -224,27 +221,16 @@ function describeEvents(
 }
 
 /**
- * If a record is the start of an election, says why the server's timer ran out, such as a cut link. The
+ * If a caption has the start of an election, says why the server's timer ran out, such as a cut link. The
  * simulation diagnoses only the first candidate of a term, so this returns `null` if that candidate belongs
  * to another caption.
  */
 function findElectionCause(
-  { fact, cause }: FactRecord,
   neighbors: readonly FactRecord[],
-  { frame: { diagnosis }, facts, factCount }: PlaybackMoment,
+  { frame: { diagnosis } }: PlaybackMoment,
 ): Claim | null {
-  if (fact.kind !== 'BecameCandidate' && fact.kind !== 'PreVoteStarted') return null
-  if (!diagnosis?.obstacle || diagnosis.term !== fact.term) return null
-  // Several rounds of pre-votes can share a term, so search only after `cause`: the event that set this server's
-  // timer, or that sent the message to which the server is reacting.
-  const firstCandidacy = facts
-    .slice(Math.max(0, factCount - MAX_LOOKBACK), factCount)
-    .find(
-      (other) =>
-        other.event > cause && other.fact.kind === 'BecameCandidate' && other.fact.term === fact.term,
-    )
-  const isInOtherCaption = firstCandidacy !== undefined && !neighbors.includes(firstCandidacy)
-  return isInOtherCaption ? null : describeObstacle(diagnosis.obstacle)
+  const isDiagnosed = neighbors.some(({ event }) => event === diagnosis?.event)
+  return isDiagnosed && diagnosis?.obstacle ? describeObstacle(diagnosis.obstacle) : null
 }
 
 /** Whether a sentence may be shown for a run from this source. `RunSource` gives the reasons. */

@@ -105,7 +105,7 @@ test('a crash names the command that only the crashed server has', () => {
 
 test('a caption that no longer holds is put in the past tense', () => {
   const { record, caption } = play(50, 3)
-  expect(caption).toContain(sourceText('isNowLeader', { server: 'S1' }))
+  expect(caption).toContain(sourceText('isNowLeader', { server: 'S1', term: 1 }))
   expect(
     buildEventCaptionText(record, play(105, 3, scriptItemAt(101, { kind: 'Crash', server: 1 })).frame),
   ).toMatchObject({

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { isElectionStage } from '#analysis/episodes/stages.ts'
 import type { ClaimId } from '#content/narration/facts/claim.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -15,7 +16,9 @@ function listStageClaims(setup: SimulationConfig, ms: number) {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { level: 'detail' })
   playback.frameAt({ kind: 'time', at: millis(ms) })
   const { schedule } = playback
-  const stages = schedule.beats.filter(({ stage, at }) => stage !== undefined && at <= millis(ms))
+  const stages = schedule.beats.filter(
+    ({ stage, at }) => stage !== undefined && !isElectionStage(stage) && at <= millis(ms),
+  )
   return stages.flatMap(({ rest }) => {
     const moment = playback.momentAt(schedule.viewingTimeOf(rest))
     const subject = findCaptionSubject(moment, { playing: false, stepping: 'beat' })

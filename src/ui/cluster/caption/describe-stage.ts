@@ -6,7 +6,7 @@
 import { greatest, groups } from 'd3-array'
 import { dequal } from 'dequal'
 import { listResends } from '#analysis/episodes/resends.ts'
-import type { Stage } from '#analysis/episodes/stages.ts'
+import { isElectionStage, type Stage } from '#analysis/episodes/stages.ts'
 import {
   areConnected,
   canSendMessage,
@@ -23,12 +23,14 @@ import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject } from './caption-subject.ts'
 import { describePartialApplying, describeSkipping, MAX_NAMED_COMMANDS } from './describe-applying.ts'
+import { describeElectionStage } from './describe-election.ts'
+import { listServersWith } from './group-facts.ts'
 import { doGuaranteesHold } from './status/cluster-status.ts'
 import { nameServers } from './status/problem.ts'
 import { describeStalledDisks } from './status/tolerated-faults.ts'
@@ -47,6 +49,7 @@ export function describeStage(
   const { stage, neighbors: records } = subject
   const [record] = records
   if (stage === undefined || record === undefined) return ordinary
+  if (isElectionStage(stage)) return describeElectionStage(subject, moment, ordinary) ?? ordinary
   if (stage === 'otherRepair') return describeOtherRepair(records, frame, ordinary)
   if (stage === 'request') return describeRequest(records, moment, ordinary)
   if (stage === 'send') return describeSending(subject, frame) ?? ordinary
@@ -265,7 +268,7 @@ function describeRequest(
   { frame, request }: PlaybackMoment,
   ordinary: readonly Claim[],
 ): readonly Claim[] {
-  if (request === null) return ordinary
+  if (request?.message.kind !== 'AppendEntries') return ordinary
   const { from: leader, to: server, term, prevLogIndex, entries } = request.message
   const values = { leader, server, term }
   const range = { first: prevLogIndex + 1, last: prevLogIndex + entries.length }
@@ -385,12 +388,6 @@ function describeOtherRepair(
   // The new sentence takes the place of the reason for the deletion.
   return [...ordinary.filter(({ id }) => id !== 'entryConflicted'), ...describeCopy(onlyAppend, frame)]
 }
-
-/** Lists the servers that report a fact of one kind, in order of ID. */
-const listServersWith = (kind: FactKind, records: readonly FactRecord[]): ServerId[] =>
-  records
-    .flatMap(({ fact }) => (fact.kind === kind && 'server' in fact ? fact.server : []))
-    .sort((a, b) => a - b)
 
 /** Whether a configuration needs a majority of both the old and the new voters (§6). */
 const isInJointConsensus = ({ next }: ServerViewModel['members']): boolean => next !== null

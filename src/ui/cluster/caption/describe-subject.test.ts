@@ -170,7 +170,7 @@ test('one message that deposes a leader, erases its entries and loses them is to
     [200, restoreLink],
   )
   const { headline, detail } = captionAt(run, 260)
-  expect(headline).toBe(sourceText('stepsDownForHigherTerm', { server: 'S1', term: 2 }))
+  expect(headline).toBe(sourceText('stepsDownForHigherTerm', { server: 'S1', term: 2, sender: 'S2' }))
   expect(detail).toMatch(
     inOrder('S1', 'x←1 and x←2', 'S2', sourceText('commandsWereLost', { commands: 'x←1 and x←2' })),
   )

@@ -4,7 +4,7 @@ import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { type ClientCommand, isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
+import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import { canShareSentence, isCatchUp, isPlainCommit } from './similar-facts.ts'
 
 /** How many facts back to look for the command in an entry. */
@@ -110,3 +110,9 @@ function findAppend(
   }
   return null
 }
+
+/** Lists the servers that report a fact of one kind, in order of ID. */
+export const listServersWith = (kind: FactKind, records: readonly FactRecord[]): ServerId[] =>
+  records
+    .flatMap(({ fact }) => (fact.kind === kind && 'server' in fact ? fact.server : []))
+    .sort((a, b) => a - b)

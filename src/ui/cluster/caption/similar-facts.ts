@@ -33,6 +33,9 @@ function getGroupingKey(fact: Fact): readonly unknown[] | null {
     case 'VoteGranted':
       // A vote that broke a rule, or that may be the server's second in this term, stands alone.
       return fact.bugs?.length || fact.mayHaveVoted ? null : [fact.candidate, fact.term]
+    case 'PreVoteGranted':
+      return [fact.candidate, fact.term]
+    case 'PreVoteRefused':
     case 'VoteRefused':
       return [fact.candidate, fact.term, fact.why.kind]
     case 'AppendRefused':

@@ -13,11 +13,13 @@ import {
 } from '#core/simulation/testing/short-scripts.ts'
 import { watchRun } from './testing/watch-run.ts'
 
+const SPLIT_IDS: readonly unknown[] = ['termIsSplit', 'voteWasSplit']
+
 /** Lists the servers that the captions name for a split vote in a term, for each moment at which they tell one. */
 const listNamedCandidates = (setup: SimulationConfig, term: number) =>
   watchRun(setup, { viewingMs: 60_000, stepMs: 500 })
     .flatMap(
-      ({ claims }) => claims.find(({ id, values }) => id === 'voteWasSplit' && values.term === term) ?? [],
+      ({ claims }) => claims.find(({ id, values }) => SPLIT_IDS.includes(id) && values.term === term) ?? [],
     )
     .map(({ values }) => values.servers)
 

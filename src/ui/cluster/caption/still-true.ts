@@ -261,9 +261,6 @@ function voteRefusalHolds(
     case 'HearsLeader':
       return reason.leader === voter.id ? isCurrentLeader(frame, voter.id) : voter.leaderId === reason.leader
     case 'LogBehind':
-      // That the voter has entries that the candidate lacks follows from a more up-to-date log, unless a log has been
-      // edited by hand.
-      if (frame.safety.hasUnsafeEdit) return false
       return candidate !== undefined && compareLogRecency(voter, candidate) > 0
     case 'LogShorter':
       // Only the deliberate bug that compares logs by length alone gives this reason.

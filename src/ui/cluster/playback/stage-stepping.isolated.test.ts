@@ -172,7 +172,7 @@ describe('a step rests', () => {
   test('at two leaders, and at a write that cannot be committed before the client gives up', async () => {
     const stepper = await openIdleCluster()
     await act(stepper, 'split')
-    expect(readHeadlines(await stepper.press(1, 4)).at(-1)).toBe('rivalsWithOneMajority')
+    expect(readHeadlines(await stepper.press(1, 7)).at(-1)).toBe('rivalsWithOneMajority')
     sendCommand(stepper.run, serverId(3))
     const rests = await stepper.press(1, 3)
     expect(readHeadlines(rests)).toEqual(['asksAllToStore', 'storeAndReply', 'writeIsStuck'])
@@ -186,7 +186,7 @@ describe('a step rests', () => {
     ['a removed server', 'electionsRepeat'],
     ['rare heartbeats', 'electionsRepeat'],
   ] as const)('at the pattern of elections with %s', { tags: 'slow' }, async ([name, pattern]) => {
-    expect(readHeadlines(await (await Stepper.open(SCRIPTED_RUNS[name])).press(1, 45))).toContain(pattern)
+    expect(readHeadlines(await (await Stepper.open(SCRIPTED_RUNS[name])).press(1, 70))).toContain(pattern)
   })
 
   test('at the refusal of a leader that has stepped down for a candidate with a shorter log', async () => {
@@ -199,11 +199,13 @@ describe('a step rests', () => {
         [175, cut(1, 3), restart(3), timeOut(3)],
       ),
     )
-    const rests = await stepper.press(1, 16)
-    const { claims } = rests[readHeadlines(rests).indexOf('stepsDownForHigherTerm') + 1] ?? {}
+    const rests = await stepper.press(1, 22)
+    const stepDown = rests.findIndex(({ claims }) => claims[1]?.id === 'takesTermAndStepsDown')
+    const { claims } = rests.slice(stepDown).find(({ caption }) => caption?.stage === 'vote') ?? {}
     expect(claims).toMatchObject([
       { id: 'groupRefusedVote', values: { servers: [1, 2], candidate: 3 } },
-      { id: 'groupWasMoreUpToDate' },
+      { id: 'wasMoreUpToDate' },
+      { id: 'ruleProtectsEntry' },
     ])
   })
 
@@ -211,8 +213,8 @@ describe('a step rests', () => {
     const stalls = [2, 3].map((server) => ({ kind: 'StallDisk', server, duration: millis(60_000) }) as const)
     const rests = await (
       await Stepper.open(shortRun({ servers: 3 }, ELECT_S1, [90, ...stalls], [100, put(1)]))
-    ).press(1, 9)
-    expect(rests[3]?.claims.map(({ values }) => values.server)).toEqual([2, 3])
+    ).press(1, 11)
+    expect(rests[5]?.claims.map(({ values }) => values.server)).toEqual([2, 3])
     expect(readHeadlines(rests).slice(-2)).toEqual(['writeBeforeReplying', 'writeIsStuck'])
   })
 
@@ -222,8 +224,8 @@ describe('a step rests', () => {
       2,
     )
     expect(rests.map(({ claims }) => claims[0])).toMatchObject([
-      { id: 'groupStoodForElection', values: { servers: [1, 2, 3] } },
-      { id: 'voteIsSplit', values: { servers: [1, 2, 3] } },
+      { id: 'raisesTerm', values: { servers: [1, 2, 3] } },
+      { id: 'termIsSplit', values: { servers: [1, 2, 3] } },
     ])
   })
 

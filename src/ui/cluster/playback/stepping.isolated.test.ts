@@ -85,7 +85,18 @@ async function press(direction: 1 | -1, times = 1) {
 }
 
 test.for([
-  ['crashLeader', ['isDown', 'startsElection', 'groupVoted', 'isLeader']],
+  [
+    'crashLeader',
+    [
+      'isDown',
+      'timesOut',
+      'raisesTerm',
+      'learnsTermFromRequest',
+      'groupVoted',
+      'isLeader',
+      'announcesItself',
+    ],
+  ],
   [
     'send',
     [
@@ -111,17 +122,17 @@ test.for([
 
 test('one press returns to an election whose records the page does not have', { tags: 'slow' }, async () => {
   await open(FRESH_SCENARIO, 3_000_000)
-  expect(await press(-1)).toEqual(['isLeader'])
+  expect(await press(-1)).toEqual(['announcesItself'])
 })
 
 test('messages start moving at once, and take their usual time', async () => {
   await open()
-  await press(1)
+  await press(1, 2)
   const start = run.player.now
   await stepPlayback(run, 1)
   const times = await play()
   expect(times.findIndex((time) => time > start) * FRAME_MS).toBeLessThan(150)
-  expect(new Set(times).size * FRAME_MS).toBeGreaterThan(1000)
+  expect(new Set(times).size * FRAME_MS).toBeGreaterThan(800)
   expect(times.length * FRAME_MS).toBeLessThan(3000)
   expect(getMoment().transition).toBe(1)
 })
@@ -174,7 +185,7 @@ test('one press reaches the end of a disk stall that outlasts many election time
 
 test('in an idle cluster, a press plays one round of heartbeats slowly, and the caption says who leads', async () => {
   await open()
-  expect((await press(1, 4)).slice(2)).toEqual(['isLeader', 'leads'])
+  expect((await press(1, 7)).slice(5)).toEqual(['announcesItself', 'leads'])
   const before = countEvents()
   await stepPlayback(run, 1)
   expect((await play()).length * FRAME_MS).toBeGreaterThan(2000)
@@ -186,22 +197,22 @@ test('in an idle cluster, a press plays one round of heartbeats slowly, and the 
 test('a press during a step finishes it, and starts the next', async () => {
   await open()
   await Promise.all([stepPlayback(run, 1), stepPlayback(run, 1), stepPlayback(run, 1)])
-  expect([isPlaying(), readHeadline()]).toEqual([true, 'groupVoted'])
+  expect([isPlaying(), readHeadline()]).toEqual([true, 'raisesTerm'])
   await play()
-  expect(readHeadline()).toBe('isLeader')
+  expect(readHeadline()).toBe('learnsTermFromRequest')
 })
 
 test('a press waits for an edit that was made before it, but is still queued', async () => {
   await open(FRESH_SCENARIO, 500)
   void idleUntil(600)
   requestQuickAction(run, 'crashLeader')
-  expect(await press(1)).toEqual(['startsElection'])
+  expect(await press(1)).toEqual(['timesOut'])
 })
 
 test('a split vote rests when its votes have arrived, so that the tallies agree with the caption', async () => {
   reduceMotion()
   await open(SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario)
-  expect((await press(1, 4)).at(-1)).toBe('voteIsSplit')
+  expect((await press(1, 6)).at(-1)).toBe('termIsSplit')
   expect(getMoment().frame.inFlightMessages).toEqual([])
 })
 
@@ -220,14 +231,14 @@ test('going back from the middle of a round of votes leaves that round', async (
   await run.player.seek({ kind: 'events', eventCount: 3 })
   await run.player.seek({ kind: 'time', at: micros(run.player.now + 1) })
   expect(getMoment().beatsInView[0]?.topic).toBe('voteGranted')
-  expect(await press(-1)).toEqual(['startsElection'])
+  expect(await press(-1)).toEqual(['learnsTermFromRequest'])
 })
 
 test('with reduced motion, a step jumps', async () => {
   reduceMotion()
   await open()
   await stepPlayback(run, 1)
-  expect([isPlaying(), readHeadline()]).toEqual([false, 'startsElection'])
+  expect([isPlaying(), readHeadline()]).toEqual([false, 'timesOut'])
 })
 
 test.for([
@@ -254,8 +265,8 @@ test('elections that Auto speed summarizes are told one step at a time', async (
   reduceMotion()
   await open(SCRIPTED_RUNS['one cut link'], 4000)
   expect(readHeadline()).toBe('deposeEachOther')
-  const headlines = await press(1, 8)
-  expect(headlines).toEqual(expect.arrayContaining(['startsElection', 'isLeader', 'stepsDownForHigherTerm']))
+  const headlines = await press(1, 12)
+  expect(headlines).toEqual(expect.arrayContaining(['raisesTerm', 'isLeader', 'learnsTermFromRejection']))
 })
 
 describe('stepping reaches every group for which Auto speed holds, and every violation', () => {

@@ -56,6 +56,10 @@ export const REPORTED_LINKS = {
   'paused-follower':
     '#w0.OaR8AUkBBgIfAAAAAwIEDkEgY2x1c3RlciBvZiAyBwOW8iYyAQFxAwEBeAExAQIZoQIIl_knAAAACQAAAAA',
   'rival-yields': '#w0.IzRB3C0BBgICAAAABAxyaXZhbC15aWVsZHMHAqCcAUXwLkgJAAAAAA',
+  'pre-vote':
+    '#w0.UzNGyY4BBgIGAAAABA1GcmVzaCBjbHVzdGVyBQMQAREBEgEHBbjVOQkCAgMEAwECBZI4cQQBAXgBMfKKGXEEAQF5ATLuyggggKsJDQi3k3sCAAAJA5rnZQ',
+  'nine-contested':
+    '#w1.hQF5pevUY2RjkmdgYGDmZOF1K0otzlBIziktLkktYud7sNCOk4mFmYWVjZWRiZ2D89IhnUIWRsYKRsPmuUyMIGYlo1FfF1MhE0jQ-PNKRkYxFj5GJjFmPkZmMVY-RhYxJjlGVjF2PkY2MTY-RnYxRj5GDjEOPkZOhR2L2Hg5Vm-4zwi0mvPIa-s5AA',
 }
 
 /** Decodes one of `REPORTED_LINKS`. Its `view` is where the link opens. */

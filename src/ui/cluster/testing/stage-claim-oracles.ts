@@ -10,10 +10,11 @@ import { currentConfiguration } from '#core/raft/model/server.ts'
 import { applyEntry } from '#core/raft/model/state-machine.ts'
 import { isMajority } from '../caption/testing/evidence.ts'
 import type { StateEvidence } from '../caption/testing/state-evidence.ts'
+import { ELECTION_ORACLES } from './election-oracles.ts'
 import { findEntry, type WatchedEvent, type WatchedServer } from './stage-oracle.ts'
 
 /** What an oracle sees. */
-interface StageEvidence {
+export interface StageEvidence {
   /** The events that the caption is about, in order. */
   readonly told: readonly WatchedEvent[]
   /** All events up to the rest. */
@@ -23,7 +24,8 @@ interface StageEvidence {
 }
 
 type Values = Required<ClaimValues>
-type Oracle = (values: Values, evidence: StageEvidence) => boolean
+/** Returns whether a sentence with these values is true. */
+export type StageOracle = (values: Values, evidence: StageEvidence) => boolean
 
 /** Returns the told event in which a server received a message, with its states around that event. */
 function findTurn(id: number, { told }: StageEvidence) {
@@ -49,7 +51,7 @@ const countAcknowledged = (leader: WatchedServer, index: number): number =>
       : leader.peers.some(({ id, matchIndex }) => id === voter && matchIndex >= index),
   ).length
 
-const asksToStore: Oracle = (values, { told }) =>
+const asksToStore: StageOracle = (values, { told }) =>
   values.servers.every((id) => {
     const requests = told
       .flatMap(({ sent }) => sent)
@@ -96,7 +98,7 @@ const applies = (id: number, values: Values, evidence: StageEvidence): boolean =
   listCommands('executed', id, evidence).length === values.length
 
 const skips =
-  (fate: Fate): Oracle =>
+  (fate: Fate): StageOracle =>
   ({ servers, length }, evidence) =>
     servers.every((id) => listCommands(fate, id, evidence).length === length)
 
@@ -115,7 +117,7 @@ function listLostAttempt(leader: number, follower: number, { told, past }: Stage
     .filter(({ from, to }) => [from, to].every((id) => id === leader || id === follower))
 }
 
-const commitsByCount: Oracle = ({ leader, index, copyCount, total }, evidence) => {
+const commitsByCount: StageOracle = ({ leader, index, copyCount, total }, evidence) => {
   const { old, now } = findTurn(leader, evidence)
   const isCounted =
     countAcknowledged(now, index) === copyCount && currentConfiguration(now).voters.length === total
@@ -127,7 +129,7 @@ const commitsByCount: Oracle = ({ leader, index, copyCount, total }, evidence) =
   )
 }
 
-const neverCommitted: Oracle = ({ server, index }, evidence) => {
+const neverCommitted: StageOracle = ({ server, index }, evidence) => {
   const { term } = findEntry(findTurn(server, evidence).old, index) as LogEntry
   return !evidence.past.some(({ after }) =>
     after.some((other) => other.commitIndex >= index && findEntry(other, index)?.term === term),
@@ -137,7 +139,7 @@ const neverCommitted: Oracle = ({ server, index }, evidence) => {
 const isOnDisk = (id: number, { contents }: Values, evidence: StageEvidence) =>
   getLatest(id, evidence).durableIndex >= contents.last
 
-const comesFromLeader: Oracle = ({ server, leader, term }, evidence) => {
+const comesFromLeader: StageOracle = ({ server, leader, term }, evidence) => {
   const { request } = findTurn(server, evidence)
   const hasLed = evidence.past.some(
     ({ after }) => after[leader - 1]?.role === 'leader' && after[leader - 1]?.currentTerm === term,
@@ -149,7 +151,8 @@ const getHint = ({ leader }: Values, evidence: StageEvidence) =>
   (findTurn(leader, evidence).received as AppendEntriesReply).conflict
 
 /** The oracle of each sentence about a stage, by claim ID. It checks the servers' states and messages. */
-export const STAGE_ORACLES: Readonly<Record<StageClaimId, Oracle>> = {
+export const STAGE_ORACLES: Readonly<Record<StageClaimId, StageOracle>> = {
+  ...ELECTION_ORACLES,
   asksAllToStore: (values, evidence) =>
     asksToStore(
       { ...values, servers: getLatest(values.leader, evidence).peers.map(({ id }) => id) },

@@ -98,7 +98,7 @@ const isKnownConflict = (term: number | undefined, otherTerm: number | undefined
   term !== undefined && otherTerm !== undefined && term !== otherTerm
 
 /** Returns the term of an entry, or `undefined` if it is not among the log's last few. */
-function findTermAt({ tailTerms, lastIndex }: ServerViewModel, index: number): number | undefined {
+export function findTermAt({ tailTerms, lastIndex }: ServerViewModel, index: number): number | undefined {
   const firstTailIndex = lastIndex - tailTerms.length + 1
   return tailTerms[index - firstTailIndex]
 }

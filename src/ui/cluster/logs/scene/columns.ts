@@ -342,7 +342,7 @@ function chooseOffset(
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const repairColumn = visible >= MANY_COLUMNS ? REPAIR_COLUMN.wide : REPAIR_COLUMN.narrow
   // A visible stage is treated like a repair.
-  const stages = timing.repairStages.map(({ opacity, index }) => ({ focus: opacity, index }))
+  const stages = timing.logStages.map(({ opacity, index }) => ({ focus: opacity, index }))
   let offset = maxScrollOffset
   // Each repair pulls the view from the end of the logs toward its index, by its share of the focus (0 to 1).
   for (const { focus, index } of [...repairs, ...stages]) {

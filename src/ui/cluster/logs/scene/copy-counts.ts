@@ -16,7 +16,7 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
 import { sumFocus } from './lanes.ts'
 import type { LogsLayout } from './layout.ts'
-import type { RepairStageInView } from './stages.ts'
+import type { LogStageInView } from './stages.ts'
 
 /** How long a count stays after its entry is committed, in milliseconds of playback. */
 const COMMITTED_LIFETIME_MS = 3000
@@ -40,7 +40,7 @@ export interface CopyCount {
 export function listCopyCounts(layout: LogsLayout): CopyCount[] {
   // An imported trace does not record what a leader knows about its followers.
   const leaders = listLeaders(layout.frame.servers).filter(({ leaderState }) => leaderState !== null)
-  const noteOpacity = sum(layout.timing.repairStages, (stage) =>
+  const noteOpacity = sum(layout.timing.logStages, (stage) =>
     addsAwaitedCopy(layout, stage) ? 0 : stage.opacity,
   )
   return leaders.flatMap((leader) => {
@@ -62,7 +62,7 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
  */
 export function addsAwaitedCopy(
   { frame, timing }: LogsLayout,
-  { kind, record, leader }: RepairStageInView,
+  { kind, record, leader }: LogStageInView,
 ): boolean {
   if (timing.findRepairOf(record)?.deletes) return false
   const isCopying = kind === 'request' || kind === 'copy' || kind === 'otherRepair'

@@ -69,7 +69,7 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
   const tallies = buildTallies(layout)
   const check = buildConsistencyCheck(layout)
   // The note about a forgotten commit shares its line with the tallies and the notes of a repair's stages.
-  const isTallyLineFree = tallies.length === 0 && timing.repairStages.length === 0
+  const isTallyLineFree = tallies.length === 0 && timing.logStages.length === 0
   const scene = {
     width: options.width,
     height: options.height,
@@ -79,7 +79,7 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
     indexes: buildIndexes(layout),
     rows,
     stageMarks: buildStageMarks(layout),
-    followed: timing.repairStages[0]?.follower ?? layout.repairs[0]?.server ?? null,
+    followed: timing.logStages[0]?.follower ?? layout.repairs[0]?.server ?? null,
     request: buildRepairRequest(layout),
     tallies,
     forgottenCommit: isTallyLineFree ? buildForgottenCommit(layout) : null,

@@ -50,7 +50,7 @@ const TRAY_GAP_PX = 4
 export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   const { columns, options } = layout
   const { above, below, emphasis: gutterEmphasis } = rowOf(layout, server)
-  const stageEmphasis = sum(layout.timing.repairStages, ({ follower, opacity }) =>
+  const stageEmphasis = sum(layout.timing.logStages, ({ follower, opacity }) =>
     follower === server ? opacity : 0,
   )
   const emphasis = Math.max(gutterEmphasis, stageEmphasis)
@@ -93,7 +93,7 @@ export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel
       if (outlines.has(index) || !isInView(columns, index) || timing.isLeftOut({ server: id, index }))
         continue
       const fadeInAfterSending = timing.easeAfter({ event: sentIn, at: sentAt })
-      const fadeOutForStages = 1 - timing.repairStageOpacity
+      const fadeOutForStages = 1 - timing.logStageOpacity
       const opacity = fadeInAfterSending * columnOpacity(columns, index) * fadeOutForStages
       outlines.set(index, {
         ...expectedShape(cellBox(layout, rowOf(layout, id), index), index, opacity),

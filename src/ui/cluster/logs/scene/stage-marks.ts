@@ -1,11 +1,15 @@
 // Draws a log repair (§5.3) that playback shows in stages. For example: S2 rejects a request, the leader backs up
 // nextIndex, the logs match, and S2 deletes, copies and applies entries.
 //
+// A voter's comparison of two logs is drawn in the same way.
+//
 // Each stage gets a short note, and most get some shapes. These are drawn on and between the rows, which do not move.
 
-import { displayIndex } from '#core/base/numbering.ts'
+import { findDifferentLogs } from '#analysis/story/election-stages.ts'
+import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -35,7 +39,7 @@ import {
   type Shape,
   textShape,
 } from './shapes.ts'
-import type { RepairStageInView } from './stages.ts'
+import type { LogStageInView } from './stages.ts'
 import { findAppliedIndex } from './state-machines.ts'
 
 /** The height of the nextIndex marker in ems, and the most of its row's height that it may cover. */
@@ -53,7 +57,7 @@ interface StageMark {
 
 /** Builds the shapes and note of the current stage, and the shapes of the previous stage while they fade. */
 export function buildStageMarks(layout: LogsLayout): Shape[] {
-  return layout.timing.repairStages.flatMap((stage, i) => {
+  return layout.timing.logStages.flatMap((stage, i) => {
     const { shapes, texts, tone } = buildMark(layout, stage)
     const { opacity } = stage
     // The previous stage gets no note, which would lie where the current stage changes the log.
@@ -66,10 +70,11 @@ export function buildStageMarks(layout: LogsLayout): Shape[] {
   })
 }
 
-function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
+function buildMark(layout: LogsLayout, stage: LogStageInView): StageMark {
   const { kind, record, opacity } = stage
   const { fact } = record
   if (kind === 'otherRepair') return buildOtherRepair(layout, stage)
+  if (kind === 'compare') return buildComparison(layout, stage)
   if (kind === 'request') return buildRequest(layout, stage)
   if (kind === 'stepDown') return { shapes: [], texts: [t('steps down')] }
   switch (fact.kind) {
@@ -97,11 +102,46 @@ function buildMark(layout: LogsLayout, stage: RepairStageInView): StageMark {
   }
 }
 
+/** Outlines the last entries of a candidate and a voter, and says how the candidate's compares (§5.4.1). */
+function buildComparison(
+  layout: LogsLayout,
+  { record, leader: voter, follower: candidate, opacity }: LogStageInView,
+): StageMark {
+  const { candidateLast, voterLast } = findDifferentLogs(record.fact) as ComparedLogs
+  const isBehind = record.fact.kind !== 'VoteGranted'
+  const outline = (server: number, last: number, style: 'match' | 'mismatch' | 'sent') => {
+    // An empty log has its first place outlined.
+    const index = Math.max(1, last)
+    const box = outlineOf(layout, cellBox(layout, rowOf(layout, server), index))
+    return isInView(layout.columns, index) ? [rectShape(style, box, { opacity })] : []
+  }
+  const shapes = [
+    ...outline(candidate, candidateLast.index, isBehind ? 'mismatch' : 'match'),
+    ...outline(voter, voterLast.index, 'sent'),
+  ]
+  const values = { voter: formatServerName(voter), order: isBehind ? '<' : '>' }
+  if (voterLast.index === 0 || candidateLast.index === 0)
+    return { shapes, texts: [isBehind ? t('behind {voter}', values) : t('ahead of {voter}', values)] }
+  const text =
+    voterLast.term === candidateLast.term
+      ? t('same last term, length {own} {order} {other}', {
+          ...values,
+          own: candidateLast.index,
+          other: voterLast.index,
+        })
+      : t('last term {own} {order} {other}', {
+          ...values,
+          own: displayTerm(candidateLast.term),
+          other: displayTerm(voterLast.term),
+        })
+  return { shapes, texts: [text] }
+}
+
 /** Outlines the entries that the leader has sent, and connects them to the follower's row. */
-function buildRequest(layout: LogsLayout, stage: RepairStageInView): StageMark {
+function buildRequest(layout: LogsLayout, stage: LogStageInView): StageMark {
   const { leader, opacity } = stage
   const message = layout.timing.request?.message
-  if (message === undefined) return { shapes: [], texts: [] }
+  if (message?.kind !== 'AppendEntries') return { shapes: [], texts: [] }
   const values = { leader: formatServerName(leader) }
   if (message.entries.length === 0) return { shapes: [], texts: [t('heartbeat from {leader}', values)] }
   const commands = formatList(message.entries.map(({ command }) => formatEntryLabel(command)))
@@ -114,7 +154,7 @@ function buildRequest(layout: LogsLayout, stage: RepairStageInView): StageMark {
 }
 
 /** Outlines the leader's entry at prevLogIndex and the follower's, or the empty place where that would be. */
-function buildMismatch(layout: LogsLayout, stage: RepairStageInView): StageMark {
+function buildMismatch(layout: LogsLayout, stage: LogStageInView): StageMark {
   const { record, leader, follower, index, opacity } = stage
   const check = readCheck(layout.frame, record)
   if (check === null || !isInView(layout.columns, index)) return { shapes: [], texts: [] }
@@ -130,7 +170,7 @@ function buildMismatch(layout: LogsLayout, stage: RepairStageInView): StageMark 
 }
 
 /** Outlines both logs up to the entry that matched. By the Log Matching Property, they are identical so far. */
-function buildCommonPrefix(layout: LogsLayout, stage: RepairStageInView): StageMark {
+function buildCommonPrefix(layout: LogsLayout, stage: LogStageInView): StageMark {
   const { leader, follower, index, opacity } = stage
   const prefixes = [leader, follower].flatMap(
     (server) => prefixBox(layout, rowOf(layout, server), index) ?? [],
@@ -141,7 +181,7 @@ function buildCommonPrefix(layout: LogsLayout, stage: RepairStageInView): StageM
 }
 
 /** Builds a dotted line between the two entries that are compared. */
-function buildConnector(layout: LogsLayout, { leader, follower, index, opacity }: RepairStageInView): Shape {
+function buildConnector(layout: LogsLayout, { leader, follower, index, opacity }: LogStageInView): Shape {
   const upper = cellBox(layout, rowOf(layout, Math.min(leader, follower)), index)
   const lower = rowOf(layout, Math.max(leader, follower))
   const d = `M${centerOf(upper).x} ${upper.y + upper.height}V${lower.y}`
@@ -151,7 +191,7 @@ function buildConnector(layout: LogsLayout, { leader, follower, index, opacity }
 /** Moves the nextIndex marker along the follower's row, leaving a trail and a hollow marker where it was. */
 function buildBackingUp(
   layout: LogsLayout,
-  { record, follower, opacity }: RepairStageInView,
+  { record, follower, opacity }: LogStageInView,
   { from, to }: FactOfKind<'NextBackedUp'>,
 ): StageMark {
   const { columns, timing, fontSize } = layout
@@ -206,10 +246,7 @@ function buildStruckEntries(layout: LogsLayout, record: FactRecord, opacity: num
  * Of several repairs at once, only one is shown in detail. This builds the stage that sums up the others, in
  * which the new entries replace the deleted ones in a single animation.
  */
-function buildOtherRepair(
-  layout: LogsLayout,
-  { facts, leader, record, opacity }: RepairStageInView,
-): StageMark {
+function buildOtherRepair(layout: LogsLayout, { facts, leader, record, opacity }: LogStageInView): StageMark {
   const shapes = facts.flatMap((change) => {
     const removal = findRemoval(change)
     const follower = removal === null ? undefined : layout.frame.servers[removal.server - 1]
@@ -240,7 +277,7 @@ function buildOtherRepair(
  */
 function placeNote(
   layout: LogsLayout,
-  { kind, follower, index, record }: RepairStageInView,
+  { kind, follower, index, record }: LogStageInView,
   texts: readonly string[],
   { tone, opacity }: { readonly tone: LabelTone | undefined; readonly opacity: number },
 ): Shape[] {

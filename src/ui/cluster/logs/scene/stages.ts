@@ -1,4 +1,5 @@
 import { isRepairStage } from '#analysis/episodes/stages.ts'
+import { findDifferentLogs } from '#analysis/story/election-stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment, ShownStage } from '#engine/client/run/moment.ts'
 
@@ -7,8 +8,8 @@ export interface StageInView extends Pick<ShownStage, 'kind' | 'facts'> {
   readonly opacity: number
 }
 
-/** A stage of a repair (§5.3) whose marks are visible. */
-export interface RepairStageInView extends StageInView {
+/** A stage that sets two logs side by side: of a repair (§5.3), or a vote (§5.4.1), where `follower` is the candidate. */
+export interface LogStageInView extends StageInView {
   /** The stage's main fact, such as `EntriesErased` for the deletion. */
   readonly record: FactRecord
   readonly leader: number
@@ -17,17 +18,27 @@ export interface RepairStageInView extends StageInView {
   readonly index: number
 }
 
-/** Adds the leader, the follower and the log index to a repair's stage. Returns `null` for any other stage. */
-export function toRepairStage(stage: StageInView, { request }: PlaybackMoment): RepairStageInView | null {
+/** Adds the leader, the follower and the log index to such a stage. Returns `null` for any other stage. */
+export function toLogStage(stage: StageInView, { request }: PlaybackMoment): LogStageInView | null {
   const [record] = stage.facts
-  if (record === undefined || !isRepairStage(stage.kind)) return null
+  if (record === undefined || !(isRepairStage(stage.kind) || stage.kind === 'compare')) return null
   const { fact } = record
   const base = { ...stage, record }
+  const logs = findDifferentLogs(fact)
+  if (logs !== undefined && 'candidate' in fact) {
+    const index = Math.min(logs.candidateLast.index, logs.voterLast.index)
+    return {
+      ...base,
+      leader: fact.server,
+      follower: fact.candidate,
+      index: index || logs.voterLast.index || logs.candidateLast.index,
+    }
+  }
   switch (fact.kind) {
     case 'TermAdopted':
-      return (
-        request && { ...base, leader: fact.from, follower: fact.server, index: request.message.prevLogIndex }
-      )
+      return request?.message.kind !== 'AppendEntries'
+        ? null
+        : { ...base, leader: fact.from, follower: fact.server, index: request.message.prevLogIndex }
     case 'AppendRefused': {
       const { why } = fact
       if (why.kind === 'StaleTerm') return null

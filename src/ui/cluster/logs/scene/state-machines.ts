@@ -91,7 +91,7 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   const arrow: Shape = pathShape('arrow', shaft + arrowhead, { opacity })
 
   const isSnapshotLoad = record.fact.kind === 'SnapshotInstalled'
-  // Unlike `repairStages`, `stages` also covers a client's command.
+  // Unlike `logStages`, `stages` also covers a client's command.
   const isShowingOneRule = timing.stages.length > 0
   const hasLabel = isSnapshotLoad || server.role === 'leader' || isShowingOneRule
   if (!hasLabel) return [arrow]
@@ -109,7 +109,7 @@ function getArrowOpacity(layout: LogsLayout, server: ServerViewModel, change: St
   const { timing } = layout
   const fadeIn = timing.transitionOf(change.record, PHASES.appear)
   // What a repair's stages before `apply` draw, such as crossed-out entries, may lie in the arrow's path.
-  const repairOpacity = sum(timing.repairStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
+  const repairOpacity = sum(timing.logStages, (stage) => (stage.kind === 'apply' ? 0 : stage.opacity))
   const clearOfRepair = Math.max(0, 1 - repairOpacity / HIDING_REPAIR_OPACITY)
   return change.opacity * fadeIn * clearOfRepair * fadeForLaterEntries(layout, server, change)
 }

@@ -15,7 +15,7 @@ import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { messageProgressFraction } from '../../selectors/messages.ts'
 import { createSkipTest, type SkipTest } from '../../selectors/skipped-commands.ts'
 import type { LogsSceneOptions } from './options.ts'
-import { type RepairStageInView, type StageInView, toRepairStage } from './stages.ts'
+import { type LogStageInView, type StageInView, toLogStage } from './stages.ts'
 
 /** How long rows and columns take to move, and marks to fade, in milliseconds of viewing time. */
 export const EASE_MS = 450
@@ -49,8 +49,8 @@ export class SceneTiming {
   readonly subject: PictureSubject
   /** The stage that the caption describes, followed by the previous stage while that fades out. */
   readonly stages: readonly StageInView[]
-  /** The `stages` that belong to a log repair. */
-  readonly repairStages: readonly RepairStageInView[]
+  /** The `stages` that set two logs side by side. */
+  readonly logStages: readonly LogStageInView[]
   /**
    * How long the picture will stay still, in milliseconds, unless an event comes first. Each method that
    * returns a fraction also lowers this to the time until that fraction changes, through `rise` and `ease`.
@@ -87,7 +87,7 @@ export class SceneTiming {
       })
       // A stage that begins at this very moment is kept, although it has not faded in yet.
       .filter(({ opacity }, i) => opacity > 0 || moment.stages[i]?.ageMs === 0)
-    this.repairStages = this.stages.flatMap((stage) => toRepairStage(stage, moment) ?? [])
+    this.logStages = this.stages.flatMap((stage) => toLogStage(stage, moment) ?? [])
   }
 
   /** The stage of a command that the caption describes, if it does. */
@@ -96,10 +96,10 @@ export class SceneTiming {
   }
 
   /** The combined opacity of the repair stages, from 0 to 1. Competing marks fade out as it rises. */
-  get repairStageOpacity(): number {
+  get logStageOpacity(): number {
     return Math.min(
       1,
-      sum(this.repairStages, ({ opacity }) => opacity),
+      sum(this.logStages, ({ opacity }) => opacity),
     )
   }
 

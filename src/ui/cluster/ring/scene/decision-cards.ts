@@ -1,6 +1,7 @@
 // Writes the cards that appear beside a server to explain a decision, such as granting a vote or stepping down. A card
 // shows what the server compared and the outcome, for example "last term 2 < 3" above "S1’s log is behind".
 
+import type { Stage } from '#analysis/episodes/stages.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -17,14 +18,28 @@ export const listCards = memoizeByObject((fact: Fact): readonly Label[] => {
   return decision === null ? [] : listVariants(decision)
 })
 
-/** Returns the card of a server that follows the leader of a newer term. Only a repair's request gives it one. */
-export const listFollowingCards = memoizeByObject(({ oldTerm, term, from }: FactOfKind<'TermAdopted'>) =>
-  listVariants({
-    reasonRow: compareTerms(oldTerm, term),
-    outcomes: [t('follows {leader}', { leader: formatServerName(from) })],
-    tone: 'granted',
-  }),
+/** Returns the card of a server that takes a newer term, and was no leader. Only a stage gives it one. */
+export const listFollowingCards = memoizeByObject(
+  ({ oldTerm, term, from, message }: FactOfKind<'TermAdopted'>) =>
+    listVariants({
+      reasonRow: compareTerms(oldTerm, term),
+      outcomes: [
+        message === 'AppendEntries'
+          ? t('follows {leader}', { leader: formatServerName(from) })
+          : t('takes term {term}', { term: displayTerm(term) }),
+      ],
+      tone: 'granted',
+    }),
 )
+
+/** Returns the card of a stage whose fact has none by itself. */
+export function listStageCards(stage: Stage | undefined, fact: Fact): Label[] {
+  if (stage === 'timeOut')
+    return listVariants({ reasonRow: [strong(t('timed out'))], outcomes: [], tone: 'warning' })
+  if (stage !== 'campaign' || fact.kind !== 'BecameCandidate' || fact.keepsTerm) return []
+  const reasonRow = [words(t('term')), drawTerm(fact.term - 1), strong('→'), termChip(fact.term)]
+  return listVariants({ reasonRow, outcomes: [t('starts an election')], tone: 'granted' })
+}
 
 interface Decision {
   /**
@@ -225,9 +240,13 @@ const comparisonRow = (name: string, left: LabelPart, difference: number, right:
   right,
 ]
 
+/** Term 0 has no color, and its chip would stand for an unknown term. */
+const drawTerm = (term: number): LabelPart =>
+  term === 0 ? strong(String(displayTerm(term))) : termChip(term)
+
 const compareTerms = (left: number, right: number): LabelPart[] => [
   words(t('term')),
-  termChip(left),
+  drawTerm(left),
   strong(formatOrder(left - right)),
   termChip(right),
 ]

@@ -10,7 +10,8 @@ import { measureLabel } from '../../scene/LabelGlyph.tsx'
 import type { PictureSubject, RestCaption } from '../../scene/subject.ts'
 import { getTrack, pointOnPath } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
-import { isBehind, listCards, listFollowingCards } from './decision-cards.ts'
+import { isBehind, listCards, listFollowingCards, listStageCards } from './decision-cards.ts'
+import type { Label } from './label.ts'
 import type { LabelSpace, PlacedLabel } from './label-space.ts'
 import { fadeOut, MARK_DURATION_MS, type RecentFact } from './recent-facts.ts'
 
@@ -44,6 +45,8 @@ interface CardOptions {
 interface ShownDecision {
   readonly fact: ServerFact
   readonly opacity: number
+  /** The forms of its card, from the longest to the shortest, unless they are the fact's usual ones. */
+  readonly cards?: readonly Label[]
 }
 
 /**
@@ -64,15 +67,19 @@ export function placeDecisions(
   const maxCards = isRoomy(space.layout) ? MAX_CARDS.roomy : MAX_CARDS.cramped
   const spaceWithoutCards = space.copy()
   const placed: SceneDecision[] = []
-  let hasGrant = false
-  for (const { fact, opacity } of chooseDecisions(moment, recent, options)) {
+  // Granted votes look alike, so one card is enough for all of them. Where there are stages, that goes for refusals too.
+  const isAlike = (fact: Fact) =>
+    moment.schedule.telling.unit === 'stage' ? 'candidate' in fact : isGrant(fact)
+  let hasBallot = false
+  for (const { fact, opacity, cards: longestFirst = listCards(fact) } of chooseDecisions(
+    moment,
+    recent,
+    options,
+  )) {
     const { server } = fact
     if (placed.length === maxCards) break
     if (placed.some((other) => other.server === server)) continue
-    // Granted votes look alike, so one card is enough for all of them.
-    if (hasGrant && isGrant(fact)) continue
-    const longestFirst =
-      fact.kind === 'TermAdopted' && fact.role !== 'leader' ? listFollowingCards(fact) : listCards(fact)
+    if (hasBallot && isAlike(fact)) continue
     const searchSpace = keepReplyClear(spaceWithoutCards, fact)
     const placements = searchSpace.find([server], longestFirst, 'note')
     // A subject that a lesson's author chose gets the longest card, even in a worse spot.
@@ -85,7 +92,7 @@ export function placeDecisions(
       (mayCoverStatus ? spaceOverStatuses.find([server], longestFirst, 'note')[0] : undefined)
     if (card === undefined) continue
     space.take(card.box)
-    hasGrant ||= isGrant(fact)
+    hasBallot ||= isAlike(fact)
     placed.push({ ...card, server, opacity })
   }
   return placed
@@ -98,7 +105,9 @@ const isUserStepping = ({ caption }: PictureSubject): boolean => caption !== nul
 type CardPurpose =
   /** A lesson has asked what this server does with a message. */
   | { readonly kind: 'answer'; readonly server: ServerId }
-  /** A follower handles a repair's request, and all that matters is why it obeys. */
+  /** A stage has cards of its own. */
+  | { readonly kind: 'stage'; readonly decisions: ShownDecision[] }
+  /** A server handles a message in stages, and all that matters is why it obeys. */
   | { readonly kind: 'request' }
   /** A lesson's step asserts that, say, a vote was refused. */
   | { readonly kind: 'evidence'; readonly facts: readonly ServerFact[] }
@@ -110,6 +119,12 @@ function choosePurpose(moment: PlaybackMoment, subject: PictureSubject): CardPur
   const { exchange, caption } = subject
   if (exchange !== null) return { kind: 'answer', server: exchange.server }
   if (moment.request !== null) return { kind: 'request' }
+  const stage = moment.stages.find(isStageCurrent)
+  const decisions = (stage?.facts ?? []).flatMap(({ fact }) => {
+    const cards = listStageCards(stage?.kind, fact)
+    return 'rule' in fact && cards.length > 0 ? { fact, cards, opacity: 1 } : []
+  })
+  if (decisions.length > 0) return { kind: 'stage', decisions }
   const facts = findEvidence(moment, subject)
   if (facts.length > 0) return { kind: 'evidence', facts }
   return caption === null ? { kind: 'overview' } : { kind: 'caption', caption }
@@ -132,8 +147,16 @@ function chooseDecisions(
     }
     case 'request':
       return (isAboutTerm(moment, subject) ? ofLastEvent : []).flatMap(({ fact, transition }) =>
-        fact.kind === 'TermAdopted' ? { fact, opacity: fadeIn(transition) } : [],
+        fact.kind === 'TermAdopted'
+          ? {
+              fact,
+              opacity: fadeIn(transition),
+              cards: fact.role === 'leader' ? listCards(fact) : listFollowingCards(fact),
+            }
+          : [],
       )
+    case 'stage':
+      return purpose.decisions
     case 'evidence':
       return [
         ...purpose.facts.map((fact) => ({ fact, opacity: 1 })),
@@ -151,7 +174,8 @@ function chooseDecisions(
 
 /** Whether the part of a request's handling that is on screen includes the adoption of its term. */
 function isAboutTerm({ position, stages }: PlaybackMoment, { caption }: PictureSubject): boolean {
-  if (position.stage === 'request' || position.stage === 'roleChange') return true
+  if (position.stage === 'request' || position.stage === 'roleChange' || stages[0]?.kind === 'newTerm')
+    return true
   const isUntold = caption?.facts.every(({ fact }) => fact.kind !== 'TermAdopted')
   return !isUntold && !stages.some(isStageCurrent)
 }

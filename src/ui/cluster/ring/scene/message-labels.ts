@@ -11,6 +11,7 @@ import type {
   ClientReply,
   InstallSnapshot,
   InstallSnapshotReply,
+  Message,
   PreVote,
   PreVoteReply,
   RequestVote,
@@ -97,8 +98,10 @@ export function listMessageLabels(flight: InFlightMessage, context: MessageConte
   }
 }
 
-/** Returns the labels of a repair's request at its recipient. The longer ones say whose request it is. */
-export function listHandledRequestLabels({ from, term, entries }: AppendEntries): Label[] {
+/** Returns the labels of a message that its recipient is handling. The longer ones say whose it is. */
+export function listHandledRequestLabels(message: Message): Label[] {
+  if (message.kind !== 'AppendEntries') return listTermLabels(message)
+  const { from, term, entries } = message
   const sender: LabelPart[] = [{ kind: 'crown' }, strong(formatServerName(from))]
   const heading = [...sender, words(t('term {term}', { term: displayTerm(term) }))]
   if (entries.length === 0) return [card(term, heading), card(term, sender), dot(term)]
@@ -109,6 +112,15 @@ export function listHandledRequestLabels({ from, term, entries }: AppendEntries)
     card(term, sender, contents),
     ...labels.map((label) => ({ ...label, color: term })),
   ]
+}
+
+/** Shows the term that a message brings, and what it asks or answers. */
+function listTermLabels(message: Message): Label[] {
+  const term = 'term' in message ? message.term : NO_TERM
+  const termText = words(t('term {term}', { term: displayTerm(term) }))
+  const heading = [strong(formatServerName(message.from)), termText]
+  const purpose = message.kind === 'RequestVote' ? [[words(t('Vote?'))]] : []
+  return [card(term, heading, ...purpose), card(term, heading), card(term, [termText]), dot(term)]
 }
 
 /** Returns labels for a routine message, which needs words only when a lesson or caption points it out. */

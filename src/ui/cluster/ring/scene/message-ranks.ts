@@ -100,6 +100,8 @@ function distractsFromCaption(
   if (captionFacts === undefined) return false
   const wasSentByCaptionEvent = captionFacts.some(({ event }) => event === sentIn)
   if (wasSentByCaptionEvent) return false
+  // The other ballots would cover the ring, and a late vote would look like the deciding one.
+  if (stage?.kind === 'vote' || stage?.kind === 'outcome') return true
 
   // The message comes from some other event. Outside a log repair, it keeps its label unless it is a refusal of
   // an AppendEntries.

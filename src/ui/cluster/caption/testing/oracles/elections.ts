@@ -99,12 +99,12 @@ export const CANDIDATE_ORACLES = {
   wonCountingOwnVote: (e) => listSupporters(e).includes(e.id) && wasElected(e),
   isOnlyMember: (e) => `${votersOf(currentConfiguration(e.is))}` === `${e.id}`,
   // With a bug, two servers can lead the latest term.
-  isLeader: (e) => isCurrentLeader(e.now, e.id),
+  isLeader: (e) => isCurrentLeader(e.now, e.id) && { term: e.current.currentTerm },
   leadsTerm: (e) => e.is.role === 'leader' && { term: e.is.currentTerm },
   hasNoElectionTimer: (e) => e.current.electionDue === Infinity,
 
   abandonedElection: (e) => e.was.role === 'candidate' && e.is.role === 'follower',
-  abandonsElection: (e) => e.was.role === 'candidate' && isNow(e, 'follower'),
+  abandonsElection: (e) => e.was.role === 'candidate' && isNow(e, 'follower') && { term: e.is.currentTerm },
   abandonedPreVote: (e) => e.was.role === 'pre-candidate' && e.is.role === 'follower',
   abandonsPreVote: (e) => e.was.role === 'pre-candidate' && isNow(e, 'follower'),
   heardFromLeader(e) {
@@ -147,10 +147,6 @@ export const VOTER_ORACLES = {
   votedForItself: (e) => e.current.votedFor === e.id && { term: e.is.currentTerm },
   votedForOther: ({ id, current: { votedFor }, is }) =>
     votedFor !== null && votedFor !== id && { candidate: votedFor, term: is.currentTerm },
-  hasEntriesCandidateLacks(e) {
-    const candidate = e.got('RequestVote', 'PreVote')?.from
-    return candidate && !e.agree(e.current, serverIn(e.now, candidate), e.current.log.length) && { candidate }
-  },
   candidateLogIsEmpty(e) {
     const request = e.got('RequestVote', 'PreVote')
     return request?.lastLogIndex === 0 && { candidate: request.from }
@@ -181,7 +177,9 @@ export const TERM_ORACLES = {
     const message = e.got()
     if (message === undefined || !('term' in message) || message.term <= e.was.currentTerm) return false
     const { kind, from, term } = message
-    return e.is.currentTerm >= term && { message: { kind, from }, term, oldTerm: e.was.currentTerm }
+    return (
+      e.is.currentTerm >= term && { message: { kind, from }, sender: from, term, oldTerm: e.was.currentTerm }
+    )
   },
   requestTermIsOver(e) {
     const request = e.got()
@@ -205,7 +203,7 @@ export const TERM_ORACLES = {
   stepsDownForHigherTerm: (e) =>
     e.was.role === 'leader' &&
     isNow(e, 'follower') &&
-    e.is.currentTerm > e.was.currentTerm && { term: e.is.currentTerm },
+    e.is.currentTerm > e.was.currentTerm && { term: e.is.currentTerm, sender: e.got()?.from ?? e.id },
   voteWasSplit: (e) => listSplitVotes(e.event.after),
   voteIsSplit: (e) => listSplitVotes(e.now),
   stepsDown: (e) => e.was.role === 'leader' && isNow(e, 'follower'),

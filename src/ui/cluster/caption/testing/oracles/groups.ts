@@ -14,12 +14,13 @@ export const GROUP_ORACLES = {
   groupAskedForPreVotes: CANDIDATE_ORACLES.startedPreVote,
   groupVoted: (e) => listVoteReplies(e, true),
   groupRefusedVote: (e) => listVoteReplies(e, false),
-  groupWasMoreUpToDate(e) {
-    const request = e.got('RequestVote')
+  wasMoreUpToDate(e) {
+    const request = e.got('RequestVote', 'PreVote')
     return request && !isUpToDate(request.lastLogTerm, request.lastLogIndex, e.was.log)
   },
-  groupHadVoted: (e) => e.was.votedFor !== null && e.was.currentTerm === e.got('RequestVote')?.term,
-  groupHadLaterTerm: (e) => e.was.currentTerm > (e.got('RequestVote')?.term ?? Infinity),
+  groupHadVoted: (e) =>
+    e.was.votedFor !== null && e.was.currentTerm === e.got('RequestVote', 'PreVote')?.term,
+  groupHadLaterTerm: (e) => e.was.currentTerm > (e.got('RequestVote', 'PreVote')?.term ?? Infinity),
   groupHeardLeader: ({ was, clock, settings }) =>
     was.role === 'leader' || clock - was.heardAt < settings.electionTimeoutMin,
   groupFailedLogCheck(e) {
@@ -28,7 +29,8 @@ export const GROUP_ORACLES = {
       request && e.termIn(e.was, request.prevLogIndex) !== request.prevLogTerm && { leader: request.from }
     )
   },
-  groupBecameFollowers: ({ was, is }) => was.role.endsWith('candidate') && is.role === 'follower',
+  groupBecameFollowers: ({ was, is }) =>
+    was.role.endsWith('candidate') && is.role === 'follower' && { term: is.currentTerm },
   groupDeleted: describeDeletion,
   groupDeletedAndCaughtUp(e) {
     const [deletion, catchUp] = [describeDeletion(e), describeCatchUp(e)]

@@ -18,6 +18,7 @@ const DAMAGED_RESTARTS = ['lostVote', 'lostDisk', 'lostLogTail'] as const
 const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   // Changes
   candidacy: [
+    'raisesTerm',
     'startsElection',
     'startsAnotherElection',
     'becameCandidate',
@@ -26,11 +27,23 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
     'keepTimingOut',
   ],
   victory: ['isLeader', 'wasElected', 'wasElectedAlone', 'wasElectedByOthers', 'wasElectedWithoutOwnVote'],
-  stepDown: [...DAMAGED_RESTARTS, 'stepsDown', 'steppedDown', 'stepsDownForHigherTerm'],
-  withdrawal: [...DAMAGED_RESTARTS, 'abandonsElection', 'abandonedElection', 'groupBecameFollowers'],
+  stepDown: [
+    ...DAMAGED_RESTARTS,
+    'stepsDown',
+    'steppedDown',
+    'stepsDownForHigherTerm',
+    'takesTermAndStepsDown',
+  ],
+  withdrawal: [
+    ...DAMAGED_RESTARTS,
+    'abandonsElection',
+    'abandonedElection',
+    'groupBecameFollowers',
+    'takesTermAndWithdraws',
+  ],
   crash: ['isDown', 'crashed', 'serversCrashed'],
   restart: [...DAMAGED_RESTARTS, 'restarted', 'serversRestarted'],
-  splitVote: ['voteIsSplit', 'voteWasSplit'],
+  splitVote: ['voteIsSplit', 'voteWasSplit', 'termIsSplit'],
   append: ['appendedCommand', 'commandsWereAppended', 'isCopyingCommand'],
   catchUp: ['copiesAndCatchesUp', 'catchesUp', 'groupCaughtUp', 'groupDeletedAndCaughtUp'],
   erasure: [

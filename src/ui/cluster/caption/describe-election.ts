@@ -1,0 +1,209 @@
+// Words the caption of each stage of an election (§5.2).
+
+import { greatest, groups, sort } from 'd3-array'
+import { canServerReachQuorum, compareLogRecency } from '#analysis/queries/cluster.ts'
+import { findDifferentLogs, isFollowerTimeout } from '#analysis/story/election-stages.ts'
+import { type Claim, remark, stageClaim } from '#content/narration/facts/claim.ts'
+import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
+import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
+import type { StageClaimId } from '#content/narration/facts/stage-claims.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { hasQuorum, listVoters } from '#core/raft/model/configuration.ts'
+import type { MessageKind } from '#core/raft/model/messages.ts'
+import type { FactRecord, RecordOf } from '#core/simulation/history/records.ts'
+import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
+import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { CaptionSubject } from './caption-subject.ts'
+import { describeSubject } from './describe-subject.ts'
+import { groupSimilarFacts, listServersWith } from './group-facts.ts'
+import { explainByRandomTimeouts } from './random-timeouts.ts'
+import { doGuaranteesHold } from './status/cluster-status.ts'
+import { findTermAt } from './status/unsettled.ts'
+
+/**
+ * Returns the sentences about one stage, headline first, or `null` for an unusual case that they do not fit.
+ * @param ordinary The caption that these facts would have outside a stage.
+ */
+export function describeElectionStage(
+  { stage, neighbors: records }: CaptionSubject,
+  moment: PlaybackMoment,
+  ordinary: readonly Claim[],
+): readonly Claim[] | null {
+  const { frame } = moment
+  const record = records[0] as FactRecord
+  const { fact } = record
+  if (stage === 'vote') return describeBallots(records, moment)
+  if (stage === 'announce') return describeAnnouncement(fact, moment)
+  if (stage === 'timeOut' && 'rule' in fact) {
+    const cause = ordinary[1] ?? explainByRandomTimeouts([record], moment)
+    return [stageClaim('timesOut', { server: fact.server }), ...(cause ? [cause] : [])]
+  }
+  switch (fact.kind) {
+    case 'BecameCandidate':
+      return describeCampaign(fact, listServersWith(fact.kind, records), frame, ordinary)
+    case 'TermAdopted':
+      return describeNewTerm(fact)
+    case 'VoteGranted':
+    case 'VoteRefused':
+    case 'PreVoteRefused':
+      return describeComparison(fact)
+    case 'BecameLeader':
+      return describeVictory(fact, frame, ordinary)
+    case 'VoteSplit':
+      return describeSplit(fact, frame)
+    case 'VoteCounted':
+    case 'VoteDenied':
+      return describeDefeat(getServer(frame, fact.server), frame)
+    default:
+      return null
+  }
+}
+
+const ONE_VOTE_RULE = remark('Each server has one vote per term.')
+const LOG_RULE = remark('A voter must refuse a log that is behind its own.')
+/** The reason to give for the answers to several candidates at once. */
+const RULES_BY_ANSWER: Partial<Record<string, Claim>> = { Granted: ONE_VOTE_RULE, LogBehind: LOG_RULE }
+
+const getServer = ({ servers }: Frame, id: number) => servers[id - 1] as ServerViewModel
+
+function describeCampaign(
+  fact: FactOfKind<'BecameCandidate'>,
+  servers: ServerId[],
+  frame: Frame,
+  ordinary: readonly Claim[],
+): Claim[] | null {
+  const candidate = getServer(frame, fact.server)
+  if (fact.keepsTerm || candidate.votedFor !== candidate.id || candidate.peers.length === 0) return null
+  const values = { servers, count: servers.length, server: fact.server, term: fact.term }
+  // A follower's timeout has had its own stage.
+  const cause = isFollowerTimeout(fact) || servers.length > 1 ? [] : ordinary.slice(1, 2)
+  const outlook = canServerReachQuorum(frame, candidate) ? [] : [stageClaim('candidateLacksMajority', values)]
+  const details = [...cause, stageClaim('asksForVotes', values), ...outlook]
+  return [stageClaim('raisesTerm', values), ...details.slice(-2)]
+}
+
+const SOURCES_OF_TERM: Partial<Record<MessageKind, StageClaimId>> = {
+  RequestVote: 'learnsTermFromRequest',
+  AppendEntries: 'learnsTermFromLeader',
+  InstallSnapshot: 'learnsTermFromLeader',
+  RequestVoteReply: 'learnsTermFromRejection',
+  AppendEntriesReply: 'learnsTermFromRejection',
+}
+
+function describeNewTerm({ server, term, from, message, role }: FactOfKind<'TermAdopted'>): Claim[] | null {
+  const source = SOURCES_OF_TERM[message]
+  if (source === undefined) return null
+  const values = { server, term, sender: from }
+  const headline = stageClaim(source, values)
+  if (role === 'leader') return [headline, stageClaim('takesTermAndStepsDown', values)]
+  return [headline, stageClaim(role === 'candidate' ? 'takesTermAndWithdraws' : 'takesTerm', values)]
+}
+
+function describeComparison(
+  fact: FactOfKind<'VoteGranted' | 'VoteRefused' | 'PreVoteRefused'>,
+): Claim[] | null {
+  const logs = findDifferentLogs(fact)
+  if (logs === undefined) return null
+  const voter = { id: fact.server, ...logs.voterLast }
+  const candidate = { id: fact.candidate, ...logs.candidateLast }
+  const [ahead, behind] = fact.kind === 'VoteGranted' ? [candidate, voter] : [voter, candidate]
+  const values = { server: ahead.id, other: behind.id, term: ahead.term, oldTerm: behind.term }
+  if (behind.index === 0) return [stageClaim('oneLogIsEmpty', values), LOG_RULE]
+  return ahead.term === behind.term
+    ? [stageClaim('lastTermsAreEqual', values), stageClaim('lengthDecides', values)]
+    : [stageClaim('lastTermsDiffer', values), stageClaim('laterTermDecides', values)]
+}
+
+/** Says how the voters answer each candidate. The ballots of a beat all have the same kind of reason. */
+function describeBallots(records: readonly FactRecord[], moment: PlaybackMoment): Claim[] {
+  const ballots = records.filter(
+    (record): record is RecordOf<'VoteGranted' | 'VoteRefused'> => 'candidate' in record.fact,
+  )
+  const answers = groups(ballots, ({ fact }) => fact.candidate).map(([, alike]) => {
+    const latest = alike.at(-1) as FactRecord
+    const { statements, detail } = describeSubject(latest, alike, moment)
+    // The ordinary caption does not sum up unusual votes, but every vote must be told.
+    const servers = listServersWith(latest.fact.kind, alike)
+    const group = { ...groupSimilarFacts(latest, alike, moment.facts), servers: [...new Set(servers)] }
+    const [headline] = summarizeFactGroup(group)
+    return { statements: headline ? [headline] : statements, detail }
+  })
+  const statements = answers.flatMap((answer) => answer.statements)
+  const { fact } = ballots[0] as (typeof ballots)[number]
+  const refusal = fact.kind === 'VoteRefused' ? fact.why.kind : null
+  const servers = [...new Set(listServersWith(fact.kind, ballots))]
+  if (answers.length > 1 && refusal === 'AlreadyVoted')
+    return [
+      stageClaim('refuseSecondVote', { servers, count: servers.length, term: fact.term }),
+      ONE_VOTE_RULE,
+    ]
+  const reason = answers.length === 1 ? answers[0]?.detail : RULES_BY_ANSWER[refusal ?? 'Granted']
+  const protection = refusal === 'LogBehind' ? describeProtection(fact.candidate, moment.frame) : []
+  return [...statements, ...(reason ? [reason] : []), ...protection]
+}
+
+/** Names the last committed entry if a candidate lacks it. Such a leader would overwrite it (§5.4.1). */
+function describeProtection(candidate: ServerId, frame: Frame): Claim[] {
+  const { highestCommitIndex: index, servers } = frame
+  const { lastIndex, lastTerm } = getServer(frame, candidate)
+  const newest = greatest(servers, compareLogRecency) as ServerViewModel
+  const lacksIt = lastIndex < index || lastTerm < (findTermAt(newest, index) ?? 0)
+  return lacksIt && doGuaranteesHold(frame) ? [stageClaim('ruleProtectsEntry', { candidate, index })] : []
+}
+
+function describeVictory(
+  { server, voters, servers: total }: FactOfKind<'BecameLeader'>,
+  frame: Frame,
+  [headline]: readonly Claim[],
+): Claim[] | null {
+  const { members } = getServer(frame, server)
+  // A bug can make a candidate count votes that were never cast.
+  if (!doGuaranteesHold(frame)) return null
+  if (headline?.id !== 'isLeader' || total === 1 || !hasQuorum(members, (id) => voters.includes(id)))
+    return null
+  const values = { server, voters: sort(voters), votes: voters.length, total }
+  return [headline, stageClaim(members.next === null ? 'wonWithVotes' : 'wonJointVotes', values)]
+}
+
+function describeSplit(
+  { term, tallies, needed }: FactOfKind<'VoteSplit'>,
+  { servers }: Frame,
+): Claim[] | null {
+  const camps = tallies.map(({ candidate, votes }) => {
+    const voters = servers.filter(
+      ({ currentTerm, votedFor }) => currentTerm === term && votedFor === candidate,
+    )
+    return { candidate, term, votes, voters: voters.map(({ id }) => id) }
+  })
+  if (camps.some(({ votes, voters }) => votes !== voters.length)) return null
+  const alone = camps.filter(({ votes }) => votes === 1).map(({ candidate }) => candidate)
+  return [
+    stageClaim('termIsSplit', { term, needed, servers: camps.map(({ candidate }) => candidate) }),
+    ...camps.filter(({ votes }) => votes > 1).map((camp) => stageClaim('holdsVotes', camp)),
+    ...(alone.length > 0 ? [stageClaim('holdOwnVotes', { servers: alone, count: alone.length, term })] : []),
+  ]
+}
+
+function describeDefeat({ id, currentTerm: term, members, peers }: ServerViewModel, frame: Frame): Claim[] {
+  const voters = peers.filter((peer) => listVoters(members).includes(peer.id))
+  const refusers = voters.filter(({ vote }) => vote === 'refused').map((peer) => peer.id)
+  const silent = voters.filter(({ vote }) => vote !== 'refused' && vote !== 'granted').map((peer) => peer.id)
+  const isHopeless = doGuaranteesHold(frame) && !hasQuorum(members, (voter) => !refusers.includes(voter))
+  const values = { server: id, term }
+  return [
+    stageClaim(isHopeless ? 'cannotWin' : 'lacksVotes', values),
+    ...(refusers.length > 0 ? [stageClaim('wasRefusedBy', { ...values, servers: refusers })] : []),
+    ...(silent.length > 0 && !isHopeless
+      ? [stageClaim('hasNoAnswerFrom', { ...values, servers: silent })]
+      : []),
+  ]
+}
+
+function describeAnnouncement(fact: Fact, { request }: PlaybackMoment): Claim[] | null {
+  if (request?.message.kind !== 'AppendEntries') return null
+  const { from: leader, to: server, term } = request.message
+  const values = { leader, server, term }
+  const concession = fact.kind === 'YieldedToLeader' ? listFactClaims(fact).summary?.[0] : undefined
+  return [stageClaim('announcesItself', values), concession ?? stageClaim('resetsTimer', values)]
+}
