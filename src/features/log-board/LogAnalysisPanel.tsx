@@ -1,6 +1,6 @@
 import { Check, CircleHelp, Info, Play, Plus, X } from 'lucide-react'
 import { useRef } from 'react'
-import type { LogBasedElectionResult, LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
+import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
@@ -12,6 +12,7 @@ import { buildWatchHowScenario, pickLogEntryToExplain } from './analysis.ts'
 import type { LogBoardChangeHandler } from './hooks.ts'
 import type { LogBoardAnalysis } from './model/analyze.ts'
 import { findServersWithEntry, type LogEntryOverwritePlan } from './model/entry-loss.ts'
+import type { ElectionPrediction } from './model/next-election.ts'
 import {
   askWhetherEntryIsSafe,
   describeEarlierEntries,
@@ -174,7 +175,7 @@ function Candidates({
   candidates,
 }: {
   board: LogBoardState
-  candidates: readonly LogBasedElectionResult[]
+  candidates: readonly ElectionPrediction[]
 }) {
   return (
     <section>

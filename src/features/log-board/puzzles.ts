@@ -1,4 +1,9 @@
-import { type LogBoardCell, type LogBoardState, toShownIndex } from '#analysis/logs/board.ts'
+import {
+  type LogBoardCell,
+  type LogBoardState,
+  predictElectionsFromLogs,
+  toShownIndex,
+} from '#analysis/logs/board.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -55,7 +60,8 @@ export function explainPuzzleMistakes(
         withServerLabels(board, () => describeLeaderHistory(result.history)),
       ),
     ]
-  const winnerMistakes = result.candidates
+  // A puzzle gives no terms or votes, so its reasons compare only the logs.
+  const winnerMistakes = predictElectionsFromLogs(board)
     .filter(({ server, wins }) => wins !== winners.includes(server))
     .map((candidate) => formatVerdict(describeElectionResultFromLogs(candidate, board)))
   const actualStatus =

@@ -11,9 +11,7 @@ import {
   commonPrefixLength,
   findLogBoardCommit,
   getLogBoardNumbering,
-  type LogBasedElectionResult,
   type LogBoardState,
-  predictElectionsFromLogs,
 } from '#analysis/logs/board.ts'
 import { buildExampleRun, type ExampleRun } from './example-run.ts'
 import { findLeaderHistoryProducingLogs, MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS } from './history.ts'
@@ -24,6 +22,7 @@ import {
   listCommittedTerms,
   type MajorityPrefix,
 } from './leader-and-commit.ts'
+import { type ElectionPrediction, predictElections } from './next-election.ts'
 import {
   findUnreachableLogsReason,
   holdsForAnyClusterSize,
@@ -50,7 +49,7 @@ export interface ReachableLogsAnalysis extends BoardDetails, ExampleRun {
 
 interface BoardDetails {
   /** How each server would fare if it started an election now. */
-  readonly candidates: readonly LogBasedElectionResult[]
+  readonly candidates: readonly ElectionPrediction[]
   /** The commit status of every entry, by server and then by log position. `null` where it is unknown. */
   readonly commitStatuses: readonly (readonly (CommitStatus | null)[])[]
 }
@@ -72,9 +71,9 @@ function mayNeedMoreServers(analysis: WholeClusterAnalysis): boolean {
 }
 
 function analyzeAsWholeCluster(board: LogBoardState): WholeClusterAnalysis {
-  const candidates = predictElectionsFromLogs(board)
   const history = findHistoryReachingCommitIndex(board)
   const run = history && buildExampleRun(board, history)
+  const candidates = predictElections(board, run?.replay.disks)
   if (run !== null)
     return { kind: 'possible', ...run, candidates, commitStatuses: computeCommitStatuses(board) }
   // If there is a history but no run reproduces it, the logs may still be possible, so the answer is `undecided`.

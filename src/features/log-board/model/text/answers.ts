@@ -9,7 +9,6 @@ import {
   findLogBoardLeader,
   getLogBoardNumbering,
   getServerLabel,
-  type LogBasedElectionResult,
   type LogBoardCell,
   type LogBoardState,
   toShownIndex,
@@ -21,6 +20,7 @@ import type { CommitStatus, ReachableLogsAnalysis } from '../analyze.ts'
 import type { TermCommitPlan } from '../commit-plan.ts'
 import type { LogEntryOverwritePlan } from '../entry-loss.ts'
 import type { LeaderTermHistory, ReconstructedLeaderTerm } from '../history.ts'
+import type { ElectionPrediction } from '../next-election.ts'
 import { formatServerList, withServerLabels } from './server-labels.ts'
 
 /** A short answer and the reason for it, each in whole sentences. Either may be empty. */
@@ -136,17 +136,22 @@ export const describeCommitInTerm = ({ commitIndex, loseRepliesAfter }: TermComm
 
 /** Describes a server's election result given the user-entered logs, as in `S1 wins.` and `S2 votes for it.` */
 export const describeElectionResultFromLogs = (
-  result: LogBasedElectionResult,
+  result: ElectionPrediction,
   board: LogBoardState,
 ): VerdictWithReason => withServerLabels(board, () => describeElectionResult(result, board.length))
 
 /** `total` is the cluster size. Of the other running servers, `voters` grant their vote and `newer` refuse it. */
 function describeElectionResult(
-  { server: id, up, wins, voters, newer }: LogBasedElectionResult,
+  { server: id, up, wins, voters, newer, retry }: ElectionPrediction,
   total: number,
 ): VerdictWithReason {
   const server = formatNodeName(id)
   if (!up) return { verdict: t('{server} is down.', { server }), reason: t('It cannot request votes.') }
+  if (retry !== undefined)
+    return {
+      verdict: t('{server} wins from term {term}.', { server, term: retry.term }),
+      reason: explainRetry(retry, voters),
+    }
   if (wins) {
     const values = { voters: formatServerList(voters), count: voters.length }
     const reason =
@@ -170,6 +175,24 @@ function describeElectionResult(
         },
       )
   return { verdict: t(/* id: boardLoses */ '{server} loses.', { server }), reason }
+}
+
+/** Says what stops a server's first election, and who votes for it in the second. */
+function explainRetry(
+  { term, cause, servers }: NonNullable<ElectionPrediction['retry']>,
+  voters: readonly ServerId[],
+): string {
+  const values = { servers: formatServerList(servers), count: servers.length, term: term - 1 }
+  return joinSentences(
+    cause === 'already-voted'
+      ? t('{servers} {count, plural, one {has} other {have}} already voted in term {term}.', values)
+      : t('{servers} {count, plural, one {is} other {are}} already in term {term}.', values),
+    t('In term {term}, {voters} {count, plural, one {votes} other {vote}} for it.', {
+      term,
+      voters: formatServerList(voters),
+      count: voters.length,
+    }),
+  )
 }
 
 /** Joins a verdict and its reason into plain text. */
