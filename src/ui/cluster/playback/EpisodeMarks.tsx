@@ -1,20 +1,9 @@
-import {
-  Camera,
-  ChevronsRight,
-  Crown,
-  type LucideIcon,
-  SendHorizontal,
-  Users,
-  Vote,
-  Wrench,
-  X,
-} from 'lucide-react'
 import { type KeyboardEvent, memo, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { Episode } from '#analysis/episodes/episode.ts'
-import { describeEpisode, formatEpisodeLabel } from '#content/narration/episodes.ts'
 import { t } from '#core/i18n/translate.ts'
 import { HOLD_MS } from '#engine/client/schedule/schedule.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { type EpisodeMark, layOutEpisodeMarks } from './seek-bar-layout.ts'
 import './seek-bar.css'
 
@@ -87,60 +76,8 @@ export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width
   )
 })
 
-interface MarkButtonProps {
-  readonly mark: EpisodeMark
-  readonly isCurrent: boolean
-  readonly isTabStop: boolean
-  /** Whether the mark is in the right half of the bar, where its tooltip extends to the left. */
-  readonly isOnRight: boolean
-  readonly onFocus: () => void
-  readonly onClick: () => void
-}
-
-function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }: MarkButtonProps) {
-  const { episode, count, left, right } = mark
-  const Icon = chooseIcon(mark)
-  const otherCount = count - 1
-  const name = describeEpisode(episode, otherCount)
-  return (
-    <button
-      type="button"
-      className="episode-mark"
-      style={{ left: Math.round(left), width: Math.round(right) - Math.round(left) }}
-      tabIndex={isTabStop ? 0 : -1}
-      aria-label={name}
-      aria-current={isCurrent}
-      data-on-right={isOnRight}
-      onFocus={onFocus}
-      // A click leaves the focus alone, so that the arrow keys go on stepping through the run.
-      onMouseDown={(event) => event.preventDefault()}
-      onClick={onClick}
-    >
-      <span className="episode-mark-label">
-        <Icon aria-hidden="true" />
-        <span>{formatEpisodeLabel(episode, otherCount)}</span>
-      </span>
-      <span className="seek-bar-tooltip" aria-hidden="true">
-        {name}
-      </span>
-    </button>
-  )
-}
-
-function chooseIcon({ episode, count }: EpisodeMark): LucideIcon {
-  if (episode.kind === 'election' && episode.winner === null) return Vote
-  if (episode.kind === 'command' && episode.outcome === 'lost' && count === 1) return X
-  return ICONS[episode.kind]
-}
-
-const ICONS: Readonly<Record<Episode['kind'], LucideIcon>> = {
-  election: Crown,
-  command: SendHorizontal,
-  catchUp: ChevronsRight,
-  repair: Wrench,
-  snapshot: Camera,
-  membership: Users,
-}
+// The first picture has no episode yet, so the marks' icons and names are downloaded later.
+const MarkButton = lazyComponent(() => import('./MarkButton.tsx').then((module) => module.MarkButton))
 
 /** Moves the focus among the marks for the left and right arrows, Home and End. */
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
