@@ -92,9 +92,10 @@ export const toStage = (stage: Stage, record: FactRecord, content: Partial<BeatC
   ...content,
 })
 
-/** Returns one beat that covers two, at the position of the later. */
+/** Returns one beat that covers two, at the position of the later. If only one has a `reason`, the other leads. */
 export const joinBeats = (earlier: Beat, later: Beat): Beat => ({
   ...earlier,
+  ...(later.reason === undefined && { topic: later.topic, kind: later.kind, reason: undefined }),
   facts: [...earlier.facts, ...later.facts],
   changes: [...earlier.changes, ...later.changes],
   position: later.position,

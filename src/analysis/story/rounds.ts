@@ -20,13 +20,18 @@ export function isSameRound(earlier: Beat, later: Beat, roundMicros: number): bo
   const { topic, kind, reason, stage, term, position } = later
   if (position.eventCount - earlier.event > HORIZON_EVENTS) return false
   if (isOneLinkChange(earlier.facts.at(-1), later.facts[0])) return true
-  if (topic !== earlier.topic || kind !== earlier.kind || stage !== earlier.stage) return false
-  if (reason !== earlier.reason || term !== earlier.term) return false
+  const isAlike = topic === earlier.topic && kind === earlier.kind && reason === earlier.reason
+  if (!isAlike && !(usesOneVoteRule(earlier) && usesOneVoteRule(later))) return false
+  if (stage !== earlier.stage || term !== earlier.term) return false
   if (isFaultTopic(topic) || position.at === earlier.at) return position.at === earlier.at
   const isFull =
     getTraits(topic).showsEveryTransition && earlier.changes.length + later.changes.length > MAX_TRANSITIONS
   return !isFull && position.at - earlier.at <= roundMicros
 }
+
+/** Whether voters grant their vote, or refuse because they have. The refusals make sense only along with the votes. */
+const usesOneVoteRule = ({ stage, kind, reason }: Beat): boolean =>
+  stage === 'vote' && (kind === 'VoteGranted' || reason === 'AlreadyVoted')
 
 /** Builds the beats of the `detail` level. */
 export class RoundBuilder {

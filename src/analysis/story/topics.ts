@@ -145,7 +145,7 @@ export interface Category {
   /** The kind of fact that makes it worth a beat. */
   readonly kind: Fact['kind']
   /** What else the events of a beat have in common: why a server refused. */
-  readonly reason?: string
+  readonly reason?: string | undefined
   /** The term of an election. */
   readonly term?: number
   /** Set if the event is shown as a stage. */

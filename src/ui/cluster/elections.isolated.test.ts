@@ -21,6 +21,7 @@ import {
   restart,
   type Step,
   shortRun,
+  slowLink,
   timeOut,
   transfer,
 } from '#core/simulation/testing/short-scripts.ts'
@@ -72,6 +73,20 @@ test('a voter is still in the term of its ballot when that is told', async () =>
     ),
   )
   expect(new Set(leads)).toEqual(new Set([0]))
+})
+
+test('the refusals of a second request are told with the votes that they rest on', async () => {
+  const rests = await stepAndCheck(await loadReportedRun('rival-yields'))
+  expect(rests.filter(({ caption }) => caption?.stage === 'vote').map(say)).toEqual([
+    'S3 and S4 vote for S5. S1 votes for S2. A server that has voted refuses later requests.',
+  ])
+})
+
+test('Auto speed does not compare logs for a term that is decided', () => {
+  const run = shortRun({ logs: ['1', '1', '11'] }, [1, slowLink(1, 3, 40), timeOut(1)])
+  const ids = watchRun(run, { viewingMs: 30_000, stepMs: 1000 }).map(({ claims }) => claims[0]?.id)
+  expect(ids).toContain('isLeader')
+  expect(ids).not.toContain('lastTermsAreEqual')
 })
 
 test('a comparison marks the two last entries, and the votes after it have one card', async () => {

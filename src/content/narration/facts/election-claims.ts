@@ -28,6 +28,7 @@ export const ELECTION_MESSAGES = {
   oneLogIsEmpty: msg('{other}’s log is empty, so {server}’s is more up-to-date.'),
   ruleProtectsEntry: msg('This rule protects committed entry {index}, which {candidate} lacks.'),
 
+  laterRequestsAreRefused: msg('A server that has voted refuses later requests.'),
   refuseSecondVote: msg(
     '{servers} {count, plural, one {refuses} other {refuse}} to vote again in term {term}.',
   ),
@@ -36,7 +37,7 @@ export const ELECTION_MESSAGES = {
   wonWithVotes: msg('The votes of {voters} make a majority: {votes} of {total}.'),
   wonJointVotes: msg('The votes of {voters} make a majority of both the old and new members.'),
   termIsSplit: msg('Split vote: nobody has the {needed} votes to win term {term}.'),
-  holdsVotes: msg('{candidate} has those of {voters}.'),
+  holdsVotes: msg('{candidate} has its own and {count, plural, one {{voters}’s} other {those of {voters}}}.'),
   holdOwnVotes: msg('{servers} {count, plural, one {has only its own} other {have only their own}}.'),
   cannotWin: msg('{server} cannot win term {term}.'),
   lacksVotes: msg('{server} is short of a majority in term {term}.'),

@@ -65,7 +65,7 @@ export const STAGE_MESSAGES = {
   writeIsStuck: msg('{leader} cannot commit {contents} without a majority.'),
   tooFewCopies: msg('It has counted {copyCount, plural, one {# copy} other {# copies}} and needs {needed}.'),
   votersAreCutOff: msg('{servers} {count, plural, one {is} other {are}} cut off from {leader}.'),
-  votersAreStopped: msg(
+  serversAreStopped: msg(
     '{servers} {count, plural, one {is} other {are}} {state, select, down {down} other {paused}}.',
   ),
 

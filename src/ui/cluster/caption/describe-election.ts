@@ -60,6 +60,8 @@ export function describeElectionStage(
   }
 }
 
+type Ballot = RecordOf<'VoteGranted' | 'VoteRefused'>
+
 const ONE_VOTE_RULE = remark('Each server has one vote per term.')
 const LOG_RULE = remark('A voter must refuse a log that is behind its own.')
 /** The reason to give for the answers to several candidates at once. */
@@ -115,11 +117,11 @@ function describeComparison(
     : [stageClaim('lastTermsDiffer', values), stageClaim('laterTermDecides', values)]
 }
 
-/** Says how the voters answer each candidate. The ballots of a beat all have the same kind of reason. */
+/** Says who votes for whom, and why the others refuse. The refusals of a beat all have the same kind of reason. */
 function describeBallots(records: readonly FactRecord[], moment: PlaybackMoment): Claim[] {
-  const ballots = records.filter(
-    (record): record is RecordOf<'VoteGranted' | 'VoteRefused'> => 'candidate' in record.fact,
-  )
+  const grants = records.filter((record): record is Ballot => record.fact.kind === 'VoteGranted')
+  const refusals = records.filter((record): record is Ballot => record.fact.kind === 'VoteRefused')
+  const ballots = grants.length > 0 ? grants : refusals
   const answers = groups(ballots, ({ fact }) => fact.candidate).map(([, alike]) => {
     const latest = alike.at(-1) as FactRecord
     const { statements, detail } = describeSubject(latest, alike, moment)
@@ -130,14 +132,14 @@ function describeBallots(records: readonly FactRecord[], moment: PlaybackMoment)
     return { statements: headline ? [headline] : statements, detail }
   })
   const statements = answers.flatMap((answer) => answer.statements)
-  const { fact } = ballots[0] as (typeof ballots)[number]
+  const { fact } = ballots[0] as Ballot
+  const servers = [...new Set(listServersWith('VoteRefused', refusals))]
+  const values = { servers, count: servers.length, term: fact.term }
+  if (grants.length > 0 && refusals.length > 0)
+    return [...statements, stageClaim('laterRequestsAreRefused', values)]
   const refusal = fact.kind === 'VoteRefused' ? fact.why.kind : null
-  const servers = [...new Set(listServersWith(fact.kind, ballots))]
   if (answers.length > 1 && refusal === 'AlreadyVoted')
-    return [
-      stageClaim('refuseSecondVote', { servers, count: servers.length, term: fact.term }),
-      ONE_VOTE_RULE,
-    ]
+    return [stageClaim('refuseSecondVote', values), ONE_VOTE_RULE]
   const reason = answers.length === 1 ? answers[0]?.detail : RULES_BY_ANSWER[refusal ?? 'Granted']
   const protection = refusal === 'LogBehind' ? describeProtection(fact.candidate, moment.frame) : []
   return [...statements, ...(reason ? [reason] : []), ...protection]
@@ -174,13 +176,18 @@ function describeSplit(
     const voters = servers.filter(
       ({ currentTerm, votedFor }) => currentTerm === term && votedFor === candidate,
     )
-    return { candidate, term, votes, voters: voters.map(({ id }) => id) }
+    return { candidate, votes, voters: voters.map(({ id }) => id) }
   })
   if (camps.some(({ votes, voters }) => votes !== voters.length)) return null
   const alone = camps.filter(({ votes }) => votes === 1).map(({ candidate }) => candidate)
   return [
     stageClaim('termIsSplit', { term, needed, servers: camps.map(({ candidate }) => candidate) }),
-    ...camps.filter(({ votes }) => votes > 1).map((camp) => stageClaim('holdsVotes', camp)),
+    ...camps
+      .filter(({ votes }) => votes > 1)
+      .map(({ candidate, voters }) => {
+        const others = voters.filter((id) => id !== candidate)
+        return stageClaim('holdsVotes', { candidate, term, voters: others, count: others.length })
+      }),
     ...(alone.length > 0 ? [stageClaim('holdOwnVotes', { servers: alone, count: alone.length, term })] : []),
   ]
 }

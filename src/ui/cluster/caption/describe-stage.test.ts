@@ -77,7 +77,7 @@ test('a stuck write counts the copies of the leader and of the followers that it
   expect(describeStuckWrite(serverId(1), frame)).toMatchObject([
     { id: 'writeIsStuck' },
     { id: 'tooFewCopies', values: { copyCount: 2, needed: 3 } },
-    { id: 'votersAreStopped', values: { servers: [3, 4, 5], state: 'down' } },
+    { id: 'serversAreStopped', values: { servers: [3, 4, 5], state: 'down' } },
   ])
   expect(describeStuckWrite(serverId(1), frameUnderS1([put()], 10))).toBeNull()
 })

@@ -111,7 +111,7 @@ function describeFaultsOf(
   return groups(unreachable, ({ state }) => state).map(([state, servers]) =>
     state === 'up'
       ? stageClaim('votersAreCutOff', { ...nameServers(servers), leader: leader.id })
-      : stageClaim('votersAreStopped', { ...nameServers(servers), state }),
+      : stageClaim('serversAreStopped', { ...nameServers(servers), state }),
   )
 }
 
@@ -187,6 +187,9 @@ function describeStoring(
   const isAboutToApply = nextFact?.kind === 'CommitLearned' && nextFact.last >= fact.first
   const isUnapplied = !isAboutToApply && followers.every(({ lastApplied }) => lastApplied < fact.first)
   const headline = stageClaim(isWriting ? 'writeBeforeReplying' : 'storeAndReply', values)
+  const leader = frame.servers[fact.leader - 1] as ServerViewModel
+  if (leader.state !== 'up')
+    return [headline, stageClaim('serversAreStopped', { ...nameServers([leader]), state: leader.state })]
   const peers = servers.filter((id) => !canSendMessage(frame, id, fact.leader))
   if (peers.length > 0) return [headline, stageClaim('leaderCannotHear', { leader: fact.leader, peers })]
   return isUnapplied ? [headline, stageClaim('cannotApplyYet', values)] : [headline]

@@ -56,13 +56,8 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
     index > run.server(serverId(candidate)).log.lastCompactedIndex &&
     !run.entries(serverId(candidate)).some((entry) => entry.index === index && run.isCommitted(entry)),
 
-  refuseSecondVote: ({ servers, term }, { told }) =>
-    servers.every((id) =>
-      told.some(({ received, after }) => {
-        const { currentTerm, votedFor } = after[id - 1] as WatchedServer
-        return received?.to === id && currentTerm === term && votedFor !== null && votedFor !== received.from
-      }),
-    ),
+  laterRequestsAreRefused: refuseSecondVote,
+  refuseSecondVote,
 
   wonWithVotes: (values, evidence) =>
     winsWith(values, evidence) &&
@@ -75,7 +70,7 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
     return needed === evidence.run.majority && counts.length > 1 && counts.every((count) => count < needed)
   },
   holdsVotes: ({ candidate, term, voters }, evidence) =>
-    dequal(listSupporters(candidate, term, evidence), voters),
+    dequal(listSupporters(candidate, term, evidence), [candidate, ...voters].sort()),
   holdOwnVotes: ({ servers, term }, evidence) =>
     servers.every((id) => dequal(listSupporters(id, term, evidence), [id])),
   cannotWin({ server, term }, evidence) {
@@ -113,6 +108,15 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
 function getLastTurn(id: number, { past }: StageEvidence) {
   const { before, after, received } = past.at(-1) as WatchedEvent
   return { old: before[id - 1] as WatchedServer, now: after[id - 1] as WatchedServer, received }
+}
+
+function refuseSecondVote(...[{ servers, term }, { told }]: Parameters<StageOracle>): boolean {
+  return servers.every((id) =>
+    told.some(({ received, after }) => {
+      const { currentTerm, votedFor } = after[id - 1] as WatchedServer
+      return received?.to === id && currentTerm === term && votedFor !== null && votedFor !== received.from
+    }),
+  )
 }
 
 function learnsTermFrom(isSource: (message: Message) => boolean): StageOracle {

@@ -229,7 +229,7 @@ export const STAGE_ORACLES: Readonly<Record<StageClaimId, StageOracle>> = {
     ),
   votersAreCutOff: ({ leader, servers }, { run }) =>
     servers.map(serverId).every((id) => run.canSend(id, id) && !run.areConnected(serverId(leader), id)),
-  votersAreStopped: ({ servers, state }, { run }) =>
+  serversAreStopped: ({ servers, state }, { run }) =>
     servers
       .map((id) => run.host(serverId(id)))
       .every(({ up, paused }) => (state === 'down' ? !up : up && paused)),
