@@ -82,6 +82,12 @@ test('the refusals of a second request are told with the votes that they rest on
   ])
 })
 
+test('a winner says whose lost vote it had to ask for again', async () => {
+  const run = shortRun({}, [1, crash(3), cut(2, 1), timeOut(1)], [40, { kind: 'Heal' }])
+  const rests = await stepAndCheck({ ...FRESH_SCENARIO, ...run })
+  expect(rests.map(say).join('\n')).toMatch(/2 of 3. It had to ask S2 again.$/m)
+})
+
 test('Auto speed does not compare logs for a term that is decided', () => {
   const run = shortRun({ logs: ['1', '1', '11'] }, [1, slowLink(1, 3, 40), timeOut(1)])
   const ids = watchRun(run, { viewingMs: 30_000, stepMs: 1000 }).map(({ claims }) => claims[0]?.id)

@@ -36,6 +36,7 @@ export const ELECTION_MESSAGES = {
   // The outcome
   wonWithVotes: msg('The votes of {voters} make a majority: {votes} of {total}.'),
   wonJointVotes: msg('The votes of {voters} make a majority of both the old and new members.'),
+  askedAgain: msg('It had to ask {servers} again.'),
   termIsSplit: msg('Split vote: nobody has the {needed} votes to win term {term}.'),
   holdsVotes: msg('{candidate} has its own and {count, plural, one {{voters}’s} other {those of {voters}}}.'),
   holdOwnVotes: msg('{servers} {count, plural, one {has only its own} other {have only their own}}.'),

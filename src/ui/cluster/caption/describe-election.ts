@@ -49,7 +49,7 @@ export function describeElectionStage(
     case 'PreVoteRefused':
       return describeComparison(fact)
     case 'BecameLeader':
-      return describeVictory(fact, frame, ordinary)
+      return describeVictory(fact, moment, ordinary)
     case 'VoteSplit':
       return describeSplit(fact, frame)
     case 'VoteCounted':
@@ -111,7 +111,8 @@ function describeComparison(
   const candidate = { id: fact.candidate, ...logs.candidateLast }
   const [ahead, behind] = fact.kind === 'VoteGranted' ? [candidate, voter] : [voter, candidate]
   const values = { server: ahead.id, other: behind.id, term: ahead.term, oldTerm: behind.term }
-  if (behind.index === 0) return [stageClaim('oneLogIsEmpty', values), LOG_RULE]
+  if (behind.index === 0)
+    return [stageClaim('oneLogIsEmpty', values), ...(fact.kind === 'VoteGranted' ? [] : [LOG_RULE])]
   return ahead.term === behind.term
     ? [stageClaim('lastTermsAreEqual', values), stageClaim('lengthDecides', values)]
     : [stageClaim('lastTermsDiffer', values), stageClaim('laterTermDecides', values)]
@@ -155,8 +156,8 @@ function describeProtection(candidate: ServerId, frame: Frame): Claim[] {
 }
 
 function describeVictory(
-  { server, voters, servers: total }: FactOfKind<'BecameLeader'>,
-  frame: Frame,
+  { server, term, voters, servers: total }: FactOfKind<'BecameLeader'>,
+  { frame, facts, messages }: PlaybackMoment,
   [headline]: readonly Claim[],
 ): Claim[] | null {
   const { members } = getServer(frame, server)
@@ -165,7 +166,23 @@ function describeVictory(
   if (headline?.id !== 'isLeader' || total === 1 || !hasQuorum(members, (id) => voters.includes(id)))
     return null
   const values = { server, voters: sort(voters), votes: voters.length, total }
-  return [headline, stageClaim(members.next === null ? 'wonWithVotes' : 'wonJointVotes', values)]
+  // Without this, a vote that was seen to be lost would seem to count.
+  const campaign = facts.findLast(
+    ({ fact }) => fact.kind === 'BecameCandidate' && fact.server === server && fact.term === term,
+  )
+  const requests = messages.filter(
+    ({ kind, from, sentAt, event }) =>
+      kind === 'RequestVote' &&
+      from === server &&
+      sentAt >= (campaign?.at ?? Infinity) &&
+      event < frame.eventCount,
+  )
+  const servers = values.voters.filter((id) => requests.filter(({ to }) => to === id).length > 1)
+  return [
+    headline,
+    stageClaim(members.next === null ? 'wonWithVotes' : 'wonJointVotes', values),
+    ...(servers.length > 0 ? [stageClaim('askedAgain', { server, term, servers })] : []),
+  ]
 }
 
 function describeSplit(

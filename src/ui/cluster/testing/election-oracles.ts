@@ -65,6 +65,12 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
     values.total === currentConfiguration(getLastTurn(values.server, evidence).old).voters.length,
   wonJointVotes: (values, evidence) =>
     winsWith(values, evidence) && evidence.run.isJoint(serverId(values.server)),
+  askedAgain({ server, term, servers }, { past }) {
+    const requests = past
+      .flatMap(({ sent }) => sent)
+      .filter((it) => it.kind === 'RequestVote' && it.from === server && it.term === term)
+    return servers.every((id) => requests.filter(({ to }) => to === id).length > 1)
+  },
   termIsSplit({ term, needed }, evidence) {
     const counts = evidence.run.ids.map((id) => listSupporters(id, term, evidence).length).filter(Boolean)
     return needed === evidence.run.majority && counts.length > 1 && counts.every((count) => count < needed)

@@ -124,7 +124,9 @@ function choosePurpose(moment: PlaybackMoment, subject: PictureSubject): CardPur
     const cards = listStageCards(stage?.kind, fact)
     return 'rule' in fact && cards.length > 0 ? { fact, cards, opacity: 1 } : []
   })
-  if (decisions.length > 0) return { kind: 'stage', decisions }
+  // The card of the last vote would draw the eye away from the tallies.
+  const isAboutTallies = stage?.kind === 'outcome' && !subject.isChosenByLesson
+  if (decisions.length > 0 || isAboutTallies) return { kind: 'stage', decisions }
   const facts = findEvidence(moment, subject)
   if (facts.length > 0) return { kind: 'evidence', facts }
   return caption === null ? { kind: 'overview' } : { kind: 'caption', caption }
