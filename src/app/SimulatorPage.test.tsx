@@ -279,7 +279,7 @@ describe('scenarios', () => {
     expect(readTexts('[data-status-of="1"], [data-status-of="3"]')).toEqual(['voted for S5', 'voted for S2'])
     expect(readTexts('.ring-pane .tally')).toHaveLength(3)
     expect(readTexts('.ring-pane .tally.reached')).toEqual([])
-    await expectText(caption, sourceText('voteIsSplit', { servers: 'S2, S4 and S5', tallies: '2 to 1 to 2' }))
+    await expectText(caption, /^Split vote: nobody has the 3 votes to win term 1/)
     const { href, target, rel } = within(caption()).getByRole<HTMLAnchorElement>('link', {
       name: /^§5\.2.*leader election/,
     })

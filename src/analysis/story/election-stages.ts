@@ -12,6 +12,7 @@ import {
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { Stage } from '../episodes/stages.ts'
 import type { BeatContent } from './beat.ts'
+import { HORIZON_EVENTS } from './look-ahead.ts'
 import { findCategory } from './topics.ts'
 
 type Ballot = RecordOf<'VoteGranted' | 'VoteRefused' | 'PreVoteRefused'>
@@ -82,7 +83,9 @@ export class ElectionStages {
       const isOwnNews = adoption.fact.role === 'leader' || findRecord(event.facts, 'VoteSplit')
       stages.push(isOwnNews ? toStage('newTerm', adoption) : toRule('newTerm', adoption))
     }
-    if (isFollowed && findDifferentLogs(ballot.fact)) stages.push(toRule('compare', ballot))
+    // Once the term is decided, the candidate's log may no longer be the one in its request.
+    if (isFollowed && term > this.decidedTerm && findDifferentLogs(ballot.fact))
+      stages.push(toRule('compare', ballot))
     // Auto speed tells a rival's withdrawal along with its vote.
     const facts = adoption?.fact.role === 'candidate' ? [ballot, adoption] : [ballot]
     return [...stages, { ...toStage(kind === 'PreVoteRefused' ? undefined : 'vote', ballot), facts }]
@@ -122,14 +125,15 @@ export class ElectionStages {
   }
 
   /** A heartbeat records no fact, but its reply shows that it has arrived. */
-  private listAnnouncement({ facts, sent }: RecordedEvent): BeatContent[] {
+  private listAnnouncement({ event, facts, sent }: RecordedEvent): BeatContent[] {
     const victory = this.unannounced
     const reply =
       victory && sent.find(({ kind, to }) => kind === 'AppendEntriesReply' && to === victory.fact.server)
     if (victory === undefined || reply === undefined) return []
     this.unannounced = undefined
     const isPlain = findCategory(facts) === null && !findRecord(facts, 'MessagesReleased')
-    return isPlain ? [toRule('announce', victory)] : []
+    // A long run keeps an old victory's fact after its messages are gone.
+    return isPlain && event - victory.event <= HORIZON_EVENTS ? [toRule('announce', victory)] : []
   }
 }
 

@@ -26,10 +26,7 @@ export class ElectionPicker {
   pick(beat: Beat, hindsight: Hindsight): Beat | null {
     const turn = nameTurn(beat)
     const isFirst = turn !== null && !this.explained.has(turn)
-    // A comparison leads up to a refusal, which is not told once the term is decided.
-    const isOpen = beat.facts.some(({ fact }) => 'term' in fact && fact.term !== this.decidedTerm)
-    const isWorthTelling =
-      beat.topic === 'electionRule' ? isFirst && isOpen : this.isWorthTelling(beat, hindsight)
+    const isWorthTelling = beat.topic === 'electionRule' ? isFirst : this.isWorthTelling(beat, hindsight)
     if (!isWorthTelling) return null
     if (isFirst) this.explained.add(turn)
     return isFirst || !isElectionStage(beat.stage) ? beat : { ...beat, stage: undefined, isSummary: true }

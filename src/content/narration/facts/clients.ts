@@ -98,7 +98,7 @@ const CLIENT_SIDE_FORMATTERS: FactFormatters<ClientSideFact['kind'] | 'CommandLo
     return {
       summary: [
         claim('clientTimedOut', '{client} stops waiting for {server}.', names),
-        claim('clientResent', 'It sends its command again.'),
+        claim('clientResent', 'It sends {command} again.', { command }),
       ],
       statement: claim('clientTimedOut', '{client} <b>stopped waiting for {server}</b>.', names),
       explanation: [
@@ -170,14 +170,17 @@ export const CLIENT_FACT_FORMATTERS = { ...SERVER_SIDE_FORMATTERS, ...CLIENT_SID
 
 /** Describes a server that turns a client away because it is not the leader. `leader` is `null` if it knows of none. */
 function describeRedirect(
-  { client, leader }: FactOfKind<'CommandRedirected'>,
+  { client, leader, command }: FactOfKind<'CommandRedirected'>,
   server: ServerId,
 ): FactDescription {
   const names = { server, client }
   if (leader === null) {
     const reason = claim('knowsNoLeader', 'It knows of no leader.')
     return {
-      summary: [claim('rejectedRequest', '{server} rejects {client}’s request.', names), reason],
+      summary: [
+        claim('rejectedRequest', '{server} rejects {client}’s {command}.', { ...names, command }),
+        reason,
+      ],
       statement: claim('rejectedRequest', '{server} <b>rejected {client}’s request</b>.', names),
       explanation: [reason],
     }
@@ -185,7 +188,10 @@ function describeRedirect(
   const values = { ...names, leader }
   const reason = remark('Only the leader accepts commands.')
   return {
-    summary: [claim('redirected', '{server} redirects {client} to {leader}.', values), reason],
+    summary: [
+      claim('redirected', '{server} redirects {client}’s {command} to {leader}.', { ...values, command }),
+      reason,
+    ],
     statement: claim('redirected', '{server} <b>redirected {client} to {leader}</b>.', values),
     explanation: [reason],
   }

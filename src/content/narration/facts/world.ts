@@ -46,7 +46,9 @@ const FAULT_FORMATTERS: FactFormatters<FaultFact['kind']> = {
   ServerRestarted: ({ lastIndex }, server) => ({
     summary: [
       claim('restarted', '{server} has restarted as a follower.', { server }),
-      lastIndex === 0 ? claim('logIsEmpty', 'Its log is empty.') : claim('hasLog', 'It still has its log.'),
+      lastIndex === 0
+        ? claim('logIsEmpty', 'It has no entries yet.')
+        : claim('hasLog', 'It still has its log.'),
     ],
     statement: claim('restarted', '{server} <b>restarted</b> as a follower, with {log} from disk.', {
       server,
@@ -184,7 +186,7 @@ const ENVIRONMENT_FORMATTERS: FactFormatters<EnvironmentChangeFact['kind']> = {
   DiskStalled: ({ duration }, server) => ({
     summary: [
       claim('diskIsStalled', '{server}’s disk has stalled.', { server }),
-      claim('diskIsStalled', 'No write can finish until the disk recovers.'),
+      claim('diskIsStalled', 'It can save nothing until the disk recovers.'),
     ],
     statement: claim('diskIsStalled', '{server} <b>has a stalled disk</b>.', { server }),
     explanation: [claim('diskIsStalled', 'No write can finish for {duration}.', { duration })],

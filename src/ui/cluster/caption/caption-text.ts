@@ -1,6 +1,7 @@
 // Puts the caption below the ring into words. While its subject is new, the caption describes those events. Later, it
 // switches to the cluster's status.
 
+import { isElectionStage } from '#analysis/episodes/stages.ts'
 import { findCategory, isUserCommandMilestone, type Topic } from '#analysis/story/topics.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {
@@ -162,7 +163,10 @@ function chooseStatus(
 ): Caption | undefined {
   if (source.isTrace || phase === 'chosen') return undefined
   const repeatedElections = describeRepeatedElections(moment.frame) ?? undefined
-  if (phase === 'new') return stage || neighbors.some(isShownAmidElections) ? undefined : repeatedElections
+  // At Auto speed, a stage of one more election does not interrupt the caption about all of them.
+  const isOwnRule = stage && (!isElectionStage(stage) || moment.schedule.telling.level === 'detail')
+  if (phase === 'new')
+    return isOwnRule || neighbors.some(isShownAmidElections) ? undefined : repeatedElections
   const turns = repeatedElections ? [repeatedElections] : listStatusCaptions(moment, source)
   const statusMs = Math.max(0, moment.viewingMs - (moment.beat?.endMs ?? 0))
   // The story leaves out the repeats of a futile election, so the status that follows one begins by summing them up.

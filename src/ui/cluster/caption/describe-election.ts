@@ -156,33 +156,44 @@ function describeProtection(candidate: ServerId, frame: Frame): Claim[] {
 }
 
 function describeVictory(
-  { server, term, voters, servers: total }: FactOfKind<'BecameLeader'>,
-  { frame, facts, messages }: PlaybackMoment,
+  fact: FactOfKind<'BecameLeader'>,
+  moment: PlaybackMoment,
   [headline]: readonly Claim[],
 ): Claim[] | null {
+  const { server, term, voters, servers: total } = fact
+  const { frame } = moment
   const { members } = getServer(frame, server)
   // A bug can make a candidate count votes that were never cast.
   if (!doGuaranteesHold(frame)) return null
   if (headline?.id !== 'isLeader' || total === 1 || !hasQuorum(members, (id) => voters.includes(id)))
     return null
   const values = { server, voters: sort(voters), votes: voters.length, total }
-  // Without this, a vote that was seen to be lost would seem to count.
-  const campaign = facts.findLast(
-    ({ fact }) => fact.kind === 'BecameCandidate' && fact.server === server && fact.term === term,
-  )
-  const requests = messages.filter(
-    ({ kind, from, sentAt, event }) =>
-      kind === 'RequestVote' &&
-      from === server &&
-      sentAt >= (campaign?.at ?? Infinity) &&
-      event < frame.eventCount,
-  )
-  const servers = values.voters.filter((id) => requests.filter(({ to }) => to === id).length > 1)
+  const servers = values.voters.filter((voter) => wasAskedAgain(voter, fact, moment))
   return [
     headline,
     stageClaim(members.next === null ? 'wonWithVotes' : 'wonJointVotes', values),
     ...(servers.length > 0 ? [stageClaim('askedAgain', { server, term, servers })] : []),
   ]
+}
+
+/** Whether a winner repeated its request after a loss. Unless that is told, a lost vote seems to have counted. */
+function wasAskedAgain(
+  voter: ServerId,
+  { server, term }: FactOfKind<'BecameLeader'>,
+  { frame, facts, messages }: PlaybackMoment,
+): boolean {
+  const campaign = facts.findLast(
+    ({ fact }) => fact.kind === 'BecameCandidate' && fact.server === server && fact.term === term,
+  )
+  const exchange = messages.filter(
+    ({ from, to, copy, event }) =>
+      event >= (campaign?.event ?? Infinity) &&
+      event < frame.eventCount &&
+      copy === 0 &&
+      ((from === server && to === voter) || (from === voter && to === server)),
+  )
+  const requests = exchange.filter(({ kind, from }) => kind === 'RequestVote' && from === server)
+  return requests.length > 1 && exchange.some(({ lossReason }) => lossReason)
 }
 
 function describeSplit(

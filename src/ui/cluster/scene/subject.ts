@@ -52,9 +52,13 @@ export function toRestCaption(
   subject: CaptionSubject,
   { schedule, frame }: PlaybackMoment,
 ): RestCaption | null {
-  const facts = listDescribedFacts(subject)
+  const described = listDescribedFacts(subject)
+  // Refusals that share a stage with the votes recede behind them.
+  const hasVotes = subject.stage === 'vote' && described.some(({ fact }) => fact.kind === 'VoteGranted')
+  const facts = described.filter(({ fact }) => !hasVotes || fact.kind !== 'VoteRefused')
   if (facts.length === 0) return null
-  const { firstEvent: event, neighbors, messages } = subject
+  const { neighbors, messages } = subject
+  const event = hasVotes ? (facts[0] as FactRecord).event : subject.firstEvent
   const start = [...facts, ...neighbors].find((record) => record.event === event) ?? {
     event,
     at: messages?.[0]?.sentAt ?? frame.lastEventAt,

@@ -277,6 +277,7 @@ test('the label of another message does not hide a vote', { tags: 'slow' }, () =
   for (const moment of playMoments(getLibraryScenario('split-vote'), {
     stepMs: 100,
     until: millis(500),
+    unit: 'event',
   }))
     for (const pane of [LAPTOP, PANES.phone]) {
       const { messages } = buildRingScene(moment, pane)

@@ -9,9 +9,15 @@ import { type Evidence, isMajority, type Oracles, peerOf, range, votersOf } from
 
 /** Oracles for a server that handles commands and sessions. */
 export const COMMAND_ORACLES = {
-  rejectedRequest: (e) => listRejections(e).map(({ to, leader }) => leader === null && { client: to }),
+  rejectedRequest: (e) =>
+    listRejections(e).map(
+      ({ to, leader, serial }) => leader === null && { client: to, command: findRejected(e, to, serial) },
+    ),
   redirected: (e) =>
-    listRejections(e).map(({ to, leader }) => leader !== null && leader !== e.id && { client: to, leader }),
+    listRejections(e).map(
+      ({ to, leader, serial }) =>
+        leader !== null && leader !== e.id && { client: to, leader, command: findRejected(e, to, serial) },
+    ),
   askedToRetry: (e) => listRejections(e).map(({ to, leader }) => leader === e.id && { client: to }),
   knowsNoLeader: ({ current }) => current.role !== 'leader' && current.leaderId === null,
   answeredCommand: (e) =>
@@ -370,4 +376,11 @@ function listDuplicates(e: Evidence) {
       }))
     })
   })
+}
+
+/** Returns the command of a request that has just arrived, or of one that a deposed leader was holding. */
+function findRejected(e: Parameters<typeof listRejections>[0], client: number, serial: number) {
+  const operations = e.event.before.clients.flatMap(({ id, pending }) => (id === client ? pending : []))
+  const request = e.got('ClientRequest') ?? operations.find((operation) => operation.serial === serial)
+  return request?.command ?? 'no such request'
 }
