@@ -61,8 +61,13 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     expect(await readDisplayedState(page)).toEqual(here)
     await press(page, 'Home')
     expect(await readTimeMs(page)).toBe(0)
-    await press(page, 'Shift+ArrowRight')
-    await expect(currentEventRows(page).first()).toContainText(sourcePattern('becameCandidate', { term: 1 }))
+    for (const key of ['Shift+ArrowRight', 'PageDown']) {
+      await press(page, key)
+      await expect(currentEventRows(page).first()).toContainText(
+        sourcePattern('becameCandidate', { term: 1 }),
+      )
+    }
+    await press(page, 'PageDown')
     const notableState = await readDisplayedState(page)
     await press(page, 'PageDown')
     await expect(currentEventRows(page).filter({ hasText: sourcePattern('votedStatement') })).toBeVisible()
@@ -132,7 +137,7 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     expect(await readTimeMs(page)).toBe(0)
     await press(page, 'PageDown')
     const caption = page.getByRole('region', { name: 'What happened' })
-    await expect(caption).toContainText(sourcePattern('timesOut'))
+    await expect(caption).toContainText('times out')
     const votes = sourcePattern('groupVoted', { servers: 'S1, S2, S4 and S5', candidate: 'S3' })
     for (const sentence of [
       /raises its term/,

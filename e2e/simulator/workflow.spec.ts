@@ -89,7 +89,7 @@ test('a typed command is committed, and a copied link continues identically in a
   await expectPaused(other)
   expect(await readDisplayedState(other)).toEqual(state)
   await expect(serverButton(other, 3)).toHaveAttribute('aria-pressed', 'true')
-  await expect(other.getByRole('button', { name: 'Fresh cluster' })).toBeVisible()
+  await expect(other.getByRole('button', { name: 'From request to commit' })).toBeVisible()
   expect(await readShareLink(other)).toBe(link)
   // Creating the link waited for the state hash, so the replay check has finished too.
   expect(await other.getByText(sourcePattern('replayMismatch')).count()).toBe(0)

@@ -145,9 +145,11 @@ export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promi
   return enqueueMove(run, async (_, isCancelled) => {
     // If the previous press is still playing to its rest, › skips to that rest first, while ‹ abandons it.
     if (direction === 1 && state.getState().stepping !== null) player.jumpToDestination()
+    // Pausing leaves stepping, and Auto speed may have no position inside the event that is being animated.
+    const abandoned = direction === -1 && state.getState().playing ? player.getMoment()?.position : undefined
     pausePlayback(run)
     await player.settled()
-    const displayedPosition = player.getMoment()?.position
+    const displayedPosition = abandoned ?? player.getMoment()?.position
     const from = { ...displayedPosition, at: Math.floor(player.now) }
     const rest = await findAdjacentRest({ run, compared }, from, direction, isCancelled)
     if (isCancelled() || state.getState().playing || state.getState().status.kind === 'failed') return

@@ -389,6 +389,9 @@ export class Playhead {
     request: PositionRequest,
     target: ScheduleTarget | null,
   ): RunPosition | null {
+    // After a long jump, the first frame comes with the records of the old position, which cannot place a rest.
+    if (target?.time.schedule.telling.level === 'detail' && frame.recordDelta.unfinished)
+      return request.position
     if (target !== null && this.isWrongFrame(frame, target.position, request.position))
       return toSeekPosition(target.position)
     if (!this.playback.isFollowing() || request !== this.pending) return null

@@ -76,6 +76,9 @@ export function EventListPanel() {
 function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter }) {
   const run = useRun()
   const playing = useThrottledRunState((state) => state.playing)
+  // Before an event's first fact, the frame would suggest that the event has none.
+  const isBeforeFacts =
+    useThrottledRunState(({ stage }) => stage !== undefined) && frame.lastEvent?.facts.length === 0
   const { records } = run
   // The index of the fact at which the list is pinned, or `null`. Old facts get evicted from the front of
   // `records.facts`. This index counts them too, so that an eviction does not change which fact it refers to.
@@ -86,7 +89,7 @@ function EventList({ frame, filter }: { frame: Frame; filter: EventListFilter })
     pastFactCount: records.factsUpTo(frame.eventCount),
     filter,
     // While paused, list everything that happened in the current event, regardless of the filter.
-    expandCurrent: !playing,
+    expandCurrent: !playing && !isBeforeFacts,
     pinnedFirst: pinnedAt === null ? null : Math.max(0, pinnedAt - records.evicted.facts),
     isLoading,
     pastRows: isTooFastToRead ? MAX_PAST_EVENT_ROWS_WHEN_BUSY : undefined,

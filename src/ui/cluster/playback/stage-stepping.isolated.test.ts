@@ -106,11 +106,11 @@ describe('from a rest inside an event', () => {
     expect((await stepper.look()).moment.frame.eventCount).toBe(inside.moment.frame.eventCount + events)
   })
 
-  test('a link opens just after that event', async () => {
+  test('a link opens inside that event too', async () => {
     const stepper = await Stepper.open(createDeposedLeaderRun())
     const { position } = (await stepToStage(stepper, 'delete')).moment
     const opened = await (await Stepper.open(getScenarioForExport(stepper.run))).look()
-    expect(opened.moment.position).toEqual({ ...position, stage: undefined })
+    expect(opened.moment.position).toEqual(position)
   })
 })
 

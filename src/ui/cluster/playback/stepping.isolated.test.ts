@@ -202,6 +202,15 @@ test('a press during a step finishes it, and starts the next', async () => {
   expect(readHeadline()).toBe('learnsTermFromRequest')
 })
 
+test('going back while a stage is still being animated leaves that stage', async () => {
+  await open()
+  await stepPlayback(run, 1)
+  while (countEvents() === 0) await play(FRAME_MS)
+  expect(isPlaying()).toBe(true)
+  await press(-1)
+  expect(countEvents()).toBe(0)
+})
+
 test('a press waits for an edit that was made before it, but is still queued', async () => {
   await open(FRESH_SCENARIO, 500)
   void idleUntil(600)
@@ -212,7 +221,7 @@ test('a press waits for an edit that was made before it, but is still queued', a
 test('a split vote rests when its votes have arrived, so that the tallies agree with the caption', async () => {
   reduceMotion()
   await open(SCENARIO_LIBRARY.find(({ id }) => id === 'split-vote')?.scenario)
-  expect((await press(1, 6)).at(-1)).toBe('termIsSplit')
+  expect((await press(1, 5)).at(-1)).toBe('termIsSplit')
   expect(getMoment().frame.inFlightMessages).toEqual([])
 })
 
