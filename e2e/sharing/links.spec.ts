@@ -1,6 +1,8 @@
+import type { Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
 import {
   clickPlay,
   dialogByTitle,
@@ -11,6 +13,7 @@ import {
   press,
   readShareLink,
   readTimeMs,
+  reloadApp,
   scenarioLinkAt,
   scenarioWithServers,
   settled,
@@ -86,4 +89,38 @@ test('a link shows its title and note, and plays up to its moment', async ({ pag
   await expectPaused(other)
   await other.reload()
   await expect(note).toBeVisible()
+})
+
+test('a stage arrives on a phone in Chinese, survives a reload, and plays from the start in an embed', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  const caption = (shown: Page) => shown.locator('.live-caption-text')
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await openApp(page, await scenarioLinkAt(await loadReportedRun('for-slides'), 1100))
+  await expect(async () => {
+    await press(page, 'ArrowRight')
+    await expect(caption(page)).toContainText(/the leader of term \d, sends/, { timeout: 100 })
+  }).toPass({ intervals: [0] })
+  const sent = await caption(page).innerText()
+  const { hash } = new URL(await readShareLink(page))
+
+  const phone = await newIsolatedPage({
+    locale: 'zh-CN',
+    viewport: { width: 390, height: 664 },
+    hasTouch: true,
+  })
+  await openApp(phone, hash)
+  await expect(caption(phone)).toContainText(/的领导者/)
+  await expect(phone).toHaveTitle(/分区两侧都有写入/)
+  const listNames = (text: string) => new Set(text.match(/S\d|[xy]←\d/g))
+  const received = await caption(phone).innerText()
+  expect(listNames(received)).toEqual(listNames(sent))
+  await reloadApp(phone)
+  await expect(caption(phone)).toHaveText(received, { useInnerText: true })
+
+  await page.goto(`/embed.html${hash}`)
+  await expect(caption(page)).toHaveText(sent, { useInnerText: true })
+  await page.getByRole('button', { name: 'Play from the start' }).click()
+  await expect(caption(page)).toContainText('starts an election')
 })

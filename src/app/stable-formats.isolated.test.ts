@@ -1,15 +1,17 @@
-// What versions 1.0 to 1.3 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
+// What versions 1.0 to 1.5 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { micros } from '#core/base/ids.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
-import { advanceWorldTo } from '#core/simulation/history/position.ts'
+import { advanceWorldTo, toRunPosition } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
+import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { decodeBuildLink } from '#features/build-raft/build-link.ts'
 import { parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
 import { loadExperimentSource } from '#features/experiments/model/experiment-source.ts'
@@ -23,6 +25,10 @@ import { parseRoute, type Route, type RouteOfKind } from '#services/routing/rout
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
 import { readWebPageFile } from '#services/sharing/web-page.ts'
+import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
+import { Stepper } from '#ui/cluster/testing/stepper.ts'
+
+stubAnimationFrames()
 
 const read = (name: string, version = '1') =>
   readFileSync(`${import.meta.dirname}/testing/version-${version}/${name}`, 'utf8')
@@ -204,3 +210,34 @@ describe('version 1.3', () => {
     expect(graded).toMatchObject({ grade: { score: 1, total: 74 } })
   })
 })
+
+// Each line has a step's `at`, `skip` and `stage`, and then the event count and the servers that it showed.
+test('the stages of version 1.4’s slides show the same servers', async () => {
+  const stepper = await Stepper.open(await loadReportedRun('for-slides'))
+  onTestFinished(() => stepper.run.close())
+  for (const line of read('stages.txt', '1.4').trim().split('\n')) {
+    const [step = '', expected] = line.split(' | ')
+    const [at = '', skip = '', stage] = step.split(' ')
+    await stepper.run.player.seek(toRunPosition({ at: micros(Number(at)), skip: JSON.parse(skip) }), stage)
+    const { eventCount, servers } = (await stepper.look()).moment.frame
+    const states = servers.map((it) => [
+      it.role,
+      it.currentTerm,
+      it.votedFor,
+      it.lastIndex,
+      it.lastTerm,
+      it.commitIndex,
+    ])
+    expect([eventCount, ...states].join(' '), step).toBe(expected)
+  }
+})
+
+test.for(Object.entries<string>(JSON.parse(read('links.json', '1.5'))))(
+  'the link of version 1.5 to “%s” opens there',
+  async ([headline, fragment]) => {
+    const link = await decodeScenarioLink(fragment)
+    const stepper = await Stepper.open(link.ok ? link.scenario : expect.unreachable())
+    onTestFinished(() => stepper.run.close())
+    expect((await stepper.look()).claims[0]?.id).toBe(headline)
+  },
+)

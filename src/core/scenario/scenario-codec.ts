@@ -93,6 +93,8 @@ const LEAD_IN_TAG = 15
 const OPENS_DEBUGGER_TAG = 20
 /** Precedes `LinkOptions.autoRate`, in percent. */
 const AUTO_RATE_TAG = 21
+/** Precedes `view.stage`. */
+const STAGE_TAG = 22
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
 /** The values assumed for fields that a share URL omits. URLs without an engine version come from version 1. */
@@ -148,6 +150,7 @@ export function encodeScenarioBytes(
   if (leadIn) writer.varint(LEAD_IN_TAG).varint(leadIn)
   if (opensDebugger) writer.varint(OPENS_DEBUGGER_TAG)
   if (autoRate) writer.varint(AUTO_RATE_TAG).varint(Math.round(100 * autoRate))
+  if (scenario.view.stage !== undefined) writer.varint(STAGE_TAG).text(scenario.view.stage)
   if (stateHash !== null) writer.varint(STATE_HASH_TAG).uint32(stateHash)
   return writer.toBytes()
 }
@@ -168,20 +171,26 @@ export function decodeScenarioBytes(
     const name = FIELD_NAMES.find((field) => FIELD_TAGS[field] === tag)
     if (name !== undefined) scenario[name] = SCENARIO_FIELD_CODECS[name].read(reader)
     else if (tag === STATE_HASH_TAG) stateHash = reader.uint32()
-    else if (tag === OPENS_DEBUGGER_TAG) options = { ...options, opensDebugger: true }
-    else if (tag === TITLE_TAG) options = { ...options, title: readPlainText(reader, MAX_LINK_TITLE_LENGTH) }
-    else if (tag === NOTE_TAG) options = { ...options, note: readPlainText(reader, MAX_LINK_NOTE_LENGTH) }
-    else if (tag === LEAD_IN_TAG) options = { ...options, leadIn: reader.varint() as Micros }
-    else if (tag === AUTO_RATE_TAG) options = { ...options, autoRate: reader.varint() / 100 }
+    else if (tag === STAGE_TAG)
+      scenario['view'] = Object.assign({}, scenario['view'], { stage: reader.text() })
     else if (tag === INITIAL_VOLATILE_STATE_TAG && Array.isArray(scenario['initial']))
       scenario['initial'] = scenario['initial'].map((disk) => withVolatileState(disk, reader.varint()))
     else if (tag === INITIAL_STATUS_AND_NAME_TAG && Array.isArray(scenario['initial']))
       scenario['initial'] = scenario['initial'].map((disk) =>
         withStatusAndName(disk, reader.varint(), reader.text()),
       )
-    else throw new DecodeError('newer')
+    else options = { ...options, ...readOption(tag, reader) }
   }
   return { scenario, stateHash, ...options }
+}
+
+function readOption(tag: number, reader: ByteReader): LinkOptions {
+  if (tag === OPENS_DEBUGGER_TAG) return { opensDebugger: true }
+  if (tag === TITLE_TAG) return { title: readPlainText(reader, MAX_LINK_TITLE_LENGTH) }
+  if (tag === NOTE_TAG) return { note: readPlainText(reader, MAX_LINK_NOTE_LENGTH) }
+  if (tag === LEAD_IN_TAG) return { leadIn: reader.varint() as Micros }
+  if (tag === AUTO_RATE_TAG) return { autoRate: reader.varint() / 100 }
+  throw new DecodeError('newer')
 }
 
 const readPlainText = (reader: ByteReader, maxLength: number): string =>
@@ -390,15 +399,23 @@ const selectionCodec = taggedUnionCodec<SelectedServerOrMessage>(
   { message: [2, { message: legacyMessageIdCodec }] },
 )
 
-const viewFieldsCodec = objectCodec<ScenarioViewState>({
+const requiredViewFields: FieldCodecs<Omit<ScenarioViewState, 'stage'>> = {
   at: timestampCodec,
   skip: nullableIntegerCodec(nonNegativeIntegerCodec),
   selection: nullableCodec(selectionCodec),
-})
+}
+const viewFieldsCodec = objectCodec(requiredViewFields)
+/** Any name is valid, because a later version may have more stages. */
+const stageCodec = textCodec(40)
 
-/** In a link, a view ends with a reserved number. Older links have a fixed playback speed there, which is ignored. */
+/**
+ * In a link, a view ends with a reserved number. Older links have a fixed playback speed there, which is ignored. The
+ * stage has a tag of its own.
+ */
 const viewCodec: Codec<ScenarioViewState> = {
   ...viewFieldsCodec,
+  validate: (value) =>
+    validateFields(value, { ...requiredViewFields, stage: stageCodec }, Object.keys(requiredViewFields)),
   write(writer, value) {
     viewFieldsCodec.write(writer, value)
     writer.varint(0)

@@ -60,7 +60,16 @@ export type SelectedServerOrMessage =
 /** The playback position and selection with which a scenario opens. */
 export interface ScenarioViewState extends StoredPosition {
   readonly selection: SelectedServerOrMessage | null
+  /** Which of the beats at the position is shown, by the name that `Player.nameShownStage` gives it. */
+  readonly stage?: string
 }
+
+/** Returns a view at another position, with the same selection. A stage belongs to its position, so it is not kept. */
+export const moveView = (
+  { selection }: Pick<ScenarioViewState, 'selection'>,
+  { at, skip }: StoredPosition,
+  stage?: string,
+): ScenarioViewState => ({ at, skip, selection, ...(stage !== undefined && { stage }) })
 
 /**
  * The document that defines a simulation, and that users save and share: a random seed, settings and a script of

@@ -342,11 +342,7 @@ function openCounterexample(
   const steps = [introduction, ...scenario.steps]
   closeDialog()
   pausePlayback(run)
-  return openScenario(
-    run,
-    { ...scenario, steps, view: { ...scenario.view, ...start, selection: null } },
-    link,
-  )
+  return openScenario(run, { ...scenario, steps, view: { ...start, selection: null } }, link)
 }
 
 /** Returns a sentence on how many scenarios and how much time it took to find a counterexample. */

@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
-import { findWalkthroughEnd } from '#services/sharing/link-introduction.ts'
+import { findWalkthroughEnd } from '#services/sharing/link-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyDialog } from '#ui/lazy/lazy-component.tsx'

@@ -250,7 +250,7 @@ class GoalPlayer {
 
   /** Opens a copy of `scene`, paused at a position, and starts a new attempt in `phase`. Returns the copy. */
   private openCopyAt(scene: Scenario, { at, skip }: StoredPosition, phase: GoalAttempt['phase']): Scenario {
-    const scenario = { ...scene, steps: [], view: { ...scene.view, at, skip, selection: null } }
+    const scenario = { ...scene, steps: [], view: { at, skip, selection: null } }
     this.scenario = scenario
     this.deadEndForecast = null
     this.goalForecast = { kind: 'missed' }

@@ -19,7 +19,7 @@ import {
 } from '#content/lessons/lesson.ts'
 import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { moveView, type Scenario } from '#core/scenario/scenario.ts'
 import {
   afterEventsAt,
   getWorldPosition,
@@ -483,11 +483,11 @@ function isSceneOpen(run: Run, { scene }: LessonStep): boolean {
 }
 
 /** Opens a step's scene at a position. A step without one leaves the run as it is. */
-function openScene(run: Run, { scene }: LessonStep, { at, skip, stage }: StepPosition): Promise<void> {
+function openScene(run: Run, { scene }: LessonStep, position: StepPosition): Promise<void> {
   if (scene === null) return Promise.resolve()
-  const scenario = { ...scene, view: { ...scene.view, at, skip } }
+  const scenario = { ...scene, view: moveView(scene.view, position, position.stage) }
   getLessonStore(run).setState({ opened: { scene, scenario } })
-  return run.open(scenario, null, stage)
+  return run.open(scenario)
 }
 
 /** Opens a step's scene at the time from which playback leads to the step. */

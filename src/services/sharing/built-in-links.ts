@@ -5,7 +5,7 @@ import { scenarioUrlFragment } from '../routing/routes.ts'
 
 /**
  * Resolves to a short link (`#/scenario/…`) to the current step of a built-in scenario, or to `null` if the scenario is
- * edited, has no steps or is not built in.
+ * edited, has no steps, is not built in, or shows a beat that is no step.
  */
 export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promise<string | null> {
   const { name, steps, view } = scenario
@@ -17,6 +17,8 @@ export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promis
   const [original, current] = await Promise.all(links)
   if (original !== current) return null
   const stepIndex = steps.findLastIndex(({ at }) => at <= view.at)
+  // A step's address cannot name a beat between two steps.
+  if (view.stage !== undefined && steps[stepIndex]?.at !== view.at) return null
   // If playback has not reached any step yet, link to the first.
   const stepNumber = Math.max(1, stepIndex + 1)
   return scenarioUrlFragment(builtIn.id, stepNumber)

@@ -1,51 +1,27 @@
 // How a link to a position in a run introduces that position to its recipient. There are three ways:
 // - A title and a note from the sender.
 // - A lead-in, if the sender chose one: the link opens a little earlier and plays up to the shared position.
-// - A walkthrough: on request, the run plays from its start up to the shared position. It is offered only if a key
-//   event comes before that position.
+// - A walkthrough: on request, the run plays from its start up to the shared position. It is offered only if a beat
+//   comes before that position.
 
-import { createStore } from 'zustand/vanilla'
 import { type Micros, millis } from '#core/base/ids.ts'
-import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
+import { t } from '#core/i18n/translate.ts'
+import { moveView, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
 import { beforeEventsAt, toRunPosition } from '#core/simulation/history/position.ts'
-import { differsFromOriginal } from '#engine/client/run/edit-history.ts'
-import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { autoplay } from '../actions/playback.ts'
-import { getOpenScenarioLink } from '../persistence/open-scenario.ts'
-
-/** The title, note and lead-in of the link that opened a scenario. */
-export interface LinkIntroduction {
-  readonly title: string
-  readonly note: string
-  /** Where the lead-in starts and ends, or `null` if the link opens directly at the shared position. */
-  readonly leadIn: { readonly from: ScenarioViewState; readonly to: ScenarioViewState } | null
-}
+import { getLinkIntroductionStore, type LinkIntroduction } from './link-state.ts'
 
 /** Returns the introduction of a decoded link. Its texts are empty if the link has none. */
 export function getLinkIntroduction(link: { readonly scenario: Scenario } & LinkOptions): LinkIntroduction {
   const { scenario, title = '', note = '', leadIn: leadInMicros = 0 } = link
   const to = scenario.view
   const startAt = Math.max(0, to.at - leadInMicros) as Micros
-  const leadIn = startAt < to.at ? { from: { ...to, ...beforeEventsAt(startAt) }, to } : null
+  const leadIn = startAt < to.at ? { from: moveView(to, beforeEventsAt(startAt)), to } : null
   return { title, note, leadIn }
 }
-
-interface IntroductionState {
-  readonly introduction: LinkIntroduction | null
-  /** The shared position, or `null` if no walkthrough is offered. */
-  readonly walkthroughEnd: ScenarioViewState | null
-}
-
-/** Returns the store with the introduction to show beside a run. Opening another scenario empties it. */
-export const getLinkIntroductionStore = memoizePerRun((run) => {
-  const store = createStore<IntroductionState>(() => ({ introduction: null, walkthroughEnd: null }))
-  run.state.subscribe(({ openCount }, before) => {
-    if (openCount !== before.openCount) store.setState(store.getInitialState())
-  })
-  return store
-})
 
 /** Shows a link's title and note, if it has either. Pass `null` to dismiss them. */
 export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | null): void {
@@ -57,7 +33,7 @@ export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | 
  * How far `offerWalkthrough` simulates to find a first beat. The shared position may be days of simulated
  * time away. If the recipient has canceled the long seek to it, the search must not do that same work again.
  */
-const KEY_EVENT_SEARCH_LIMIT = millis(60_000)
+const BEAT_SEARCH_LIMIT = millis(60_000)
 
 /** Offers the walkthrough once the run is displayed, unless no beat comes before the shared position. */
 export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState): Promise<void> {
@@ -79,25 +55,11 @@ export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState):
   await player.settled()
   // Simulate ahead if no beat is known yet. After a reload, or with a lead-in, the displayed position
   // can lie before the first one.
-  const searchEnd = Math.min(sharedView.at, KEY_EVENT_SEARCH_LIMIT) as Micros
+  const searchEnd = Math.min(sharedView.at, BEAT_SEARCH_LIMIT) as Micros
   if (!hasEarlierBeat()) await run.simulateTo(searchEnd, () => isScenarioReplaced() || hasEarlierBeat())
   if (!isScenarioReplaced() && hasEarlierBeat())
     getLinkIntroductionStore(run).setState({ walkthroughEnd: sharedView })
 }
-
-/**
- * Returns the position at which the walkthrough ends, or `null` if none is offered. An edited run has none,
- * because it may no longer lead to what the sender shared.
- */
-export function findWalkthroughEnd(run: Run): ScenarioViewState | null {
-  return differsFromOriginal(run.state.getState())
-    ? null
-    : getLinkIntroductionStore(run).getState().walkthroughEnd
-}
-
-/** Whether a run came from a link, and the user has changed it. */
-export const hasLeftSharedRun = (run: Run): boolean =>
-  differsFromOriginal(run.state.getState()) && getOpenScenarioLink(run) !== null
 
 /** Switches to the sender's playback speed, if the link has one that the Speed menu offers. */
 export function adoptLinkSpeed(run: Run, link: LinkOptions): void {
@@ -114,7 +76,7 @@ export function playUpToSharedMoment(
   sharedView: ScenarioViewState,
   { startsPaused = false } = {},
 ): void {
-  void run.player.playTo(toRunPosition(sharedView), { hurriesWhenQuiet: true })
+  void playToView(run, sharedView)
   const shouldPlay = !startsPaused
   autoplay(run, shouldPlay)
 }
@@ -125,5 +87,16 @@ export async function replayLeadIn(
   { from, to }: NonNullable<LinkIntroduction['leadIn']>,
 ): Promise<void> {
   await run.player.seek(toRunPosition(from))
-  await run.player.playTo(toRunPosition(to), { hurriesWhenQuiet: true })
+  await playToView(run, to)
+}
+
+/** Plays at Auto speed, skipping quiet stretches, and pauses on a view's beat. Resolves as `Player.playTo` does. */
+export const playToView = ({ player }: Run, view: ScenarioViewState): Promise<void> =>
+  player.playTo(toRunPosition(view), { hurriesWhenQuiet: true, level: 'main', stage: view.stage })
+
+/** Says that a run has opened without the stage that its link names, if so. Call it once the view is displayed. */
+export function describeMissingStage({ player }: Run, { stage }: ScenarioViewState): string {
+  const position = player.getMoment()?.position
+  const isMissing = stage !== undefined && position !== undefined && !player.findStageRest(position, stage)
+  return isMissing ? t('The step that was shared does not occur here, so the link opens at its event.') : ''
 }

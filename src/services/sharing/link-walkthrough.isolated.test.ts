@@ -3,7 +3,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import { ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import { ELECT_S1, put, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -16,7 +16,7 @@ import { addIntervention, undoEdit } from '../actions/edit.ts'
 import { pausePlayback, resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
 import { openScenario } from '../persistence/open-scenario.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
-import { findWalkthroughEnd } from './link-introduction.ts'
+import { findWalkthroughEnd } from './link-state.ts'
 import { advanceWalkthrough, getWalkthroughStore, playWalkthrough } from './link-walkthrough.ts'
 import { openScenarioLink, restoreLinkIntroduction } from './open-link.ts'
 
@@ -226,3 +226,28 @@ test('after a reload at the start, Play stops at the moment', async () => {
   await playOut()
   expectPausedAt(200)
 })
+
+test.for([
+  ['played', playWalkthrough],
+  ['stepped', advanceWalkthrough],
+] as const)(
+  'a %s walkthrough ends on the shared stage, without showing the rest of its event',
+  async ([, move]) => {
+    const scenario = { ...DEFAULT_SCENARIO, ...shortRun({ logs: ['1', '1', '11'] }, [1, timeOut(3)]) }
+    const view = { at: millis(11), skip: 1, selection: null, stage: 'newTerm' }
+    await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink({ ...scenario, view }, null)))
+    await advance(10)
+    const shared = run.player.getMoment()?.position
+    expect(shared?.stage).toBe('roleChange')
+    const votes = new Set<unknown>()
+    run.player.onTick(() => void votes.add(run.player.getMoment()?.frame.servers[0]?.votedFor))
+    do {
+      move(run)
+      await advance()
+      await playOut()
+    } while (isFollowing())
+    expect(run.player.getMoment()?.position).toEqual(shared)
+    expect(run.player.nameShownStage()).toBe('newTerm')
+    expect(votes).toEqual(new Set([null]))
+  },
+)

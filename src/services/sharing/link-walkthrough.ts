@@ -2,6 +2,7 @@
 // them stop at the shared position.
 
 import { createStore } from 'zustand/vanilla'
+import { comparePositions } from '#analysis/story/position.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
@@ -15,7 +16,8 @@ import {
   stepPlayback,
 } from '../actions/playback.ts'
 import { activeComparison } from '../ui-state/ui-store.ts'
-import { findWalkthroughEnd } from './link-introduction.ts'
+import { playToView } from './link-introduction.ts'
+import { findWalkthroughEnd } from './link-state.ts'
 
 /** Returns the store that says whether the walkthrough is in progress. */
 export const getWalkthroughStore = memoizePerRun(() => createStore(() => ({ isFollowing: false })))
@@ -70,7 +72,7 @@ function steerToEnd(run: Run, sharedView: ScenarioViewState): 'underWay' | 'over
   if (player.isSeeking() || player.hasDestination()) return 'underWay'
   if (isBeforeEnd(run, sharedView)) {
     // Turn continuous playback, but not stepping, into playback that stops at the shared position.
-    if (isPlayingOn(run)) void player.playTo(toRunPosition(sharedView), { hurriesWhenQuiet: true })
+    if (isPlayingOn(run)) void playToView(run, sharedView)
     return 'underWay'
   }
 
@@ -90,13 +92,15 @@ function steerToEnd(run: Run, sharedView: ScenarioViewState): 'underWay' | 'over
  * Whether anything before the shared position is still to be shown. Several events can share its time, and each can
  * have several stages.
  */
-function isBeforeEnd({ player, state }: Run, { at, skip }: ScenarioViewState): boolean {
-  const { frame, stage } = state.getState()
-  if (frame === null || player.now > at) return false
-  const isInsideEvent = stage !== undefined
+function isBeforeEnd({ player }: Run, { at, skip, stage }: ScenarioViewState): boolean {
+  const moment = player.getMoment()
+  if (moment === null || moment.now > at) return false
+  const { frame, position } = moment
   const hasEventsLeft = frame.nextEventAt <= at && (countEventsShownAt(frame, at) ?? 0) < (skip ?? Infinity)
-  const canRunContinue = frame.end === null
-  return isInsideEvent || (canRunContinue && (player.now < at || hasEventsLeft))
+  if (frame.end === null && (moment.now < at || hasEventsLeft)) return true
+  const endOfEvent = { ...position, stage: undefined }
+  const end = stage === undefined ? null : player.findStageRest(endOfEvent, stage)
+  return comparePositions(position, end ?? endOfEvent) < 0
 }
 
 /** Pauses at exactly the shared position, with the sender's selection. */
@@ -104,6 +108,6 @@ function stopAtEnd(run: Run, sharedView: ScenarioViewState): void {
   const { player, state } = run
   cancelQueuedMoves(run)
   pausePlayback(run)
-  void player.seek(toRunPosition(sharedView))
+  void player.seek(toRunPosition(sharedView), sharedView.stage)
   state.setState({ selection: sharedView.selection })
 }

@@ -25,13 +25,14 @@ import { notifyChunkLoadError, showToast, startComparison } from '../ui-state/ui
 import { loadLinkedScenario } from './library-links.ts'
 import {
   adoptLinkSpeed,
+  describeMissingStage,
   getLinkIntroduction,
-  hasLeftSharedRun,
   offerWalkthrough,
   playUpToSharedMoment,
   showLinkIntroduction,
 } from './link-introduction.ts'
 import { describeMissingComparison, describeScenarioLinkChanges } from './link-notices.ts'
+import { hasLeftSharedRun } from './link-state.ts'
 
 /**
  * Opens a linked scenario. Resolves to false, changing nothing, if loading is aborted or the link is invalid.
@@ -61,10 +62,12 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   setReplayMismatchWarning(run, describeScenarioLinkChanges(link.source, scenario) || null)
   showLinkIntroduction(run, introduction)
   if (link.source.kind === 'encoded' && link.comparison === null) void offerWalkthrough(run, sharedView)
-  if (leadIn !== null)
-    void displayed.then(() => {
-      if (hasReachedOpeningPosition(run, scenario)) playUpToSharedMoment(run, sharedView)
-    })
+  void displayed.then(() => {
+    if (!hasReachedOpeningPosition(run, scenario)) return
+    if (leadIn !== null) return playUpToSharedMoment(run, sharedView)
+    const notice = link.comparison === null ? describeMissingStage(run, sharedView) : ''
+    if (notice !== '') showToast(notice)
+  })
   if (stateHash !== null) void displayed.then(() => checkReplay(run, scenario, { sharedView, stateHash }))
   await openLinkedComparison(link, currentBrowserNavigation().signal)
   return true
@@ -87,6 +90,7 @@ export async function returnToSharedRun(run: Run): Promise<void> {
   editScenario(run, getViewStateToSave(run), sharedView, (draft) => void Object.assign(draft, original))
   resetRingTool(run)
   setSelection(run, sharedView.selection)
+  if (sharedView.stage !== undefined) void run.player.seek(toRunPosition(sharedView), sharedView.stage)
   if (link?.source.kind === 'encoded') await offerWalkthrough(run, sharedView)
 }
 

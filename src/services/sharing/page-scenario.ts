@@ -32,5 +32,6 @@ export async function findPageScenario(scenario: Scenario): Promise<PageScenario
   const savedView = saved.scenario.view
   // If the page gives no `skip`, the time decides.
   const isSameEventCount = savedView.skip === null || savedView.skip === view.skip
-  return { fragment: link.fragment, isSameMoment: savedView.at === view.at && isSameEventCount }
+  const isSameMoment = savedView.at === view.at && isSameEventCount && savedView.stage === view.stage
+  return { fragment: link.fragment, isSameMoment }
 }

@@ -5,6 +5,7 @@
 import { getStepAddress, hasLink, type Lesson, type LessonStep, listImages } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { moveView } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { getLessonStore } from '../lesson-player/lesson-state.ts'
@@ -19,6 +20,7 @@ import {
   type HostedPage,
 } from './hosted-pages.ts'
 import { findPageScenario } from './page-scenario.ts'
+import { getSharedName } from './shared-name.ts'
 
 /** The destination of the QR code that an audience scans to follow along. */
 export interface QrCodeTarget {
@@ -80,7 +82,7 @@ export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   // Otherwise encode the whole scenario. As a fallback, offer the hosted one or the built-in one of the same name.
   const original = pageLink?.fragment ?? findUneditedScenarioUrlFragment(scenario)
   return {
-    to: await encodeScenarioLink(scenario, null),
+    to: await encodeScenarioLink({ ...scenario, name: getSharedName(run) }, null),
     fallback: original === null ? null : { to: original, kind: 'original scenario' },
   }
 }
@@ -153,7 +155,13 @@ export function linkToOriginal({ origin }: LessonStep): string | null {
  * Resolves to the URL fragment of what a step shows beside its text: an experiment, or its scene at the step's
  * position. Resolves to `null` for a step that has only text.
  */
-export async function linkToPicture({ experiment, scene, at, skip }: LessonStep): Promise<string | null> {
+export async function linkToPicture({
+  experiment,
+  scene,
+  at,
+  skip,
+  stage,
+}: LessonStep): Promise<string | null> {
   if (experiment !== undefined) return experimentUrlFragment(experiment)
-  return scene && encodeScenarioLink({ ...scene, view: { ...scene.view, at, skip } }, null)
+  return scene && encodeScenarioLink({ ...scene, view: moveView(scene.view, { at, skip }, stage) }, null)
 }

@@ -2,11 +2,8 @@ import { MessageSquareText, RotateCcw, X } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { differsFromOriginal } from '#engine/client/run/edit-history.ts'
-import {
-  getLinkIntroductionStore,
-  replayLeadIn,
-  showLinkIntroduction,
-} from '#services/sharing/link-introduction.ts'
+import { replayLeadIn, showLinkIntroduction } from '#services/sharing/link-introduction.ts'
+import { getLinkIntroductionStore } from '#services/sharing/link-state.ts'
 import { Button } from '../components/Button.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
 import { useRun, useRunState } from '../hooks/run-context.ts'

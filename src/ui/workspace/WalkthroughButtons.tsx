@@ -1,7 +1,7 @@
 import { CornerUpLeft, Play } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { findWalkthroughEnd, hasLeftSharedRun } from '#services/sharing/link-introduction.ts'
+import { findWalkthroughEnd, hasLeftSharedRun } from '#services/sharing/link-state.ts'
 import {
   advanceWalkthrough,
   getWalkthroughStore,

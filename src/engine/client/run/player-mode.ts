@@ -1,4 +1,3 @@
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Level } from '#analysis/story/beat.ts'
 import type { PlaybackPosition } from '#analysis/story/position.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
@@ -38,7 +37,7 @@ export interface ApproachingMode {
 /** The position that a `playTo` call is playing to. */
 export interface Destination {
   readonly position: RunPosition
-  readonly stage?: StepStage | undefined
+  readonly stage?: string | undefined
   readonly level?: Level | undefined
   /** Whether ordinary playback takes over on arrival, instead of a pause. */
   readonly playsOn: boolean

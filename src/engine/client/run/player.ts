@@ -1,7 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Level } from '#analysis/story/beat.ts'
-import type { PlaybackPosition } from '#analysis/story/position.ts'
+import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import {
   beforeEventsAt,
@@ -12,7 +11,7 @@ import {
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import { toSeekPosition } from '../schedule/playback-position.ts'
 import { AUTO_TELLING, type PlaybackSchedule, type Telling, TRANSITION_MS } from '../schedule/schedule.ts'
-import { findStageRest } from '../schedule/stage-rests.ts'
+import { findStageRest, getStepStage } from '../schedule/stage-rests.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { PlaybackAdvancer } from './advancer.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
@@ -50,6 +49,8 @@ const MIN_HEARTBEAT_ROUND_MS = 2500
  * It covers most of what is left in each `skipMs`, so even an hour adds only about two seconds.
  */
 const LONG_STEP = { hurriesAfterMs: 2500, skipMs: 200 } as const
+/** Starts the name of a stage as Auto speed tells it, which may be in a summary. Links contain it. */
+const MAIN_LEVEL_PREFIX = 'main/'
 const WATCHDOG_INTERVAL_MS = 500
 
 /**
@@ -212,9 +213,13 @@ export class Player {
 
   /** Returns the schedule for stepping, and makes it show the stages of the selected server from now on. */
   getSteppingSchedule(): PlaybackSchedule {
-    const { selection } = this.state.getState()
-    this.followedServer = selection?.kind === 'server' ? selection.server : null
+    this.followedServer = this.selectedServer
     return this.detailSchedule
+  }
+
+  private get selectedServer(): number | null {
+    const { selection } = this.state.getState()
+    return selection?.kind === 'server' ? selection.server : null
   }
 
   private get detailSchedule(): PlaybackSchedule {
@@ -257,40 +262,61 @@ export class Player {
 
   /**
    * Seeks to `position`, with its transition finished. Resolves when it, or a later seek's target, is displayed.
-   * @param stage Pauses at this stage's rest, if it occurs at the position.
+   * @param stage Pauses at this stage, if it occurs at the position: a `StepStage`, or a name from `nameShownStage`.
    */
-  seek(position: RunPosition, stage?: StepStage): Promise<void> {
+  seek(position: RunPosition, stage?: string): Promise<void> {
     if (stage === undefined) return this.queueSeek(() => this.requestPosition(position))
     return new Promise((resolve) =>
       this.run.afterQueuedActions(() => resolve(this.pauseAtStage(position, stage))),
     )
   }
 
-  private pauseAtStage(position: RunPosition, stage: StepStage): Promise<void> {
+  private pauseAtStage(position: RunPosition, stage: string): Promise<void> {
     this.dropPlayTo()
     this.state.setState({ playing: false })
     return this.playhead.requestVia(position, (frame) => {
       const reached = { at: frame.time, eventCount: frame.eventCount }
       const rest = this.followStage(frame, reached, stage)
-      const kind = stage === 'stuck' ? stage : 'beat'
+      if (rest !== null && stage.startsWith(MAIN_LEVEL_PREFIX)) {
+        this.state.setState({ stepping: null })
+        return void this.requestRest(rest, this.schedule)
+      }
+      const kind = stage === 'stuck' || stage === 'heartbeats' ? stage : 'beat'
       // Playback may have started in the meantime, and then continues from the stage.
       if (!this.state.getState().playing) this.state.setState({ stepping: rest && kind })
       void (rest === null || rest === reached ? this.requestPosition(position) : this.requestRest(rest))
     })
   }
 
-  /** Returns the rest of a stage at a position that has been simulated, or `null` if the stage does not occur there. */
-  findStageRest(position: PlaybackPosition, stage: StepStage): PlaybackPosition | null {
-    return findStageRest(this.detailSchedule, position, stage)
+  /** Names the beat on screen, so that `seek` can return to it. Returns `undefined` if the position says enough. */
+  nameShownStage(): string | undefined {
+    const moment = this.getMoment()
+    if (moment === null || moment.schedule.telling.unit === 'event') return undefined
+    const { stepping } = this.state.getState()
+    if (stepping === 'stuck' || stepping === 'heartbeats') return stepping
+    const { position, frame, schedule, beatsInView } = moment
+    const isMain = schedule.telling.level === 'main'
+    // Between two events, a seek shows the beats of Auto speed anyway.
+    if (beatsInView[0] === undefined || (isMain && position.at !== frame.lastEventAt)) return undefined
+    const name = (isMain ? MAIN_LEVEL_PREFIX : '') + getStepStage(beatsInView[0])
+    const rest = this.findStageRest(position, name)
+    return rest !== null && comparePositions(rest, position) === 0 ? name : undefined
   }
 
-  /** Like `findStageRest`, but if the stage is in a repair that is only summed up, stepping follows that repair. */
+  /** Returns the rest of a stage at a position that has been simulated, or `null` if the stage does not occur there. */
+  findStageRest(position: PlaybackPosition, stage: string): PlaybackPosition | null {
+    return stage.startsWith(MAIN_LEVEL_PREFIX)
+      ? findStageRest(this.schedule, position, stage.slice(MAIN_LEVEL_PREFIX.length))
+      : findStageRest(this.detailSchedule, position, stage)
+  }
+
+  /** Like `findStageRest`, but makes stepping follow a server that has the stage, the selected one if possible. */
   private followStage(
     { servers }: Frame,
     position: PlaybackPosition,
-    stage: StepStage,
+    stage: string,
   ): PlaybackPosition | null {
-    for (const server of [null, ...servers.map(({ id }) => id)]) {
+    for (const server of new Set([this.selectedServer, null, ...servers.map(({ id }) => id)])) {
       this.followedServer = server
       const rest = this.findStageRest(position, stage)
       if (rest !== null) return rest
@@ -343,13 +369,14 @@ export class Player {
   playTo(position: RunPosition, options: PlayToOptions = {}): Promise<void> {
     if (this.mode.kind === 'following') return this.mode.follower.clock.playTo(position, options)
     const { playsOn = false, stage, level } = options
+    const isStepping = stage !== undefined && level !== 'main'
     // Leaving a stage for the next must not show the whole event in between.
-    if (stage === undefined) this.stopStepping()
+    if (!isStepping) this.stopStepping()
     this.dropPlayTo()
     return new Promise((resolve) => {
       const destination = { position, stage, level, playsOn, resolve }
       this.mode = { kind: 'planning', destination }
-      this.state.setState({ playing: true, stepping: stage === undefined ? null : 'beat' })
+      this.state.setState({ playing: true, stepping: isStepping ? 'beat' : null })
       void this.planApproach(destination, options)
     })
   }
@@ -380,14 +407,13 @@ export class Player {
     return this.requestRest(rest)
   }
 
-  private requestRest(rest: PlaybackPosition): Promise<void> {
+  private requestRest(rest: PlaybackPosition, schedule = this.currentSchedule): Promise<void> {
     // A seek shows a whole event. To stop at a stage inside it, or some time after it, pass the viewing time too.
-    // That works only where the schedule pauses. Elsewhere, the viewing time could stand for another event.
-    const schedule = this.currentSchedule
+    // Where the schedule does not pause, that time could stand for another event.
     const ms = schedule.viewingTimeOf(rest)
-    const doesSchedulePauseThere =
-      rest.eventCount !== undefined && schedule.positionAt(ms).eventCount === rest.eventCount
-    return this.requestPosition(toSeekPosition(rest), doesSchedulePauseThere ? { schedule, ms } : undefined)
+    const { at, eventCount = at === rest.at ? rest.eventCount : undefined } = schedule.positionAt(ms)
+    const isAtRest = rest.eventCount !== undefined && eventCount === rest.eventCount
+    return this.requestPosition(toSeekPosition(rest), isAtRest ? { schedule, ms } : undefined)
   }
 
   /**
@@ -435,7 +461,7 @@ export class Player {
       at: position.kind === 'time' ? position.at : frame.lastEventAt,
       eventCount: frame.eventCount,
     }
-    const end = (stage && this.followStage(frame, afterEvent, stage)) ?? afterEvent
+    const end = (stage && this.followStage(frame, afterEvent, stage)) || afterEvent
     const endMs = this.currentSchedule.viewingTimeOf(end)
     const maxDistanceMs = maxMs * maxSpeedup
     if (endMs - this.advancer.currentMs > maxDistanceMs) {

@@ -1,6 +1,5 @@
 import { dequal } from 'dequal'
 import type { StoreApi } from 'zustand/vanilla'
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { type RunPosition, toRunPosition } from '#core/simulation/history/position.ts'
@@ -48,8 +47,6 @@ export class Run {
   private makePort: (() => FrameSourcePort) | null = null
   /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
   private epoch = 0
-  /** The stage that `open` was last given. A scenario can be opened before the run is started. */
-  private openingStage: StepStage | undefined
   /** The actions that wait for an edit or a seek to finish, oldest first. */
   private queuedActions: ((frame: Frame) => void)[] = []
 
@@ -97,9 +94,8 @@ export class Run {
   /**
    * Replaces the scenario. Pass `edits` to resume a saved edit history. Resolves when the scenario's initial
    * position is displayed.
-   * @param stage The stage to pause at there, as in `Player.seek`.
    */
-  open(scenario: Scenario, edits: EditHistory | null = null, stage?: StepStage): Promise<void> {
+  open(scenario: Scenario, edits: EditHistory | null = null): Promise<void> {
     this.dropQueuedActions()
     this.state.setState({
       ...(edits ?? createEditHistory(scenario)),
@@ -109,14 +105,14 @@ export class Run {
       selection: scenario.view.selection,
       ...INITIAL_TOOL_STATE,
     })
-    this.openingStage = stage
     return this.loadAtView(scenario)
   }
 
   private loadAtView(scenario: Scenario): Promise<void> {
     const position = toRunPosition(scenario.view)
     const loaded = this.load(scenario, position)
-    return this.openingStage === undefined ? loaded : this.player.seek(position, this.openingStage)
+    const { stage } = scenario.view
+    return stage === undefined ? loaded : this.player.seek(position, stage)
   }
 
   /** Sends `scenario` to the worker and seeks to `position`, without touching the edit history. */

@@ -2,7 +2,6 @@
 // seeks there. This file has that clock's interface, and the logic for following it.
 
 import { dequal } from 'dequal'
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Level } from '#analysis/story/beat.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
@@ -22,8 +21,8 @@ export interface PlayToOptions {
   readonly level?: Level
   /** Whether to keep playing after reaching the position. By default, playback pauses there. */
   readonly playsOn?: boolean
-  /** The stage to stop at, as in `Player.seek`. Playback then moves as it does while stepping. */
-  readonly stage?: StepStage | undefined
+  /** The stage to stop at, as in `Player.seek`. Unless `level` is `main`, playback then moves as in stepping. */
+  readonly stage?: string | undefined
 }
 
 /** A clock that drives a `Player` from outside, to keep two side-by-side runs in sync. */

@@ -3,6 +3,7 @@ import { MAX_SERVERS, type Micros } from '#core/base/ids.ts'
 import {
   countScenarioServers,
   ENGINE_VERSION,
+  moveView,
   type Scenario,
   type ScenarioViewState,
   type SelectedServerOrMessage,
@@ -17,14 +18,10 @@ import type { RunState } from './state.ts'
  * a pending seek.
  */
 export function getScenarioForExport(run: Run): Scenario {
-  const state = run.state.getState()
-  const { seekTarget, now } = run.player
-  const seekPosition = seekTarget?.kind === 'time' ? toStoredPosition(seekTarget) : {}
-  return {
-    ...state.scenario,
-    engine: ENGINE_VERSION,
-    view: { ...getScenarioViewStateAtTime(now, state), ...seekPosition },
-  }
+  const { seekTarget } = run.player
+  const shown = getShownView(run)
+  const view = seekTarget?.kind === 'time' ? moveView(shown, toStoredPosition(seekTarget)) : shown
+  return { ...run.state.getState().scenario, engine: ENGINE_VERSION, view }
 }
 
 /** Waits for any pending seek to finish, then returns the run's scenario, set to open at the displayed time. */
@@ -39,17 +36,31 @@ export async function waitForScenarioToExport(run: Run): Promise<Scenario> {
  * position at which that will open.
  */
 export function getViewStateToSave(run: Run): ScenarioViewState {
-  const state = run.state.getState()
-  const { frame, scenario, positionAfterEdit } = state
-  if (frame !== null && run.isCurrentFrame(frame) && !isOpening(run))
-    return getScenarioViewStateAtTime(run.player.now, state)
-  return { ...scenario.view, ...positionAfterEdit, selection: dropStaleSelection(state.selection, scenario) }
+  const { frame, scenario, positionAfterEdit, selection, playing } = run.state.getState()
+  if (frame !== null && run.isCurrentFrame(frame) && !isOpening(run)) {
+    const view = getShownView(run)
+    // A stage would open paused.
+    return playing ? moveView(view, view) : view
+  }
+  const { stage, at, skip } = scenario.view
+  const isAtView = at === positionAfterEdit.at && skip === positionAfterEdit.skip
+  return moveView(
+    { selection: dropStaleSelection(selection, scenario) },
+    positionAfterEdit,
+    isAtView ? stage : undefined,
+  )
 }
 
 /** Whether an unedited scenario is still seeking to its initial position. */
 function isOpening({ state, player: { seekTarget } }: Run): boolean {
   const { isEdited, scenario } = state.getState()
   return !isEdited && dequal(seekTarget, toRunPosition(scenario.view))
+}
+
+/** Returns the displayed position, beat and selection. */
+function getShownView({ state, player }: Run): ScenarioViewState {
+  const view = getScenarioViewStateAtTime(player.now, state.getState())
+  return state.getState().frame === null ? view : moveView(view, view, player.nameShownStage())
 }
 
 /**

@@ -1,4 +1,4 @@
-// Converts between the beats of the `detail` level and the stages that a lesson's steps name.
+// Converts between beats and the stages that a lesson's steps and links name.
 
 import { isElectionStage } from '#analysis/episodes/stages.ts'
 import type { StepStage } from '#analysis/episodes/step-stages.ts'
@@ -14,7 +14,7 @@ export function getStepStage({ stage, topic, rest }: Pick<Beat, 'stage' | 'topic
 }
 
 /** In version 1.4, elections had no stages, so their rests also keep the names that they had then. */
-const hasStage = (beat: Beat, stage: StepStage): boolean =>
+const hasStage = (beat: Beat, stage: string): boolean =>
   getStepStage(beat) === stage ||
   (isElectionStage(beat.stage) && getStepStage({ ...beat, stage: undefined }) === stage)
 
@@ -25,10 +25,10 @@ const hasStage = (beat: Beat, stage: StepStage): boolean =>
 export function findStageRest(
   schedule: PlaybackSchedule,
   position: PlaybackPosition,
-  stage: StepStage,
+  stage: string,
 ): PlaybackPosition | null {
-  // A stuck state lasts, so the step's own time will do.
-  if (stage === 'stuck') return position
+  // These states last, so the position's own time will do.
+  if (stage === 'stuck' || stage === 'heartbeats') return position
   const isReached = (other: PlaybackPosition) => comparePositions(other, position) <= 0
   for (const beat of schedule.beats.filter((other) => hasStage(other, stage)).reverse()) {
     // Once its messages are under way, any time up to the rest shows a beat.

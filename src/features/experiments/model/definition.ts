@@ -1,7 +1,7 @@
 import { type ServerId, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { moveView, type Scenario } from '#core/scenario/scenario.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import type { InitialServerState, ScriptItem } from '#core/simulation/model/script.ts'
@@ -134,7 +134,7 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
       servers < base.servers ? base.script.filter((item) => !isOnMissingLink(item, servers)) : base.script,
     settings: { ...base.settings, ...settings },
     // Drop the selection and the steps, which may refer to servers that a smaller cluster lacks.
-    view: { ...base.view, selection: null },
+    view: moveView({ selection: null }, base.view),
     steps: [],
   })
   if (!validation.ok) throw invalidSeriesError(validation.sentence)

@@ -2,7 +2,7 @@ import { dequal } from 'dequal'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { moveView, type Scenario } from '#core/scenario/scenario.ts'
 import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
@@ -32,7 +32,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     | null = null
 
   function goTo(step: LessonStep): void {
-    const { scene, at, skip, stage } = step
+    const { scene, stage } = step
     pausePlayback(run)
     // Go back from a tool such as Crash to plain selecting.
     resetRingTool(run)
@@ -40,7 +40,7 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     if (scene === null) return
     if (scene === openScene) return void run.player.seek(toRunPosition(step), stage)
     openScene = scene
-    void run.open({ ...scene, view: { at, skip, selection: null } }, null, stage).then(simulateAhead)
+    void run.open({ ...scene, view: moveView({ selection: null }, step, stage) }).then(simulateAhead)
   }
 
   /** Simulates up to the scene's last step or scripted action, so that the seek bar can mark the events until then. */

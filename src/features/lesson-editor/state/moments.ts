@@ -44,11 +44,12 @@ export function getPlayheadPosition(run: Run): StepPosition {
 
 /** Returns the stage that a run shows, or `null` if it shows whole events. */
 function findShownStage({ player, state }: Run): StepStage | null {
+  const { stepping } = state.getState()
+  if (stepping === 'stuck') return stepping
   const { position, beat } = player.getMoment() ?? {}
   if (!position || !beat) return null
+  if (stepping !== 'beat' && (beat.stage ?? position.stage) === undefined) return null
   const stage = getStepStage(beat)
-  const isInStages = state.getState().stepping === 'beat' || (beat.stage ?? position.stage) !== undefined
-  if (!isInStages || stage === 'event') return null
   return player.findStageRest(position, stage) && stage
 }
 

@@ -93,7 +93,8 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
     null
   const publish = () => {
     const { frame, scenario } = run.state.getState()
-    if (!isConnected || frame === null) return
+    // A frame from before an edit would rewind the speaker window, which drops the actions that wait there.
+    if (!isConnected || frame === null || !run.isCurrentFrame(frame)) return
     const lessonState = getLessonStore(run).getState()
     const status = getStatus(run, run.player.currentPosition(frame))
     // The scenario and the lesson are large, so `null` is sent in their place while they are unchanged.

@@ -4,7 +4,7 @@
 
 import { dequal } from 'dequal'
 import type { LessonStep } from '#content/lessons/lesson.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { moveView, type Scenario } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#services/actions/playback.ts'
@@ -119,12 +119,7 @@ function showPosition(run: Run, status: PresentationStatus, step: LessonStep | u
   const stage = rest?.at === step?.at ? step?.stage : undefined
   // The exact stop can be found only once its event has been simulated, so seek first if the run is not that far yet.
   const needsSeek = rest === null || run.records.simulatedTo < rest.at || stage !== undefined
-  if (!hasSameHistory)
-    void run.open(
-      { ...newScenario, view: { ...newScenario.view, ...position, selection: null } },
-      null,
-      stage,
-    )
+  if (!hasSameHistory) void run.open({ ...newScenario, view: moveView({ selection: null }, position, stage) })
   else if (needsSeek) void run.player.seek(toRunPosition(position), stage)
   // `withSettledFrame` waits until the opening or seek above has finished.
   if (rest !== null) run.withSettledFrame(() => void run.player.jumpToRest(rest.kind, rest))

@@ -3,7 +3,7 @@ import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import { type ClusterStateDiff, diffClusterStates } from '#analysis/compare/state-diff.ts'
 import type { Micros } from '#core/base/ids.ts'
-import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
+import { moveView, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import { type RunPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { SharedPlaybackClock } from '#engine/client/run/shared-clock.ts'
@@ -45,7 +45,9 @@ export function startRunComparison(
   whatIf: ComparisonOptions,
   makePort: () => FrameSourcePort,
 ): RunComparison {
-  const view = getViewStateToSave(original)
+  const shown = getViewStateToSave(original)
+  // Compared runs show whole events.
+  const view = moveView(shown, shown)
   // The panes are small, so a selection's popover would cover other servers.
   setSelection(original, null)
   cancelWaitingActions(original)
@@ -60,7 +62,7 @@ export function startRunComparison(
   } = whatIf.savedState ?? {
     serializedInitialScenario: serializeScenarioCompact(initialScenario),
     edits: null,
-    initialView: view,
+    initialView: shown,
   }
   if (savedHistory !== null) void variant.open(savedHistory.scenario, savedHistory)
   // A what-if intervention is inserted into the script. Normally, adding one discards all the later ones.

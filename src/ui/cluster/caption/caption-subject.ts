@@ -55,10 +55,13 @@ export function findCaptionSubject(
   moment: PlaybackMoment,
   { playing = true, stepping = null }: Partial<Pick<RunState, 'playing' | 'stepping'>> = {},
 ): CaptionSubject | null {
-  const { beat, frame, position, transition, viewingMs } = moment
+  const { beat, beatsInView, frame, position, schedule, transition, viewingMs } = moment
   if (beat !== null && stepping === 'stuck' && !playing) return toCaptionSubject(beat, moment, 'stuck')
-  const pausedEvent =
-    !playing && transition === 1 && position.at === frame.lastEventAt ? frame.lastEvent : null
+  // Pausing Auto speed on the way to a beat's caption changes nothing.
+  const isOnTheWay =
+    stepping === null && schedule.telling.unit === 'stage' && beat !== (beatsInView[0] ?? null)
+  const isAtEvent = transition === 1 && position.at === frame.lastEventAt
+  const pausedEvent = !playing && isAtEvent && !isOnTheWay ? frame.lastEvent : null
   if (pausedEvent !== null && !isPausedAtBeat(moment, stepping))
     return findSubjectOfEvent(pausedEvent, moment)
   if (beat === null) return findUntoldSubject(moment, moment.beatsInView.length === 0 ? moment.factCount : 0)

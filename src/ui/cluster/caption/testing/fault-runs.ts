@@ -2,7 +2,9 @@
 
 import { millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { findScenarioIssue } from '#core/scenario/validate.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import {
@@ -270,4 +272,12 @@ function listActions(world: World, random: RandomSequence): Act[][] {
   ])
   const single = [...onServer, ...onCluster, ...onMessage].map((act) => [act])
   return [...single, ...(ids.length > 1 ? onLink : []), ...Array<Act[]>(9).fill(command)]
+}
+
+/** The fuzzers also make interventions that no file can hold, such as cutting a server off from itself. */
+export function dropInvalidActs(scenario: Scenario): Scenario {
+  const script: Scenario['script'][number][] = []
+  for (const item of scenario.script)
+    if (findScenarioIssue({ ...scenario, script: [...script, item] }) === null) script.push(item)
+  return { ...scenario, script }
 }

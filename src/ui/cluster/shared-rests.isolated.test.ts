@@ -1,0 +1,128 @@
+// @module-tag long/stages
+
+// A link must open on what its sender saw: the same sentences, and the same pictures.
+
+import { range } from 'd3-array'
+import { expect, onTestFinished, test } from 'vitest'
+import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { toRunPosition } from '#core/simulation/history/position.ts'
+import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { getViewStateToSave } from '#engine/client/run/view-state.ts'
+import { describeMissingStage } from '#services/sharing/link-introduction.ts'
+import { encodeRunLink } from '#services/sharing/share.ts'
+import { createRandomRun, dropInvalidActs } from './caption/testing/fault-runs.ts'
+import { buildLogsScene } from './logs/scene/logs-scene.ts'
+import { buildRingScene } from './ring/scene/ring-scene.ts'
+import { loadReportedRun } from './testing/reported-runs.ts'
+import { Stepper } from './testing/stepper.ts'
+
+stubAnimationFrames()
+
+const RUN_COUNT = byTestSize({ full: 8, long: 150 })
+/** Endless elections have no last rest. */
+const MAX_RESTS = 100
+
+async function open(scenario: Scenario, selected?: number): Promise<Stepper> {
+  const stepper = await Stepper.open(scenario, selected)
+  onTestFinished(() => stepper.run.close())
+  return stepper
+}
+
+const openAtStart = (scenario: Scenario, selected?: number) =>
+  open({ ...scenario, steps: [], view: FRESH_SCENARIO.view }, selected)
+
+/** Returns what a paused run shows. */
+async function see(stepper: Stepper) {
+  const { moment, subject, claims } = await stepper.look()
+  const { stepping, selection } = stepper.run.state.getState()
+  const options = { width: 800, height: 500, subject, isAtRest: stepping !== null }
+  const scenes = stepping && [buildRingScene(moment, options), buildLogsScene(moment, options)]
+  return { claims, selection, scenes, stage: moment.position.stage, eventCount: moment.frame.eventCount }
+}
+
+async function expectSameThroughLink(sender: Stepper, recipient: Stepper): Promise<Scenario> {
+  const seen = await see(sender)
+  const link = await decodeScenarioLink(await encodeRunLink(sender.run))
+  if (!link.ok) return expect.unreachable(link.sentence)
+  await recipient.run.open(link.scenario)
+  expect(await see(recipient), JSON.stringify(link.scenario.view)).toEqual(seen)
+  expect(describeMissingStage(recipient.run, link.scenario.view)).toBe('')
+  return link.scenario
+}
+
+async function shareEachRest(scenario: Scenario, selected?: number, skipped = 0): Promise<Scenario[]> {
+  const [sender, recipient] = [await openAtStart(scenario, selected), await open(FRESH_SCENARIO)]
+  const shared: Scenario[] = []
+  await sender.press(1, skipped)
+  while (shared.length < MAX_RESTS && (await sender.press(1, 1)).length > 0)
+    shared.push(await expectSameThroughLink(sender, recipient))
+  return shared
+}
+
+test('each stage of a repair opens as it was shared, under a title that names the situation', async () => {
+  const shared = await shareEachRest(await loadReportedRun('for-slides'), undefined, 35)
+  expect(shared.map(({ view }) => view.stage)).toEqual(expect.arrayContaining(['request', 'delete', 'stuck']))
+  expect(shared.at(-1)?.name).toBe('Writes on both sides of a partition')
+})
+
+test('the title gives away nothing that comes after the shared rest', async () => {
+  const [sender, recipient] = [
+    await openAtStart(await loadReportedRun('for-slides')),
+    await open(FRESH_SCENARIO),
+  ]
+  await sender.press(1, 2)
+  expect(await expectSameThroughLink(sender, recipient)).toMatchObject({
+    name: 'The servers hold an election',
+    view: { stage: 'campaign' },
+  })
+})
+
+async function sharePauses(scenario: Scenario, untilMs: number): Promise<void> {
+  const [sender, recipient] = [await openAtStart(scenario), await open(FRESH_SCENARIO)]
+  for (const viewingMs of range(1000, untilMs, 700)) {
+    await sender.run.player.seekToViewingTime(viewingMs)
+    await expectSameThroughLink(sender, recipient)
+  }
+}
+
+test('a pause at Auto speed opens on the same caption, even that of a summary', () =>
+  sharePauses(FRESH_SCENARIO, 10_000))
+
+test.for(['for-slides', 'five-commands', 'lossy-crash'] as const)(
+  'so does every pause in %s',
+  { tags: 'slow' },
+  async (name) => sharePauses(await loadReportedRun(name), 100_000),
+)
+
+test.for(['delete', 'from-a-later-version'])(
+  'the stage %s opens at its event, with a notice',
+  async (stage) => {
+    const sender = await open(FRESH_SCENARIO)
+    await sender.press(1, 3)
+    const view = { ...getViewStateToSave(sender.run), stage }
+    const recipient = await open({ ...FRESH_SCENARIO, view })
+    await sender.run.player.seek(toRunPosition(view))
+    expect(await see(recipient)).toEqual(await see(sender))
+    expect(describeMissingStage(recipient.run, view)).not.toBe('')
+  },
+)
+
+test.for(SCENARIO_LIBRARY)(
+  'every rest of $id opens as it was shared',
+  { tags: 'slow' },
+  async ({ scenario }) => {
+    expect(await shareEachRest(scenario)).not.toEqual([])
+  },
+)
+
+test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))(
+  'every rest of random run %i opens as it was shared',
+  { tags: 'slow' },
+  async (seed) => {
+    const scenario = dropInvalidActs({ ...FRESH_SCENARIO, ...createRandomRun(seed) })
+    expect(await shareEachRest(scenario, seed % 2 === 0 ? 1 : undefined)).not.toEqual([])
+  },
+)
