@@ -69,9 +69,9 @@ test.describe('a reload', () => {
     // Steps then jump, so that each press has a definite result.
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const stepForward = async (key: string) => {
-      const from = await readTimeMs(page)
+      const from = await readDisplayedState(page)
       await press(page, key)
-      expect(await readTimeMs(page)).toBeGreaterThan(from)
+      expect(await readDisplayedState(page)).not.toEqual(from)
     }
     await stepForward('ArrowRight')
     await press(page, 'p')

@@ -9,7 +9,7 @@ test('each field changes only its own part of the introduction', async () => {
   const draft = { ...NO_INTRODUCTION, title: 'a', note: 'b', hasLeadIn: false }
   const onChange = vi.fn()
   await renderControls(
-    <LinkIntroductionFields draft={draft} onChange={onChange} />,
+    <LinkIntroductionFields defaultTitle="" draft={draft} onChange={onChange} />,
     25,
     shortRun({}, ELECT_S1),
   )
@@ -24,6 +24,9 @@ test('each field changes only its own part of the introduction', async () => {
 })
 
 test('the start of a run can have no lead-in', async () => {
-  await renderControls(<LinkIntroductionFields draft={NO_INTRODUCTION} onChange={vi.fn()} />, 0)
+  await renderControls(
+    <LinkIntroductionFields defaultTitle="" draft={NO_INTRODUCTION} onChange={vi.fn()} />,
+    0,
+  )
   expect(screen.getByLabelText(/^Start/)).toHaveProperty('disabled', true)
 })

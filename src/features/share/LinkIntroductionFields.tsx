@@ -19,11 +19,13 @@ const LEAD_IN_LABELS: Readonly<Record<Episode['kind'], string>> = {
 
 interface Props {
   readonly draft: LinkIntroductionDraft
+  /** What the run is called if the sender enters no title. */
+  readonly defaultTitle: string
   readonly onChange: (draft: LinkIntroductionDraft) => void
 }
 
 /** The Share dialog's fields for what a link's recipient sees first: an optional title and note, and a lead-in. */
-export function LinkIntroductionFields({ draft, onChange }: Props) {
+export function LinkIntroductionFields({ draft, defaultTitle, onChange }: Props) {
   const id = useId()
   const run = useRun()
   // In the run's first microsecond, there is nothing earlier to play.
@@ -36,7 +38,7 @@ export function LinkIntroductionFields({ draft, onChange }: Props) {
         id={`${id}-title`}
         className="field"
         autoComplete="off"
-        placeholder={t('Optional')}
+        placeholder={defaultTitle}
         maxLength={MAX_LINK_TITLE_LENGTH}
         value={draft.title}
         onChange={({ target }) => onChange({ ...draft, title: target.value })}

@@ -18,6 +18,7 @@ import { copyLink } from '#services/sharing/copy-link.ts'
 import { findPageScenario } from '#services/sharing/page-scenario.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { encodeRunLink, type LinkIntroductionDraft, NO_INTRODUCTION } from '#services/sharing/share.ts'
+import { getSharedName } from '#services/sharing/shared-name.ts'
 import type { WebPageDocument } from '#services/sharing/web-page.ts'
 import { canOpenDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -96,7 +97,11 @@ function LinkPanel() {
           ? t('The link opens the same cluster and plays up to this moment.')
           : t('The link opens the same cluster at the same moment.')}
       </p>
-      <LinkIntroductionFields draft={draft} onChange={setDraft} />
+      <LinkIntroductionFields
+        draft={draft}
+        defaultTitle={getSharedTitle(run, NO_INTRODUCTION)}
+        onChange={setDraft}
+      />
       <ScenarioLinkField url={url} />
       {isTooLong && <LongLinkWarning url={url} />}
       <WebPageSection getDocument={() => createScenarioPage(run, draft)} isPreferred={isTooLong} />
@@ -121,7 +126,7 @@ async function findLinkFragment(run: Run, draft: LinkIntroductionDraft): Promise
 }
 
 function getSharedTitle(run: Run, draft: LinkIntroductionDraft): string {
-  const { name } = run.state.getState().scenario
+  const name = getSharedName(run)
   return draft.title.trim() || (name === '' ? t('A Raft cluster') : formatScenarioTitle(name))
 }
 

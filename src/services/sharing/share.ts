@@ -5,6 +5,7 @@ import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { chooseLeadIn } from './lead-in.ts'
 import { fetchStateHash } from './open-link.ts'
+import { getSharedName } from './shared-name.ts'
 
 /** What the sender has entered to introduce a link. */
 export interface LinkIntroductionDraft {
@@ -18,7 +19,7 @@ export interface LinkIntroductionDraft {
 export const NO_INTRODUCTION: LinkIntroductionDraft = { title: '', note: '', hasLeadIn: false }
 
 /**
- * Resolves to a URL fragment that reproduces the run's scenario, position, selection and speed, and opens the
+ * Resolves to a URL fragment that reproduces the run's scenario, beat, selection and speed, and opens the
  * debugger if it is open now. It includes a hash of the simulation's state, with which the recipient's
  * browser checks that its replay matches.
  */
@@ -34,7 +35,7 @@ export async function encodeRunLink(run: Run, { title, note, hasLeadIn } = NO_IN
     ...(hasLeadIn && { leadIn: chooseLeadIn(run) }),
   }
   const stateHash = await fetchStateHash(run, scenario.view)
-  return encodeScenarioLink(scenario, stateHash, options)
+  return encodeScenarioLink({ ...scenario, name: getSharedName(run) }, stateHash, options)
 }
 
 /** Copies text to the clipboard and resolves to whether that worked. Call it synchronously from a user gesture. */

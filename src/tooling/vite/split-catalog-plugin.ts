@@ -33,7 +33,7 @@ const CONTEXT_SEPARATOR = '\u0004'
  * Matches the modules with *stored text*: English that gets copied into links and saved scenarios, such as a built-in
  * scenario's name. Any page may have to translate it, so its messages go in the main file. See stored-text.ts.
  */
-const STORED_TEXT_MODULE = /\/(site-presets|library\.compiled)\.ts$/
+const STORED_TEXT_MODULE = /\/(site-presets|run-title|library\.compiled)\.ts$/
 
 /** The strings in each worker, by the path of its entry module. */
 const workerStrings = new Map<string, string[]>()

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { millis } from '#core/base/ids.ts'
+import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
+import { crash, ELECT_S1, put, restart, type Step, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import { SCENARIO_LIBRARY } from '../library/library.ts'
+import { isSuggestedTitle, suggestTitle } from './run-title.ts'
+
+function suggestAt(ms: number, ...steps: Step[]): string | undefined {
+  const history = createSafetyCheckedHistory(shortRun({}, ELECT_S1, ...steps))
+  history.seek(400)
+  return suggestTitle(history.recording.facts.filter(({ at }) => at <= millis(ms)).map(({ fact }) => fact))
+}
+
+test('a title names what has happened so far', () => {
+  const steps: Step[] = [
+    [50, { kind: 'Isolate', server: 1 }],
+    [60, put(1)],
+    [100, { kind: 'TimeOut', server: 2 }],
+    [200, put(2)],
+  ]
+  expect([0, 40, 55, 150, 300].map((ms) => suggestAt(ms, ...steps))).toEqual([
+    undefined,
+    'The servers hold an election',
+    'A partitioned network',
+    'A write during a partition',
+    'Writes on both sides of a partition',
+  ])
+})
+
+test('a crash is during a write only if the client is still waiting', () => {
+  expect(suggestAt(500, [50, put()], [70, crash(1)])).toBe('The leader crashes during a write')
+  expect(suggestAt(500, [50, put()], [200, crash(1)])).toBe('The leader goes down')
+  expect(suggestAt(500, [200, crash(1)], [300, restart(1)])).toBe('The leader crashes and comes back')
+  expect(suggestAt(500, [200, crash(2)])).toBe('A server crashes')
+  expect(suggestAt(500, [200, crash(2), crash(3)])).toBe('The majority is lost')
+})
+
+test('no built-in scenario’s name is taken for a suggestion', () => {
+  expect(SCENARIO_LIBRARY.map(({ scenario }) => scenario.name).filter(isSuggestedTitle)).toEqual([])
+})

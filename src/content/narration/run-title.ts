@@ -1,0 +1,89 @@
+import { msg } from '#core/i18n/translate.ts'
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
+
+/**
+ * The titles that say what has been done to a cluster, or else what it has done. The first that fits wins. Links hold
+ * them in English, so rewording one leaves the earlier links untranslated.
+ */
+const TITLES: readonly (readonly [title: string, fits: (facts: readonly Fact[]) => boolean])[] = [
+  [msg('A partition and a crash'), (facts) => facts.some(isPartition) && has(facts, 'ServerCrashed')],
+  [msg('Writes on both sides of a partition'), (facts) => countWritersInPartition(facts) > 1],
+  [msg('A write during a partition'), (facts) => countWritersInPartition(facts) > 0],
+  [msg('A partition that heals'), (facts) => has(listFrom(facts, isPartition), 'Healed')],
+  [msg('A partitioned network'), (facts) => facts.some(isPartition)],
+  [msg('The majority is lost'), losesMajority],
+  [msg('The leader crashes during a write'), crashesDuringWrite],
+  [msg('The leader crashes and comes back'), crashesAndRestarts],
+  [msg('The leader goes down'), (facts) => facts.some(isLeaderCrash)],
+  [msg('A follower catches up from a snapshot'), (facts) => has(facts, 'SnapshotInstalled')],
+  [msg('A paused server'), (facts) => has(facts, 'ServerPaused')],
+  [msg('A link is cut'), (facts) => has(facts, 'LinkCut')],
+  [msg('A disk stalls'), (facts) => has(facts, 'DiskStalled')],
+  [msg('The membership changes'), (facts) => has(facts, 'ConfigurationAppended', 'CatchUpStarted')],
+  [msg('The leader hands over'), (facts) => has(facts, 'TransferStarted')],
+  [msg('A server crashes'), (facts) => has(facts, 'ServerCrashed')],
+  [msg('A message is held up'), (facts) => has(facts, 'MessageDelayed')],
+  [msg('A contested election'), (facts) => has(facts, 'VoteRefused', 'VoteSplit')],
+  [msg('From request to commit'), (facts) => has(facts, 'Committed') && has(facts, 'CommandAppended')],
+  [msg('A command is on its way'), (facts) => has(facts, 'ClientSent')],
+  [msg('The servers hold an election'), (facts) => has(facts, 'BecameCandidate')],
+]
+
+/**
+ * Returns a title for a run, in English, as a scenario stores its name. Returns `undefined` if nothing has happened.
+ * @param facts What has happened, in order. Pass only what has been shown, so that the title gives nothing away.
+ */
+export const suggestTitle = (facts: readonly Fact[]): string | undefined =>
+  TITLES.find(([, fits]) => fits(facts))?.[0]
+
+/** Whether a scenario's name came from `suggestTitle`, and so may be replaced by a later suggestion. */
+export const isSuggestedTitle = (name: string): boolean => TITLES.some(([title]) => title === name)
+
+const has = (facts: readonly Fact[], ...kinds: FactKind[]): boolean =>
+  facts.some(({ kind }) => kinds.includes(kind))
+
+const isPartition = ({ kind }: Fact): boolean => kind === 'Partitioned' || kind === 'Isolated'
+const isLeaderCrash = (fact: Fact): boolean => fact.kind === 'ServerCrashed' && fact.wasLeader === true
+
+/** Lists the first fact that matches, and all after it. */
+const listFrom = (facts: readonly Fact[], matches: (fact: Fact) => boolean): readonly Fact[] =>
+  facts.some(matches) ? facts.slice(facts.findIndex(matches)) : []
+
+/** Counts the leaders that append a command during the first partition. */
+function countWritersInPartition(facts: readonly Fact[]): number {
+  const writers = new Set<number>()
+  for (const fact of listFrom(facts, isPartition)) {
+    if (fact.kind === 'Healed') break
+    if (fact.kind === 'CommandAppended') writers.add(fact.server)
+  }
+  return writers.size
+}
+
+function losesMajority(facts: readonly Fact[]): boolean {
+  const down = new Set<number>()
+  let memberCount = Infinity
+  return facts.some((fact) => {
+    if (fact.kind === 'BecameLeader') memberCount = fact.servers
+    if (fact.kind === 'ServerCrashed') down.add(fact.server)
+    if (fact.kind === 'ServerRestarted') down.delete(fact.server)
+    return 2 * down.size >= memberCount
+  })
+}
+
+function crashesDuringWrite(facts: readonly Fact[]): boolean {
+  let pendingCount = 0
+  for (const fact of facts) {
+    if (fact.kind === 'ClientSent' && fact.attempt === 1 && fact.command.kind === 'Put') pendingCount++
+    if (fact.kind === 'ClientAnswered' && fact.command.kind === 'Put') pendingCount--
+    if (isLeaderCrash(fact)) return pendingCount > 0
+  }
+  return false
+}
+
+function crashesAndRestarts(facts: readonly Fact[]): boolean {
+  const [crash, ...later] = listFrom(facts, isLeaderCrash)
+  return later.some(
+    (fact) =>
+      fact.kind === 'ServerRestarted' && crash?.kind === 'ServerCrashed' && fact.server === crash.server,
+  )
+}
