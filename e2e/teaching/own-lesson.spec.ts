@@ -68,25 +68,32 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await openPaused(page, SPLIT_AND_HEAL, 1600)
   await use(page.getByRole('button', { name: 'Share' }))
   await use(button(page, 'Make a lesson from this run'))
-  await expect(page.getByRole('checkbox', { name: 'All episodes' })).toBeChecked()
+  const countSlides = async () =>
+    Number.parseInt(await page.getByRole('dialog').getByRole('status').innerText(), 10)
+  const slideCount = await countSlides()
+  expect(slideCount).toBeLessThanOrEqual(10)
   await expectNoAxeViolations(page, 'episodes of a run')
-  const slideCount = Number.parseInt(await page.getByRole('dialog').getByRole('status').innerText(), 10)
+  const inFull = page.getByRole('checkbox', { name: /^Election of .* term [2-9]: in full/ })
+  await inFull.check()
+  expect(await countSlides()).toBeGreaterThan(slideCount + 3)
+  await inFull.uncheck()
   await use(button(page, 'Create lesson'))
   await expect(thumbnails(page)).toHaveCount(slideCount)
   await use(thumbnails(page).nth(3))
-  await expect(thumbnails(page).nth(3)).toHaveAccessibleName(/^4\. S3 .*leader/)
-  await expect(field(page, 'Text')).toHaveValue(sourcePattern('wonCountingOwnVote', { votes: 3 }))
+  await expect(thumbnails(page).nth(3)).toHaveAccessibleName(/^4\. S\d is the leader/)
+  await expect(field(page, 'Text')).toHaveValue(/make a majority: 3 of 5/)
   const episodes = await readTitles(page)
   expect(episodes).toEqual(
     expect.arrayContaining(
-      [/partitioned/, /S3 appends x←1/, /reach each other again/, /steps down/].map((title) =>
+      [/partitioned/, /S3 cannot commit x←1/, /reach each other again/, /S3 learns of term/].map((title) =>
         expect.stringMatching(title),
       ),
     ),
   )
   expect(episodes.at(-1)).toContain('x←1')
   await use(field(page, 'Title of the lesson'))
-  await page.keyboard.type('Week 6')
+  await expect(field(page, 'Title of the lesson')).toHaveValue('A write during a partition')
+  await field(page, 'Title of the lesson').fill('Week 6')
 
   await use(page.getByRole('combobox', { name: 'Question' }))
   // Choosing from a list takes a second click.
@@ -160,7 +167,6 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
   await openPaused(page, SPLIT_AND_HEAL, 1600)
   await click(button(page, 'Share'))
   await click(button(page, 'Add to a lesson or lecture…'))
-  await page.getByRole('checkbox', { name: /^Election of S3/ }).press('Space')
   await click(button(page, 'Next'))
   await click(button(page, /^Raft in 45 minutes/))
   // A click on a thumbnail must reach its radio button, also once the slide in it has been drawn.

@@ -26,7 +26,7 @@ export interface RunPart {
 }
 
 /** An undecided election becomes routine after this many rests, which is two or three rounds. */
-const UNDECIDED_RESTS = 6
+const UNDECIDED_RESTS = 12
 
 /**
  * Gives each rest to at least one part, and returns the parts in the order in which they begin.
@@ -68,7 +68,7 @@ export const isFault = (rest: RestOutline | undefined): boolean =>
   rest !== undefined && isFaultTopic(rest.topic)
 
 /** Whether an episode is a series of terms that nobody has won. */
-export const isUndecided = (episode: Episode | null): boolean =>
+const isUndecided = (episode: Episode | null): boolean =>
   episode?.kind === 'election' && episode.winner === null
 
 const listRestsDuring = ({ start, end }: Episode, rests: readonly RestOutline[]): number[] =>

@@ -3,13 +3,14 @@ import type { PlaybackPosition } from '#analysis/story/position.ts'
 import { BLANK_LESSON, type LessonStep } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
-import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
+import { isUnnamed } from '#services/sharing/shared-name.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { getLastRest, type RunPart } from './episode-rests.ts'
 import { toScene } from './moments.ts'
@@ -22,6 +23,8 @@ export interface RunChoice {
   readonly slides: RunSlides
   readonly keepsOwnSteps: boolean
   readonly chosenParts: readonly RunPart[]
+  /** The parts that get a slide for every rest, if they are chosen. */
+  readonly fullParts: readonly RunPart[]
 }
 
 /**
@@ -43,7 +46,8 @@ export async function prepareRunChoice(run: Run, signal?: AbortSignal): Promise<
   const isUnexplained = (part: RunPart) =>
     last === undefined ||
     (hasUserIntervenedSince(run, last) && (slides.rests[getLastRest(part)]?.step.at ?? 0) >= last.at)
-  return { ownSteps, slides, keepsOwnSteps: true, chosenParts: suggestParts(slides).filter(isUnexplained) }
+  const chosenParts = suggestParts(slides).filter(isUnexplained)
+  return { ownSteps, slides, keepsOwnSteps: true, chosenParts, fullParts: [] }
 }
 
 /** Of a run with too many rests, the stretch around the playhead is offered. Two thirds of it lie in the past. */
@@ -66,18 +70,22 @@ function hasUserIntervenedSince(run: Run, { at }: StoredPosition): boolean {
 }
 
 /** Lists the chosen steps, with IDs. The scenario's own come first. */
-export function listChosenSteps({ ownSteps, keepsOwnSteps, slides, chosenParts }: RunChoice): LessonStep[] {
-  const generated = listSlides(slides, chosenParts).map(({ step }) => step)
+export function listChosenSteps(choice: RunChoice): LessonStep[] {
+  const { ownSteps, keepsOwnSteps, slides, chosenParts, fullParts } = choice
+  const generated = listSlides(slides, chosenParts, fullParts).map(({ step }) => step)
   return [...(keepsOwnSteps ? ownSteps : []), ...generated].map((step, i) => ({
     ...step,
     id: `step-${i + 1}`,
   }))
 }
 
-/** Saves some steps about a run as a new lesson, and opens it in the editor. */
-export function makeLessonFromRun(run: Run, steps: readonly LessonStep[]): void {
+/** Saves the chosen steps about a run as a new lesson, and opens it in the editor. */
+export function makeLessonFromRun(run: Run, choice: RunChoice): void {
+  const steps = listChosenSteps(choice)
   const { scenario } = run.state.getState()
-  const title = scenario.name === FRESH_SCENARIO.name ? '' : toLesson(scenario).title
+  const title = isUnnamed(scenario)
+    ? translateStoredName(choice.slides.title ?? '')
+    : toLesson(scenario).title
   closeDialog()
   navigate(lessonEditorUrlFragment(addLesson(formatLesson({ ...BLANK_LESSON, title, steps }))))
 }

@@ -12,8 +12,6 @@ import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { micros } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import { findScenarioIssue } from '#core/scenario/validate.ts'
-import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import {
@@ -23,7 +21,7 @@ import {
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
 import { findCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
-import { createRandomRun } from '#ui/cluster/caption/testing/fault-runs.ts'
+import { createRandomRun, dropInvalidActs } from '#ui/cluster/caption/testing/fault-runs.ts'
 import { ALL_LIBRARY_IDS, libraryRun, randomRun } from '#ui/cluster/logs/testing/logs-runs.ts'
 import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
 import { Stepper } from '#ui/cluster/testing/stepper.ts'
@@ -48,14 +46,6 @@ describe('stepping, replays and slides show the same stages', () => {
     checkStory(dropInvalidActs(randomRun(seed).scenario)),
   )
 })
-
-/** The fuzzers also make interventions that no file can hold, such as cutting a server off from itself. */
-function dropInvalidActs(scenario: Scenario): Scenario {
-  const script: ScriptItem[] = []
-  for (const item of scenario.script)
-    if (findScenarioIssue({ ...scenario, script: [...script, item] }) === null) script.push(item)
-  return { ...scenario, script }
-}
 
 /** @param expected Some stages that the replays must include. */
 async function checkStory(scenario: Scenario, expected: readonly string[] = []): Promise<void> {
@@ -115,7 +105,10 @@ async function watchStepping(scene: Scenario): Promise<Sight[]> {
 /** Saves the slides of all episodes, reads them back, and looks at the first `count` after the opening. */
 async function watchSlides(scene: Scenario, watchedTo: number, count: number): Promise<Sight[]> {
   const slides = await makeRunSlides((await open(scene)).run, { watchedTo })
-  const steps = listSlides(slides, slides.parts).map(({ step }, i) => ({ ...step, id: `step-${i}` }))
+  const steps = listSlides(slides, slides.parts, slides.parts).map(({ step }, i) => ({
+    ...step,
+    id: `step-${i}`,
+  }))
   const saved = parseLessonFile(formatLesson({ ...BLANK_LESSON, steps }))
   if (!saved.ok) return expect.unreachable(saved.sentence)
   const { run } = await open(FRESH_SCENARIO)

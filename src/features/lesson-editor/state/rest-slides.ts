@@ -1,27 +1,28 @@
 // Puts what stepping shows on a slide: the caption's headline becomes the title, and its other sentences the text.
 
 import type { Stage } from '#analysis/episodes/stages.ts'
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import { clusterConfiguration, runningLeaders } from '#analysis/queries/cluster.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
-import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
+import { type Claim, claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
+import type { Micros } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { highlightServers } from '#core/scenario/step.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { getStepStage } from '#engine/client/schedule/stage-rests.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
 import { buildCaptionText, chooseCaption } from '#ui/cluster/caption/caption-text.ts'
 import { chooseOpening } from '#ui/cluster/caption/opening.ts'
 import { describeClusterStatus, isAdvice } from '#ui/cluster/caption/status/cluster-status.ts'
 import { describeLeadership } from '#ui/cluster/caption/status/leadership.ts'
-import { choosePanes } from './moments.ts'
+import { choosePanes, getPlayheadPosition } from './moments.ts'
 
 /** A generated step, and the claims of the caption or status that it shows. */
 export interface RunSlide {
@@ -32,14 +33,13 @@ export interface RunSlide {
 /** Returns the slide for the rest at which a run is paused. Advice is left out, since a slide has no buttons. */
 export function createRestSlide(run: Run, subject: CaptionSubject, moment: PlaybackMoment): RunSlide {
   const { frame } = moment
-  const claims = chooseCaption(subject, moment).claims.filter((claim) => !isAdvice(claim))
+  const claims = chooseCaption(subject, moment).claims.filter((one) => !isAdvice(one))
   // The page reports a violation beside the caption.
   const violation = frame.violation === null ? [] : describeSafetyViolation(frame.violation).slice(0, 1)
   const [headline = '', ...details] = [...violation, ...claims.map(formatClaim)]
   const step = {
     ...BLANK_STEP,
-    ...run.player.currentPosition(frame),
-    stage: findRestStage(run, moment),
+    ...getPlayheadPosition(run),
     scene: run.state.getState().scenario,
     shows: choosePanes(frame),
     title: toTitle(headline),
@@ -49,11 +49,15 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
   return { step, claims }
 }
 
-/** Returns `undefined` for a rest that has no beat, as a violation can be. */
-function findRestStage({ player, state }: Run, { position, beat }: PlaybackMoment): StepStage | undefined {
-  if (state.getState().stepping === 'stuck') return 'stuck'
-  const stage = beat && getStepStage(beat)
-  return stage && player.findStageRest(position, stage) ? stage : undefined
+/** Returns the last of several commits' slides, with a title that names the commands of all. */
+export function joinCommitSlides(slides: readonly RunSlide[]): RunSlide {
+  const commands = slides.flatMap(
+    ({ claims }) => claims[0]?.values.commands ?? claims[0]?.values.command ?? [],
+  )
+  const headline = claim('commandsAreCommitted', '{commands} are committed.', { commands })
+  const text = t('A majority has stored each of them.')
+  const { step } = slides.at(-1) as RunSlide
+  return { step: { ...step, title: toTitle(formatClaim(headline)), text }, claims: [headline] }
 }
 
 /** The rules behind the stages whose caption can be a single sentence. */
@@ -72,9 +76,10 @@ function elaborate({ record, stage, phase }: CaptionSubject, frame: Frame): stri
   return formatClaim((fact && listFactClaims(fact).explanation?.[0]) ?? describeLeadership(frame))
 }
 
-/** Returns the slide that introduces the cluster as it is in a frame. */
-export function createOpeningSlide(scene: Scenario, frame: Frame): RunSlide {
+/** Returns the slide that introduces the cluster as it is in a frame, under the run's title if it has one. */
+export function createOpeningSlide(scene: Scenario, frame: Frame, title: string | undefined): RunSlide {
   const claims = listStatusClaims(frame)
+  const opening = formatClaim(chooseOpening(clusterConfiguration(frame.servers).voters.length))
   const step = {
     ...BLANK_STEP,
     scene,
@@ -83,14 +88,31 @@ export function createOpeningSlide(scene: Scenario, frame: Frame): RunSlide {
     // A highlight also hides the labels that earlier events have left on the other servers.
     targets: highlightServers(...runningLeaders(frame.servers).map(({ id }) => id)),
     shows: choosePanes(frame),
-    title: toTitle(formatClaim(chooseOpening(clusterConfiguration(frame.servers).voters.length))),
-    text: joinSentences(...claims.map(formatClaim)),
+    title: title === undefined ? toTitle(opening) : translateStoredName(title),
+    text: joinSentences(title === undefined ? '' : opening, ...claims.map(formatClaim)),
   }
   return { step, claims }
+}
+
+/** Returns the slide that says what is unsettled at the time `at` after the `last` step, or `null` if nothing is. */
+export function createClosingSlide({ scene }: LessonStep, frame: Frame, at: Micros): RunSlide | null {
+  const [first, ...others] = describeClusterStatus(frame).filter(({ isIdle }) => !isIdle)
+  const claims = [...(first?.claims ?? []), ...others.flatMap((status) => status.claims.slice(0, 1))]
+  const [headline, ...details] = new Set(claims.filter((one) => !isAdvice(one)))
+  if (headline === undefined || headline.id === 'workload') return null
+  const step = {
+    ...BLANK_STEP,
+    ...afterEventsAt(at),
+    scene,
+    shows: choosePanes(frame),
+    title: toTitle(formatClaim(headline)),
+    text: joinSentences(...details.map(formatClaim)) || formatClaim(describeLeadership(frame)),
+  }
+  return { step, claims: [headline, ...details] }
 }
 
 function listStatusClaims(frame: Frame): Claim[] {
   const [status] = describeClusterStatus(frame)
   if (status === undefined) return [describeLeadership(frame)]
-  return status.claims.filter((claim) => !isAdvice(claim))
+  return status.isIdle ? status.claims.slice(0, 1) : status.claims.filter((one) => !isAdvice(one))
 }

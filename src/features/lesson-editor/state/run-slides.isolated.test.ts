@@ -110,29 +110,78 @@ test.for<[string, seed: number, TimedAct[]]>([
 
 const listHeadlines = (slides: readonly RunSlide[]) => slides.map(({ claims }) => claims[0]?.id)
 
-test('the suggested slides tell a partition from the stuck writes to their repair', async () => {
+const listShortDeck = (slides: RunSlides) => listSlides(slides, suggestParts(slides), [])
+
+test('the short slides tell a partition from the stuck writes to their loss', async () => {
   const slides = await makeSlides(toScene(await loadReportedRun('for-slides')))
-  const suggested = suggestParts(slides)
-  expect(suggested.map(({ episode }) => episode)).toMatchObject([
-    { outcome: 'lost' },
-    { outcome: 'lost' },
-    { winner: 5 },
-    { outcome: 'answered' },
-    { kind: 'repair' },
-  ])
-  const deck = listSlides(slides, suggested)
-  // The writes share rests, and the scene is set again after the split vote that is left out.
-  expect(new Set(deck).size).toBe(deck.length)
-  expect(deck.filter((slide) => !('topic' in slide))).toHaveLength(2)
+  const deck = listShortDeck(slides)
+  expect(deck[0]?.step.title).toBe('Writes on both sides of a partition')
+  expect(listHeadlines(deck)).toMatchInlineSnapshot(`
+    [
+      "leads",
+      "appendedCommand",
+      "isPartitioned",
+      "committedByCount",
+      "writeIsStuck",
+      "isLeader",
+      "commandIsCommitted",
+      "isConnected",
+      "stepsDownForHigherTerm",
+      "deletesConflict",
+      "lostWithoutReply",
+    ]
+  `)
   expect(deck.filter(({ step }) => step.text === '')).toEqual([])
   expect(deck.flatMap(({ claims }) => claims.map(({ id }) => id))).not.toContain('healToRejoin')
+  expect(listSlides(slides, [], [])).toEqual([])
+})
 
-  expect(listHeadlines(listSlides(slides, suggested.slice(0, 1))).at(-1)).toBe('writeIsStuck')
-  const repair = listSlides(slides, suggested.slice(-1))
-  expect(listHeadlines(repair)[0]).toBe('rivalsWithOneMajority')
-  expect(repair[1]).toMatchObject({ topic: 'environment' })
-  expect(listHeadlines(repair).at(-1)).toBe('lostWithoutReply')
-  expect(listSlides(slides, [])).toEqual([])
+test('an episode in full adds its rests, and the scene is set again after one that is left out', async () => {
+  const slides = await makeSlides(toScene(await loadReportedRun('for-slides')))
+  const suggested = suggestParts(slides)
+  const repair = suggested.slice(-1)
+  const deck = listSlides(slides, suggested, repair)
+  expect(new Set(deck).size).toBe(deck.length)
+  expect(deck).toEqual(
+    expect.arrayContaining(repair.flatMap(({ rests }) => rests.map((i) => slides.rests[i]))),
+  )
+  expect(listHeadlines(listSlides(slides, repair, repair))[0]).toBe('rivalsWithOneMajority')
+  const titles = listSlides(slides, [...suggested.slice(0, 1), ...repair], []).map(({ step }) => step.title)
+  expect(titles.filter((title) => title === 'Later in the run')).toHaveLength(1)
+})
+
+test('the slides end on a commit that got no reply', async () => {
+  const slides = await makeSlides(
+    createScene([
+      [300, send(3, 1)],
+      [320, crashServer(3)],
+      [900, send(2, 2)],
+      [1000, restartServer(3)],
+    ]),
+  )
+  expect(listShortDeck(slides).at(-1)?.step.title).toBe('x←1 is committed, but C1 has no reply')
+})
+
+test('writes in a row share a short slide, and a follower’s catch-up has its own', async () => {
+  const writes = [1, 2, 3].map((n): TimedAct => [300 + 200 * n, send(3, n)])
+  const slides = await makeSlides(createScene([[300, crashServer(1)], ...writes, [1200, restartServer(1)]]))
+  expect(
+    listShortDeck(slides)
+      .slice(1)
+      .map(({ step }) => step.title),
+  ).toEqual([
+    'S1 has crashed',
+    'x←1, x←2 and x←3 are committed',
+    'S1 has restarted as a follower',
+    'S1 stores x←1, x←2 and x←3 from S3 and catches up',
+  ])
+})
+
+test('commands that are under way together share a short slide', async () => {
+  const slides = await makeSlides(createScene([1, 2, 3].map((n) => [300 + 2 * n, send(3, n)])))
+  expect(listShortDeck(slides).slice(1)).toMatchObject([
+    { step: { title: expect.stringMatching(/x←1, x←2 and x←3/) } },
+  ])
 })
 
 test('a run without an episode still has slides', async () => {
@@ -143,21 +192,21 @@ test('a run without an episode still has slides', async () => {
 test('the later rounds of endless elections are offered, but not suggested', async () => {
   const slides = await makeSlides(createScene([1, 2, 3].map((id) => [300, crashServer(id)])))
   expect(slides.parts.map(({ isRoutine }) => isRoutine)).toEqual([false, false, true])
-  expect(suggestParts(slides)).toEqual(slides.parts.slice(0, 2))
+  expect(suggestParts(slides)).toEqual([slides.parts[1]])
   expect(slides.isExcerpt).toBe(false)
 })
 
 test('a violation has a slide', async () => {
   const slides = await makeSlides(toScene(libraryRun('lost-vote').scenario))
-  expect(listSlides(slides, suggestParts(slides)).at(-1)).toMatchObject({ topic: 'violation' })
+  expect(listShortDeck(slides).at(-1)).toMatchObject({ topic: 'violation' })
 })
 
 test('under a workload, the faults are suggested, and a cut is reported', { tags: 'slow' }, async () => {
   const settings = { ...FRESH_SCENARIO.settings, clientRate: 20 }
   const slides = await makeSlides(createScene([[600, crashServer(3)]], { settings }), 60_000)
   expect([slides.rests.length, slides.isExcerpt]).toEqual([MAX_RESTS, true])
-  const deck = listSlides(slides, suggestParts(slides))
-  expect(deck).toContainEqual(expect.objectContaining({ topic: 'serverFault' }))
+  const deck = listShortDeck(slides)
+  expect(deck.map(({ step }) => step.title)).toContainEqual(expect.stringMatching(/S3.* has crashed/))
   expect(deck.length).toBeLessThan(40)
 })
 
@@ -177,7 +226,7 @@ test.for(splitByTestSize(SCENARIO_LIBRARY, 20))(
   { tags: 'sized' },
   async ({ scenario }) => {
     const slides = await makeSlides(toScene(scenario))
-    const steps = listSlides(slides, slides.parts).map(({ step }) => step)
+    const steps = listSlides(slides, slides.parts, slides.parts).map(({ step }) => step)
     expect(steps.slice(1)).toEqual(slides.rests.map(({ step }) => step))
     expect(steps.filter(({ title, text }) => title === '' || text === '')).toEqual([])
     const saved = parseLessonFile(

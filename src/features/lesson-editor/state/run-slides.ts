@@ -1,11 +1,12 @@
 // Steps through a run as the › button does, and makes a slide of each rest. The teacher then chooses among the
-// episodes, which takes no further simulation.
+// episodes, each short or in full, which takes no further simulation.
 
-import { sort, union } from 'd3-array'
+import { min, range, sort, union } from 'd3-array'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { PlaybackPosition } from '#analysis/story/position.ts'
+import { suggestTitle } from '#content/narration/run-title.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import { WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
+import { micros, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import { findNextRest } from '#engine/client/run/find-rest.ts'
@@ -13,21 +14,18 @@ import type { Run } from '#engine/client/run/run.ts'
 import { toSeekPosition } from '#engine/client/schedule/playback-position.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
-import { findCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
-import {
-  divideRests,
-  getFirstRest,
-  getLastRest,
-  isFault,
-  isUndecided,
-  type RestOutline,
-  type RunPart,
-} from './episode-rests.ts'
-import { createOpeningSlide, createRestSlide, type RunSlide } from './rest-slides.ts'
+import { findCaptionSubject, toCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
+import { divideRests, getFirstRest, getLastRest, type RestOutline, type RunPart } from './episode-rests.ts'
+import { createClosingSlide, createOpeningSlide, createRestSlide, type RunSlide } from './rest-slides.ts'
+import { isShortBeat, pickShortSlides, type RestSlides } from './short-slides.ts'
 
 /** All the slides that a run can give. */
 export interface RunSlides {
-  readonly rests: readonly (RunSlide & RestOutline)[]
+  readonly rests: readonly RestSlides[]
+  /** The slides of the short version, by the index of their rest. */
+  readonly shortSlides: ReadonlyMap<number, RunSlide>
+  /** Says what happens in the run. It is in English, like a scenario's name. */
+  readonly title: string | undefined
   readonly parts: readonly RunPart[]
   /** The slides that set the scene for the parts, by the index of the rest that each comes before. */
   readonly openings: ReadonlyMap<number, RunSlide>
@@ -65,12 +63,14 @@ export async function makeRunSlides(run: Run, extent: RunExtent): Promise<RunSli
   const { rests, records, isCutShort } = await stepThrough(run, extent)
   const workloadEvents = new Set(records.facts.filter(isWorkloadRequest).map(({ event }) => event))
   const parts = divideRests(rests, findEpisodes(records), ({ start }) => workloadEvents.has(start.event))
+  const title = suggestTitle(records.facts.map(({ fact }) => fact))
   const openings = new Map<number, RunSlide>()
   for (const index of parts.map(getFirstRest)) {
     const frame = await fetchFrame(run, { at: 0, eventCount: rests[index]?.firstEvent })
-    openings.set(index, createOpeningSlide(run.state.getState().scenario, frame))
+    openings.set(index, createOpeningSlide(run.state.getState().scenario, frame, title))
   }
-  return { rests, parts, openings, isExcerpt: isCutShort || extent.from !== undefined }
+  const isExcerpt = isCutShort || extent.from !== undefined
+  return { rests, shortSlides: pickShortSlides(rests), title, parts, openings, isExcerpt }
 }
 
 const isWorkloadRequest = ({ fact }: FactRecord): boolean =>
@@ -79,7 +79,7 @@ const isWorkloadRequest = ({ fact }: FactRecord): boolean =>
 async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExtent) {
   const { player, state } = run
   const endsAt = Math.max(watchedTo, state.getState().scenario.script.at(-1)?.at ?? 0)
-  const rests: (RunSlide & RestOutline)[] = []
+  const rests: RestSlides[] = []
   // A long run evicts its old records, so they are copied along the way.
   const records = { facts: [] as FactRecord[], messages: [] as MessageRecord[] }
   let laterRounds = 0
@@ -105,18 +105,37 @@ async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExt
     copyNewRecords(run.records.facts, records.facts, eventCount)
     copyNewRecords(run.records.messages, records.messages, eventCount)
   }
-  return { rests, records, isCutShort: rests.length === MAX_RESTS }
+  const isCutShort = rests.length === MAX_RESTS
+  const closing = isCutShort ? null : await readUnsettledEnd(run, rests.at(-1))
+  return { rests: closing === null ? rests : [...rests, closing], records, isCutShort }
+}
+
+/** Returns a slide about what the last rest leaves unsettled, unless that is the rest's own subject. */
+async function readUnsettledEnd(run: Run, last: RestSlides | undefined): Promise<RestSlides | null> {
+  if (last === undefined || last.isStuck || last.topic === 'violation') return null
+  const { latencyMax } = (await fetchFrame(run, { at: last.step.at })).settings
+  const at = micros(last.step.at + 2 * latencyMax)
+  const slide = createClosingSlide(last.step, await fetchFrame(run, { at }), at)
+  return slide && { ...last, ...slide, short: undefined, isStuck: true }
 }
 
 /** Returns the rest at which a run is paused, or `null` if it has no caption. */
-function readRest(run: Run): (RunSlide & RestOutline) | null {
+function readRest(run: Run): RestSlides | null {
   const { stepping } = run.state.getState()
   const moment = run.player.getMoment()
   const subject = moment && findCaptionSubject(moment, { playing: false, stepping })
   if (moment === null || subject === null) return null
   const beat = moment.frame.violation === null ? moment.beat : null
+  const slide = createRestSlide(run, subject, moment)
+  const told = moment.schedule.story.beats.findLast(
+    ({ level, position }) => level !== 'detail' && position === beat?.position,
+  )
+  // A summary names all the commands that were under way together. An election's own stage says more than its summary.
+  const sumsUp = told?.isSummary && beat !== null && told.facts.length > beat.facts.length
+  const short = sumsUp ? createRestSlide(run, toCaptionSubject(told, moment, 'chosen'), moment) : slide
   return {
-    ...createRestSlide(run, subject, moment),
+    ...slide,
+    short: told && isShortBeat(told) && stepping === 'beat' ? short : undefined,
     firstEvent: subject.firstEvent,
     lastEvent: Math.max(subject.firstEvent, ...subject.neighbors.map(({ event }) => event)),
     topic: beat?.topic ?? 'violation',
@@ -140,44 +159,51 @@ function copyNewRecords<T extends { readonly event: number }>(
   for (const record of source.slice(first)) if (record.event < eventCount) copy.push(record)
 }
 
-/** A longer suggestion is narrowed down, if it can be. */
-const SUGGESTED_SLIDES = 20
-
-/**
- * Returns the parts that are chosen at first: all but the routine ones. If that makes many slides, it keeps to what
- * the faults lead to, and then leaves out undecided elections. A violation always stays.
- */
-export function suggestParts(slides: RunSlides): readonly RunPart[] {
-  const { rests, parts } = slides
-  const firstFault = rests.findIndex(isFault)
-  const consequence = parts.map(getFirstRest).find((index) => index >= firstFault) ?? firstFault
-  const hasViolation = (part: RunPart) => part.rests.some((index) => rests[index]?.topic === 'violation')
-  const narrow = (from: readonly RunPart[], keeps: (part: RunPart) => boolean) =>
-    from.some(keeps) ? from.filter((part) => keeps(part) || hasViolation(part)) : from
-  // A command that is answered before the fault has led to anything is not part of its story.
-  const isAffected = (part: RunPart) =>
-    getLastRest(part) >= (isAnswered(part.episode) ? consequence : firstFault)
-  let suggested = narrow(parts, (part) => !part.isRoutine || part === parts[0])
-  for (const keeps of [isAffected, ({ episode }: RunPart) => !isUndecided(episode)])
-    if (listSlides(slides, suggested).length > SUGGESTED_SLIDES) suggested = narrow(suggested, keeps)
-  return suggested
+/** Returns the parts that are chosen at first: those that the short version draws on. A routine one needs a violation. */
+export function suggestParts({ rests, parts, shortSlides }: RunSlides): readonly RunPart[] {
+  const suggested = parts.filter((part) =>
+    part.rests.some(
+      (index) => shortSlides.has(index) && (!part.isRoutine || rests[index]?.topic === 'violation'),
+    ),
+  )
+  const [first, ...later] = suggested
+  if (first === undefined) return parts.slice(0, 1)
+  // A first election that simply succeeds only sets the scene.
+  const isScene = first.rests.every((index) => !shortSlides.has(index) || rests[index]?.topic === 'newLeader')
+  return isScene && later.length > 0 ? later : suggested
 }
 
-const isAnswered = (episode: RunPart['episode']): boolean =>
-  episode?.kind === 'command' && episode.outcome === 'answered'
+/** Lists the rests of a part's short version. If none matters to the run, that is the part's outcome. */
+export function listShortRests({ rests, shortSlides }: RunSlides, part: RunPart): number[] {
+  const own = part.rests.filter((index) => shortSlides.has(index))
+  return own.length > 0 ? own : [part.rests.findLast((index) => rests[index]?.short) ?? getLastRest(part)]
+}
 
 /**
  * Lists the slides of some parts in the order of the run, each rest once. One slide sets the scene, and another does
- * so wherever a part follows rests that were left out.
+ * so wherever something that matters was left out.
+ * @param full The parts that get every rest. The others are short.
  */
-export function listSlides({ rests, openings }: RunSlides, chosen: readonly RunPart[]): RunSlide[] {
-  const indexes = sort(union(...chosen.map((part) => part.rests)))
+export function listSlides(
+  slides: RunSlides,
+  chosen: readonly RunPart[],
+  full: readonly RunPart[],
+): RunSlide[] {
+  const { rests, parts, openings, shortSlides } = slides
+  const matters = (index: number) =>
+    shortSlides.has(index) && parts.some((part) => !part.isRoutine && part.rests.includes(index))
+  const inFull = union(...chosen.filter((part) => full.includes(part)).map((part) => part.rests))
+  const indexes = sort(union(inFull, ...chosen.map((part) => listShortRests(slides, part))))
   return indexes.flatMap((index, i) => {
-    const slide = rests[index] as RunSlide
-    const opening = openings.get(index)
+    const rest = rests[index] as RestSlides
+    const slide = inFull.has(index) ? rest : (shortSlides.get(index) ?? rest.short ?? rest)
     const previous = indexes[i - 1]
-    if (opening === undefined || previous === index - 1) return [slide]
+    const skipped = range((previous ?? -1) + 1, index)
+    const start = min(chosen.map(getFirstRest).filter((first) => first === index || skipped.includes(first)))
+    const opening = start === undefined ? undefined : openings.get(start)
+    if (opening === undefined) return [slide]
     if (previous === undefined) return [opening, slide]
+    if (!skipped.some(matters)) return [slide]
     return [{ ...opening, step: { ...opening.step, title: t('Later in the run') } }, slide]
   })
 }

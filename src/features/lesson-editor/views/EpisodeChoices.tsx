@@ -9,7 +9,7 @@ import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { isFault, type RunPart } from '../state/episode-rests.ts'
 import { listChosenSteps, prepareRunChoice, type RunChoice } from '../state/lesson-from-run.ts'
-import type { RunSlides } from '../state/run-slides.ts'
+import { listShortRests, type RunSlides } from '../state/run-slides.ts'
 import './lesson-editor.css'
 
 /** Holds a dialog's choice of episodes, which is `undefined` until they are ready. A failure closes the dialog. */
@@ -33,10 +33,10 @@ interface Props {
   readonly onChange: (choice: RunChoice) => void
 }
 
-/** A checkbox for each episode of a run, and one for any steps that its scenario has. */
+/** Checkboxes for including each episode of a run and for telling it in full, and one for its scenario's steps. */
 export function EpisodeChoices({ choice, onChange }: Props) {
   if (choice === undefined) return <p aria-busy="true">{t('Finding the episodes…')}</p>
-  const { ownSteps, keepsOwnSteps, slides, chosenParts } = choice
+  const { ownSteps, keepsOwnSteps, slides, chosenParts, fullParts } = choice
   const choose = (parts: readonly RunPart[]) => onChange({ ...choice, chosenParts: parts })
   return (
     <fieldset className="episode-choices" aria-label={t('Episodes')}>
@@ -51,22 +51,46 @@ export function EpisodeChoices({ choice, onChange }: Props) {
       )}
       {slides.parts.length === 0 && <p>{t('Nothing has happened in this run yet.')}</p>}
       {slides.parts.length > 1 && <AllEpisodes parts={slides.parts} chosen={chosenParts} onChange={choose} />}
-      {slides.parts.map((part, i) => (
-        <Row
-          key={i}
-          name={namePart(part)}
-          fault={part.rests.map((index) => slides.rests[index]).find(isFault)?.step.title}
-          count={part.rests.length}
-          isChosen={chosenParts.includes(part)}
-          onChange={(isChosen) =>
-            choose(isChosen ? [...chosenParts, part] : chosenParts.filter((other) => other !== part))
-          }
-        />
-      ))}
+      {slides.parts.map((part, i) => {
+        const shortCount = listShortRests(slides, part).length
+        const isChosen = chosenParts.includes(part)
+        const isFull = fullParts.includes(part)
+        return (
+          <div key={i} className="episode-choice">
+            <Row
+              name={namePart(part)}
+              fault={part.rests.map((index) => slides.rests[index]).find(isFault)?.step.title}
+              count={isFull ? part.rests.length : shortCount}
+              isChosen={isChosen}
+              onChange={(isOn) => choose(toggle(chosenParts, part, isOn))}
+            />
+            <label data-hidden={shortCount === part.rests.length}>
+              <input
+                type="checkbox"
+                aria-label={t('{episode}: in full', { episode: namePart(part) })}
+                checked={isChosen && isFull}
+                onChange={({ currentTarget: { checked } }) =>
+                  onChange({
+                    ...choice,
+                    chosenParts: toggle(chosenParts, part, isChosen || checked),
+                    fullParts: toggle(fullParts, part, checked),
+                  })
+                }
+              />
+              <small>{t('In full')}</small>
+            </label>
+          </div>
+        )
+      })}
       {haveSharedRests(slides) && <p>{t('Episodes that overlap share slides.')}</p>}
     </fieldset>
   )
 }
+
+const toggle = (parts: readonly RunPart[], part: RunPart, isOn: boolean): RunPart[] => [
+  ...parts.filter((other) => other !== part),
+  ...(isOn ? [part] : []),
+]
 
 const haveSharedRests = ({ parts, rests }: RunSlides): boolean =>
   parts.flatMap((part) => part.rests).length > rests.length

@@ -21,7 +21,7 @@ export function LessonFromRunDialog() {
             variant="primary"
             singleClick
             disabled={steps.length === 0}
-            onClick={() => makeLessonFromRun(run, steps)}
+            onClick={() => choice && makeLessonFromRun(run, choice)}
           >
             {t('Create lesson')}
           </Button>
