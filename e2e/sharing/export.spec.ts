@@ -49,6 +49,8 @@ test('the current view exports as self-contained images', async ({ page }) => {
   expect([...light.matchAll(/https?:[^"]*/g)].map(String)).toEqual(['http://www.w3.org/2000/svg'])
   expect(light).toContain('<title>S5, candidate, term 2, log ends at 1, known to be committed to 1</title>')
 
+  const captioned = await measureImage(page, 'image/svg+xml', Buffer.from(light))
+  await exportDialog.getByLabel('Captions').uncheck()
   await exportDialog.getByRole('radio', { name: 'Black on white' }).check()
   const black = await download(page)
   const colors = new Set([...black.toString().matchAll(/#([0-9a-f]{6})/g)].map(([, color = '']) => color))
@@ -58,6 +60,7 @@ test('the current view exports as self-contained images', async ({ page }) => {
   const svg = await measureImage(page, 'image/svg+xml', black)
   const png = await measureImage(page, 'image/png', await download(page))
   expect(svg.width).toBeGreaterThan(1000)
+  expect(svg.height).toBeLessThan(captioned.height)
   expect([png.width, png.height]).toEqual([2 * svg.width, 2 * svg.height])
   expect(svg.dark).toBeGreaterThan(0.02)
   // At twice the size, less of each edge is lost to anti-aliasing.
@@ -69,7 +72,10 @@ test('the current view exports as self-contained images', async ({ page }) => {
       return download(page)
     }
     await exportDialog.getByRole('radio', { name: 'Video' }).check()
-    await exportDialog.getByLabel('Episode').selectOption({ index: 1 })
+    await exportDialog.getByLabel('Captions').check()
+    await exportDialog.getByLabel('Episode').selectOption('Whole run')
+    await expect(exportDialog.getByRole('spinbutton', { name: 'From (ms)' })).toHaveValue('0')
+    await exportDialog.getByLabel('Episode').selectOption({ index: 2 })
     await expect(exportDialog.getByRole('spinbutton', { name: 'To (ms)' })).not.toHaveValue('372')
     await exportDialog.getByLabel('Speed').selectOption('4×')
     // Start a long video, which leaves time to cancel.

@@ -1,9 +1,12 @@
-import { ExternalLink, Pause, Play } from 'lucide-react'
+import { ExternalLink, Pause, Play, RotateCcw } from 'lucide-react'
 import { type ReactNode, useLayoutEffect } from 'react'
+import { useStore } from 'zustand'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { getSlideHeading, needsCaption } from '#services/lesson-player/current-step.ts'
 import { isLiveGoalStep } from '#services/lesson-player/lesson-state.ts'
+import { getLinkIntroductionStore } from '#services/sharing/link-state.ts'
+import { playWalkthrough } from '#services/sharing/link-walkthrough.ts'
 import { LazyCloseUp, useCloseUp } from '#ui/close-up/use-close-up.ts'
 import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
 import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
@@ -11,6 +14,7 @@ import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
 import { StepButton } from '#ui/cluster/playback/StepButton.tsx'
 import { SINGLE_EVENT_BINDINGS, usePrefersSingleEvents } from '#ui/cluster/playback/step-commands.ts'
 import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
+import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DebuggerButton, DebuggerCaption, DebuggerPane, useDebuggerTab } from '#ui/debugger/DebuggerPane.tsx'
@@ -205,8 +209,20 @@ function PlaybackButtons() {
   })
   const playing = useRunState((state) => state.playing)
   const cannotAdvance = useRunState(({ frame }) => frame === null || frame.end !== null)
+  const run = useRun()
+  const hasWalkthrough = useStore(getLinkIntroductionStore(run), (link) => link.walkthroughEnd !== null)
   return (
     <div className="embed-steps">
+      {hasWalkthrough && (
+        <Button
+          className="embed-replay"
+          title={t('Play from the start')}
+          singleClick
+          onClick={() => playWalkthrough(run)}
+        >
+          <RotateCcw aria-hidden="true" /> <span>{t('Play from the start')}</span>
+        </Button>
+      )}
       <StepButton direction={-1} />
       <CommandButton command="time.play" hideShortcut variant="primary" disabled={cannotAdvance && !playing}>
         {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}{' '}

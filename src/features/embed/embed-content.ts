@@ -2,8 +2,7 @@ import { listScenes } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, moveView, type Scenario } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { LessonPosition } from '#services/lesson-player/lesson-state.ts'
@@ -52,7 +51,7 @@ export async function loadEmbedContent(
   const { scenario, link, options, notice } = content
   const compared = link.comparison && (await loadLinkedScenario(link.comparison))
   // The option `from`, in simulated milliseconds, overrides the position at which the link opens.
-  const view = from === null ? scenario.view : { ...scenario.view, ...afterEventsAt(millis(from)) }
+  const view = from === null ? scenario.view : moveView(scenario.view, afterEventsAt(millis(from)))
   // Drop the link's lead-in if `from` sets the start, or for a comparison, which controls its own playback.
   const keepsLeadIn = from === null && !compared
   return {

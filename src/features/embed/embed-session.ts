@@ -9,7 +9,9 @@ import { retryLinkInNewerVersion } from '#services/offline/outdated-page.ts'
 import { currentUrlFragment } from '#services/routing/navigation.ts'
 import {
   adoptLinkSpeed,
+  describeMissingStage,
   getLinkIntroduction,
+  offerWalkthrough,
   playUpToSharedMoment,
   showLinkIntroduction,
 } from '#services/sharing/link-introduction.ts'
@@ -116,7 +118,7 @@ export class EmbedSession {
   }
 
   /** Replaces the run with a paused one for `content`. Resolves when the new run can be drawn or has failed. */
-  private show(content: EmbedContent, fragment: string): Promise<void> {
+  private async show(content: EmbedContent, fragment: string): Promise<void> {
     this.closeRun?.()
     const run = startPausedRun(content, this.startWorker)
     const stopForwarding = forwardEventsToHostPage(run, this.post)
@@ -128,13 +130,16 @@ export class EmbedSession {
     this.state.setState({ loaded: { run, content, fragment, key }, error: null })
     // Invalid options belong to the iframe, not to the content, so they are reported only with the first load.
     const optionProblems = key === 1 ? this.options.problems : []
-    const notice = joinSentences(...optionProblems, content.notice)
-    if (notice === '') setToast(null)
-    else {
-      showToast(notice)
-      this.post('warning', { sentence: notice })
-    }
-    return waitForFirstFrame(run)
+    setToast(null)
+    this.warn(joinSentences(...optionProblems, content.notice))
+    await waitForFirstFrame(run)
+    if (content.comparison === null) this.warn(describeMissingStage(run, run.state.getState().scenario.view))
+  }
+
+  private warn(notice: string): void {
+    if (notice === '') return
+    showToast(notice)
+    this.post('warning', { sentence: notice })
   }
 }
 
@@ -155,7 +160,8 @@ function startPausedRun(
   adoptLinkSpeed(run, linkOptions)
   showLinkIntroduction(run, introduction)
   if (leadIn !== null) playUpToSharedMoment(run, leadIn.to, { startsPaused: true })
-  if (lesson !== null) void startLesson(run, lesson.lesson, lesson.index)
+  if (lesson === null) void offerWalkthrough(run, scenario.view)
+  else void startLesson(run, lesson.lesson, lesson.index)
   return run
 }
 

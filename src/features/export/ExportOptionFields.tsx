@@ -25,7 +25,6 @@ export interface ExportOptions {
   readonly format: (typeof FORMATS)[number]
   /** PNG pixels per SVG unit. */
   readonly scale: (typeof SCALES)[number]
-  /** Applies only to a video or GIF. */
   readonly hasCaptions: boolean
 }
 
@@ -42,17 +41,15 @@ interface Props {
 /** The fields for an export's contents, colors, format and size. */
 export function ExportOptionFields({ options, image, onChange }: Props) {
   const { sections, theme, format, scale, hasCaptions } = options
-  const isVideo = isVideoFormat(format)
   const chooseContents = (chosen: readonly (keyof typeof CONTENT_LABELS)[]) => {
     const pictures = chosen.filter((content) => content !== 'captions')
-    if (pictures.length > 0)
-      onChange({ sections: pictures, ...(isVideo && { hasCaptions: chosen.includes('captions') }) })
+    if (pictures.length > 0) onChange({ sections: pictures, hasCaptions: chosen.includes('captions') })
   }
   return (
     <>
       <CheckboxGroupField
         title={t('Show')}
-        options={isVideo ? [...EXPORT_IMAGE_SECTIONS, 'captions'] : EXPORT_IMAGE_SECTIONS}
+        options={[...EXPORT_IMAGE_SECTIONS, 'captions']}
         labels={CONTENT_LABELS}
         value={hasCaptions ? [...sections, 'captions'] : sections}
         onChange={chooseContents}

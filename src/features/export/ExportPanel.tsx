@@ -8,6 +8,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/names.ts'
+import { getSharedName } from '#services/sharing/shared-name.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { useIsAtRest, useSubject } from '#ui/cluster/scene/use-subject.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -15,7 +16,7 @@ import { formatMillisWithoutUnit } from '#ui/components/format.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { rasterizeToPng, type SvgImage, svgToDataUrl } from '#ui/images/svg-image.ts'
 import { loadExportFonts } from '#ui/images/svg-text.ts'
-import { getVideoCaption } from './caption-band.ts'
+import { getExportCaption } from './caption-band.ts'
 import { ExportOptionFields, type ExportOptions, isVideoFormat } from './ExportOptionFields.tsx'
 import {
   copyImageToClipboard,
@@ -193,14 +194,13 @@ function usePausedState(run: Run): PausedState | null {
 function useRenderedImage(
   run: Run,
   moment: PlaybackMoment | null,
-  { sections, theme, format, hasCaptions }: ExportOptions,
+  { sections, theme, hasCaptions }: ExportOptions,
 ): { image: SvgImage | null; isOutdated: boolean } {
   const [image, setImage] = useState<SvgImage | null>(null)
   const [isOutdated, setOutdated] = useState(true)
   // The image emphasizes the same subject as the page, and in the same way.
   const subject = useSubject()
   const isAtRest = useIsAtRest()
-  const showsCaption = hasCaptions && isVideoFormat(format)
   useLayoutEffect(() => {
     if (moment === null) return
     setOutdated(true)
@@ -208,17 +208,17 @@ function useRenderedImage(
     const timer = setTimeout(() => {
       const renderer = new ImageRenderer(run, theme)
       const title = t('{name}, {time} ms', {
-        name: formatScenarioTitle(run.state.getState().scenario.name),
+        name: formatScenarioTitle(getSharedName(run)),
         time: formatMillisWithoutUnit(moment.now),
       })
       const layout = layOutExportImage(sections, moment.frame)
-      const caption = showsCaption ? getVideoCaption(run, moment) : null
+      const caption = hasCaptions ? getExportCaption(run, moment, run.state.getState()) : null
       setImage(renderer.render(layout, moment, { title, focus: { subject, isAtRest }, caption }))
       setOutdated(false)
       renderer.dispose()
     })
     return () => clearTimeout(timer)
-  }, [run, moment, sections, theme, showsCaption, subject, isAtRest])
+  }, [run, moment, sections, theme, hasCaptions, subject, isAtRest])
   return { image, isOutdated }
 }
 

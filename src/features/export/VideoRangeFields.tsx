@@ -15,6 +15,7 @@ import {
   getEpisodeRange,
   getVideoDurationSeconds,
   getVideoSchedule,
+  getWholeRunRange,
   type VideoRange,
   validateVideoRange,
 } from './video-range.ts'
@@ -27,8 +28,9 @@ interface Props {
 
 const MAX_LISTED_EPISODES = 40
 
-/** The value of the menu's "Custom range" option. The other options' values are indexes of episodes. */
+/** The values of the menu's first two options. The others' are indexes of episodes. */
 const CUSTOM_RANGE = -1
+const WHOLE_RUN = -2
 
 /** Form fields for a video's episode or times and its speed, with the resulting duration or a validation error. */
 export function VideoRangeFields({ range, onChange }: Props) {
@@ -38,10 +40,15 @@ export function VideoRangeFields({ range, onChange }: Props) {
   // The time inputs are uncontrolled, so that they keep what the user types. Choosing an episode changes this key,
   // which remounts them with the episode's times.
   const [fieldsKey, setFieldsKey] = useState(0)
+  const [wholeRun] = useState(() =>
+    getWholeRunRange(run.state.getState().scenario, run.player.schedule, run.player.now),
+  )
+  const isWholeRun = dequal(range, { ...range, ...wholeRun })
   const chooseEpisode = (index: number) => {
+    setFieldsKey(fieldsKey + 1)
+    if (index === WHOLE_RUN) return onChange({ ...range, ...wholeRun })
     const episode = episodes[index]
     if (episode === undefined) return onChange({ ...range, episode })
-    setFieldsKey(fieldsKey + 1)
     const to = findReplayEndTime(run, episode)
     onChange({ ...range, ...getEpisodeRange(episode, to, run.player.getSteppingSchedule()) })
   }
@@ -65,23 +72,22 @@ export function VideoRangeFields({ range, onChange }: Props) {
   return (
     <div className="export-option">
       <div className="export-range">
-        {episodes.length > 0 && (
-          <label className="export-episode">
-            {t('Episode')}
-            <select
-              className="field"
-              value={episodes.findIndex((episode) => dequal(episode, range.episode))}
-              onChange={({ currentTarget }) => chooseEpisode(Number(currentTarget.value))}
-            >
-              <option value={CUSTOM_RANGE}>{t('Custom range')}</option>
-              {episodes.map((episode, i) => (
-                <option key={i} value={i}>
-                  {formatEpisodeOption(episode)}
-                </option>
-              ))}
-            </select>
-          </label>
-        )}
+        <label className="export-episode">
+          {t('Episode')}
+          <select
+            className="field"
+            value={isWholeRun ? WHOLE_RUN : episodes.findIndex((episode) => dequal(episode, range.episode))}
+            onChange={({ currentTarget }) => chooseEpisode(Number(currentTarget.value))}
+          >
+            <option value={CUSTOM_RANGE}>{t('Custom range')}</option>
+            <option value={WHOLE_RUN}>{t('Whole run')}</option>
+            {episodes.map((episode, i) => (
+              <option key={i} value={i}>
+                {formatEpisodeOption(episode)}
+              </option>
+            ))}
+          </select>
+        </label>
         {renderTimeField('from', t('From (ms)'))}
         {renderTimeField('to', t('To (ms)'))}
         <SpeedField range={range} onChange={onChange} />

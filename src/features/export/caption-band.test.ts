@@ -5,7 +5,7 @@ import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { estimateTextWidthEm } from '#ui/components/text-width.ts'
-import { getVideoCaption, layOutCaption } from './caption-band.ts'
+import { getExportCaption, layOutCaption } from './caption-band.ts'
 
 const measure = (text: string) => estimateTextWidthEm(text, 0.5)
 
@@ -32,7 +32,7 @@ test.for(['word ', '字', 'x'])('a caption of 200 times “%s” shrinks until a
 
 test('a video has the opening and the status, but no invitation', () => {
   const playback = new HeadlessPlayback(FRESH_SCENARIO)
-  const captionAt = (ms: number) => getVideoCaption(new Run(FRESH_SCENARIO), playback.momentAt(ms))
+  const captionAt = (ms: number) => getExportCaption(new Run(FRESH_SCENARIO), playback.momentAt(ms))
   expect(captionAt(0).headline).not.toBe('')
   expect(captionAt(25_000).detail).toBe(STATE_MESSAGES.heartbeatsResetTimers)
 })

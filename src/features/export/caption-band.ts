@@ -1,9 +1,10 @@
-// The band below a video's picture, which holds the page's caption. SVG does not wrap text, so this file does.
+// The band below an exported picture, which holds the page's caption. SVG does not wrap text, so this file does.
 
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { RunState } from '#engine/client/run/state.ts'
 import { findCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
 import { buildCaptionText, type CaptionText } from '#ui/cluster/caption/caption-text.ts'
 import { chooseOpening, formatOpening } from '#ui/cluster/caption/opening.ts'
@@ -12,11 +13,15 @@ import type { Box, Size } from '#ui/cluster/scene/geometry.ts'
 import { formatSvgColorAttributes } from '#ui/images/svg-attributes.ts'
 import { measureTextWidth, renderTextAsSvg } from '#ui/images/svg-text.ts'
 
-export type VideoCaption = Pick<CaptionText, 'headline' | 'detail'>
+export type ExportCaption = Pick<CaptionText, 'headline' | 'detail'>
 
-/** Returns the caption that the page shows while it plays through a moment, without any advice. */
-export function getVideoCaption(run: Run, moment: PlaybackMoment): VideoCaption {
-  const subject = findCaptionSubject(moment)
+/** Returns the caption that the page shows at a moment, without any advice. By default, the page is playing. */
+export function getExportCaption(
+  run: Run,
+  moment: PlaybackMoment,
+  playback?: Pick<RunState, 'playing' | 'stepping'>,
+): ExportCaption {
+  const subject = findCaptionSubject(moment, playback)
   if (subject === null) {
     const { servers } = moment.frame
     const opening = chooseOpening(servers.length, currentLeader(servers)?.id)
@@ -35,7 +40,7 @@ const LINE_HEIGHT_EM = 1.3
 const BASELINE_EM = 1
 
 /** Returns the band's SVG markup. `theme` is the computed style from which it takes its colors and font. */
-export function renderCaptionBand(caption: VideoCaption, band: Box, theme: CSSStyleDeclaration): string {
+export function renderCaptionBand(caption: ExportCaption, band: Box, theme: CSSStyleDeclaration): string {
   const getFont = (isBold: boolean, size: number) => ({
     family: theme.fontFamily,
     weight: isBold ? 650 : 500,
@@ -67,7 +72,7 @@ type MeasureText = (text: string, isBold: boolean) => number
  * Wraps a caption, and centers it vertically in `area`. A caption that does not fit gets a smaller font.
  * Each piece's `x` and `y` are the start of its baseline, in pixels.
  */
-export function layOutCaption(caption: VideoCaption, area: Size, measure: MeasureText) {
+export function layOutCaption(caption: ExportCaption, area: Size, measure: MeasureText) {
   for (let fontSize = FONT_SIZE_PX; ; fontSize *= 0.95) {
     const { pieces, widthEm, heightEm } = wrapCaption(caption, area.width / fontSize, measure)
     if (widthEm * fontSize > area.width || heightEm * fontSize > area.height) continue
@@ -88,7 +93,7 @@ const WORD = /[（“]*(?:\p{Script=Han}|[^ \p{Script=Han}（“，。、；：�
 const SAME_FONT = /[\u2e80-\uffef]+|[^\u2e80-\uffef]+/gu
 
 /** Breaks a caption into lines. Positions are in ems. Only a single word can be wider than `maxWidthEm`. */
-function wrapCaption({ headline, detail }: VideoCaption, maxWidthEm: number, measure: MeasureText) {
+function wrapCaption({ headline, detail }: ExportCaption, maxWidthEm: number, measure: MeasureText) {
   const pieces: { text: string; isBold: boolean; x: number; y: number }[] = []
   let x = 0
   let line = 0

@@ -15,7 +15,7 @@ import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
 import type { PictureSubject } from '#ui/cluster/scene/subject.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
-import { CAPTION_BAND_HEIGHT_PX, renderCaptionBand, type VideoCaption } from './caption-band.ts'
+import { CAPTION_BAND_HEIGHT_PX, type ExportCaption, renderCaptionBand } from './caption-band.ts'
 import '#ui/images/offscreen.css'
 
 /** The views that an exported image can include, in layout order. */
@@ -67,7 +67,7 @@ interface ImageExtras {
   readonly title?: string
   readonly focus?: ImageFocus
   /** Adds a band of `CAPTION_BAND_HEIGHT_PX` below the layout. */
-  readonly caption?: VideoCaption | null
+  readonly caption?: ExportCaption | null
 }
 
 /**

@@ -10,6 +10,7 @@ import {
   getEpisodeRange,
   getVideoDurationSeconds,
   getViewingTimeInVideo,
+  getWholeRunRange,
   type VideoRange,
   validateVideoRange,
 } from './video-range.ts'
@@ -56,6 +57,13 @@ test('the video of an episode leaves time to read each caption, including the la
       const frameCount = shown.filter((other) => other === group).length
       expect((frameCount + 1) / 20).toBeGreaterThanOrEqual((group.readMs - group.viewingMs) / 1000)
     }
+  }
+})
+
+test('the video of the whole run goes from the start through the last beat, wherever the playhead is', () => {
+  for (const now of [0, millis(1500)]) {
+    const moments = film({ ...getWholeRunRange(scenario, schedule, now), autoRate: 4 })
+    expect([moments[0]?.frame.eventCount, moments.at(-1)?.beat]).toEqual([0, schedule.beats.at(-1)])
   }
 })
 

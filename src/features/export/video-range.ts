@@ -102,3 +102,18 @@ export function getEpisodeRange(
   const from = schedule.positionAt(findLeadInStart(episode, schedule)).at
   return { episode, from, to: Math.max(to, from + 1) }
 }
+
+/** A run that is still to be played gets this many of the longest election timeouts after its script to settle. */
+const SETTLING_TIMEOUTS = 2
+
+/** Returns the range from the start until just after the last beat, given the schedule of Auto speed and the playhead. */
+export function getWholeRunRange(
+  { script, settings }: RunState['scenario'],
+  schedule: PlaybackSchedule,
+  now: number,
+): Omit<VideoRange, 'autoRate'> {
+  const scriptEnd = script.at(-1)?.at ?? 0
+  const settledAt = scriptEnd >= now ? scriptEnd + SETTLING_TIMEOUTS * settings.electionTimeoutMax : 0
+  const to = Math.max(settledAt, schedule.beats.at(-1)?.rest.at ?? 0) + settings.heartbeatInterval
+  return { episode: undefined, from: 0, to }
+}
