@@ -40,6 +40,7 @@ async function savePowerPoint(page: Page): Promise<Download> {
 
 async function countPdfPages(page: Page, format: string): Promise<number | undefined> {
   const pdf = await page.pdf({ format, preferCSSPageSize: true })
+  expect(pdf.includes('+InterVariable'), 'the PDF has our font').toBe(true)
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length
 }
 

@@ -14,6 +14,7 @@ import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import type { DeckSlide } from './deck.ts'
 import { NO_LINKS_MESSAGE } from './no-links-message.ts'
 import { type PrintedDeck, type PrintedSlide, type PrintLayout, PrintSheets } from './PrintSheets.tsx'
+import { keepFontsForPrinting } from './print-fonts.ts'
 import { leavePrintPage } from './print-navigation.ts'
 import { useLinksInPdf } from './use-links-in-pdf.ts'
 import './print.css'
@@ -153,6 +154,7 @@ async function prepareDeck(
     import('./deck.ts'),
     import('./render-slides.tsx'),
     import('./PrintTitleSlide.tsx'),
+    keepFontsForPrinting(),
   ])
   const deck = await loadDeck(fragment, mainRun)
   if (typeof deck === 'string') return { kind: 'failed', message: deck }
