@@ -5,6 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { tRich } from '#ui/components/rich-message.ts'
 import type { LogBoardInput, LogBoardTextHandler } from './hooks.ts'
 import { formatClusterLogs } from './model/notation/board-text.ts'
+import { findLikelyReading } from './model/notation/likely-reading.ts'
 import './log-board.css'
 
 interface Props {
@@ -77,6 +78,9 @@ export function LogInputReading({
             ))}
           </div>
         )}
+        {result.choices === undefined && text !== null && (
+          <LikelyReading text={text} onAccept={(logs) => onText(logs, source)} />
+        )}
       </div>
     )
   const reading = formatClusterLogs(result.board)
@@ -93,5 +97,21 @@ export function LogInputReading({
         <p key={note}>{note}</p>
       ))}
     </div>
+  )
+}
+
+/** Offers what a refused text probably means, if there is a guess. */
+function LikelyReading({ text, onAccept }: { text: string; onAccept: (logs: string) => void }) {
+  const board = findLikelyReading(text)
+  if (board === null) return null
+  const logs = formatClusterLogs(board)
+  return (
+    <>
+      <p>{t('Did you mean these logs?')}</p>
+      <pre>{logs}</pre>
+      <div className="button-row board-actions">
+        <Button onClick={() => onAccept(logs)}>{t('Use these logs')}</Button>
+      </div>
+    </>
   )
 }

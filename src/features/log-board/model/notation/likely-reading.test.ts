@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest'
+import { formatClusterLogs, parseClusterLogs } from './board-text.ts'
+import { findLikelyReading } from './likely-reading.ts'
+
+test.for([
+  ['S1: 144\nS2: 134\nS3: 13', 'S1: 1 4 4\nS2: 1 3 4\nS3: 1 3'],
+  ['S1: 112 term 12\nS2: 11', 'S1: 1 1 2 term 12\nS2: 1 1'],
+  ['┌────┬───┬───┐\n│ S1 │ 1 │ 2 │\n├────┼───┼───┤\n│ S2 │ 1 │   │\n└────┴───┴───┘', 'S1: 1 2\nS2: 1'],
+  ['S1: 1 1 2  <- leader, just elected\nS2: 1 1  // missed the last one', 'S1: 1 1 2 leader\nS2: 1 1'],
+  ['Here are my logs after the crash:\nS1: 10 12 (was cut off)\nS2: 10', 'S1: 10 12\nS2: 10'],
+] as const)('%j is refused, but has a likely reading', ([text, meant]) => {
+  const expected = parseClusterLogs(meant)
+  expect(parseClusterLogs(text).ok).toBe(false)
+  expect(formatClusterLogs(findLikelyReading(text) ?? [])).toBe(
+    expected.ok && formatClusterLogs(expected.board),
+  )
+})
+
+test.for(['S1: 1 ? 2', 'S1: 1 2\nS1: 1', 'what is this thing'])('%j has no likely reading', (text) => {
+  expect(findLikelyReading(text)).toBeNull()
+})
