@@ -26,6 +26,7 @@ export const ELECTION_MESSAGES = {
   lastTermsAreEqual: msg('The logs of {server} and {other} both end in term {term}.'),
   lengthDecides: msg('Length breaks the tie, so {server}’s is more up-to-date.'),
   oneLogIsEmpty: msg('{other}’s log is empty, so {server}’s is more up-to-date.'),
+  logRuleApplies: msg('A voter must refuse a log that is behind its own.'),
   ruleProtectsEntry: msg('This rule protects committed entry {index}, which {candidate} lacks.'),
 
   laterRequestsAreRefused: msg('A server that has voted refuses later requests.'),

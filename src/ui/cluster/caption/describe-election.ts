@@ -63,9 +63,6 @@ export function describeElectionStage(
 type Ballot = RecordOf<'VoteGranted' | 'VoteRefused'>
 
 const ONE_VOTE_RULE = remark('Each server has one vote per term.')
-const LOG_RULE = remark('A voter must refuse a log that is behind its own.')
-/** The reason to give for the answers to several candidates at once. */
-const RULES_BY_ANSWER: Partial<Record<string, Claim>> = { Granted: ONE_VOTE_RULE, LogBehind: LOG_RULE }
 
 const getServer = ({ servers }: Frame, id: number) => servers[id - 1] as ServerViewModel
 
@@ -112,7 +109,10 @@ function describeComparison(
   const [ahead, behind] = fact.kind === 'VoteGranted' ? [candidate, voter] : [voter, candidate]
   const values = { server: ahead.id, other: behind.id, term: ahead.term, oldTerm: behind.term }
   if (behind.index === 0)
-    return [stageClaim('oneLogIsEmpty', values), ...(fact.kind === 'VoteGranted' ? [] : [LOG_RULE])]
+    return [
+      stageClaim('oneLogIsEmpty', values),
+      ...(fact.kind === 'VoteGranted' ? [] : [stageClaim('logRuleApplies', values)]),
+    ]
   return ahead.term === behind.term
     ? [stageClaim('lastTermsAreEqual', values), stageClaim('lengthDecides', values)]
     : [stageClaim('lastTermsDiffer', values), stageClaim('laterTermDecides', values)]
@@ -141,7 +141,11 @@ function describeBallots(records: readonly FactRecord[], moment: PlaybackMoment)
   const refusal = fact.kind === 'VoteRefused' ? fact.why.kind : null
   if (answers.length > 1 && refusal === 'AlreadyVoted')
     return [stageClaim('refuseSecondVote', values), ONE_VOTE_RULE]
-  const reason = answers.length === 1 ? answers[0]?.detail : RULES_BY_ANSWER[refusal ?? 'Granted']
+  const rules: Partial<Record<string, Claim>> = {
+    Granted: ONE_VOTE_RULE,
+    LogBehind: stageClaim('logRuleApplies', { server: fact.server, other: fact.candidate }),
+  }
+  const reason = answers.length === 1 ? answers[0]?.detail : rules[refusal ?? 'Granted']
   const protection = refusal === 'LogBehind' ? describeProtection(fact.candidate, moment.frame) : []
   return [...statements, ...(reason ? [reason] : []), ...protection]
 }

@@ -51,6 +51,12 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
     getLogEnd(server, evidence).index > getLogEnd(other, evidence).index,
   oneLogIsEmpty: ({ server, other }, evidence) =>
     getLogEnd(other, evidence).index === 0 && getLogEnd(server, evidence).index > 0,
+  logRuleApplies: ({ server, other }, { past }) =>
+    past.some(({ received, before }) => {
+      if (received?.to !== server || received.from !== other || !('lastLogTerm' in received)) return false
+      const { log } = before[server - 1] as WatchedServer
+      return (lastTerm(log) - received.lastLogTerm || log.length - received.lastLogIndex) > 0
+    }),
   ruleProtectsEntry: ({ candidate, index }, { run }) =>
     index <= run.world.highestCommitIndex &&
     index > run.server(serverId(candidate)).log.lastCompactedIndex &&
