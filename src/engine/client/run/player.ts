@@ -279,7 +279,8 @@ export class Player {
       const rest = this.followStage(frame, reached, stage)
       if (rest !== null && stage.startsWith(MAIN_LEVEL_PREFIX)) {
         this.state.setState({ stepping: null })
-        return void this.requestRest(rest, this.schedule)
+        const { schedule } = this
+        return void this.requestPosition(toSeekPosition(rest), { schedule, ms: schedule.viewingTimeOf(rest) })
       }
       const kind = stage === 'stuck' || stage === 'heartbeats' ? stage : 'beat'
       // Playback may have started in the meantime, and then continues from the stage.
@@ -407,13 +408,14 @@ export class Player {
     return this.requestRest(rest)
   }
 
-  private requestRest(rest: PlaybackPosition, schedule = this.currentSchedule): Promise<void> {
+  private requestRest(rest: PlaybackPosition): Promise<void> {
     // A seek shows a whole event. To stop at a stage inside it, or some time after it, pass the viewing time too.
-    // Where the schedule does not pause, that time could stand for another event.
+    // That works only where the schedule pauses. Elsewhere, the viewing time could stand for another event.
+    const schedule = this.currentSchedule
     const ms = schedule.viewingTimeOf(rest)
-    const { at, eventCount = at === rest.at ? rest.eventCount : undefined } = schedule.positionAt(ms)
-    const isAtRest = rest.eventCount !== undefined && eventCount === rest.eventCount
-    return this.requestPosition(toSeekPosition(rest), isAtRest ? { schedule, ms } : undefined)
+    const doesSchedulePauseThere =
+      rest.eventCount !== undefined && schedule.positionAt(ms).eventCount === rest.eventCount
+    return this.requestPosition(toSeekPosition(rest), doesSchedulePauseThere ? { schedule, ms } : undefined)
   }
 
   /**
