@@ -595,9 +595,10 @@ test('crashes the leader from its own menu, steps to the next leader, and steps 
   await expectGone(LEADER)
   await expectGone('[role=menu]')
   const crashed = await read(SERVERS)
-  await press(Key.ARROW_RIGHT, Key.ARROW_RIGHT, Key.ARROW_RIGHT)
+  const stagesToVictory = ['timeOut', 'campaign', 'newTerm', 'vote', 'outcome']
+  await press(...stagesToVictory.map(() => Key.ARROW_RIGHT))
   await expectShown(LEADER)
   await expectShown(PLAY)
-  await press(Key.ARROW_LEFT, Key.ARROW_LEFT, Key.ARROW_LEFT)
+  await press(...stagesToVictory.map(() => Key.ARROW_LEFT))
   await expect.poll(() => read(SERVERS)).toEqual(crashed)
 })
