@@ -60,7 +60,7 @@ export type SelectedServerOrMessage =
 /** The playback position and selection with which a scenario opens. */
 export interface ScenarioViewState extends StoredPosition {
   readonly selection: SelectedServerOrMessage | null
-  /** Which of the beats at the position is shown, by the name that `Player.nameShownStage` gives it. */
+  /** Which of the beats at the position is shown, by the name that `nameShownStage` gives it. */
   readonly stage?: string
 }
 

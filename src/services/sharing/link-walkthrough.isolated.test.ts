@@ -9,7 +9,7 @@ import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
-import { getScenarioForExport } from '#engine/client/run/view-state.ts'
+import { getScenarioForExport, getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, undoEdit } from '../actions/edit.ts'
@@ -247,7 +247,7 @@ test.for([
       await playOut()
     } while (isFollowing())
     expect(run.player.getMoment()?.position).toEqual(shared)
-    expect(run.player.nameShownStage()).toBe('newTerm')
+    expect(getViewStateToSave(run).stage).toBe('newTerm')
     expect(votes).toEqual(new Set([null]))
   },
 )

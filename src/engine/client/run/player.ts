@@ -1,6 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla'
 import type { Level } from '#analysis/story/beat.ts'
-import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
+import type { PlaybackPosition } from '#analysis/story/position.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import {
   beforeEventsAt,
@@ -11,7 +11,7 @@ import {
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import { toSeekPosition } from '../schedule/playback-position.ts'
 import { AUTO_TELLING, type PlaybackSchedule, type Telling, TRANSITION_MS } from '../schedule/schedule.ts'
-import { findStageRest, getStepStage } from '../schedule/stage-rests.ts'
+import { findStageRest } from '../schedule/stage-rests.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { PlaybackAdvancer } from './advancer.ts'
 import { isPageHidden, onAnimationFrame, requestRedraw } from './frame-loop.ts'
@@ -21,6 +21,7 @@ import { Playhead } from './playhead.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import { type PlayToOptions, SharedClockFollower, type SharedPlaybackClock } from './shared-clock.ts'
+import { parseStageName } from './stage-names.ts'
 import type { RestKind, RunState } from './state.ts'
 import { ViewingClock, type ViewingTime } from './viewing-clock.ts'
 
@@ -49,8 +50,6 @@ const MIN_HEARTBEAT_ROUND_MS = 2500
  * It covers most of what is left in each `skipMs`, so even an hour adds only about two seconds.
  */
 const LONG_STEP = { hurriesAfterMs: 2500, skipMs: 200 } as const
-/** Starts the name of a stage as Auto speed tells it, which may be in a summary. Links contain it. */
-const MAIN_LEVEL_PREFIX = 'main/'
 const WATCHDOG_INTERVAL_MS = 500
 
 /**
@@ -277,7 +276,7 @@ export class Player {
     return this.playhead.requestVia(position, (frame) => {
       const reached = { at: frame.time, eventCount: frame.eventCount }
       const rest = this.followStage(frame, reached, stage)
-      if (rest !== null && stage.startsWith(MAIN_LEVEL_PREFIX)) {
+      if (rest !== null && parseStageName(stage).level === 'main') {
         this.state.setState({ stepping: null })
         const { schedule } = this
         return void this.requestPosition(toSeekPosition(rest), { schedule, ms: schedule.viewingTimeOf(rest) })
@@ -289,26 +288,10 @@ export class Player {
     })
   }
 
-  /** Names the beat on screen, so that `seek` can return to it. Returns `undefined` if the position says enough. */
-  nameShownStage(): string | undefined {
-    const moment = this.getMoment()
-    if (moment === null || moment.schedule.telling.unit === 'event') return undefined
-    const { stepping } = this.state.getState()
-    if (stepping === 'stuck' || stepping === 'heartbeats') return stepping
-    const { position, frame, schedule, beatsInView } = moment
-    const isMain = schedule.telling.level === 'main'
-    // Between two events, a seek shows the beats of Auto speed anyway.
-    if (beatsInView[0] === undefined || (isMain && position.at !== frame.lastEventAt)) return undefined
-    const name = (isMain ? MAIN_LEVEL_PREFIX : '') + getStepStage(beatsInView[0])
-    const rest = this.findStageRest(position, name)
-    return rest !== null && comparePositions(rest, position) === 0 ? name : undefined
-  }
-
   /** Returns the rest of a stage at a position that has been simulated, or `null` if the stage does not occur there. */
-  findStageRest(position: PlaybackPosition, stage: string): PlaybackPosition | null {
-    return stage.startsWith(MAIN_LEVEL_PREFIX)
-      ? findStageRest(this.schedule, position, stage.slice(MAIN_LEVEL_PREFIX.length))
-      : findStageRest(this.detailSchedule, position, stage)
+  findStageRest(position: PlaybackPosition, name: string): PlaybackPosition | null {
+    const { stage, level } = parseStageName(name)
+    return findStageRest(this.clock.getSchedule(this.getTelling(level)), position, stage)
   }
 
   /** Like `findStageRest`, but makes stepping follow a server that has the stage, the selected one if possible. */

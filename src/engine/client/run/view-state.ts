@@ -11,6 +11,7 @@ import {
 import { toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
 import { countEventsShownAt } from '../schedule/playback-position.ts'
 import type { Run } from './run.ts'
+import { nameShownStage } from './stage-names.ts'
 import type { RunState } from './state.ts'
 
 /**
@@ -60,7 +61,8 @@ function isOpening({ state, player: { seekTarget } }: Run): boolean {
 /** Returns the displayed position, beat and selection. */
 function getShownView({ state, player }: Run): ScenarioViewState {
   const view = getScenarioViewStateAtTime(player.now, state.getState())
-  return state.getState().frame === null ? view : moveView(view, view, player.nameShownStage())
+  const moment = player.getMoment()
+  return moment === null ? view : moveView(view, view, nameShownStage(moment, state.getState().stepping))
 }
 
 /**
