@@ -274,11 +274,10 @@ test('of two messages that cover each other, one is a shape and fades, unless a 
 
 test('the label of another message does not hide a vote', { tags: 'slow' }, () => {
   const prominences: number[] = []
-  for (const moment of playMoments(getLibraryScenario('split-vote'), {
-    stepMs: 100,
-    until: millis(500),
-    unit: 'event',
-  }))
+  const moments = (['event', 'stage'] as const).flatMap((unit) => [
+    ...playMoments(getLibraryScenario('split-vote'), { stepMs: 100, until: millis(500), unit }),
+  ])
+  for (const moment of moments)
     for (const pane of [LAPTOP, PANES.phone]) {
       const { messages } = buildRingScene(moment, pane)
       const front = listFrontMessages(messages)
