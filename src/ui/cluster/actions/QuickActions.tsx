@@ -36,7 +36,6 @@ import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
-import { useIsSmallScreen } from '../../hooks/browser.ts'
 import { useFrameAtLastIntervention, useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import './action-bar.css'
 
@@ -240,7 +239,6 @@ function ReplayButton() {
   const { replay, disabledReason } = useRepairReplay()
   const label = t('Replay the repair')
   const presenting = useUiState(isPresenting)
-  const isShort = useIsSmallScreen() || presenting
   return (
     <Button
       className={FOLLOW_UP_CLASS}
@@ -249,7 +247,8 @@ function ReplayButton() {
       disabledReason={disabledReason}
       onClick={replay}
     >
-      {isShort ? t('Replay') : label}
+      <span className="replay-label">{presenting ? t('Replay') : label}</span>
+      <span className="replay-label short">{t('Replay')}</span>
     </Button>
   )
 }
