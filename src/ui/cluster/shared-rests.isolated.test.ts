@@ -9,6 +9,7 @@ import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
+import { buildPutCommand, clientRequest, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { describeMissingStage } from '#services/sharing/link-introduction.ts'
@@ -80,21 +81,30 @@ test('the title gives away nothing that comes after the shared rest', async () =
   })
 })
 
-async function sharePauses(scenario: Scenario, untilMs: number): Promise<void> {
+/** Shares a pause in every 0.7 s of Auto speed, and returns the stages that the links name. */
+async function sharePauses(scenario: Scenario, untilMs: number): Promise<(string | undefined)[]> {
   const [sender, recipient] = [await openAtStart(scenario), await open(FRESH_SCENARIO)]
+  const stages = []
   for (const viewingMs of range(1000, untilMs, 700)) {
     await sender.run.player.seekToViewingTime(viewingMs)
-    await expectSameThroughLink(sender, recipient)
+    stages.push((await expectSameThroughLink(sender, recipient)).view.stage)
   }
+  return stages
 }
 
-test('a pause at Auto speed opens on the same caption, even that of a summary', () =>
-  sharePauses(FRESH_SCENARIO, 10_000))
+test('a pause at Auto speed opens on the same caption, even inside an event or at a summary', async () => {
+  const script = [scriptItemAtMs(200, clientRequest(3, buildPutCommand('x', '1')))]
+  expect(await sharePauses({ ...FRESH_SCENARIO, script }, 25_000)).toEqual(
+    expect.arrayContaining(['main/append', 'main/store', 'main/commit']),
+  )
+})
 
 test.for(['for-slides', 'five-commands', 'lossy-crash'] as const)(
   'so does every pause in %s',
   { tags: 'slow' },
-  async (name) => sharePauses(await loadReportedRun(name), 100_000),
+  async (name) => {
+    expect(await sharePauses(await loadReportedRun(name), 100_000)).toContain('main/append')
+  },
 )
 
 test.for(['delete', 'from-a-later-version'])(
