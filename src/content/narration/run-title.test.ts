@@ -21,8 +21,8 @@ test('a title names what has happened so far', () => {
   expect([0, 40, 55, 150, 300].map((ms) => suggestAt(ms, ...steps))).toEqual([
     undefined,
     'The servers hold an election',
-    'A partitioned network',
-    'A write during a partition',
+    'A server is cut off',
+    'A server is cut off',
     'Writes on both sides of a partition',
   ])
 })
@@ -32,7 +32,13 @@ test('a crash is during a write only if the client is still waiting', () => {
   expect(suggestAt(500, [50, put()], [200, crash(1)])).toBe('The leader goes down')
   expect(suggestAt(500, [200, crash(1)], [300, restart(1)])).toBe('The leader crashes and comes back')
   expect(suggestAt(500, [200, crash(2)])).toBe('A server crashes')
+  expect(suggestAt(500, [200, crash(2)], [300, restart(2)])).toBe('A server crashes and comes back')
   expect(suggestAt(500, [200, crash(2), crash(3)])).toBe('The majority is lost')
+})
+
+test('the crash of a server that has not joined yet costs no majority', () => {
+  const add: Step = [100, { kind: 'ChangeMembers', add: [4], remove: [] }]
+  expect(suggestAt(500, [50, crash(2)], add, [101, crash(4)])).toBe('The membership changes')
 })
 
 test('no built-in scenario’s name is taken for a suggestion', () => {

@@ -8,6 +8,7 @@ import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 const TITLES: readonly (readonly [title: string, fits: (facts: readonly Fact[]) => boolean])[] = [
   [msg('A partition and a crash'), (facts) => facts.some(isPartition) && has(facts, 'ServerCrashed')],
   [msg('Writes on both sides of a partition'), (facts) => countWritersInPartition(facts) > 1],
+  [msg('A server is cut off'), (facts) => has(facts, 'Isolated') && !has(facts, 'Partitioned')],
   [msg('A write during a partition'), (facts) => countWritersInPartition(facts) > 0],
   [msg('A partition that heals'), (facts) => has(listFrom(facts, isPartition), 'Healed')],
   [msg('A partitioned network'), (facts) => facts.some(isPartition)],
@@ -19,10 +20,15 @@ const TITLES: readonly (readonly [title: string, fits: (facts: readonly Fact[]) 
   [msg('A paused server'), (facts) => has(facts, 'ServerPaused')],
   [msg('A link is cut'), (facts) => has(facts, 'LinkCut')],
   [msg('A disk stalls'), (facts) => has(facts, 'DiskStalled')],
-  [msg('The membership changes'), (facts) => has(facts, 'ConfigurationAppended', 'CatchUpStarted')],
+  [
+    msg('The membership changes'),
+    (facts) => has(facts, 'ServerAdded', 'ConfigurationAppended', 'CatchUpStarted'),
+  ],
   [msg('The leader hands over'), (facts) => has(facts, 'TransferStarted')],
+  [msg('A server crashes and comes back'), (facts) => has(facts, 'ServerRestarted')],
   [msg('A server crashes'), (facts) => has(facts, 'ServerCrashed')],
   [msg('A message is held up'), (facts) => has(facts, 'MessageDelayed')],
+  [msg('A message is lost'), (facts) => facts.some(isDrop)],
   [msg('A contested election'), (facts) => has(facts, 'VoteRefused', 'VoteSplit')],
   [msg('From request to commit'), (facts) => has(facts, 'Committed') && has(facts, 'CommandAppended')],
   [msg('A command is on its way'), (facts) => has(facts, 'ClientSent')],
@@ -43,6 +49,7 @@ const has = (facts: readonly Fact[], ...kinds: FactKind[]): boolean =>
   facts.some(({ kind }) => kinds.includes(kind))
 
 const isPartition = ({ kind }: Fact): boolean => kind === 'Partitioned' || kind === 'Isolated'
+const isDrop = (fact: Fact): boolean => fact.kind === 'MessageLost' && fact.why === 'Dropped'
 const isLeaderCrash = (fact: Fact): boolean => fact.kind === 'ServerCrashed' && fact.wasLeader === true
 
 /** Lists the first fact that matches, and all after it. */
@@ -59,7 +66,9 @@ function countWritersInPartition(facts: readonly Fact[]): number {
   return writers.size
 }
 
+/** Looks only at a cluster whose members stay the same, because the facts do not say who counts after a change. */
 function losesMajority(facts: readonly Fact[]): boolean {
+  if (has(facts, 'ServerAdded', 'ConfigurationAppended')) return false
   const down = new Set<number>()
   let memberCount = Infinity
   return facts.some((fact) => {

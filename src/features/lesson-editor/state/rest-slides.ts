@@ -43,7 +43,7 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
     scene: run.state.getState().scenario,
     shows: choosePanes(frame),
     title: toTitle(headline),
-    text: joinSentences(...details) || elaborate(subject, frame),
+    text: joinSentences(...details) || elaborate(subject, claims[0], frame),
     notes: subject.phase === 'stuck' ? '' : buildCaptionText(subject, moment).event,
   }
   return { step, claims }
@@ -68,10 +68,17 @@ const STAGE_RULES: Partial<Record<Stage, string>> = {
 }
 
 /** Chooses the text under a caption of one sentence: the rule or reason behind it, or else who leads. */
-function elaborate({ record, stage, phase }: CaptionSubject, frame: Frame): string {
+function elaborate(
+  { record, stage, phase }: CaptionSubject,
+  headline: Claim | undefined,
+  frame: Frame,
+): string {
   if (phase === 'stuck') return t('A leader needs a majority to commit a command.')
   if (stage !== undefined) return STAGE_RULES[stage] ?? formatClaim(describeLeadership(frame))
-  const fact = 'fact' in record && record.event === frame.eventCount - 1 ? record.fact : undefined
+  // A fact's explanation speaks of one server, and of the moment just after its event.
+  const isExplicable = record.event === frame.eventCount - 1 && headline?.values.servers === undefined
+  const fact = 'fact' in record && isExplicable ? record.fact : undefined
+  if (fact?.kind === 'MessageLost') return t('Neither its sender nor its recipient is told.')
   if (fact?.kind === 'ClientSent') return t('A client does not know the outcome until it gets a reply.')
   return formatClaim((fact && listFactClaims(fact).explanation?.[0]) ?? describeLeadership(frame))
 }

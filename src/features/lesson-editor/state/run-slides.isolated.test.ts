@@ -27,6 +27,7 @@ import {
   crashServer,
   HEAL_NETWORK,
   isolateServer,
+  membershipChange,
   partitionNetwork,
   restartServer,
   scriptItemAtMs,
@@ -174,6 +175,34 @@ test('writes in a row share a short slide, and a follower’s catch-up has its o
     'x←1, x←2 and x←3 are committed',
     'S1 has restarted as a follower',
     'S1 stores x←1, x←2 and x←3 from S3 and catches up',
+  ])
+})
+
+const listShortTitles = async (acts: readonly TimedAct[]) =>
+  listShortDeck(await makeSlides(createScene(acts))).map(({ step }) => step.title)
+
+test('while there is room, the short slides show how a returning server got its higher term', async () => {
+  const titles = await listShortTitles([
+    [300, isolateServer(1)],
+    [800, HEAL_NETWORK],
+  ])
+  expect(titles.slice(0, 4)).toEqual([
+    'A server is cut off',
+    'S1 is isolated',
+    'S1 raises its term to 2 and starts an election',
+    'All servers can reach each other again',
+  ])
+})
+
+test('a membership change has its request and its outcome among the short slides', async () => {
+  const titles = await listShortTitles([
+    [300, send(3, 1)],
+    [400, membershipChange([], [1])],
+  ])
+  expect(titles.slice(2, 5)).toEqual([
+    'C1 asks S3 for the change “remove S1”',
+    'S3’s configuration now has 4 members',
+    'C1 learns that “remove S1” succeeded',
   ])
 })
 

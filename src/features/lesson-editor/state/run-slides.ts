@@ -17,7 +17,7 @@ import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { findCaptionSubject, toCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
 import { divideRests, getFirstRest, getLastRest, type RestOutline, type RunPart } from './episode-rests.ts'
 import { createClosingSlide, createOpeningSlide, createRestSlide, type RunSlide } from './rest-slides.ts'
-import { isShortBeat, pickShortSlides, type RestSlides } from './short-slides.ts'
+import { isKeyBeat, pickShortSlides, type RestSlides } from './short-slides.ts'
 
 /** All the slides that a run can give. */
 export interface RunSlides {
@@ -116,7 +116,7 @@ async function readUnsettledEnd(run: Run, last: RestSlides | undefined): Promise
   const { latencyMax } = (await fetchFrame(run, { at: last.step.at })).settings
   const at = micros(last.step.at + 2 * latencyMax)
   const slide = createClosingSlide(last.step, await fetchFrame(run, { at }), at)
-  return slide && { ...last, ...slide, short: undefined, isStuck: true }
+  return slide && { ...last, ...slide, short: undefined, isKey: false, isStuck: true }
 }
 
 /** Returns the rest at which a run is paused, or `null` if it has no caption. */
@@ -128,14 +128,15 @@ function readRest(run: Run): RestSlides | null {
   const beat = moment.frame.violation === null ? moment.beat : null
   const slide = createRestSlide(run, subject, moment)
   const told = moment.schedule.story.beats.findLast(
-    ({ level, position }) => level !== 'detail' && position === beat?.position,
+    ({ level, position }) => stepping === 'beat' && level !== 'detail' && position === beat?.position,
   )
   // A summary names all the commands that were under way together. An election's own stage says more than its summary.
   const sumsUp = told?.isSummary && beat !== null && told.facts.length > beat.facts.length
   const short = sumsUp ? createRestSlide(run, toCaptionSubject(told, moment, 'chosen'), moment) : slide
   return {
     ...slide,
-    short: told && isShortBeat(told) && stepping === 'beat' ? short : undefined,
+    short: told && short,
+    isKey: told !== undefined && isKeyBeat(told),
     firstEvent: subject.firstEvent,
     lastEvent: Math.max(subject.firstEvent, ...subject.neighbors.map(({ event }) => event)),
     topic: beat?.topic ?? 'violation',
@@ -176,7 +177,7 @@ export function suggestParts({ rests, parts, shortSlides }: RunSlides): readonly
 /** Lists the rests of a part's short version. If none matters to the run, that is the part's outcome. */
 export function listShortRests({ rests, shortSlides }: RunSlides, part: RunPart): number[] {
   const own = part.rests.filter((index) => shortSlides.has(index))
-  return own.length > 0 ? own : [part.rests.findLast((index) => rests[index]?.short) ?? getLastRest(part)]
+  return own.length > 0 ? own : [part.rests.findLast((index) => rests[index]?.isKey) ?? getLastRest(part)]
 }
 
 /**

@@ -1,21 +1,44 @@
 // Picks the slides of a run's short version: what was done to the cluster, the rule that decided it, and the outcome.
-// It starts from the story's outline, and leaves out what the next slide says better.
+// It starts from the story's outline, leaves out what the next slide says better, and adds rules while there is room.
 
 import type { Beat } from '#analysis/story/beat.ts'
+import type { Topic } from '#analysis/story/topics.ts'
 import type { ClaimId } from '#content/narration/facts/claim.ts'
 import { isFault, type RestOutline } from './episode-rests.ts'
 import { joinCommitSlides, type RunSlide } from './rest-slides.ts'
 
 /** A rest's slide, and what places it in the run. */
 export interface RestSlides extends RunSlide, RestOutline {
-  /** Its slide in the short version, if its beat is a candidate for that. */
+  /** Its slide in the short version. Only a beat that Auto speed tells has one. */
   readonly short: RunSlide | undefined
+  /** Whether the short version starts from it. See `isKeyBeat`. */
+  readonly isKey: boolean
 }
 
-/** Whether a beat that Auto speed tells may get a short slide. A command's append says more than its request. */
-export function isShortBeat({ level, topic, reason, stage }: Beat): boolean {
+/** Rules are added only up to this many slides, which is about what a lecture has room for. */
+const ROOM = 9
+
+/** The topics that can explain how an outcome came about, the most telling first. */
+const RULE_TOPICS: readonly Topic[] = [
+  'bug',
+  'splitVote',
+  'voteRefused',
+  'preVote',
+  'snapshotSent',
+  'snapshotTaken',
+  'changeHeld',
+  'read',
+  'resend',
+  'timeout',
+]
+
+/** Whether a beat that Auto speed tells is something done to the cluster, an outcome, or a rule that always decides one. */
+export function isKeyBeat({ level, topic, reason, stage, facts }: Beat): boolean {
+  // A write's append and commit say more than its request and reply. A membership change has no such stages.
+  if (topic === 'request' || topic === 'reply')
+    return facts.some(({ fact }) => 'command' in fact && fact.command.kind === 'ChangeMembers')
   const isNoOpCommit = topic === 'commit' && stage === undefined
-  if (topic === 'request' || isNoOpCommit) return false
+  if (isNoOpCommit) return false
   const isRule =
     topic === 'stepDown' || topic === 'commitHeld' || (reason === 'LogBehind' && stage === 'vote')
   return level === 'outline' || topic === 'append' || (stage === 'copy' && topic !== 'batch') || isRule
@@ -26,15 +49,34 @@ export function pickShortSlides(rests: readonly RestSlides[]): Map<number, RunSl
   const candidates = rests.filter((rest) =>
     rest.isStuck
       ? rest === rests.at(-1) || rest.claims[0]?.id === 'writeIsStuck'
-      : rest.short !== undefined || rest.topic === 'violation',
+      : rest.isKey || rest.topic === 'violation',
   )
-  const needed = candidates.filter(isNeededIfCatchUp).filter(isNeeded)
+  const picked = new Set(candidates.filter(isNeededIfCatchUp).filter(isNeeded))
+  let slides = joinCommits(rests, picked)
+  for (const rule of listRules(rests)) {
+    const withRule = joinCommits(rests, picked.add(rule))
+    if (withRule.size > ROOM) break
+    slides = withRule
+  }
+  return slides
+}
+
+/** Lists the first rest of each rule's topic between the first leader, who only sets the scene, and the last outcome. */
+function listRules(rests: readonly RestSlides[]): RestSlides[] {
+  const start = rests.findIndex(({ topic }) => topic === 'newLeader')
+  const told = rests.slice(start + 1, -1).filter(({ short }) => short !== undefined)
+  return RULE_TOPICS.flatMap((rule) => told.find(({ topic }) => topic === rule) ?? [])
+}
+
+/** Returns the slides of the picked rests. Several plain commits in a row share one. */
+function joinCommits(rests: readonly RestSlides[], picked: ReadonlySet<RestSlides>): Map<number, RunSlide> {
+  const inOrder = rests.filter((rest) => picked.has(rest))
   const slides = new Map<number, RunSlide>()
   let commits: RunSlide[] = []
-  for (const [i, rest] of needed.entries()) {
+  for (const [i, rest] of inOrder.entries()) {
     const slide = rest.short ?? rest
     commits = isPlainCommit(rest) ? [...commits, slide] : []
-    if (commits.length > 0 && isPlainCommit(needed[i + 1])) continue
+    if (commits.length > 0 && isPlainCommit(inOrder[i + 1])) continue
     slides.set(rests.indexOf(rest), commits.length > 1 ? joinCommitSlides(commits) : slide)
   }
   return slides
@@ -43,14 +85,14 @@ export function pickShortSlides(rests: readonly RestSlides[]): Map<number, RunSl
 const hasClaim = (rest: RestSlides | undefined, id: ClaimId): boolean =>
   (rest?.short ?? rest)?.claims.some((claim) => claim.id === id) === true
 
-/** Several such commits in a row share one slide. */
 const isPlainCommit = (rest: RestSlides | undefined): boolean => hasClaim(rest, 'neverLost')
 
-/** A catch-up gets a slide only as the outcome of a fault's end, or as the last thing before a fault or the run's end. */
+/** A catch-up gets a slide only as the outcome of a fault's end or of a lost message, or as the last thing before a fault or the run's end. */
 function isNeededIfCatchUp({ topic, isStuck }: RestSlides, i: number, all: readonly RestSlides[]): boolean {
   // The stage that ends a repair has no topic of its own.
   const isCatchUp = !isStuck && (topic === 'catchUp' || topic === 'stage')
-  return !isCatchUp || i === all.length - 1 || isFault(all[i - 1]) || isFault(all[i + 1])
+  const followsFault = isFault(all[i - 1]) || all.slice(0, i).some((rest) => rest.topic === 'messageFault')
+  return !isCatchUp || i === all.length - 1 || followsFault || isFault(all[i + 1])
 }
 
 function isNeeded({ topic, isStuck }: RestSlides, i: number, all: readonly RestSlides[]): boolean {
