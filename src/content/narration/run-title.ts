@@ -1,4 +1,5 @@
 import { msg } from '#core/i18n/translate.ts'
+import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 
 /**
@@ -82,8 +83,8 @@ function losesMajority(facts: readonly Fact[]): boolean {
 function crashesDuringWrite(facts: readonly Fact[]): boolean {
   let pendingCount = 0
   for (const fact of facts) {
-    if (fact.kind === 'ClientSent' && fact.attempt === 1 && fact.command.kind === 'Put') pendingCount++
-    if (fact.kind === 'ClientAnswered' && fact.command.kind === 'Put') pendingCount--
+    if (fact.kind === 'ClientSent' && fact.attempt === 1 && isKeyValueWrite(fact.command)) pendingCount++
+    if (fact.kind === 'ClientAnswered' && isKeyValueWrite(fact.command)) pendingCount--
     if (isLeaderCrash(fact)) return pendingCount > 0
   }
   return false

@@ -79,8 +79,19 @@ function elaborate(
   const isExplicable = record.event === frame.eventCount - 1 && headline?.values.servers === undefined
   const fact = 'fact' in record && isExplicable ? record.fact : undefined
   if (fact?.kind === 'MessageLost') return t('Neither its sender nor its recipient is told.')
+  if (fact?.kind === 'Healed' && hasOutdatedLeader(frame))
+    return t('Some servers have moved on to a higher term than the leader’s.')
   if (fact?.kind === 'ClientSent') return t('A client does not know the outcome until it gets a reply.')
   return formatClaim((fact && listFactClaims(fact).explanation?.[0]) ?? describeLeadership(frame))
+}
+
+function hasOutdatedLeader({ servers }: Frame): boolean {
+  const [leader, rival] = runningLeaders(servers)
+  return (
+    leader !== undefined &&
+    rival === undefined &&
+    servers.some(({ currentTerm }) => currentTerm > leader.currentTerm)
+  )
 }
 
 /** Returns the slide that introduces the cluster as it is in a frame, under the run's title if it has one. */
@@ -110,6 +121,7 @@ export function createClosingSlide({ scene }: LessonStep, frame: Frame, at: Micr
   const step = {
     ...BLANK_STEP,
     ...afterEventsAt(at),
+    stage: 'stuck' as const,
     scene,
     shows: choosePanes(frame),
     title: toTitle(formatClaim(headline)),

@@ -182,16 +182,29 @@ const listShortTitles = async (acts: readonly TimedAct[]) =>
   listShortDeck(await makeSlides(createScene(acts))).map(({ step }) => step.title)
 
 test('while there is room, the short slides show how a returning server got its higher term', async () => {
-  const titles = await listShortTitles([
-    [300, isolateServer(1)],
-    [800, HEAL_NETWORK],
-  ])
-  expect(titles.slice(0, 4)).toEqual([
+  const deck = listShortDeck(
+    await makeSlides(
+      createScene([
+        [300, isolateServer(1)],
+        [800, HEAL_NETWORK],
+      ]),
+    ),
+  )
+  expect(deck[3]?.step.text).toBe('Some servers have moved on to a higher term than the leader’s.')
+  expect(deck.slice(0, 4).map(({ step }) => step.title)).toEqual([
     'A server is cut off',
     'S1 is isolated',
     'S1 raises its term to 2 and starts an election',
     'All servers can reach each other again',
   ])
+})
+
+test('the short slides do not end by repeating that a server is down', async () => {
+  const titles = await listShortTitles([
+    [300, crashServer(1)],
+    [400, send(3, 1)],
+  ])
+  expect(titles.slice(1)).toEqual(['S1 has crashed', 'x←1 is committed: 3 of 5 servers confirmed it'])
 })
 
 test('a membership change has its request and its outcome among the short slides', async () => {

@@ -3,7 +3,7 @@
 
 import type { Beat } from '#analysis/story/beat.ts'
 import type { Topic } from '#analysis/story/topics.ts'
-import type { ClaimId } from '#content/narration/facts/claim.ts'
+import type { Claim, ClaimId } from '#content/narration/facts/claim.ts'
 import { isFault, type RestOutline } from './episode-rests.ts'
 import { joinCommitSlides, type RunSlide } from './rest-slides.ts'
 
@@ -48,7 +48,7 @@ export function isKeyBeat({ level, topic, reason, stage, facts }: Beat): boolean
 export function pickShortSlides(rests: readonly RestSlides[]): Map<number, RunSlide> {
   const candidates = rests.filter((rest) =>
     rest.isStuck
-      ? rest === rests.at(-1) || rest.claims[0]?.id === 'writeIsStuck'
+      ? (rest === rests.at(-1) && !rest.claims.every(isAboutAbsence)) || rest.claims[0]?.id === 'writeIsStuck'
       : rest.isKey || rest.topic === 'violation',
   )
   const picked = new Set(candidates.filter(isNeededIfCatchUp).filter(isNeeded))
@@ -84,6 +84,10 @@ function joinCommits(rests: readonly RestSlides[], picked: ReadonlySet<RestSlide
 
 const hasClaim = (rest: RestSlides | undefined, id: ClaimId): boolean =>
   (rest?.short ?? rest)?.claims.some((claim) => claim.id === id) === true
+
+/** That a server is still down, and so misses entries, adds nothing to the slide of its crash. */
+const isAboutAbsence = ({ id }: Claim): boolean =>
+  id === 'serversStopped' || id === 'lackEntries' || id === 'lackCommands'
 
 const isPlainCommit = (rest: RestSlides | undefined): boolean => hasClaim(rest, 'neverLost')
 
