@@ -1,11 +1,12 @@
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { parseStageName } from '#engine/client/run/stage-names.ts'
 import { scenarioUrlFragment } from '../routing/routes.ts'
 
 /**
  * Resolves to a short link (`#/scenario/…`) to the current step of a built-in scenario, or to `null` if the scenario is
- * edited, has no steps, is not built in, or shows a beat that is no step.
+ * edited, has no steps, is not built in, or is not at one of its steps.
  */
 export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promise<string | null> {
   const { name, steps, view } = scenario
@@ -16,12 +17,10 @@ export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promis
   const links = [builtIn.scenario, scenario].map((version) => encodeScenarioLink({ ...version, view }, null))
   const [original, current] = await Promise.all(links)
   if (original !== current) return null
-  const stepIndex = steps.findLastIndex(({ at }) => at <= view.at)
-  // A step's address cannot name a beat between two steps.
-  if (view.stage !== undefined && steps[stepIndex]?.at !== view.at) return null
-  // If playback has not reached any step yet, link to the first.
-  const stepNumber = Math.max(1, stepIndex + 1)
-  return scenarioUrlFragment(builtIn.id, stepNumber)
+  const stepIndex = steps.findLastIndex(({ at }) => at === view.at)
+  // Stepping can rest inside a step's event, which the step's address cannot say.
+  const isStepping = view.stage !== undefined && parseStageName(view.stage).level === 'detail'
+  return stepIndex === -1 || isStepping ? null : scenarioUrlFragment(builtIn.id, stepIndex + 1)
 }
 
 /** Returns the URL fragment of the built-in scenario with the same name, or `null` if there is none. */

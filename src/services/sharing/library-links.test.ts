@@ -34,11 +34,9 @@ test('every library step round-trips through its fragment', { tags: 'slow' }, as
 const crash = entriesWithSteps.find(({ id }) => id === 'unwritten')?.scenario ?? SCENARIO_LIBRARY[0]?.scenario
 if (crash === undefined) throw new Error('the library is empty')
 
-test('a position between steps links to the earlier step', async () => {
-  const at = millis(430)
-  expect(await findBuiltInScenarioUrlFragment({ ...crash, view: { ...crash.view, at } })).toBe(
-    '#/scenario/unwritten/3',
-  )
+test('a position between steps, or a stage at one, has no step’s address', async () => {
+  for (const view of [{ at: millis(430) }, { stage: 'append' }])
+    expect(await findBuiltInScenarioUrlFragment({ ...crash, view: { ...crash.view, ...view } })).toBeNull()
 })
 
 test('recognizes a library scenario after saving and parsing it', async () => {
