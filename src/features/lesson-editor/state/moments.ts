@@ -1,4 +1,4 @@
-import type { StepPosition, StepStage } from '#analysis/episodes/step-stages.ts'
+import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -32,25 +32,26 @@ export const createClusterStep = (servers: number): LessonStep => ({
 })
 
 /** Returns the position of a run's playhead, rounded down to a whole microsecond, and any stage shown there. */
-export function getPlayheadPosition(run: Run): StepPosition {
-  const { player, state } = run
-  const { frame } = state.getState()
-  const stage = findShownStage(run)
-  if (frame !== null && stage !== null) return { ...player.currentPosition(frame), stage }
-  const at = Math.floor(player.now) as Micros
-  // If the displayed state is at this very time, only some of the events at this time may have run.
-  return frame?.lastEventAt === at ? { at, skip: frame.eventCountAtTime } : afterEventsAt(at)
+export function getPlayheadPosition({ player, state }: Run): StepPosition {
+  const moment = player.getMoment()
+  if (moment === null) return afterEventsAt(Math.floor(player.now) as Micros)
+  const { frame, position, beat } = moment
+  const { stepping } = state.getState()
+  const playhead = player.currentPosition(frame)
+  if (stepping === 'stuck') return { ...playhead, stage: stepping }
+  if (beat === null || (stepping !== 'beat' && (beat.stage ?? position.stage) === undefined)) return playhead
+  const stage = getStepStage(beat)
+  return player.findStageRest(position, stage) === null ? playhead : { ...playhead, stage }
 }
 
-/** Returns the stage that a run shows, or `null` if it shows whole events. */
-function findShownStage({ player, state }: Run): StepStage | null {
-  const { stepping } = state.getState()
-  if (stepping === 'stuck') return stepping
-  const { position, beat } = player.getMoment() ?? {}
-  if (!position || !beat) return null
-  if (stepping !== 'beat' && (beat.stage ?? position.stage) === undefined) return null
+/** Like `getPlayheadPosition`, but goes back to a stage whose caption is still being read while the run moves on. */
+export function getCaptionPosition(run: Run): StepPosition {
+  const playhead = getPlayheadPosition(run)
+  const { beat, viewingMs = Infinity } = run.player.getMoment() ?? {}
+  if (playhead.stage !== undefined || beat?.stage === undefined || viewingMs >= beat.endMs) return playhead
   const stage = getStepStage(beat)
-  return player.findStageRest(position, stage) && stage
+  const hasRest = run.player.findStageRest(beat.position, stage) !== null
+  return hasRest ? { ...afterEventsAt(beat.position.at as Micros), stage } : playhead
 }
 
 /** Returns a step for the moment that a run shows. Its text and highlights come from the current caption. */
@@ -58,7 +59,7 @@ export function captureMoment(run: Run, scene: Scenario): LessonStep {
   const { record, text } = getCaptionStore(run).getState()
   // A caption about the cluster's state, such as that it is idle or lacks a quorum, has no event to highlight.
   const describesEvent = record !== null && 'fact' in record && !text?.isIdle && !text?.isCutOff
-  const position = getPlayheadPosition(run)
+  const position = getCaptionPosition(run)
   // A stage marks its own subject.
   const needsTargets = describesEvent && position.stage === undefined
   return {

@@ -3,11 +3,18 @@ import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { STAGE_NAMES } from '#content/lessons/markdown/stage.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { millis } from '#core/base/ids.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import {
+  buildPutCommand,
+  clientRequest,
+  crashServer,
+  scriptItemAtMs,
+} from '#core/simulation/model/script-builders.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { Stepper } from '#ui/cluster/testing/stepper.ts'
 import { getShownStep, updateStep } from '../model/edits.ts'
-import { getPlayheadPosition } from './moments.ts'
+import { getCaptionPosition, getPlayheadPosition } from './moments.ts'
 import { listProblems } from './problems.ts'
 
 stubAnimationFrames()
@@ -79,4 +86,21 @@ test('moving a step takes the stage at the playhead, or clears it', async () => 
   await run.player.seek({ kind: 'time', at: millis(35) })
   expect(moveHere()).not.toHaveProperty('stage')
   expect(getShownStep(updateStep(draft, { text: 'Reworded.' }))?.stage).toBe('match')
+})
+
+test('a pause at Auto speed keeps the stage that is being read, and nothing that comes after it', async () => {
+  const script = [
+    scriptItemAtMs(200, clientRequest(3, buildPutCommand('x', '1'))),
+    scriptItemAtMs(457, crashServer(1)),
+  ]
+  const stepper = await Stepper.open({ ...FRESH_SCENARIO, script })
+  const { player } = stepper.run
+  await player.seek({ kind: 'time', at: millis(500) })
+  const learn = player.schedule.beats.find(({ stage }) => stage === 'learn') ?? expect.unreachable()
+  await player.seekToViewingTime(learn.endMs - 1)
+  expect(player.now).toBeGreaterThan(learn.position.at)
+  expect(getCaptionPosition(stepper.run)).toMatchObject({ at: learn.position.at, stage: 'learn' })
+  const crash = player.schedule.beats.at(-1) ?? expect.unreachable()
+  await player.seekToViewingTime(player.schedule.viewingTimeOfEvent(crash) - 1)
+  expect(getPlayheadPosition(stepper.run)).toEqual({ at: millis(457), skip: 0 })
 })
