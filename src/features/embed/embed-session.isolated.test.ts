@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
+import { serverId } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO, describeOlderEngine } from '#core/scenario/scenario.ts'
+import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { describeMissingStep } from '#services/sharing/link-notices.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
@@ -94,4 +96,16 @@ test.for([
 ])('tells the reader and the host page about %s', async ([, src, query, sentence]) => {
   expect(await send([load(src)], query)).toMatchObject([{ type: 'warning', sentence }, { type: 'ready' }])
   expect(uiStore.getState().toast?.text).toEqual(sentence)
+})
+
+test('a link’s selection is kept', async () => {
+  const selection = { kind: 'server', server: serverId(2) } as const
+  const link = await encodeScenarioLink(
+    { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, selection } },
+    null,
+  )
+  const session = new EmbedSession(parseEmbedOptions(''), () => undefined, createDirectPort)
+  onTestFinished(() => session.close())
+  await session.execute(load(link))
+  expect(session.state.getState().loaded?.run.state.getState().selection).toEqual(selection)
 })

@@ -154,6 +154,7 @@ function startPausedRun(
   const introduction = getLinkIntroduction({ scenario, ...linkOptions })
   const { leadIn } = introduction
   const run = new Run({ ...scenario, view: leadIn?.from ?? scenario.view })
+  run.state.setState({ selection: scenario.view.selection })
   pausePlayback(run)
   run.player.start()
   run.start(startWorker)

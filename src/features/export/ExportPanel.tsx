@@ -13,7 +13,7 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { useIsAtRest, useSubject } from '#ui/cluster/scene/use-subject.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
-import { useRun } from '#ui/hooks/run-context.ts'
+import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { rasterizeToPng, type SvgImage, svgToDataUrl } from '#ui/images/svg-image.ts'
 import { loadExportFonts } from '#ui/images/svg-text.ts'
 import { getExportCaption } from './caption-band.ts'
@@ -201,6 +201,7 @@ function useRenderedImage(
   // The image emphasizes the same subject as the page, and in the same way.
   const subject = useSubject()
   const isAtRest = useIsAtRest()
+  const selection = useRunState((state) => state.selection)
   useLayoutEffect(() => {
     if (moment === null) return
     setOutdated(true)
@@ -213,12 +214,12 @@ function useRenderedImage(
       })
       const layout = layOutExportImage(sections, moment.frame)
       const caption = hasCaptions ? getExportCaption(run, moment, run.state.getState()) : null
-      setImage(renderer.render(layout, moment, { title, focus: { subject, isAtRest }, caption }))
+      setImage(renderer.render(layout, moment, { title, focus: { subject, isAtRest, selection }, caption }))
       setOutdated(false)
       renderer.dispose()
     })
     return () => clearTimeout(timer)
-  }, [run, moment, sections, theme, hasCaptions, subject, isAtRest])
+  }, [run, moment, sections, theme, hasCaptions, subject, isAtRest, selection])
   return { image, isOutdated }
 }
 

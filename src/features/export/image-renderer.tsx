@@ -1,6 +1,7 @@
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { t } from '#core/i18n/translate.ts'
+import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { PlaybackMoment } from '#engine/client/run/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, LogWindow } from '#engine/protocol/protocol.ts'
@@ -10,8 +11,10 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { LogsDrawing } from '#ui/cluster/logs/LogsDrawing.tsx'
 import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
 import { getRunLogsOptions } from '#ui/cluster/logs/scene/options.ts'
+import { MessageOutlines } from '#ui/cluster/ring/drawing/Highlights.tsx'
 import { RingDrawing } from '#ui/cluster/ring/drawing/RingDrawing.tsx'
 import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
+import type { RingScene } from '#ui/cluster/ring/scene/shapes.ts'
 import type { PictureSubject } from '#ui/cluster/scene/subject.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
@@ -61,6 +64,8 @@ export interface ImageFocus {
   readonly subject: PictureSubject
   /** Whether playback is paused at a lesson's step or at a rest. Nothing is then half faded. */
   readonly isAtRest: boolean
+  /** What the ring marks as selected. */
+  readonly selection?: SelectedServerOrMessage | null | undefined
 }
 
 interface ImageExtras {
@@ -127,12 +132,29 @@ function Drawings({ boxes, moment, focus, run }: DrawingsProps) {
   const hidesMajority = isAnswerWithheld(getLessonStore(run).getState())
   return boxes.map(({ section, width, height }) => {
     const options = { width, height, minFontSize: MIN_FONT_SIZE_PX, ...focus }
-    return section === 'ring' ? (
-      <RingDrawing key={section} scene={buildRingScene(moment, { ...options, showsLogs, hidesMajority })} />
-    ) : (
-      <LogsDrawing key={section} scene={buildLogsScene(moment, { ...options, ...getRunLogsOptions(run) })} />
-    )
+    if (section === 'logs')
+      return (
+        <LogsDrawing
+          key={section}
+          scene={buildLogsScene(moment, { ...options, ...getRunLogsOptions(run) })}
+        />
+      )
+    const scene = buildRingScene(moment, { ...options, showsLogs, hidesMajority })
+    return <SelectedRing key={section} scene={scene} selection={focus?.selection} />
   })
+}
+
+function SelectedRing({ scene, selection }: { scene: RingScene } & Pick<ImageFocus, 'selection'>) {
+  const server = selection?.kind === 'server' ? selection.server : null
+  const emphasis = scene.servers.map(
+    ({ disc }) => ({ isSelected: disc.id === server, highlight: 'plain' }) as const,
+  )
+  const messages = selection?.kind === 'message' ? [selection.message] : []
+  return (
+    <RingDrawing scene={scene} emphasis={emphasis}>
+      <MessageOutlines messages={scene.messages} names={messages} className="message-selected" />
+    </RingDrawing>
+  )
 }
 
 /** Lays out the selected sections of an exported image side by side. */

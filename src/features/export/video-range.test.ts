@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import { millis } from '#core/base/ids.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
+import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findLibraryEntry } from '#services/persistence/library.ts'
@@ -65,6 +65,13 @@ test('the video of the whole run goes from the start through the last beat, wher
     const moments = film({ ...getWholeRunRange(scenario, schedule, now), autoRate: 4 })
     expect([moments[0]?.frame.eventCount, moments.at(-1)?.beat]).toEqual([0, schedule.beats.at(-1)])
   }
+})
+
+test('the whole run includes what has not been played yet: the first election, or the last step', () => {
+  const unplayed = new HeadlessPlayback(FRESH_SCENARIO).schedule
+  expect(getWholeRunRange(FRESH_SCENARIO, unplayed, millis(20)).to).toBe(millis(650))
+  const lesson = findLibraryEntry('split-vote')?.scenario as Scenario
+  expect(getWholeRunRange(lesson, unplayed, 0).to).toBeGreaterThan(lesson.steps.at(-1)?.at ?? Infinity)
 })
 
 test('a multiple of Auto scales the duration, apart from the final second', () => {

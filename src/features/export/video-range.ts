@@ -103,17 +103,26 @@ export function getEpisodeRange(
   return { episode, from, to: Math.max(to, from + 1) }
 }
 
-/** A run that is still to be played gets this many of the longest election timeouts after its script to settle. */
+/** A run gets this many of the longest election timeouts after its script to settle. */
 const SETTLING_TIMEOUTS = 2
 
-/** Returns the range from the start until just after the last beat, given the schedule of Auto speed and the playhead. */
+/**
+ * Returns the range from the start through the last step or the script's aftermath, and every beat that has been shown.
+ * @param schedule The schedule of Auto speed.
+ * @param now The playhead in µs. Once it is past that end, the range stops at the last beat, instead of idling.
+ */
 export function getWholeRunRange(
-  { script, settings }: RunState['scenario'],
+  { script, steps, settings }: RunState['scenario'],
   schedule: PlaybackSchedule,
   now: number,
 ): Omit<VideoRange, 'autoRate'> {
   const scriptEnd = script.at(-1)?.at ?? 0
-  const settledAt = scriptEnd >= now ? scriptEnd + SETTLING_TIMEOUTS * settings.electionTimeoutMax : 0
-  const to = Math.max(settledAt, schedule.beats.at(-1)?.rest.at ?? 0) + settings.heartbeatInterval
+  const settledAt = scriptEnd + SETTLING_TIMEOUTS * settings.electionTimeoutMax
+  const lastStepAt = steps.at(-1)?.at ?? -1
+  // The author of steps that cover the script has chosen where the story ends.
+  const unplayedEnd = lastStepAt >= scriptEnd ? lastStepAt : settledAt
+  const to =
+    Math.max(unplayedEnd >= now ? unplayedEnd : 0, schedule.beats.at(-1)?.rest.at ?? 0) +
+    settings.heartbeatInterval
   return { episode: undefined, from: 0, to }
 }

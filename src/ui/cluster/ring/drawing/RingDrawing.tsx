@@ -34,6 +34,8 @@ interface Props {
   readonly scene: RingScene
   /** If this is absent, the ring is only a picture. */
   readonly interaction?: RingInteraction
+  /** How to draw each server in a picture that has no `interaction`. */
+  readonly emphasis?: RingInteraction['emphasis'] | undefined
   /** SVG content drawn over the links, but under the servers and labels. */
   readonly underlay?: ReactNode
   /** SVG content drawn over everything. */
@@ -41,7 +43,13 @@ interface Props {
 }
 
 /** Draws a ring scene. It depends only on its props, so both the page and exports use it. */
-export function RingDrawing({ scene, interaction, underlay, children }: Props) {
+export function RingDrawing({
+  scene,
+  interaction,
+  emphasis = interaction?.emphasis,
+  underlay,
+  children,
+}: Props) {
   // The regions are the sides of a partition, the walls between them, and the sites. They fade as one.
   const { layout, servers, request, messages, regionOpacity } = scene
   const selectedSite = interaction?.selectedSite ?? null
@@ -81,7 +89,7 @@ export function RingDrawing({ scene, interaction, underlay, children }: Props) {
           timers={timers}
           crown={crown}
           opacity={opacity}
-          emphasis={interaction?.emphasis[disc.id - 1]}
+          emphasis={emphasis?.[disc.id - 1]}
           onPick={interaction?.onPickServer}
         />
       ))}
