@@ -46,7 +46,7 @@ const VOTE = new RegExp(
 /** Words after which "leader" does not mean the current one, as in `old leader` or `was the leader`. */
 const NOT_CURRENT = String.raw`\b(?:old|former|previous|ex|stale|deposed|was|not)(?:\s+(?:the|a))?[\s-]+`
 /** `leader`, `is the current leader`, `leader is` */
-const LEADER = new RegExp(
+export const LEADER = new RegExp(
   String.raw`\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?(?<!${NOT_CURRENT})leader\b(?:\s+is\b)?`,
   'i',
 )
@@ -59,7 +59,8 @@ const LEADER_STAR = anyOf(
   ],
   'u',
 )
-const DOWN = /\b(?:is\s+)?(?:down|crashed|dead|failed|offline)\b/i
+/** `down`, `crashed`, `is offline` */
+export const DOWN = /\b(?:is\s+)?(?:down|crashed|dead|failed|offline)\b/i
 const UP = /\bup\b/i
 /** The role "follower", which is ignored. If it is numbered, as in `Follower 1:`, it is a label and does not match. */
 const FOLLOWER = /\b(?:possible\s+)?followers?\b(?!\s*\d+\s*:)/i

@@ -8,6 +8,14 @@ test.for([
   ['┌────┬───┬───┐\n│ S1 │ 1 │ 2 │\n├────┼───┼───┤\n│ S2 │ 1 │   │\n└────┴───┴───┘', 'S1: 1 2\nS2: 1'],
   ['S1: 1 1 2  <- leader, just elected\nS2: 1 1  // missed the last one', 'S1: 1 1 2 leader\nS2: 1 1'],
   ['Here are my logs after the crash:\nS1: 10 12 (was cut off)\nS2: 10', 'S1: 10 12\nS2: 10'],
+  ['| Server | Log |\n|---|---|\n| S1 | 144 |\n| S2 | 13 |', 'S1: 1 4 4\nS2: 1 3'],
+  ['S1: 1 2 (leader, term 3)\nS2: 1 (crashed)\nS3: 1 // slow', 'S1: 1 2 leader term 3\nS2: 1 down\nS3: 1'],
+  ['S1: 1 2 <- current leader, I think\nS2: 1 (missing entry 2)', 'S1: 1 2 leader\nS2: 1'],
+  ['Question 3: consider these logs\nS1: 1 4\nS2: 1', 'S1: 1 4\nS2: 1'],
+  ['index 123\nS1: 144\nS2: 134', 'S1: 1 4 4\nS2: 1 3 4'],
+  ['S1：144\nS2：134', 'S1: 1 4 4\nS2: 1 3 4'],
+  ['- **S1**: 144,\n- **S2**: 134.', 'S1: 1 4 4\nS2: 1 3 4'],
+  ['S1: 144; S2: 134', 'S1: 1 4 4\nS2: 1 3 4'],
 ] as const)('%j is refused, but has a likely reading', ([text, meant]) => {
   const expected = parseClusterLogs(meant)
   expect(parseClusterLogs(text).ok).toBe(false)

@@ -1,37 +1,48 @@
 // The parser never guesses silently. When it refuses a text, these guesses look for a reading that the user can accept.
 
 import type { LogBoardState } from '#analysis/logs/board.ts'
+import { DOWN, LEADER } from './board-line.ts'
 import { MAX_BOARD_TEXT_LENGTH, parseClusterLogs } from './board-text.ts'
 
 /** A remark at the end of a line, after a comment sign, an arrow or a dash, or in brackets. */
-const TRAILING_REMARK =
-  /\s+(?:(?:\/\/|#|<-+|←|-{1,2}|[–—])\s*\p{L}.*|[([（]\p{L}[\p{L}\s,.'’!?-]*[)\]）]\s*)$/u
+const TRAILING_REMARK = /\s+(?:(?:\/\/|#|<-+|-+>|[←→]|-{1,2}|[–—])\s*\p{L}.*|[([]\p{L}[^()[\]]*[)\]]\s*)$/u
+/** A remark that starts by saying that its server leads or is down. */
+const STATUS_REMARK = new RegExp(String.raw`^\P{L}*(${LEADER.source}|${DOWN.source})`, 'iu')
+/** A row that only names a table's columns. */
+const TABLE_HEADER = /^(?:\P{L}*(?:servers?|nodes?|logs?|entries|terms|服务器|节点|日志)){2,}[^\p{L}\d]*$/iu
+/** A comment, or a line with three words in a row and no number after them. */
+const PROSE = /^\s*(?:\/\/|#)|^(?:\D*|\p{L}{4,} \d+[:.]\D*)\p{L} \p{L}+ \p{L}\D*$/u
+/** Several digits that are not the value of a keyword or part of a name. */
+const DIGIT_RUN = /(?<=^|[\s:=[])(?<!(?:term|commit ?(?:index)?|node|server)\W*)\d{2,}(?=$|[\s\]])/gi
 
 /** Each guess is applied on top of those before it, so the mildest come first. */
 const GUESSES: readonly ((line: string) => string)[] = [
-  // A table's borders
-  (line) => (/[\p{L}\d]|^\s*-\s*$/u.test(line) ? line.replace(/[\u2500-\u257f|]/g, ' ') : ''),
-  // A remark, of which the board understands two words
-  (line) => line.replace(TRAILING_REMARK, (remark) => ` ${/^\W*(leader|down)\b/i.exec(remark)?.[1] ?? ''}`),
-  // A comment, or a heading in prose
-  (line) => (/^\s*(?:\/\/|#)|^[^\d]*\p{L} \p{L}+ \p{L}[^\d]*$/u.test(line) ? '' : line),
-  // Terms without spaces, as in `S1: 144`
+  // A table's borders and header
   (line) =>
-    line.replace(/(?<=^|[\s:=[])(?<!(?:term|commit|index|node|server)\W*)\d{2,}(?=$|[\s\]])/gi, spaceOut),
+    /[\p{L}\d]|^\s*-\s*$/u.test(line) && !TABLE_HEADER.test(line)
+      ? line.replace(/[\u2500-\u257f|]/g, ' ')
+      : '',
+  // A list's bullets and punctuation, and bold type
+  (line) => line.replace(/^\s*[-•]\s+(?=[\p{L}*])|\*\*|[,.。]\s*$/gu, ''),
+  // A remark that the board does not understand
+  (line) =>
+    parseClusterLogs(line).ok
+      ? line
+      : line.replace(TRAILING_REMARK, (remark) => ` ${STATUS_REMARK.exec(remark)?.[1] ?? ''}`),
+  // A comment, or a heading in prose
+  (line) => (PROSE.test(line) ? '' : line),
+  // Terms without spaces, as in `S1: 144`
+  (line) => line.replace(DIGIT_RUN, (digits) => [...digits].join(' ')),
 ]
 
 /** Returns the logs that a refused text probably means, or `null` if no guess makes it readable. */
 export function findLikelyReading(text: string): LogBoardState | null {
   if (text.length > MAX_BOARD_TEXT_LENGTH) return null
-  let lines = text.split(/[\r\n]+/)
+  let lines = text.normalize('NFKC').split(/[\r\n]+|;(?=\s*\p{L}[\p{L}\d]*:)/u)
   for (const guess of GUESSES) {
     lines = lines.map(guess)
     const result = parseClusterLogs(lines.join('\n'))
     if (result.ok) return result.board
   }
   return null
-}
-
-function spaceOut(digits: string): string {
-  return [...digits].join(' ')
 }
