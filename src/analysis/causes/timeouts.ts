@@ -106,7 +106,7 @@ function explainElectionTimeout(
   replay(history, firstEvent, timeout, leadership, messages)
 
   if (leadership.periods.length > 0) {
-    const wait = { follower: id, duration, event: timeout.event - 1 }
+    const wait = { follower: id, duration, resetEvent: timeout.cause, event: timeout.event - 1 }
     return explainMissedHeartbeats(world, wait, leadership.periods, messages)
   }
   const { currentTerm: term } = hostOf(world, id).server
@@ -178,7 +178,8 @@ interface HeartbeatWait {
   readonly follower: ServerId
   /** In µs of simulated time. */
   readonly duration: number
-  /** The last event before the timeout. */
+  /** The event that reset the timer, and the last event before the timeout. */
+  readonly resetEvent: number
   readonly event: number
 }
 
@@ -197,6 +198,8 @@ function explainMissedHeartbeats(
   const faults = messages
     .listFaults(world)
     .filter(({ kind, to }) => to === wait.follower && isHeartbeat(kind))
+    // The heartbeat that reset the timer has made up for one that the network lost before.
+    .filter(({ problem, event }) => problem !== 'Loss' || event > wait.resetEvent)
   const leaderCauses = periods.flatMap((period) => {
     const linkFaults = faults.filter(({ from }) => from === period.leader)
     return [

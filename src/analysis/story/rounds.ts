@@ -93,6 +93,7 @@ export class RoundBuilder {
     if (similar !== undefined && !joins && !(continuesEvent && isBallot(beat)) && isEcho(beat, between))
       return
     if (joins) beats.splice(index, 1)
+    if (joins && between.length > 0) this.restInFlight(index - 1)
     if (!joins || between.length > 0) this.endLatest(beat)
     beats.push(joins ? joinBeats(similar, beat) : beat)
   }
@@ -129,6 +130,13 @@ export class RoundBuilder {
     this.beats.push({ ...beat, rest, quietAt: (beat.quietAt ?? 0) <= at ? beat.quietAt : fallback })
   }
 
+  /** Playback no longer waits before a beat that another has passed, so the rest that ended there needs its own time. */
+  private restInFlight(index: number): void {
+    const beat = this.beats[index]
+    if (beat?.rest.eventCount !== undefined && beat.rest.at > beat.position.at)
+      this.beats[index] = { ...beat, rest: { at: beat.rest.at - 1 } }
+  }
+
   private postponeQuiet(sentAt: number): void {
     const { beats, busyUntil } = this
     const beat = beats.at(-1)
@@ -139,8 +147,12 @@ export class RoundBuilder {
   }
 }
 
-const isAboutOneServer = ({ topic, stage }: Beat): boolean =>
-  topic === 'electionRule' || stage === 'newTerm' || stage === 'announce'
+/** Whether a beat's sentence has no plural: a rule as one server applies it, or a vote that breaks one. */
+const isAboutOneServer = ({ topic, stage, facts }: Beat): boolean =>
+  topic === 'electionRule' ||
+  stage === 'newTerm' ||
+  stage === 'announce' ||
+  (topic === 'voteGranted' && findRecord(facts, 'BugTriggered') !== undefined)
 
 /** Whether a straggler of a round that has been told is not worth a beat, given the beats since. */
 function isEcho(beat: Beat, since: readonly Beat[]): boolean {

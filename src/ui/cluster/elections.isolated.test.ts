@@ -17,7 +17,6 @@ import {
   change,
   crash,
   cut,
-  put,
   restart,
   type Step,
   shortRun,
@@ -136,7 +135,10 @@ test('a step of version 1.4 still finds its rest in an election', async () => {
     expect(found).toEqual(expected)
 })
 
-test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))(
+/** Several votes that break a rule, a needless retry, a candidate with no peers, and a reply that rejects nothing. */
+const UNUSUAL_SEEDS = [161, 185, 280, 299]
+
+test.for([...new Set([...UNUSUAL_SEEDS, ...range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT)])])(
   'the elections of random run %i are told truly and completely',
   { tags: 'slow' },
   async (seed) => {
@@ -164,7 +166,7 @@ function createContestedRun(seed: number): Scenario {
     const choices: Act[][] = [
       [timeOut(a), timeOut(b)],
       [crash(a), restart(a)],
-      [cut(a, b), put(a)],
+      [cut(a, b), { kind: 'Command', server: a, command: { kind: 'Put', key: 'x', value: `${i}` } }],
       [transfer(a, b)],
       [change([], [a]), timeOut(b)],
     ]
@@ -184,7 +186,15 @@ async function stepAndCheck(scenario: Scenario, selected?: number): Promise<Seen
   return rests
 }
 
-const VOTE_IDS: readonly Claim['id'][] = ['voted', 'groupVoted', 'holdsVotes']
+/** A vote that breaks a rule is told as that bug. */
+const VOTE_IDS: readonly Claim['id'][] = [
+  'voted',
+  'groupVoted',
+  'holdsVotes',
+  'voteTwice',
+  'voteWithoutComparing',
+  'compareLengthOnly',
+]
 
 /** Lists the votes that a winner counts in an event but that were not told before, and a step-down without its cause. */
 function listUntold(event: number, events: readonly WatchedEvent[], rests: readonly SeenRest[]): string[] {

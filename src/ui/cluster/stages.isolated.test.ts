@@ -68,10 +68,16 @@ test('a leader that is elected again has no send stage for its old entry (§5.4.
   expect((await stepper.press(1, 1))[0]?.caption?.stage).toBe('backUp')
 })
 
+test(
+  'stepping gets past a request in flight, although the beat that cut it short is told later',
+  { tags: 'slow' },
+  () => checkStages(randomRun(238).scenario),
+)
+
 test('the sentences of stages are true in every unusual situation', { tags: 'slow' }, async () => {
   const reached = new Set<string>()
-  // The first seeds are known to reach them all.
-  for (const seed of new Set([...range(12), ...SEEDS])) {
+  // The first seeds are known to reach them all. In 30 and 165, a timeout has a tempting but wrong cause.
+  for (const seed of new Set([...range(12), 30, 165, ...SEEDS])) {
     const rests = await stepAndCheckClaims(createEventfulRun(seed), 120)
     for (const situation of rests.flatMap(listSituations)) reached.add(situation)
   }
@@ -129,9 +135,8 @@ function listUntoldStages(expected: readonly ExpectedStage[], rests: readonly Se
       const name = claims.some(({ id }) => id === 'stepsDownForHigherTerm' || id === 'takesTermAndStepsDown')
         ? 'stepDown'
         : caption?.stage
-      return (
-        i > previous && names.includes(name ?? '') && caption?.neighbors.some((one) => one.event === event)
-      )
+      const records = caption?.messages ?? caption?.neighbors ?? []
+      return i > previous && names.includes(name ?? '') && records.some((one) => one.event === event)
     })
     previous = Math.max(previous, index)
     return index === -1

@@ -129,7 +129,7 @@ export const STATE_MESSAGES = {
   votesLate: msg('Votes for {server} did not arrive in time.'),
   votesAwaitedDisk: msg('A slow disk held up votes for {server}.'),
   wasPaused: msg('{server} was paused and sent nothing.'),
-  wasLeftOut: msg('{server} was removed, so it gets no heartbeats.'),
+  wasLeftOut: msg('{server} is not a member, so it gets no heartbeats.'),
   clockIsFast: msg('{server}’s clock runs fast.'),
   clockIsSlow: msg('{server}’s clock runs slow.'),
 

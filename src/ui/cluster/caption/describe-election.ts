@@ -43,7 +43,7 @@ export function describeElectionStage(
     case 'BecameCandidate':
       return describeCampaign(fact, listServersWith(fact.kind, records), frame, ordinary)
     case 'TermAdopted':
-      return describeNewTerm(fact)
+      return describeNewTerm(fact, frame)
     case 'VoteGranted':
     case 'VoteRefused':
     case 'PreVoteRefused':
@@ -73,7 +73,8 @@ function describeCampaign(
   ordinary: readonly Claim[],
 ): Claim[] | null {
   const candidate = getServer(frame, fact.server)
-  if (fact.keepsTerm || candidate.votedFor !== candidate.id || candidate.peers.length === 0) return null
+  const isAnyoneAlone = servers.some((id) => getServer(frame, id).peers.length === 0)
+  if (fact.keepsTerm || candidate.votedFor !== candidate.id || isAnyoneAlone) return null
   const values = { servers, count: servers.length, server: fact.server, term: fact.term }
   // A follower's timeout has had its own stage.
   const cause = isFollowerTimeout(fact) || servers.length > 1 ? [] : ordinary.slice(1, 2)
@@ -90,9 +91,13 @@ const SOURCES_OF_TERM: Partial<Record<MessageKind, StageClaimId>> = {
   AppendEntriesReply: 'learnsTermFromRejection',
 }
 
-function describeNewTerm({ server, term, from, message, role }: FactOfKind<'TermAdopted'>): Claim[] | null {
+function describeNewTerm(
+  { server, term, from, message, role }: FactOfKind<'TermAdopted'>,
+  { settings }: Frame,
+): Claim[] | null {
   const source = SOURCES_OF_TERM[message]
-  if (source === undefined) return null
+  // With this bug, a reply from a higher term need not be a rejection.
+  if (source === undefined || (message === 'AppendEntriesReply' && settings.acceptStaleLeader)) return null
   const values = { server, term, sender: from }
   const headline = stageClaim(source, values)
   if (role === 'leader') return [headline, stageClaim('takesTermAndStepsDown', values)]
@@ -197,7 +202,8 @@ function wasAskedAgain(
       ((from === server && to === voter) || (from === voter && to === server)),
   )
   const requests = exchange.filter(({ kind, from }) => kind === 'RequestVote' && from === server)
-  return requests.length > 1 && exchange.some(({ lossReason }) => lossReason)
+  const firstReply = exchange.find(({ kind, from }) => kind === 'RequestVoteReply' && from === voter)
+  return requests.length > 1 && [requests[0], firstReply].some((message) => message?.lossReason)
 }
 
 function describeSplit(

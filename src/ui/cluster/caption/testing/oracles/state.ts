@@ -5,7 +5,9 @@ import type { LoggedCommand } from '#content/narration/command-list.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { BUG_IDS } from '#core/bugs/bugs.ts'
+import { listMembers } from '#core/raft/model/configuration.ts'
 import type { Message } from '#core/raft/model/messages.ts'
+import { currentConfiguration } from '#core/raft/model/server.ts'
 import { isMajority } from '../evidence.ts'
 import type { StatedValues, StateEvidence, StateOracle } from '../state-evidence.ts'
 import type { Flight } from '../timer-log.ts'
@@ -157,7 +159,10 @@ const CAUSE_ORACLES = {
   votesAwaitedDisk: ({ server }, { timers }) =>
     timers.latest.some(({ held }) => [...held].some((message) => concernsVoteFor(message, server))),
   wasPaused: ({ server }, { timers }) => timers.latest.some(({ paused }) => paused.has(server)),
-  wasLeftOut: ({ server }, run) => !run.ids.includes(server),
+  // A new leader may lack the entry that added the server.
+  wasLeftOut: ({ server }, run) =>
+    !run.ids.includes(server) ||
+    run.leaders.some((id) => !listMembers(currentConfiguration(run.host(id).server)).includes(server)),
   clockIsFast: ({ server }, run) => run.host(server).clock.rate > 1000,
   clockIsSlow: ({ server }, run) => run.host(server).clock.rate < 1000,
 
