@@ -55,11 +55,11 @@ describe('the QR code of a scenario', () => {
     fallback: { to, kind: 'original scenario' },
   })
 
-  test('names the current step of a built-in one, unless it is edited', async () => {
+  test('names the step of a built-in one, unless it is edited or elsewhere', async () => {
     const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'figure-8') ?? expect.fail('no scenario')
     const { at } = scenario.steps.at(-1) ?? BLANK_STEP
     expect((await getTarget(viewAt(at, scenario))).to).toBe(`#/scenario/figure-8/${scenario.steps.length}`)
-    expect((await getTarget(viewAt(millis(0), scenario))).to).toBe('#/scenario/figure-8')
+    expect(await getTarget(viewAt(millis(0), scenario))).toEqual(encoded('#/scenario/figure-8'))
     expect(await getTarget({ ...scenario, script: [] })).toEqual(encoded('#/scenario/figure-8'))
   })
 
