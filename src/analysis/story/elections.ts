@@ -3,7 +3,7 @@
 import { findRecord } from '#core/simulation/history/records.ts'
 import { isElectionStage } from '../episodes/stages.ts'
 import type { Beat, Hindsight } from './beat.ts'
-import { type Category, ELECTION_TOPICS, isEssentialFact, isFaultTopic } from './topics.ts'
+import { type Category, ELECTION_TOPICS, isEssentialFact, isFaultTopic, needsCaption } from './topics.ts'
 
 /** Whether a beat is a server's answer to a request for its vote. */
 export const isBallot = ({ topic }: Category): boolean => topic === 'voteGranted' || topic === 'voteRefused'
@@ -62,11 +62,13 @@ export class ElectionPicker {
 }
 
 /** Names the turns that get their stage the first time: a split vote, a deposed leader and a refusal over logs. */
-function nameTurn({ stage, topic, kind, reason }: Beat): string | null {
+function nameTurn(beat: Beat): string | null {
+  const { stage, topic, kind, reason } = beat
   if (!isElectionStage(stage)) return null
   if (topic === 'splitVote' || topic === 'stepDown') return topic
   if (stage === 'compare') return kind === 'VoteGranted' ? null : stage
-  return reason === 'LogBehind' ? reason : null
+  // The stage of a vote does not say that the voter has withdrawn its own candidacy, but a summary does.
+  return reason === 'LogBehind' && !needsCaption(beat) ? reason : null
 }
 
 const findDecidedTerm = ({ facts }: Beat): number | undefined =>

@@ -135,9 +135,7 @@ function listInterruptedOutcomes(
 ): FactRecord[] {
   if (topic !== 'request' && !isFaultTopic(topic)) return []
   const previous = schedule.findBeat({ at, eventCount: event })
-  const isCutShort =
-    previous?.topic === 'commit' &&
-    at - previous.position.at <= (topic === 'request' ? frame.settings.latencyMin : 0)
+  const isCutShort = previous?.topic === 'commit' && at - previous.position.at <= frame.settings.latencyMin
   const first = countLeadingMatches(facts, (record) => record.at < (isCutShort ? previous.at : at))
   const end = countLeadingMatches(facts, (record) => record.event < event)
   return facts

@@ -100,6 +100,35 @@ test.each(
   ).toEqual(expect.arrayContaining(kinds.split(' ')))
 })
 
+test.for<[string, number, [ms: number, BarButton][]]>([
+  [
+    'a commit that waited for the next, when a crash comes first',
+    3,
+    [
+      [14_000, SEND],
+      [4000, SEND],
+      [4000, CRASH],
+      [4000, RESTART_S3],
+    ],
+  ],
+  [
+    'the withdrawal of a candidate that refuses its rival',
+    5,
+    [
+      [14_000, SPLIT],
+      [2744, SEND_TO_S3],
+      [6742, HEAL],
+      [18_476, SPLIT],
+    ],
+  ],
+])('the captions tell %s', { tags: 'slow' }, async ([, servers, presses]) => {
+  const viewing = await watchSequence({
+    servers,
+    presses: presses.map(([afterMs, button]) => ({ afterMs, button })),
+  })
+  expect(listOmissions(viewing).map(formatOmission)).toEqual([])
+})
+
 describe('the oracle', { tags: 'slow' }, () => {
   test('notices a caption that is removed, too brief, too late or about another server', async () => {
     const viewing = await watch([CRASH])
