@@ -123,8 +123,8 @@ export class RoundBuilder {
   private endLatest({ at, event }: Beat): void {
     const beat = this.beats.pop()
     if (beat === undefined) return
-    const rest =
-      beat.rest.eventCount === undefined && beat.rest.at >= at ? { at, eventCount: event } : beat.rest
+    const justBefore = at === beat.position.at ? beat.position : { at, eventCount: event }
+    const rest = beat.rest.eventCount === undefined && beat.rest.at >= at ? justBefore : beat.rest
     // Stepping looks for a stuck cluster at `quietAt`, and on a slow network, endless elections never fall quiet.
     const fallback = isCampaign(beat) && rest.at < at ? rest.at + 1 : null
     this.beats.push({ ...beat, rest, quietAt: (beat.quietAt ?? 0) <= at ? beat.quietAt : fallback })

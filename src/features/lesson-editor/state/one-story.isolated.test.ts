@@ -42,8 +42,11 @@ describe('stepping, replays and slides show the same stages', () => {
   test.for(SEEDS)('with the faults of seed %i', { tags: 'slow' }, (seed) =>
     checkStory(dropInvalidActs({ ...FRESH_SCENARIO, ...createRandomRun(seed) })),
   )
-  test.for(SEEDS)('with the settings and commands of seed %i', { tags: 'slow' }, (seed) =>
-    checkStory(dropInvalidActs(randomRun(seed).scenario)),
+  // In seed 32, another event comes at the very instant of a sending.
+  test.for([...new Set([32, ...SEEDS])])(
+    'with the settings and commands of seed %i',
+    { tags: 'slow' },
+    (seed) => checkStory(dropInvalidActs(randomRun(seed).scenario)),
   )
 })
 
