@@ -24,7 +24,7 @@ export class ElectionPicker {
 
   /** Returns the beat, a summary in fewer words, or `null` to leave it out. */
   pick(beat: Beat, hindsight: Hindsight): Beat | null {
-    const turn = nameTurn(beat)
+    const turn = nameTurn(beat, hindsight)
     const isFirst = turn !== null && !this.explained.has(turn)
     const isWorthTelling = beat.topic === 'electionRule' ? isFirst : this.isWorthTelling(beat, hindsight)
     if (!isWorthTelling) return null
@@ -62,13 +62,15 @@ export class ElectionPicker {
 }
 
 /** Names the turns that get their stage the first time: a split vote, a deposed leader and a refusal over logs. */
-function nameTurn(beat: Beat): string | null {
-  const { stage, topic, kind, reason } = beat
+function nameTurn(beat: Beat, { listAhead }: Hindsight): string | null {
+  const { stage, topic, kind, reason, position } = beat
   if (!isElectionStage(stage)) return null
   if (topic === 'splitVote' || topic === 'stepDown') return topic
+  // The stages of a refusal do not say that the voter has withdrawn its own candidacy, but a summary does.
+  const ofEvent = [beat, ...listAhead(0)].filter((other) => other.position.eventCount === position.eventCount)
+  if (ofEvent.some(needsCaption)) return null
   if (stage === 'compare') return kind === 'VoteGranted' ? null : stage
-  // The stage of a vote does not say that the voter has withdrawn its own candidacy, but a summary does.
-  return reason === 'LogBehind' && !needsCaption(beat) ? reason : null
+  return reason === 'LogBehind' ? reason : null
 }
 
 const findDecidedTerm = ({ facts }: Beat): number | undefined =>

@@ -7,7 +7,7 @@ const ELECTION_ENDINGS: readonly Topic[] = ['newLeader', 'splitVote', 'concessio
 
 /** Keeps a topic that repeats, as under load or in endless elections, out of the `main` level. */
 export class RepetitionLimit {
-  /** How many beats each topic has had. The beats of one term count once. */
+  /** How many beats each topic has had. The beats of one term count once, as do the catch-ups of one round. */
   private readonly counts = new Map<Topic, { readonly count: number; readonly term: number }>()
 
   /** Makes topics worth telling again after nothing has happened for a number of election timeouts. */
@@ -17,12 +17,15 @@ export class RepetitionLimit {
   }
 
   /** Counts a beat, and returns it, or `null` if its topic has worn off. */
-  pick(beat: Beat, { listAhead }: Hindsight): Beat | null {
+  pick(beat: Beat, { listAhead, previous, roundMicros }: Hindsight): Beat | null {
     const { topic, term, facts } = beat
     // After a crash, partition or other fault, everything is worth watching again.
     if (isFaultTopic(topic)) this.counts.clear()
     const before = this.counts.get(topic) ?? { count: 0, term: 0 }
-    const isCounted = term !== undefined && term <= before.term && !beat.kind.startsWith('PreVote')
+    const isSameTerm = term !== undefined && term <= before.term && !beat.kind.startsWith('PreVote')
+    const sharesCaption =
+      topic === 'catchUp' && previous?.topic === topic && beat.at - previous.at <= roundMicros
+    const isCounted = isSameTerm || sharesCaption
     if (!isCounted) this.counts.set(topic, { count: before.count + 1, term: term ?? 0 })
     if (!this.isWornOff(topic) || facts.some(({ fact }) => isUserCommandMilestone(fact))) return beat
     // An election whose start was told is told to its end, and so is the one that ends a long series.

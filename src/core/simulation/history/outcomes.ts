@@ -28,7 +28,7 @@ export function findArrival({ id, message }: InFlightMessage, world: World): Out
   const isCopy = id.copy > 0
   const wasTouched = world.setup.script.some(({ act }, i) => {
     if (i >= world.interventionCount || act.kind !== (isCopy ? 'Duplicate' : 'Delay')) return false
-    return isSameMessageId({ ...act.message, copy: id.copy }, id)
+    return isSameMessageId(isCopy ? { ...act.message, copy: id.copy } : act.message, id)
   })
   if (!wasTouched || !isServer(server)) return null
   return {

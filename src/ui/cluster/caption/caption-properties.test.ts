@@ -110,6 +110,7 @@ test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, { tags:
 test.each([
   [148, 'a leader adds a voter and commits that change on a minority within one event'],
   [480, 'a follower commits a wrong entry that precedes a right one'],
+  [484, 'the copy of a command is delayed, and not the original'],
 ])('every sentence is true in the random run with seed %i, in which %s', { tags: 'slow' }, (seed) => {
   const checker = new ClaimChecker()
   checkRandomRun(checker, seed)

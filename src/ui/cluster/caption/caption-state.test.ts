@@ -44,7 +44,8 @@ const FAULTS: readonly Intervention['kind'][] = [
   'Change',
   'SetLink',
 ]
-const ENDING_MS = 10_000
+/** The stretch in which endless elections must be explained. The stages of one repair can interrupt that for 25 s. */
+const ENDING_MS = 35_000
 const PATTERNS: readonly Claim['id'][] = ['electionsRepeat', 'deposeEachOther']
 
 test.for([
@@ -137,10 +138,16 @@ test('scripted runs reach every sentence, and each is true', { tags: 'slow' }, a
   await expect(`${transcript.join('\n\n')}\n`).toMatchFileSnapshot('testing/state-captions.txt')
 })
 
+/** A candidate withdraws and refuses over logs, and followers catch up twice after one fault. */
+const UNUSUAL_SEEDS = [497, 1811]
+
 test(`${RUN_COUNT} random runs are told truly and completely, and can be read`, { tags: 'slow' }, () => {
   const failures: string[] = []
   const readings: Reading[] = []
-  for (const seed of range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT)) {
+  for (const seed of new Set([
+    ...UNUSUAL_SEEDS,
+    ...range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT),
+  ])) {
     const setup = createRandomRun(seed)
     const samples = watchRun(setup, { stepMs: 400 })
     const found = [...listFailures(setup, samples), ...listOmittedChanges(setup, samples)]
@@ -258,11 +265,12 @@ function listOmittedChanges(setup: SimulationConfig, samples: readonly CaptionSa
 }
 
 /**
- * Whether a change is a step of an election that need not be told: a minority's second one, one without any majority, or any from the fourth term
- * since the last fault. `listFailures` checks that those are explained as a whole.
+ * Whether a change is a step of an election that need not be told: the second one of a minority or of removed servers,
+ * one without any majority, or any from the fourth term since the last fault.
+ * `listFailures` checks that those are explained as a whole.
  */
 function isRepetition(
-  { kind, event, repeatsEvent }: Change,
+  { kind, event, repeatsEvent, server }: Change,
   { script }: SimulationConfig,
   states: readonly ClusterState[],
 ): boolean {
@@ -274,8 +282,14 @@ function isRepetition(
   // A removed server still counts itself, but no other server does.
   const isRemoved = ({ name, majority }: ServerState) =>
     majority > 1 && !state.servers.some((other) => other.name !== name && other.reachable.includes(name))
-  const hasMajority = state.servers.some((server) => canReachMajority(server) && !isRemoved(server))
-  const isFutile = repeatsEvent !== undefined || !hasMajority
+  const hasMajority = state.servers.some((one) => canReachMajority(one) && !isRemoved(one))
+  const wasRemoved = script.some(
+    ({ act }) => act.kind === 'ChangeMembers' && act.remove.some((id) => `S${id}` === server),
+  )
+  const isIgnoredAgain = state.servers.some(
+    ({ role, term }) => role === 'leader' && term + 2 <= highestTerm(state),
+  )
+  const isFutile = repeatsEvent !== undefined || !hasMajority || (wasRemoved && isIgnoredAgain)
   return isFutile || highestTerm(state) - highestTerm(atFault) >= 4
 }
 

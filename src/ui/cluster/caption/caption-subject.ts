@@ -135,7 +135,12 @@ function listInterruptedOutcomes(
 ): FactRecord[] {
   if (topic !== 'request' && !isFaultTopic(topic)) return []
   const previous = schedule.findBeat({ at, eventCount: event })
-  const isCutShort = previous?.topic === 'commit' && at - previous.position.at <= frame.settings.latencyMin
+  // The caption of a commit may have been waiting to sum it up with that of the leader's next entry.
+  const { leader = 0, last = 0 } = previous?.entries ?? {}
+  const mayHaveWaited = last < (frame.servers[leader - 1]?.lastIndex ?? 0)
+  const isCutShort =
+    previous?.topic === 'commit' &&
+    at - previous.position.at <= (topic === 'request' || mayHaveWaited ? frame.settings.latencyMin : 0)
   const first = countLeadingMatches(facts, (record) => record.at < (isCutShort ? previous.at : at))
   const end = countLeadingMatches(facts, (record) => record.event < event)
   return facts

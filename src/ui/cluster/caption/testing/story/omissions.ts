@@ -11,6 +11,8 @@ import type { CaptionSample, Viewing } from './viewer.ts'
 const READING_MS = 1000
 /** How soon after a change it must have been told. */
 const DEADLINE_MS = 5000
+/** The caption of a candidacy also waits while up to four rivals are seen to time out, to name them all. */
+const RIVALS_MS = 2400
 /** The last stretch of a viewing, in which the explanations of what is unsettled may take turns. */
 const ENDING_MS = 40_000
 
@@ -62,13 +64,14 @@ function checkChange(change: Change, samples: readonly CaptionSample[]): Omissio
   const later = listSamplesAfter(change.event, samples).filter((sample) => isOnScreen(change, sample))
   if (later.length === 0) return []
   const { atMs } = later[0] as CaptionSample
-  const timely = later.filter((sample) => sample.atMs < atMs + DEADLINE_MS)
+  const dueMs = atMs + (change.kind === 'candidacy' ? RIVALS_MS : 0)
+  const timely = later.filter((sample) => sample.atMs < dueMs + DEADLINE_MS)
   if (isReadable(change, timely)) return []
 
   const isInterrupted = timely.some((sample) => sample.isInterrupted)
   if (COMMAND_OUTCOMES.includes(change.kind))
     return isInterrupted && isReadable(change, later) ? [] : [{ ...change, atMs }]
-  if (isCutShort(change, timely, atMs) || isSummedUp(change, timely)) return []
+  if (isCutShort(change, timely, dueMs) || isSummedUp(change, timely)) return []
   if (change.repeatsEvent === undefined) return [{ ...change, atMs }]
 
   const summary = { kind: 'repeatedElections', atMs } as const
@@ -82,6 +85,7 @@ const STAGES_BEFORE: Partial<Record<Change['kind'], readonly InnerStage[]>> = {
   loss: ['request', 'roleChange', 'match'],
   catchUp: ['request', 'roleChange', 'match', 'delete'],
   commit: ['append'],
+  splitVote: ['roleChange', 'compare'],
 }
 
 const isOnScreen = ({ kind, event }: Change, { eventCount, stage }: CaptionSample): boolean =>

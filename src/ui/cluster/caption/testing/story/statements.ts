@@ -81,6 +81,7 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   twoLeaders: ['rivals', 'rivalsWithoutMajority', 'rivalsWithOneMajority'],
   missingEntries: ['lackCommands'],
   strayEntry: ['strayCommands', 'uncommittedCommands'],
+  manyEntriesDiffer: ['lackEntries', 'strayEntries', 'uncommittedEntries'],
   uncommittedEntry: ['uncommittedCommands', 'cannotCommitYet'],
   noReply: ['noReply', 'noReplyMayRetry', 'committedWithoutReply', 'lostWithoutReply', 'undelivered'],
 

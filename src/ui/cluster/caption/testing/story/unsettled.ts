@@ -11,6 +11,7 @@ export interface Unsettled {
     | 'twoLeaders'
     | 'missingEntries'
     | 'strayEntry'
+    | 'manyEntriesDiffer'
     | 'uncommittedEntry'
     | 'noReply'
   readonly server?: string
@@ -36,13 +37,18 @@ export function listUnsettled(cluster: ClusterState, changes: readonly Change[])
 /** The leader that can reach a majority. At rest, there is one unless the majority is lost. */
 type WorkingLeader = ServerState | undefined
 
+/** If more entries than this differ, a caption need not name their commands. */
+const MAX_NAMED = 4
+
 /** Compares a log with the leader's, or else with the committed entries. Stray entries explain the missing ones. */
 function listLogDifferences(server: ServerState, leader: WorkingLeader, cluster: ClusterState): Unsettled[] {
   const subject = { server: server.name, remedies: listWaysToRepair(server, leader, cluster) }
   const strays = leader === undefined ? [] : server.log.filter((entry) => !hasEntry(leader.log, entry))
+  if (strays.length > MAX_NAMED) return [{ kind: 'manyEntriesDiffer', ...subject }]
   if (strays.length > 0) return strays.map(({ command }) => ({ kind: 'strayEntry', command, ...subject }))
-  const isComplete = (leader?.log ?? cluster.committed).every((entry) => hasEntry(server.log, entry))
-  return isComplete ? [] : [{ kind: 'missingEntries', ...subject }]
+  const missing = (leader?.log ?? cluster.committed).filter((entry) => !hasEntry(server.log, entry))
+  if (missing.length === 0) return []
+  return [{ kind: missing.length > MAX_NAMED ? 'manyEntriesDiffer' : 'missingEntries', ...subject }]
 }
 
 /** Without a leader, the entries of any log may yet be committed. */
