@@ -634,8 +634,10 @@ const anyAction = fc.oneof(
   { weight: 2, arbitrary: fc.constantFrom('undo', 'redo', 'reload', 'switch views') },
 )
 
-test('no sequence of edits, pastes, added runs, undos and reloads loses anything', { tags: 'slow' }, () => {
-  const check = (
+test('no sequence of edits, pastes, added runs, undos and reloads loses anything', {
+  tags: 'slow',
+}, async () => {
+  const check = async (
     actions: readonly (typeof anyAction extends fc.Arbitrary<infer Action> ? Action : never)[],
   ) => {
     let editor = open(SAMPLE_LESSON)
@@ -667,11 +669,16 @@ test('no sequence of edits, pastes, added runs, undos and reloads loses anything
       expect(new Set(file.images.keys())).toEqual(new Set(listImages(saved).map(({ id }) => id)))
       expect(saved).toMatchObject({ title: 'Week 1', minutes: 12, recap: ['A leader needs a majority.'] })
     }
+    // Otherwise the saves of a long sweep pile up, and outlast the test.
+    await finishPendingWork()
   }
-  fc.assert(fc.property(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check), {
-    seed: FUZZ_SEED,
-    numRuns: byTestSize({ full: 50, long: 1500 }),
-  })
+  await fc.assert(
+    fc.asyncProperty(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check),
+    {
+      seed: FUZZ_SEED,
+      numRuns: byTestSize({ full: 50, long: 1500 }),
+    },
+  )
 })
 
 test('whatever is typed into a field is read back as it is shown', { tags: 'slow' }, () => {
