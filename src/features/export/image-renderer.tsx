@@ -19,6 +19,7 @@ import type { PictureSubject } from '#ui/cluster/scene/subject.ts'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
 import { CAPTION_BAND_HEIGHT_PX, type ExportCaption, renderCaptionBand } from './caption-band.ts'
+import '#ui/cluster/ring/drawing/highlights.css'
 import '#ui/images/offscreen.css'
 
 /** The views that an exported image can include, in layout order. */
