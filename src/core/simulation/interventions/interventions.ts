@@ -401,7 +401,14 @@ function executeOnMessage(world: SimulationEventContext, intervention: MessageIn
     case 'Delay':
       network.delay(flight, intervention.by, world.now)
       refreshMessageRecords(world)
-      return world.fact({ kind: 'MessageDelayed', from, to, message, by: intervention.by })
+      return world.fact({
+        kind: 'MessageDelayed',
+        from,
+        to,
+        message,
+        by: intervention.by,
+        ...(flight.id.copy > 0 && { copy: flight.id.copy }),
+      })
     case 'Expedite': {
       const by = Math.min(intervention.by, flight.arrivesAt - world.now) as Micros
       network.delay(flight, -by as Micros, world.now)

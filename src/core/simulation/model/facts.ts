@@ -261,7 +261,8 @@ export type MessageFact = {
   | { readonly kind: 'MessageLost'; readonly why: MessageLossReason }
   /** The recipient is paused, so the message waits in its inbox. */
   | { readonly kind: 'MessageHeld' }
-  | { readonly kind: 'MessageDelayed'; readonly by: Micros }
+  /** `copy` is that of the message's ID. It is absent for the original. */
+  | { readonly kind: 'MessageDelayed'; readonly by: Micros; readonly copy?: number }
   /** `byHand` is true if an intervention made the copy, and false if the network did so at random. */
   | { readonly kind: 'MessageDuplicated'; readonly byHand: boolean }
   /** The message arrives `by` µs sooner, or immediately if there is no `by`. */

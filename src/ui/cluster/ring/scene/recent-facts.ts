@@ -121,6 +121,7 @@ export function isMessageHeld(
   for (let i = first; i < factCount && facts[i]?.at === legStartsAt; i++) {
     const { fact } = facts[i] as FactRecord
     if (fact.kind !== 'MessageDelayed' || fact.from !== id.from || fact.to !== id.to) continue
+    if ((fact.copy ?? 0) !== id.copy) continue
     if (fact.message === message.kind && legStartsAt + fact.by <= arrivesAt) return now < arrivesAt
   }
   return false

@@ -13,7 +13,7 @@ import type { Message, PreVote, RequestVote } from '#core/raft/model/messages.ts
 import { copyServer, currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import { ELECTION_BUG_TEXT } from '#core/scenario/bugs/elections.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isEditKind } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
@@ -276,10 +276,10 @@ function checkShortForms([longest, ...shortForms]: readonly Label[]): void {
 }
 
 /** Replaces each card of one of `facts` with its longest form for the oracle. `checkShortForms` covers the others. */
-function withLongestCards(scene: RingScene, facts: readonly Fact[]): RingScene {
+function withLongestCards(scene: RingScene, facts: readonly FactRecord[]): RingScene {
   const decisions = scene.decisions.map((decision) => {
-    const forms = facts.map((fact) => listCards(fact)).find((cards) => cards.includes(decision.label))
-    return { ...decision, label: forms?.[0] ?? decision.label }
+    const record = facts.findLast(({ fact }) => listCards(fact).includes(decision.label))
+    return { ...decision, label: (record && listCards(record.fact)[0]) ?? decision.label }
   })
   return { ...scene, decisions }
 }
@@ -293,7 +293,7 @@ function check(scenario: Scenario, seen: Set<string>, quickEvents = 60): void {
     const isPartitioned = scene.sides.length > 0
     const facts = moment.frame.lastEvent?.facts ?? []
     for (const fact of facts) checkShortForms(listCards(fact))
-    oracle.step(isPartitioned ? withLongestCards(scene, facts) : scene, (serial) =>
+    oracle.step(isPartitioned ? withLongestCards(scene, moment.facts) : scene, (serial) =>
       scene.messages.flatMap(({ flight }) =>
         flight.serial === serial ? listMessageLabels(flight, context) : [],
       ),
