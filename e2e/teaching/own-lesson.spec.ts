@@ -80,14 +80,18 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await use(button(page, 'Create lesson'))
   await expect(thumbnails(page)).toHaveCount(slideCount)
   await use(thumbnails(page).nth(3))
-  await expect(thumbnails(page).nth(3)).toHaveAccessibleName(/^4\. S\d is the leader/)
-  await expect(field(page, 'Text')).toHaveValue(/make a majority: 3 of 5/)
+  await expect(thumbnails(page).nth(3)).toHaveAccessibleName(/^4\. S\d raises its term to 2/)
+  await expect(field(page, 'Text')).toHaveValue(/votes for itself/)
   const episodes = await readTitles(page)
   expect(episodes).toEqual(
     expect.arrayContaining(
-      [/partitioned/, /S3 cannot commit x←1/, /reach each other again/, /S3 learns of term/].map((title) =>
-        expect.stringMatching(title),
-      ),
+      [
+        /partitioned/,
+        /is the leader of term 2/,
+        /S3 cannot commit x←1/,
+        /reach each other again/,
+        /S3 learns of term/,
+      ].map((title) => expect.stringMatching(title)),
     ),
   )
   expect(episodes.at(-1)).toContain('x←1')
