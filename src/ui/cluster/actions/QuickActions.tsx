@@ -247,8 +247,9 @@ function ReplayButton() {
       disabledReason={disabledReason}
       onClick={replay}
     >
-      <span className="replay-label">{presenting ? t('Replay') : label}</span>
-      <span className="replay-label short">{t('Replay')}</span>
+      <span className="replay-label" data-short={t('Replay')}>
+        <span>{presenting ? t('Replay') : label}</span>
+      </span>
     </Button>
   )
 }
