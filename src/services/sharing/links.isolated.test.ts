@@ -4,7 +4,7 @@ import type { Episode } from '#analysis/episodes/episode.ts'
 import { includeSteps } from '#content/lessons/include.ts'
 import { BLANK_LESSON, BLANK_STEP, type Lesson } from '#content/lessons/lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -72,6 +72,8 @@ describe('the QR code of a scenario', () => {
     expect(await getTarget(saved)).toEqual({ to: fragment, fallback: null })
     expect(await getTarget(viewAt(millis(6), saved, 1))).toEqual(encoded(fragment))
     expect(await getTarget(viewAt(millis(5), saved, 2))).toEqual(encoded(fragment))
+    const selection = { kind: 'server', server: serverId(2) } as const
+    expect(await getTarget({ ...saved, view: { ...saved.view, selection } })).toEqual(encoded(fragment))
     expect((await getTarget({ ...saved, servers: 3 })).to).not.toBe(fragment)
   })
 })

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { getPageDocument } from '../routing/page-document.ts'
@@ -9,7 +10,7 @@ import { getLinkReach } from './public-address.ts'
 interface PageScenarioLink {
   /** The URL fragment that `buildPublicUrl` turns into the page's address. */
   readonly fragment: string
-  /** Whether the page opens at the same playback position as the scenario to share. */
+  /** Whether the page opens on the same position, beat and selection as the scenario to share. */
   readonly isSameMoment: boolean
 }
 
@@ -31,7 +32,6 @@ export async function findPageScenario(scenario: Scenario): Promise<PageScenario
   if (original !== current) return null
   const savedView = saved.scenario.view
   // If the page gives no `skip`, the time decides.
-  const isSameEventCount = savedView.skip === null || savedView.skip === view.skip
-  const isSameMoment = savedView.at === view.at && isSameEventCount && savedView.stage === view.stage
+  const isSameMoment = dequal({ ...savedView, skip: savedView.skip ?? view.skip }, view)
   return { fragment: link.fragment, isSameMoment }
 }
