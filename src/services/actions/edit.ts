@@ -17,6 +17,7 @@ import {
 import { type Intervention, isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import { applyEditOperation, type EditOperation, type UndoEntry } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
@@ -122,8 +123,11 @@ export function renameScenario(run: Run, name: string): void {
     const setName = (draft: Draft<Scenario>) => {
       draft.name = name
     }
+    const { seekTarget } = run.player
+    const { stage } = getViewStateToSave(run)
     // Undo and redo both return to `position`, while a seek that is under way continues to its target.
-    editScenario(run, position, position, setName, run.player.seekTarget ?? undefined)
+    editScenario(run, position, position, setName, seekTarget ?? undefined)
+    if (seekTarget === null && stage !== undefined) void run.player.seek(toRunPosition(position), stage)
   })
 }
 

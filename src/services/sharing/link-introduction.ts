@@ -10,6 +10,7 @@ import { moveView, type Scenario, type ScenarioViewState } from '#core/scenario/
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
 import { beforeEventsAt, toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { WHOLE_EVENT } from '#engine/client/run/stage-names.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { autoplay } from '../actions/playback.ts'
 import { getLinkIntroductionStore, type LinkIntroduction } from './link-state.ts'
@@ -96,7 +97,8 @@ export const playToView = ({ player }: Run, view: ScenarioViewState): Promise<vo
 
 /** Says that a run has opened without the stage that its link names, if so. Call it once the view is displayed. */
 export function describeMissingStage({ player }: Run, { stage }: ScenarioViewState): string {
+  if (stage === undefined || stage === WHOLE_EVENT) return ''
   const position = player.getMoment()?.position
-  const isMissing = stage !== undefined && position !== undefined && !player.findStageRest(position, stage)
+  const isMissing = position !== undefined && !player.findStageRest(position, stage)
   return isMissing ? t('The step that was shared does not occur here, so the link opens at its event.') : ''
 }

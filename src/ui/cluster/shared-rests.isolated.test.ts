@@ -5,13 +5,16 @@
 import { range } from 'd3-array'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
+import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
-import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { FRESH_SCENARIO, moveView, type Scenario } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { buildPutCommand, clientRequest, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
+import { renameScenario } from '#services/actions/edit.ts'
+import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { describeMissingStage } from '#services/sharing/link-introduction.ts'
 import { encodeRunLink } from '#services/sharing/share.ts'
 import { createRandomRun, dropInvalidActs } from './caption/testing/fault-runs.ts'
@@ -79,6 +82,26 @@ test('the title gives away nothing that comes after the shared rest', async () =
     name: 'The servers hold an election',
     view: { stage: 'campaign' },
   })
+})
+
+test('a command that is shown whole opens whole, while a link from 1.4 still opens before it is sent', async () => {
+  const [sender, recipient] = [await open(FRESH_SCENARIO), await open(FRESH_SCENARIO)]
+  await sender.run.player.seek({ kind: 'time', at: millis(400) })
+  requestQuickAction(sender.run, 'send')
+  await expect.poll(async () => (await see(sender)).stage).toBe('append')
+  await sender.run.player.seek(toRunPosition(getViewStateToSave(sender.run)))
+  const shared = await expectSameThroughLink(sender, recipient)
+  expect((await see(recipient)).stage).toBeUndefined()
+  await recipient.run.open({ ...shared, view: moveView(shared.view, shared.view) })
+  expect((await see(recipient)).stage).toBe('append')
+})
+
+test('naming a run before sharing it keeps the rest', async () => {
+  const sender = await open(FRESH_SCENARIO)
+  await sender.press(1, 1)
+  const seen = await see(sender)
+  renameScenario(sender.run, 'What happens next?')
+  expect(await see(sender)).toEqual(seen)
 })
 
 /** Shares a pause in every 0.7 s of Auto speed, and returns the stages that the links name. */

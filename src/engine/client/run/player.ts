@@ -21,7 +21,7 @@ import { Playhead } from './playhead.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import { type PlayToOptions, SharedClockFollower, type SharedPlaybackClock } from './shared-clock.ts'
-import { parseStageName } from './stage-names.ts'
+import { isAtUsersAppend, parseStageName } from './stage-names.ts'
 import type { RestKind, RunState } from './state.ts'
 import { ViewingClock, type ViewingTime } from './viewing-clock.ts'
 
@@ -406,11 +406,8 @@ export class Player {
    * user can then act after the leader has appended the entry, and before it sends it.
    */
   private pauseBetweenAppendAndSend(frame: Frame): void {
-    const { lastEventAt, eventCount, lastEvent } = frame
-    const hasUserAppendedCommand =
-      lastEvent?.trigger?.kind === 'Act' && lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
-    const isPausedAtEvent = this.now === lastEventAt && !this.state.getState().playing
-    if (!hasUserAppendedCommand || !isPausedAtEvent) return
+    const { lastEventAt, eventCount } = frame
+    if (!isAtUsersAppend(frame, this.now) || this.state.getState().playing) return
     if (this.isFollowing() || this.isPacedByLesson()) return
     const schedule = this.getSteppingSchedule()
     this.clock.displayed = {

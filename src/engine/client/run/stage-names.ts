@@ -3,14 +3,27 @@
 
 import type { Level } from '#analysis/story/beat.ts'
 import { comparePositions } from '#analysis/story/position.ts'
+import type { Frame } from '../../protocol/protocol.ts'
 import { findStageRest, getStepStage } from '../schedule/stage-rests.ts'
 import type { PlaybackMoment } from './moment.ts'
 import type { RunState } from './state.ts'
 
 const MAIN_LEVEL_PREFIX = 'main/'
 
+/** Names the whole of an event that would open at its first stage without a name. See `isAtUsersAppend`. */
+export const WHOLE_EVENT = 'main/whole'
+
+/** Whether the user has just given a leader a command. A paused run then loads with the entry appended, but not sent. */
+export const isAtUsersAppend = ({ lastEvent, lastEventAt }: Frame, now: number): boolean =>
+  now === lastEventAt &&
+  lastEvent?.trigger?.kind === 'Act' &&
+  lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
+
 /** Names the beat that a moment shows, for `Player.seek`. Returns `undefined` if the position says enough. */
-export function nameShownStage(
+export const nameShownStage = (moment: PlaybackMoment, stepping: RunState['stepping']): string | undefined =>
+  nameBeat(moment, stepping) ?? (isAtUsersAppend(moment.frame, moment.now) ? WHOLE_EVENT : undefined)
+
+function nameBeat(
   { position, frame, schedule, beatsInView: [beat] }: PlaybackMoment,
   stepping: RunState['stepping'],
 ): string | undefined {
