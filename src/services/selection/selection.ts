@@ -16,6 +16,7 @@ import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import type { ClusterDiagramTool, LinkOrWall, RunState } from '#engine/client/run/state.ts'
+import { findSelectedServer } from '#engine/client/run/state.ts'
 import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
@@ -28,10 +29,6 @@ const FIRST_GROUP = 0
 
 /** Returns the id of the selected server, or `null` if no server is selected. */
 export const getSelectedServerId = (run: Run): ServerId | null => findSelectedServer(run.state.getState())
-
-/** Returns the same id as `getSelectedServerId`, but takes the run's state, for use as a store selector. */
-export const findSelectedServer = ({ selection }: RunState): ServerId | null =>
-  selection?.kind === 'server' ? selection.server : null
 
 /** Selects a server or message without opening its side panel; `null` clears the selection. */
 export function setSelection(run: Run, selection: SelectedServerOrMessage | null): void {

@@ -5,7 +5,7 @@
 import { range } from 'd3-array'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, moveView, type Scenario } from '#core/scenario/scenario.ts'
@@ -94,6 +94,31 @@ test('a command that is shown whole opens whole, while a link from 1.4 still ope
   expect((await see(recipient)).stage).toBeUndefined()
   await recipient.run.open({ ...shared, view: moveView(shared.view, shared.view) })
   expect((await see(recipient)).stage).toBe('append')
+})
+
+test('a rest opens as it was shared even if the selection has changed since the step', async () => {
+  const sender = await openAtStart(await loadReportedRun('for-slides'))
+  const recipient = await open(FRESH_SCENARIO)
+  const select = (server: number | null) =>
+    sender.run.state.setState({
+      selection: server === null ? null : { kind: 'server', server: serverId(server) },
+    })
+  await sender.press(1, 35)
+  const names = []
+  for (const [followed, selected] of [
+    [null, 3],
+    [null, 4],
+    [3, null],
+    [3, 4],
+    [4, 3],
+    [4, null],
+  ] as const) {
+    select(followed)
+    await sender.press(1, 1)
+    select(selected)
+    names.push((await expectSameThroughLink(sender, recipient)).view.stage?.split('/')[0])
+  }
+  expect(names).toEqual(['any', 'any', 'S3', 'S3', 'S4', 'S4'])
 })
 
 test('naming a run before sharing it keeps the rest', async () => {

@@ -22,7 +22,7 @@ import type { RunRecordsCache } from './record-cache.ts'
 import { reportErrorOnce } from './report-error.ts'
 import { type PlayToOptions, SharedClockFollower, type SharedPlaybackClock } from './shared-clock.ts'
 import { isAtUsersAppend, parseStageName } from './stage-names.ts'
-import type { RestKind, RunState } from './state.ts'
+import { findSelectedServer, type RestKind, type RunState } from './state.ts'
 import { ViewingClock, type ViewingTime } from './viewing-clock.ts'
 
 /**
@@ -212,13 +212,8 @@ export class Player {
 
   /** Returns the schedule for stepping, and makes it show the stages of the selected server from now on. */
   getSteppingSchedule(): PlaybackSchedule {
-    this.followedServer = this.selectedServer
+    this.followedServer = findSelectedServer(this.state.getState())
     return this.detailSchedule
-  }
-
-  private get selectedServer(): number | null {
-    const { selection } = this.state.getState()
-    return selection?.kind === 'server' ? selection.server : null
   }
 
   private get detailSchedule(): PlaybackSchedule {
@@ -270,13 +265,14 @@ export class Player {
     )
   }
 
-  private pauseAtStage(position: RunPosition, stage: string): Promise<void> {
+  private pauseAtStage(position: RunPosition, name: string): Promise<void> {
+    const { stage, level } = parseStageName(name)
     this.dropPlayTo()
     this.state.setState({ playing: false })
     return this.playhead.requestVia(position, (frame) => {
       const reached = { at: frame.time, eventCount: frame.eventCount }
-      const rest = this.followStage(frame, reached, stage)
-      if (rest !== null && parseStageName(stage).level === 'main') {
+      const rest = this.followStage(frame, reached, name)
+      if (rest !== null && level === 'main') {
         this.state.setState({ stepping: null })
         const { schedule } = this
         return void this.requestPosition(toSeekPosition(rest), { schedule, ms: schedule.viewingTimeOf(rest) })
@@ -294,13 +290,14 @@ export class Player {
     return findStageRest(this.clock.getSchedule(this.getTelling(level)), position, stage)
   }
 
-  /** Like `findStageRest`, but makes stepping follow a server that has the stage, the selected one if possible. */
+  /** Like `findStageRest`, but makes stepping follow a server that has the stage, the named or selected one if possible. */
   private followStage(
     { servers }: Frame,
     position: PlaybackPosition,
     stage: string,
   ): PlaybackPosition | null {
-    for (const server of new Set([this.selectedServer, null, ...servers.map(({ id }) => id)])) {
+    const { followed = findSelectedServer(this.state.getState()) } = parseStageName(stage)
+    for (const server of new Set([followed, null, ...servers.map(({ id }) => id)])) {
       this.followedServer = server
       const rest = this.findStageRest(position, stage)
       if (rest !== null) return rest

@@ -1,14 +1,15 @@
-// Names the beat that a link or a saved view opens on. A name is a `StepStage`, as stepping shows it, or the same
-// after `main/`, as Auto speed shows it, which may be in a summary. Links contain these names, so they are stable.
+// Names the beat that a link or a saved view opens on. Links contain these names, so they are stable.
+// A name is a `StepStage`, with a prefix for the telling that shows it:
+// - `store`: stepping, which follows the selected server.
+// - `S2/store` and `any/store`: stepping that followed S2, or the story's own choice, before the selection changed.
+// - `main/store`: Auto speed, where the stage may be part of a summary.
 
 import type { Level } from '#analysis/story/beat.ts'
 import { comparePositions } from '#analysis/story/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { findStageRest, getStepStage } from '../schedule/stage-rests.ts'
 import type { PlaybackMoment } from './moment.ts'
-import type { RunState } from './state.ts'
-
-const MAIN_LEVEL_PREFIX = 'main/'
+import { findSelectedServer, type RunState } from './state.ts'
 
 /** Names the whole of an event that would open at its first stage without a name. See `isAtUsersAppend`. */
 export const WHOLE_EVENT = 'main/whole'
@@ -20,10 +21,16 @@ export const isAtUsersAppend = ({ lastEvent, lastEventAt }: Frame, now: number):
   lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')
 
 /** Names the beat that a moment shows, for `Player.seek`. Returns `undefined` if the position says enough. */
-export const nameShownStage = (moment: PlaybackMoment, stepping: RunState['stepping']): string | undefined =>
-  nameBeat(moment, stepping) ?? (isAtUsersAppend(moment.frame, moment.now) ? WHOLE_EVENT : undefined)
+export function nameShownStage(moment: PlaybackMoment, state: RunState): string | undefined {
+  const stage = findShownStage(moment, state.stepping)
+  if (stage === undefined) return isAtUsersAppend(moment.frame, moment.now) ? WHOLE_EVENT : undefined
+  const { level, selected: followed } = moment.schedule.telling
+  if (level === 'main') return `main/${stage}`
+  if (followed === findSelectedServer(state)) return stage
+  return followed === null ? `any/${stage}` : `S${followed}/${stage}`
+}
 
-function nameBeat(
+function findShownStage(
   { position, frame, schedule, beatsInView: [beat] }: PlaybackMoment,
   stepping: RunState['stepping'],
 ): string | undefined {
@@ -34,13 +41,16 @@ function nameBeat(
   if (beat === undefined || (isMain && position.at !== frame.lastEventAt)) return undefined
   const stage = getStepStage(beat)
   const rest = findStageRest(schedule, position, stage)
-  if (rest === null || comparePositions(rest, position) !== 0) return undefined
-  return isMain ? MAIN_LEVEL_PREFIX + stage : stage
+  return rest !== null && comparePositions(rest, position) === 0 ? stage : undefined
 }
 
-/** Splits a name into the stage and the level that tells it. The stage may be unknown. */
-export function parseStageName(name: string): { stage: string; level: Level } {
-  return name.startsWith(MAIN_LEVEL_PREFIX)
-    ? { stage: name.slice(MAIN_LEVEL_PREFIX.length), level: 'main' }
-    : { stage: name, level: 'detail' }
+/**
+ * Splits a name into its stage, which may be unknown, and its telling. `followed` is the server that stepping follows,
+ * `null` to let the story choose, or absent for the selected one.
+ */
+export function parseStageName(name: string): { stage: string; level: Level; followed?: number | null } {
+  const [, prefix, stage = name] = /^(main|any|S\d)\/(.*)/.exec(name) ?? []
+  if (prefix === undefined) return { stage, level: 'detail' }
+  if (prefix === 'main') return { stage, level: 'main' }
+  return { stage, level: 'detail', followed: prefix === 'any' ? null : Number(prefix.slice(1)) }
 }

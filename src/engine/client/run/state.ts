@@ -113,3 +113,7 @@ export type RestKind =
   | 'stuck'
   /** One round of heartbeats, when nothing else will happen. */
   | 'heartbeats'
+
+/** Returns the ID of the selected server, or `null` if a message or nothing is selected. */
+export const findSelectedServer = ({ selection }: Pick<RunState, 'selection'>): ServerId | null =>
+  selection?.kind === 'server' ? selection.server : null

@@ -62,7 +62,7 @@ function isOpening({ state, player: { seekTarget } }: Run): boolean {
 function getShownView({ state, player }: Run): ScenarioViewState {
   const view = getScenarioViewStateAtTime(player.now, state.getState())
   const moment = player.getMoment()
-  return moment === null ? view : moveView(view, view, nameShownStage(moment, state.getState().stepping))
+  return moment === null ? view : moveView(view, view, nameShownStage(moment, state.getState()))
 }
 
 /**

@@ -4,12 +4,8 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool } from '#engine/client/run/state.ts'
-import {
-  applyDraftPartition,
-  findSelectedServer,
-  resetRingTool,
-  toPartitionGroups,
-} from '#services/selection/selection.ts'
+import { findSelectedServer } from '#engine/client/run/state.ts'
+import { applyDraftPartition, resetRingTool, toPartitionGroups } from '#services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useRunState } from '../../hooks/run-context.ts'

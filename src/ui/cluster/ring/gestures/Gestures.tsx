@@ -3,9 +3,9 @@ import { type RefObject, useEffect, useEffectEvent, useLayoutEffect, useRef, use
 import type { AllowedMoves } from '#analysis/goals/controls.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { onAnimationFrame, requestRedraw } from '#engine/client/run/frame-loop.ts'
+import { findSelectedServer } from '#engine/client/run/state.ts'
 import { addInterventions } from '#services/actions/edit.ts'
 import {
-  findSelectedServer,
   isPickingHighlights,
   type PictureTarget,
   resetRingTool,
