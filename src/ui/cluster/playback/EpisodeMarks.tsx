@@ -2,9 +2,10 @@ import { type KeyboardEvent, memo, useLayoutEffect, useMemo, useRef, useState } 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { t } from '#core/i18n/translate.ts'
 import { HOLD_MS } from '#engine/client/schedule/schedule.ts'
-import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { type EpisodeMark, layOutEpisodeMarks } from './seek-bar-layout.ts'
+import { useViewingTimes } from './use-viewing-times.ts'
 import './seek-bar.css'
 
 /** The smallest click target that WCAG 2.2 allows (2.5.8). */
@@ -24,23 +25,26 @@ interface Props {
  * one tab stop, and the arrow keys move among them.
  */
 export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width, onReplay }: Props) {
-  const { player } = useRun()
   const row = useRef<HTMLDivElement>(null)
   const [minWidth, setMinWidth] = useState(MIN_MARK_WIDTH_PX)
   // A mark is at least as wide as it is high, because present mode has taller marks with larger icons.
   useLayoutEffect(() => {
     if (width > 0) setMinWidth(Math.max(MIN_MARK_WIDTH_PX, row.current?.offsetHeight ?? 0))
   }, [width])
+  const starts = useViewingTimes(episodes, (schedule, { start }) => schedule.viewingTimeOfEvent(start))
+  // An episode ends after playback has paused for `HOLD_MS` on its last event.
+  const ends = useViewingTimes(
+    episodes,
+    (schedule, { end }) => schedule.viewingTimeOfLastStage(end) + HOLD_MS,
+  )
   const marks = useMemo(() => {
-    const { schedule } = player
-    const placed = episodes.map((episode) => ({
+    const placed = episodes.map((episode, i) => ({
       episode,
-      left: (width * schedule.viewingTimeOfEvent(episode.start)) / spanMs,
-      // An episode ends after playback has paused for `HOLD_MS` on its last event.
-      right: (width * (schedule.viewingTimeOfLastStage(episode.end) + HOLD_MS)) / spanMs,
+      left: (width * (starts[i] as number)) / spanMs,
+      right: (width * (ends[i] as number)) / spanMs,
     }))
     return layOutEpisodeMarks(placed, { width, minWidth })
-  }, [player, episodes, spanMs, width, minWidth])
+  }, [episodes, starts, ends, spanMs, width, minWidth])
   // The last mark that playback has entered, or −1 before the first.
   const latestIndex = useThrottledRunState(({ frame }) =>
     marks.findLastIndex(({ start }) => start.event < (frame?.eventCount ?? 0)),

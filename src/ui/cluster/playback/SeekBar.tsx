@@ -18,6 +18,7 @@ import { EpisodeMarks } from './EpisodeMarks.tsx'
 import { type EpisodeMark, fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
 import { usePrefersSingleEvents } from './step-commands.ts'
 import { handleTimeSliderKey, timeSliderProps, updateSliderAriaTime } from './time-slider.ts'
+import { useViewingTimes } from './use-viewing-times.ts'
 import './seek-bar.css'
 
 /** How far the pointer must move on an episode's mark to scrub instead of replaying it. */
@@ -195,18 +196,16 @@ const TERM_SLOT_PX = 2
 
 /** Draws each term in its color, from where it starts. */
 const Terms = memo(function Terms({ spanMs, width }: { spanMs: number; width: number }) {
-  const { player, records } = useRun()
+  const { records } = useRun()
   // The list of changes is modified in place, so its last item is what signals an update. `useMemo` reads
   // `lastChange` only to have it as a dependency.
   const lastChange = useThrottledRunState(() => records.statusChanges.at(-1))
-  const starts = useMemo(
-    () =>
-      listTermStarts(lastChange === undefined ? [] : records.statusChanges).map((change) => ({
-        term: change.term,
-        ms: player.schedule.viewingTimeOfEvent(change),
-      })),
-    [player, records, lastChange],
+  const changes = useMemo(
+    () => listTermStarts(lastChange === undefined ? [] : records.statusChanges),
+    [records, lastChange],
   )
+  const times = useViewingTimes(changes, (schedule, change) => schedule.viewingTimeOfEvent(change))
+  const starts = changes.map(({ term }, i) => ({ term, ms: times[i] as number }))
   const slotOf = (ms: number) => Math.floor((width * ms) / spanMs / TERM_SLOT_PX)
   const visibleStarts = starts.filter(({ ms }, i) => {
     const next = starts[i + 1]

@@ -96,6 +96,34 @@ test('one click replays a repair from before it starts, and pauses once the pict
   )
 })
 
+test('the terms and marks end up in the same places if the look ahead arrives late', async () => {
+  const readPlaces = async (clockStepMs: number) => {
+    const bar = await open('minority-leader', 0, <SeekBar />)
+    // The pointer keeps the scale, whose change would place everything again.
+    fireEvent.pointerEnter(bar.firstElementChild as Element)
+    worker.clockStepMs = clockStepMs
+    void run.player.seek({ kind: 'time', at: millis(1500) })
+    await act(() => Promise.resolve())
+    while (worker.requests.length > 0)
+      await act(async () => {
+        await worker.respond()
+        // Any change of state can render the bar between two responses.
+        run.state.setState({})
+        vi.advanceTimersByTime(200)
+        runStubbedAnimationFrames()
+      })
+    await act(vi.dynamicImportSettled)
+    await wait(500)
+    run.close()
+    return [...bar.querySelectorAll<HTMLElement>('.seek-bar-terms i, button')].map(
+      ({ style }) => style.cssText,
+    )
+  }
+  const places = await readPlaces(0)
+  expect(places.length).toBeGreaterThan(4)
+  expect(await readPlaces(1)).toEqual(places)
+})
+
 test('a run that was playing goes on after a replay', async () => {
   await open('minority-leader', 800, <SeekBar />)
   const repair = listEpisodes(run).findLast(({ kind }) => kind === 'repair')
