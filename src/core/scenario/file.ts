@@ -1,5 +1,5 @@
+import { isJsonObject } from '../base/json.ts'
 import { t } from '../i18n/translate.ts'
-import { isJsonObject } from './encoding/codec.ts'
 import { ENGINE_VERSION, SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scenario.ts'
 import { diffSettings } from './settings/definition.ts'
 import { type ScenarioValidationResult, validateScenario } from './validate.ts'

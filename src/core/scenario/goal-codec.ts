@@ -2,6 +2,7 @@
 // of condition does not change the binary format. The codecs for their parts are therefore used only to validate.
 
 import { MAX_SERVERS } from '../base/ids.ts'
+import { isJsonObject } from '../base/json.ts'
 import {
   type AtLeast,
   CLUSTER_SITUATIONS,
@@ -18,7 +19,6 @@ import {
   enumCodec,
   type FieldCodecs,
   integerCodec,
-  isJsonObject,
   nullableCodec,
   objectCodec,
   textCodec,

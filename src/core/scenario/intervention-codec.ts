@@ -13,6 +13,7 @@ import {
   type ServerId,
   type Term,
 } from '../base/ids.ts'
+import { isJsonObject } from '../base/json.ts'
 import { revealInvisibleChars } from '../base/visible.ts'
 import { BUG_IDS, BUG_TRAITS } from '../bugs/bugs.ts'
 import { t } from '../i18n/translate.ts'
@@ -50,7 +51,6 @@ import {
   enumCodec,
   type FieldCodecs,
   integerCodec,
-  isJsonObject,
   microsCodec,
   nullableCodec,
   nullableIntegerCodec,

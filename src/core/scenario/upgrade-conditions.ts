@@ -1,5 +1,5 @@
+import { isJsonObject } from '../base/json.ts'
 import { type ClusterSituation, RUN_OCCURRENCE_KINDS, type RunOccurrenceKind } from './conditions.ts'
-import { isJsonObject } from './encoding/codec.ts'
 
 type Conditions = Readonly<Record<string, unknown>>
 

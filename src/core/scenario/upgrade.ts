@@ -3,9 +3,9 @@
 // services/compatibility. This one is in core because the command line needs it.
 
 import { dequal } from 'dequal'
+import { isJsonObject } from '../base/json.ts'
 import { NO_BUGS } from '../bugs/bugs.ts'
 import { t } from '../i18n/translate.ts'
-import { isJsonObject } from './encoding/codec.ts'
 import { MAX_STEP_TEXT_LENGTH } from './step.ts'
 import { upgradeConditions } from './upgrade-conditions.ts'
 

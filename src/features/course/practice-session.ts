@@ -8,7 +8,7 @@ import {
   type PracticeKind,
   type PracticeQuestion,
 } from '#analysis/practice/practice.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { upgradePracticeAnswer } from '#services/compatibility/practice-answers.ts'
 import { isCorrectAnswer } from '#services/lessons/grading.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'

@@ -2,7 +2,7 @@
 // other list, so this one lets the user find it again.
 
 import { hasLink, type Lesson } from '#content/lessons/lesson.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { getPageDocument } from '#services/routing/page-document.ts'
 import { lessonUrlFragment, parseRoute } from '#services/routing/routes.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'

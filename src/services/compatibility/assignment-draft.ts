@@ -1,4 +1,4 @@
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { isJsonObject } from '#core/base/json.ts'
 
 /**
  * Converts a teacher's saved draft of a homework assignment to the current format. Earlier drafts had a

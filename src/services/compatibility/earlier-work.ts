@@ -3,7 +3,7 @@
 //
 // The converters are in other files, so that they are downloaded only if there is something to convert.
 
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { upgradeJournal } from './journals.ts'
 

@@ -3,6 +3,7 @@
 //
 // Each field has a codec, which validates the field's value and reads and writes its binary form.
 
+import { isJsonObject } from '#core/base/json.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -13,7 +14,6 @@ import {
   createValidationIssue,
   type FieldCodecs,
   formatValidationIssue,
-  isJsonObject,
   objectCodec,
   stringCodec,
   taggedUnionCodec,

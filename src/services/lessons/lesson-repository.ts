@@ -2,7 +2,7 @@
 // that make up its undo history. Several tabs can edit one lesson, so each record has a version vector to
 // detect conflicts.
 
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { DocumentRepository } from '../persistence/repository.ts'
 import type { IncludedSteps } from './included-changes.ts'
 

@@ -1,5 +1,5 @@
 import { MAX_SERVERS } from '#core/base/ids.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import { upgradeJournal } from '../compatibility/journals.ts'

@@ -2,8 +2,8 @@
 // assignment. The document is a JSON data block, which a browser never runs (HTML §4.12.1), so the build's Content
 // Security Policy stays as it is.
 
+import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { parseRoute, type Route } from '../routing/routes.ts'
 import { FILE_INCOMPLETE } from '../ui-state/load-failure.ts'
 

@@ -16,7 +16,7 @@ const ON_DEMAND_MODULES = [
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
   /\/src\/content\/(narration\/(facts\/describe-fact|glossary)|algorithm\/rule-text)\.ts/,
   /\/src\/content\/algorithm\/demonstrations\//,
-  /\/src\/core\/scenario\/(bugs\/|(settings\/setting-text|intervention-codec|validate)\.ts)/,
+  /\/src\/core\/scenario\/(bugs\/|(settings\/setting-text|encoding\/codec|intervention-codec|validate)\.ts)/,
   /\/src\/core\/(simulation\/(world|cluster\/(clients|network))|bugs\/definitions)\.ts/,
 ]
 

@@ -6,6 +6,7 @@
 // Data from a JSON file only needs `validate`. Data from a URL goes through `read` and then `validate`.
 
 import { assert } from '../../base/assert.ts'
+import { isJsonObject } from '../../base/json.ts'
 import { revealInvisibleChars } from '../../base/visible.ts'
 import { t } from '../../i18n/translate.ts'
 import { type ByteReader, type ByteWriter, DecodeError } from './bytes.ts'
@@ -195,10 +196,6 @@ export function validateFields<T>(
   }
   return null
 }
-
-/** Whether a value is an object other than `null` or an array. */
-export const isJsonObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
 
 type Tagged = { readonly kind: string }
 /** The fields of one variant of a union, without `kind`. */

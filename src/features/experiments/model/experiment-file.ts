@@ -2,6 +2,7 @@
 // JSON, compressed.
 
 import { MAX_SERVERS, millis } from '#core/base/ids.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -12,7 +13,6 @@ import {
   enumCodec,
   formatValidationIssue,
   integerCodec,
-  isJsonObject,
   stringCodec,
   validateFields,
 } from '#core/scenario/encoding/codec.ts'

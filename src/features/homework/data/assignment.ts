@@ -10,16 +10,10 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
 import { withSharedLessonBudget } from '#content/user-lessons/read-lesson-file.ts'
 import { Hasher } from '#core/base/hash.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
-import {
-  arrayCodec,
-  enumCodec,
-  integerCodec,
-  isJsonObject,
-  objectCodec,
-  textCodec,
-} from '#core/scenario/encoding/codec.ts'
+import { arrayCodec, enumCodec, integerCodec, objectCodec, textCodec } from '#core/scenario/encoding/codec.ts'
 import {
   crc32,
   decodeUrlFragment,

@@ -1,4 +1,4 @@
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { checkProgramInWorker, type ProgramVerdict } from '../../build-raft/index.ts'
 import { type Assignment, stageCodec } from './assignment.ts'
 

@@ -1,8 +1,8 @@
 // Keeps a list in localStorage of the homework assignments that a teacher has handed out, by copying a link or saving a
 // web page. The Teach page shows the list. This file imports no lessons, so that page need not download them.
 
+import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
 /** An assignment that the teacher has handed out. */

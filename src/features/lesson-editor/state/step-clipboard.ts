@@ -1,6 +1,6 @@
 import { listImageIds } from '#content/lessons/image-text.ts'
+import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { addImage, hasMissingImage, imageStore, loadImage, saveImages } from '#services/lessons/images.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'

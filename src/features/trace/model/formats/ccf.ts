@@ -7,8 +7,8 @@
 // A line that sends or receives a message also has a `packet`. Keys are looked up without their underscores, so
 // `current_view` is read as 'currentview'.
 
+import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import type {
   LineParseResult,
   RecordedEntryId,

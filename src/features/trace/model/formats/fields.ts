@@ -1,7 +1,7 @@
 // Reads the JSON lines of a trace leniently. The lines come from other people's Raft programs, which spell keys and
 // encode numbers in many ways.
 
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
+import { isJsonObject } from '#core/base/json.ts'
 
 /**
  * Reads the fields of a JSON object, ignoring case and punctuation in its keys. Pass names in lowercase and without

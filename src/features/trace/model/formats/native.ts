@@ -5,8 +5,8 @@
 //
 // Names and numbers stay as the program wrote them. A later pass works out what they mean.
 
+import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 import { MAX_TRACE_SERVERS } from '../events/event.ts'
 import type {
   LineParseResult,

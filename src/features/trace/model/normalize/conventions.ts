@@ -1,5 +1,5 @@
+import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
-import { isJsonObject } from '#core/scenario/encoding/codec.ts'
 
 /** The values that each convention of a trace can have. */
 export const TRACE_CONVENTION_CHOICES = {
