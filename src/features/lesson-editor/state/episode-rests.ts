@@ -2,7 +2,7 @@
 // last, so overlapping episodes share rests. The rests between two episodes are the aftermath of the earlier one
 // until a fault strikes, and from then on they lead up to the later one.
 
-import { greatest, least, range } from 'd3-array'
+import { greatest, groups, least, range } from 'd3-array'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { ELECTION_TOPICS, isFaultTopic, type Topic } from '#analysis/story/topics.ts'
 
@@ -25,7 +25,7 @@ export interface RunPart {
   readonly isRoutine: boolean
 }
 
-/** An undecided election becomes routine after this many rests, which is two or three rounds. */
+/** An undecided election becomes routine this many rests after the latest fault, which is two or three rounds. */
 const UNDECIDED_RESTS = 12
 
 /**
@@ -92,7 +92,9 @@ function divideUndecidedElections(episode: Episode, rests: readonly RestOutline[
   const own = listRestsDuring(episode, rests).filter((index) =>
     ELECTION_TOPICS.some((topic) => topic === rests[index]?.topic),
   )
-  const repeats = own.slice(UNDECIDED_RESTS).filter((index) => !rests[index]?.isStuck)
+  const repeats = groups(own, (index) => rests.slice(0, index).findLastIndex(isFault))
+    .flatMap(([, sinceFault]) => sinceFault.slice(UNDECIDED_RESTS))
+    .filter((index) => !rests[index]?.isStuck)
   return [
     { episode, rests: own.filter((index) => !repeats.includes(index)), isRoutine: false },
     { episode, rests: repeats, isRoutine: true },

@@ -199,6 +199,27 @@ test('while there is room, the short slides show how a returning server got its 
   ])
 })
 
+test('the short slides show the entries that outlive their leader, and why the next one campaigns', async () => {
+  const deck = listShortDeck(
+    await makeSlides(
+      createScene([
+        [300, send(3, 1)],
+        [320, crashServer(3)],
+      ]),
+    ),
+  )
+  expect(deck.slice(2, 5).map(({ step }) => step)).toMatchObject([
+    { title: 'S3 has crashed' },
+    { stage: 'store' },
+    { title: expect.stringMatching(/term to 2/), text: 'It heard from no leader in time.' },
+  ])
+})
+
+test('after a heal, futile elections are no longer routine, so the leader’s stepping down has its slide', async () => {
+  const deck = listShortDeck(await makeSlides(toScene(await loadReportedRun('high-term-returns'))))
+  expect(deck.map(({ step }) => step.title)).toContain('S2 learns of term 5 from S3’s rejection')
+})
+
 test('the short slides do not end by repeating that a server is down', async () => {
   const titles = await listShortTitles([
     [300, crashServer(1)],

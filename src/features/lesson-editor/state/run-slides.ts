@@ -3,6 +3,8 @@
 
 import { min, range, sort, union } from 'd3-array'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
+import type { Beat } from '#analysis/story/beat.ts'
+import { isCampaign } from '#analysis/story/elections.ts'
 import type { PlaybackPosition } from '#analysis/story/position.ts'
 import { suggestTitle } from '#content/narration/run-title.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -130,17 +132,28 @@ function readRest(run: Run): RestSlides | null {
   const told = moment.schedule.story.beats.findLast(
     ({ level, position }) => stepping === 'beat' && level !== 'detail' && position === beat?.position,
   )
-  // A summary names all the commands that were under way together. An election's own stage says more than its summary.
-  const sumsUp = told?.isSummary && beat !== null && told.facts.length > beat.facts.length
-  const short = sumsUp ? createRestSlide(run, toCaptionSubject(told, moment, 'chosen'), moment) : slide
   return {
     ...slide,
-    short: told && short,
+    short: told && createShortSlide(run, told, moment, slide),
     isKey: told !== undefined && isKeyBeat(told),
     firstEvent: subject.firstEvent,
     lastEvent: Math.max(subject.firstEvent, ...subject.neighbors.map(({ event }) => event)),
     topic: beat?.topic ?? 'violation',
     isStuck: stepping === 'stuck',
+  }
+}
+
+/** Returns a rest's `slide` for the short version, which lacks the rests before it. `told` is its beat at Auto speed. */
+function createShortSlide(run: Run, told: Beat, moment: PlaybackMoment, slide: RunSlide): RunSlide {
+  if (!told.isSummary) return slide
+  const summary = createRestSlide(run, toCaptionSubject(told, moment, 'chosen'), moment)
+  // A summary names all the commands that were under way together.
+  if (told.facts.length > (moment.beat?.facts.length ?? 0)) return summary
+  // An election's own stage says more than its summary, except why the candidate timed out.
+  if (!isCampaign(told)) return slide
+  return {
+    step: { ...slide.step, text: summary.step.text },
+    claims: [...slide.claims.slice(0, 1), ...summary.claims.slice(1)],
   }
 }
 

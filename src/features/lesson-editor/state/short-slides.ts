@@ -61,11 +61,19 @@ export function pickShortSlides(rests: readonly RestSlides[]): Map<number, RunSl
   return slides
 }
 
-/** Lists the first rest of each rule's topic between the first leader, who only sets the scene, and the last outcome. */
+/**
+ * Lists the first rest of each rule's topic between the first leader, who only sets the scene, and the last outcome.
+ * After those come the election that follows a split vote, and the entries that arrive despite a fault.
+ */
 function listRules(rests: readonly RestSlides[]): RestSlides[] {
   const start = rests.findIndex(({ topic }) => topic === 'newLeader')
   const told = rests.slice(start + 1, -1).filter(({ short }) => short !== undefined)
-  return RULE_TOPICS.flatMap((rule) => told.find(({ topic }) => topic === rule) ?? [])
+  const consequences = told.filter(
+    ({ topic, step }, i) =>
+      (topic === 'timeout' && told[i - 1]?.topic === 'splitVote') ||
+      (step.stage === 'store' && isFault(told[i - 1])),
+  )
+  return [...RULE_TOPICS.flatMap((rule) => told.find(({ topic }) => topic === rule) ?? []), ...consequences]
 }
 
 /** Returns the slides of the picked rests. Several plain commits in a row share one. */
@@ -96,7 +104,8 @@ function isNeededIfCatchUp({ topic, isStuck }: RestSlides, i: number, all: reado
   // The stage that ends a repair has no topic of its own.
   const isCatchUp = !isStuck && (topic === 'catchUp' || topic === 'stage')
   const followsFault = isFault(all[i - 1]) || all.slice(0, i).some((rest) => rest.topic === 'messageFault')
-  return !isCatchUp || i === all.length - 1 || followsFault || isFault(all[i + 1])
+  const isLastChange = all.slice(i + 1).every((rest) => rest.topic === 'commitHeld')
+  return !isCatchUp || isLastChange || followsFault || isFault(all[i + 1])
 }
 
 function isNeeded({ topic, isStuck }: RestSlides, i: number, all: readonly RestSlides[]): boolean {
