@@ -7,7 +7,7 @@ import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis, serverId } from '#core/base/ids.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
@@ -98,12 +98,15 @@ test('one click replays a repair from before it starts, and pauses once the pict
 
 test('the terms and marks end up in the same places if the look ahead arrives late', async () => {
   const readPlaces = async (clockStepMs: number) => {
-    const bar = await open('minority-leader', 0, <SeekBar />)
+    const bar = await open('fresh', 0, <SeekBar />)
     // The pointer keeps the scale, whose change would place everything again.
     fireEvent.pointerEnter(bar.firstElementChild as Element)
     worker.clockStepMs = clockStepMs
-    void run.player.seek({ kind: 'time', at: millis(1500) })
-    await act(() => Promise.resolve())
+    const script = [scriptItemAt(300, { kind: 'Crash', server: 3 })]
+    await act(
+      async () =>
+        void run.open({ ...FRESH_SCENARIO, script, view: { ...FRESH_SCENARIO.view, at: millis(800) } }),
+    )
     while (worker.requests.length > 0)
       await act(async () => {
         await worker.respond()
@@ -120,7 +123,7 @@ test('the terms and marks end up in the same places if the look ahead arrives la
     )
   }
   const places = await readPlaces(0)
-  expect(places.length).toBeGreaterThan(4)
+  expect(places).toHaveLength(4)
   expect(await readPlaces(1)).toEqual(places)
 })
 
