@@ -21,24 +21,24 @@ test('a title names what has happened so far', () => {
   expect([0, 40, 55, 150, 300].map((ms) => suggestAt(ms, ...steps))).toEqual([
     undefined,
     'The servers hold an election',
-    'A server is cut off',
-    'A server is cut off',
+    'Cutting off a server',
+    'Cutting off a server',
     'Writes on both sides of a partition',
   ])
 })
 
 test('a crash is during a write only if the client is still waiting', () => {
-  expect(suggestAt(500, [50, put()], [70, crash(1)])).toBe('The leader crashes during a write')
-  expect(suggestAt(500, [50, put()], [200, crash(1)])).toBe('The leader goes down')
-  expect(suggestAt(500, [200, crash(1)], [300, restart(1)])).toBe('The leader crashes and comes back')
-  expect(suggestAt(500, [200, crash(2)])).toBe('A server crashes')
-  expect(suggestAt(500, [200, crash(2)], [300, restart(2)])).toBe('A server crashes and comes back')
-  expect(suggestAt(500, [200, crash(2), crash(3)])).toBe('The majority is lost')
+  expect(suggestAt(500, [50, put()], [70, crash(1)])).toBe('Losing the leader during a write')
+  expect(suggestAt(500, [50, put()], [200, crash(1)])).toBe('Losing the leader')
+  expect(suggestAt(500, [200, crash(1)], [300, restart(1)])).toBe('A leader’s crash and return')
+  expect(suggestAt(500, [200, crash(2)])).toBe('Losing a server')
+  expect(suggestAt(500, [200, crash(2)], [300, restart(2)])).toBe('A server’s crash and return')
+  expect(suggestAt(500, [200, crash(2), crash(3)])).toBe('Losing the majority')
 })
 
 test('the crash of a server that has not joined yet costs no majority', () => {
   const add: Step = [100, { kind: 'ChangeMembers', add: [4], remove: [] }]
-  expect(suggestAt(500, [50, crash(2)], add, [101, crash(4)])).toBe('The membership changes')
+  expect(suggestAt(500, [50, crash(2)], add, [101, crash(4)])).toBe('Changing the membership')
 })
 
 test('no built-in scenario’s name is taken for a suggestion', () => {

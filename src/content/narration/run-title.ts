@@ -4,32 +4,33 @@ import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 
 /**
  * The titles that say what has been done to a cluster, or else what it has done. The first that fits wins. Links hold
- * them in English, so rewording one leaves the earlier links untranslated.
+ * them in English, so rewording one leaves the earlier links untranslated. A fault's title names a topic, because it also
+ * heads the slide that comes before the fault.
  */
 const TITLES: readonly (readonly [title: string, fits: (facts: readonly Fact[]) => boolean])[] = [
   [msg('A partition and a crash'), (facts) => facts.some(isPartition) && has(facts, 'ServerCrashed')],
   [msg('Writes on both sides of a partition'), (facts) => countWritersInPartition(facts) > 1],
-  [msg('A server is cut off'), (facts) => has(facts, 'Isolated') && !has(facts, 'Partitioned')],
+  [msg('Cutting off a server'), (facts) => has(facts, 'Isolated') && !has(facts, 'Partitioned')],
   [msg('A write during a partition'), (facts) => countWritersInPartition(facts) > 0],
   [msg('A partition that heals'), (facts) => has(listFrom(facts, isPartition), 'Healed')],
   [msg('A partitioned network'), (facts) => facts.some(isPartition)],
-  [msg('The majority is lost'), losesMajority],
-  [msg('The leader crashes during a write'), crashesDuringWrite],
-  [msg('The leader crashes and comes back'), crashesAndRestarts],
-  [msg('The leader goes down'), (facts) => facts.some(isLeaderCrash)],
-  [msg('A follower catches up from a snapshot'), (facts) => has(facts, 'SnapshotInstalled')],
+  [msg('Losing the majority'), losesMajority],
+  [msg('Losing the leader during a write'), crashesDuringWrite],
+  [msg('A leader’s crash and return'), crashesAndRestarts],
+  [msg('Losing the leader'), (facts) => facts.some(isLeaderCrash)],
+  [msg('Catching up from a snapshot'), (facts) => has(facts, 'SnapshotInstalled')],
   [msg('A paused server'), (facts) => has(facts, 'ServerPaused')],
-  [msg('A link is cut'), (facts) => has(facts, 'LinkCut')],
-  [msg('A disk stalls'), (facts) => has(facts, 'DiskStalled')],
+  [msg('Cutting a link'), (facts) => has(facts, 'LinkCut')],
+  [msg('Waiting for a stalled disk'), (facts) => has(facts, 'DiskStalled')],
   [
-    msg('The membership changes'),
+    msg('Changing the membership'),
     (facts) => has(facts, 'ServerAdded', 'ConfigurationAppended', 'CatchUpStarted'),
   ],
-  [msg('The leader hands over'), (facts) => has(facts, 'TransferStarted')],
-  [msg('A server crashes and comes back'), (facts) => has(facts, 'ServerRestarted')],
-  [msg('A server crashes'), (facts) => has(facts, 'ServerCrashed')],
-  [msg('A message is held up'), (facts) => has(facts, 'MessageDelayed')],
-  [msg('A message is lost'), (facts) => facts.some(isDrop)],
+  [msg('A handover between leaders'), (facts) => has(facts, 'TransferStarted')],
+  [msg('A server’s crash and return'), (facts) => has(facts, 'ServerRestarted')],
+  [msg('Losing a server'), (facts) => has(facts, 'ServerCrashed')],
+  [msg('Delaying a message'), (facts) => has(facts, 'MessageDelayed')],
+  [msg('Losing a message'), (facts) => facts.some(isDrop)],
   [msg('A contested election'), (facts) => has(facts, 'VoteRefused', 'VoteSplit')],
   [msg('From request to commit'), (facts) => has(facts, 'Committed') && has(facts, 'CommandAppended')],
   [msg('A command is on its way'), (facts) => has(facts, 'ClientSent')],

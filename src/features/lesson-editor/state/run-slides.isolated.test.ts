@@ -192,7 +192,7 @@ test('while there is room, the short slides show how a returning server got its 
   )
   expect(deck[3]?.step.text).toBe('Some servers have moved on to a higher term than the leader’s.')
   expect(deck.slice(0, 4).map(({ step }) => step.title)).toEqual([
-    'A server is cut off',
+    'Cutting off a server',
     'S1 is isolated',
     'S1 raises its term to 2 and starts an election',
     'All servers can reach each other again',
