@@ -74,7 +74,9 @@ export async function getQrCodeTargetForRoute(run: Run): Promise<QrCodeTarget> {
 export async function getQrCodeTargetForRun(run: Run): Promise<QrCodeTarget> {
   const scenario = await waitForScenarioToExport(run)
   // A built-in scenario can have steps, as a lesson does. If it has, and is unedited, link to the current one.
-  const builtInFragment = await findBuiltInScenarioUrlFragment(scenario)
+  // A step opens after all the events of its time, but playback can wait before one of them.
+  const isBeforeEvent = run.state.getState().frame?.nextEventAt === scenario.view.at
+  const builtInFragment = isBeforeEvent ? null : await findBuiltInScenarioUrlFragment(scenario)
   if (builtInFragment !== null) return { to: builtInFragment, fallback: null }
   // Link to a hosted page's scenario by the page's address, if it is at the position where the page opens.
   const pageLink = await findPageScenario(scenario)

@@ -9,13 +9,14 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, moveView, type Scenario } from '#core/scenario/scenario.ts'
-import { toRunPosition } from '#core/simulation/history/position.ts'
+import { afterEventsAt, beforeEventsAt, toRunPosition } from '#core/simulation/history/position.ts'
 import { buildPutCommand, clientRequest, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { renameScenario } from '#services/actions/edit.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { describeMissingStage } from '#services/sharing/link-introduction.ts'
+import { getQrCodeTargetForRun } from '#services/sharing/qr-target.ts'
 import { encodeRunLink } from '#services/sharing/share.ts'
 import { createRandomRun, dropInvalidActs } from './caption/testing/fault-runs.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
@@ -127,6 +128,17 @@ test('naming a run before sharing it keeps the rest', async () => {
   const seen = await see(sender)
   renameScenario(sender.run, 'What happens next?')
   expect(await see(sender)).toEqual(seen)
+})
+
+test('a QR code does not open a library scenario’s step while that step’s event is still to come', async () => {
+  const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'burst') ?? expect.fail('no scenario')
+  const { run } = await open(scenario)
+  const { at } = scenario.steps[0] ?? expect.fail('no step')
+  await run.player.seek(toRunPosition(afterEventsAt(at)))
+  expect((await getQrCodeTargetForRun(run)).to).toBe('#/scenario/burst')
+  await run.player.seek(toRunPosition(beforeEventsAt(at)))
+  const link = await decodeScenarioLink((await getQrCodeTargetForRun(run)).to ?? '')
+  expect(link).toMatchObject({ scenario: { view: beforeEventsAt(at) } })
 })
 
 /** Shares a pause in every 0.7 s of Auto speed, and returns the stages that the links name. */
