@@ -188,6 +188,21 @@ test.for(['from the start', 'from inside it'])(
   },
 )
 
+test.for(['main/append', 'append'])('a walkthrough to the stage %s plays at Auto speed', async (stage) => {
+  const scenario = { ...DEFAULT_SCENARIO, ...shortRun({}, ELECT_S1, [100, put()]) }
+  const view = { at: millis(110), skip: 1, selection: null, stage }
+  await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink({ ...scenario, view }, null)))
+  await advance(10)
+  let playedMs = 0
+  run.player.onTick((_now, _frame, elapsedMs) => {
+    playedMs += elapsedMs
+  })
+  playWalkthrough(run)
+  await playOut()
+  expect(getViewStateToSave(run).stage).toBe(stage)
+  expect(playedMs).toBeGreaterThan(0.95 * run.player.getViewingTime())
+})
+
 test('steps that are still queued at the moment are dropped', async () => {
   await open(400)
   for (let i = 0; i < 30; i++) advanceWalkthrough(run)

@@ -80,14 +80,16 @@ export class PlaybackAdvancer {
 
   /**
    * Returns the advance while playback heads for a given position, `end`. It runs `speedup` times as fast as usual.
-   * With `hurriesWhenQuiet`, it also fast-forwards wherever nothing important happens.
+   * With `hurriesWhenQuiet`, it also fast-forwards wherever nothing important happens. Otherwise it approaches a stage
+   * as stepping does, which leaves no time to read the captions on the way.
    */
   measureApproachAdvance(
     { destination, end, speedup, hurriesWhenQuiet }: ApproachingMode,
     elapsedRealMs: number,
   ): number {
-    if (destination.stage !== undefined) return this.measureSteppingAdvance(elapsedRealMs * speedup)
-    if (!hurriesWhenQuiet) return elapsedRealMs * speedup
+    const usualMs = elapsedRealMs * speedup
+    if (!hurriesWhenQuiet)
+      return destination.stage === undefined ? usualMs : this.measureSteppingAdvance(usualMs)
     const { schedule } = this.clock
     const { userSpeed } = this
     const stretch = { fromMs: this.currentMs, endMs: schedule.viewingTimeOf(end) }
