@@ -62,7 +62,7 @@ test('an overlong link shows a warning and offers a file instead', async ({ page
   await expect(dialogByTitle(page, 'Share').getByText(sourcePattern('linkTooLongToSend'))).toBeVisible()
   const download = page.waitForEvent('download')
   await dialogByTitle(page, 'Share').getByRole('button', { name: 'Save to file' }).click()
-  expect((await download).suggestedFilename()).toBe('fresh-cluster.whitewater.json')
+  expect((await download).suggestedFilename()).toBe('a-command-is-on-its-way.whitewater.json')
 })
 
 test('a link shows its title and note, and plays up to its moment', async ({ page, newIsolatedPage }) => {

@@ -51,13 +51,13 @@ export function ExportPanel() {
   const { sections, theme, format, scale, hasCaptions } = options
   const { image, isOutdated } = useRenderedImage(run, paused?.moment ?? null, options)
   const { progress, exportVideo } = useVideoExport(run)
-  const baseName = toScenarioFileName(run.state.getState().scenario.name).replace('.whitewater.json', '')
   const isVideo = isVideoFormat(format)
   const range = chosenRange ?? paused?.defaultRange ?? null
   useSimulateRange(isVideo ? range : null)
   const isChoosingRange = isVideo && progress === null && range !== null
   const rangeError = isChoosingRange ? validateVideoRange(range, getVideoSchedule(range, run.player)) : null
   const save = () => {
+    const baseName = toScenarioFileName(getSharedName(run)).replace('.whitewater.json', '')
     if (image === null || range === null) return
     if (isVideo) void exportVideo({ ...range, sections, theme, format, hasCaptions }, baseName)
     else void downloadImage(image, `${baseName}.${format}`, format === 'png' ? scale : null)

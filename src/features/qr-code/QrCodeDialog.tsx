@@ -13,6 +13,7 @@ import {
   type QrCodePage,
   type QrCodeTarget,
 } from '#services/sharing/qr-target.ts'
+import { getSharedName } from '#services/sharing/shared-name.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
@@ -292,7 +293,10 @@ function SaveScenarioButton({ isPrimary }: { readonly isPrimary: boolean }) {
   const run = useRun()
   if (currentRoute().kind === 'lesson') return null
   return (
-    <Button variant={isPrimary ? 'primary' : 'plain'} onClick={() => void downloadCurrentScenario(run)}>
+    <Button
+      variant={isPrimary ? 'primary' : 'plain'}
+      onClick={() => void downloadCurrentScenario(run, getSharedName(run))}
+    >
       {t('Save to a file instead')}
     </Button>
   )

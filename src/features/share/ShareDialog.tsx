@@ -145,7 +145,7 @@ function ScenarioLinkField({ url }: { url: string | undefined }) {
   return (
     <LinkField url={url} detail={url !== undefined && <LinkLength url={url} />}>
       <CopyButton url={url} />
-      <Button onClick={() => void downloadCurrentScenario(run)}>
+      <Button onClick={() => void downloadCurrentScenario(run, getSharedName(run))}>
         <Download aria-hidden="true" /> {t('Save to file')}
       </Button>
       <CommandButton command="dialog.qrCode" hideShortcut>
