@@ -57,11 +57,14 @@ export type SelectedServerOrMessage =
   | { readonly kind: 'server'; readonly server: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
 
+/** A position, and which of the beats there is shown, by the name that `nameShownStage` gives it. */
+export interface ViewPosition extends StoredPosition {
+  readonly stage?: string | undefined
+}
+
 /** The playback position and selection with which a scenario opens. */
-export interface ScenarioViewState extends StoredPosition {
+export interface ScenarioViewState extends ViewPosition {
   readonly selection: SelectedServerOrMessage | null
-  /** Which of the beats at the position is shown, by the name that `nameShownStage` gives it. */
-  readonly stage?: string
 }
 
 /** Returns a view at another position, with the same selection. A stage belongs to its position, so it is not kept. */

@@ -4,7 +4,7 @@
 import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
+import { MAX_SCRIPT_LENGTH, type Scenario, type ViewPosition } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import {
   afterEventsAt,
@@ -15,7 +15,12 @@ import {
   toRunPosition,
 } from '#core/simulation/history/position.ts'
 import { type Intervention, isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
-import { applyEditOperation, type EditOperation, type UndoEntry } from '#engine/client/run/edit-history.ts'
+import {
+  applyEditOperation,
+  type EditOperation,
+  pickPosition,
+  type UndoEntry,
+} from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -65,7 +70,7 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
   const position = getWorldPosition(simulationClock, playheadTime)
   const { at, skip } = position
   const positionAfter = { at, skip: skip + interventions.length }
-  editScenario(run, position, positionAfter, (draft) => {
+  editScenario(run, withShownStage(run, position), positionAfter, (draft) => {
     const { script } = draft
     const keptItems = run.keepsLaterInterventions ? shiftByEvents(futureItems, at, interventions.length) : []
     const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...keptItems]
@@ -79,6 +84,12 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
   else if (run.state.getState().scenario.steps.length < scenario.steps.length)
     showUndoToast(run, t('Your change removed the later steps.'))
 }
+
+/** Adds the stage that is on screen to the displayed position, so that Undo does not show the rest of its event. */
+const withShownStage = (run: Run, position: StoredPosition): ViewPosition => ({
+  ...position,
+  stage: getViewStateToSave(run).stage,
+})
 
 /** Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them. */
 const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number): readonly ScriptItem[] =>
@@ -119,15 +130,12 @@ export function renameScenario(run: Run, name: string): void {
   run.afterQueuedActions(() => {
     const { frame, scenario } = run.state.getState()
     if (frame === null || name === scenario.name) return
-    const position = getReachedPosition(run, frame)
+    const position = withShownStage(run, getReachedPosition(run, frame))
     const setName = (draft: Draft<Scenario>) => {
       draft.name = name
     }
-    const { seekTarget } = run.player
-    const { stage } = getViewStateToSave(run)
     // Undo and redo both return to `position`, while a seek that is under way continues to its target.
-    editScenario(run, position, position, setName, seekTarget ?? undefined)
-    if (seekTarget === null && stage !== undefined) void run.player.seek(toRunPosition(position), stage)
+    editScenario(run, position, position, setName, run.player.seekTarget ?? undefined)
   })
 }
 
@@ -159,8 +167,8 @@ export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
  */
 export function editScenario(
   run: Run,
-  before: StoredPosition,
-  after: StoredPosition,
+  before: ViewPosition,
+  after: ViewPosition,
   recipe: (draft: Draft<Scenario>) => void,
   seekTarget?: RunPosition,
   joinsPreviousEdit = false,
@@ -169,9 +177,6 @@ export function editScenario(
   const change = { patches, before: pickPosition(before), after: pickPosition(after) }
   commitOperation(run, joinsPreviousEdit ? { ...change, joins: joinsPreviousEdit } : change, seekTarget)
 }
-
-/** Copies only a position's own fields, since a caller may pass a larger object that extends it. */
-const pickPosition = ({ at, skip }: StoredPosition): StoredPosition => ({ at, skip })
 
 /** Undoes the last scenario edit, if any, and seeks to where it was made. */
 export const undoEdit = (run: Run): void => run.afterQueuedActions(() => commitOperation(run, 'undo'))
@@ -188,8 +193,11 @@ function commitOperation(run: Run, operation: EditOperation, seekTarget?: RunPos
   const current = run.state.getState()
   const next = applyEditOperation(current, operation)
   if (next === current) return
+  // A stage would pause playback.
+  const showsStage = seekTarget === undefined && !current.playing && !run.player.isFollowing()
+  const stage = showsStage ? next.positionAfterEdit.stage : undefined
   // Load first, so that subscribers can tell that the displayed frame is outdated.
-  void run.load(next.scenario, seekTarget ?? toRunPosition(next.positionAfterEdit))
+  void run.load(next.scenario, seekTarget ?? toRunPosition(next.positionAfterEdit), stage)
   // Also clear any warning that the run may differ from what the scenario's author saw.
   run.state.setState({ ...next, isEdited: true, replayMismatchWarning: null })
   // The edit may have removed the wall.

@@ -338,9 +338,10 @@ export class Player {
   }
 
   /** Seeks to the initial position of a newly loaded scenario, bypassing any external clock. */
-  seekAfterLoad(position: RunPosition): Promise<void> {
+  seekAfterLoad(position: RunPosition, stage?: string): Promise<void> {
     this.dropDestination()
-    return this.playhead.requestAfterLoad(position)
+    const loaded = this.playhead.requestAfterLoad(position)
+    return stage === undefined ? loaded : this.pauseAtStage(position, stage)
   }
 
   /**

@@ -109,14 +109,11 @@ export class Run {
   }
 
   private loadAtView(scenario: Scenario): Promise<void> {
-    const position = toRunPosition(scenario.view)
-    const loaded = this.load(scenario, position)
-    const { stage } = scenario.view
-    return stage === undefined ? loaded : this.player.seek(position, stage)
+    return this.load(scenario, toRunPosition(scenario.view), scenario.view.stage)
   }
 
-  /** Sends `scenario` to the worker and seeks to `position`, without touching the edit history. */
-  load(scenario: Scenario, position: RunPosition): Promise<void> {
+  /** Sends `scenario` to the worker and seeks as `Player.seek` does, without touching the edit history. */
+  load(scenario: Scenario, position: RunPosition, stage?: string): Promise<void> {
     const { client } = this
     if (client !== null && this.isTrace) {
       // The worker already has the trace, which cannot be edited. There is nothing to send, and only one revision.
@@ -128,7 +125,7 @@ export class Run {
       // Failures are reported through `status`.
       client.request({ kind: 'load', scenario, epoch: this.epoch }).catch(() => undefined)
     }
-    return this.player.seekAfterLoad(position)
+    return this.player.seekAfterLoad(position, stage)
   }
 
   /** Whether `frame` reflects the latest edit. */

@@ -1,4 +1,5 @@
 import { dequal } from 'dequal'
+import { comparePositions } from '#analysis/story/position.ts'
 import { MAX_SERVERS, type Micros } from '#core/base/ids.ts'
 import {
   countScenarioServers,
@@ -7,6 +8,7 @@ import {
   type Scenario,
   type ScenarioViewState,
   type SelectedServerOrMessage,
+  type ViewPosition,
 } from '#core/scenario/scenario.ts'
 import { toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
 import { countEventsShownAt } from '../schedule/playback-position.ts'
@@ -43,13 +45,7 @@ export function getViewStateToSave(run: Run): ScenarioViewState {
     // A stage would open paused.
     return playing ? moveView(view, view) : view
   }
-  const { stage, at, skip } = scenario.view
-  const isAtView = at === positionAfterEdit.at && skip === positionAfterEdit.skip
-  return moveView(
-    { selection: dropStaleSelection(selection, scenario) },
-    positionAfterEdit,
-    isAtView ? stage : undefined,
-  )
+  return { ...positionAfterEdit, selection: dropStaleSelection(selection, scenario) }
 }
 
 /** Whether an unedited scenario is still seeking to its initial position. */
@@ -77,6 +73,21 @@ export function getScenarioViewStateAtTime(
   if (frame === null) return { ...scenario.view, selection: validSelection }
   const at = Math.floor(now) as Micros
   return { at, skip: countEventsShownAt(frame, at), selection: validSelection }
+}
+
+/**
+ * Whether anything up to a position is still to be shown. Several events can share its time, and each can
+ * have several stages.
+ */
+export function isBeforePosition({ player }: Run, { at, skip, stage }: ViewPosition): boolean {
+  const moment = player.getMoment()
+  if (moment === null || moment.now > at) return false
+  const { frame, position } = moment
+  const hasEventsLeft = frame.nextEventAt <= at && (countEventsShownAt(frame, at) ?? 0) < (skip ?? Infinity)
+  if (frame.end === null && (moment.now < at || hasEventsLeft)) return true
+  const endOfEvent = { ...position, stage: undefined }
+  const end = stage === undefined ? null : player.findStageRest(endOfEvent, stage)
+  return comparePositions(position, end ?? endOfEvent) < 0
 }
 
 /** Returns the selection, or `null` if it refers to a server that the scenario no longer has. */
