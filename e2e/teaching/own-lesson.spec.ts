@@ -5,6 +5,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { SAMPLE_LESSON } from '#features/lesson-editor/testing/sample-lesson.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
 import { click, openApp, openPaused, press, reloadApp, serverButton, settled } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
@@ -216,6 +217,17 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
   await click(page.getByRole('checkbox', { name: `${added[1]}`, exact: true }))
   await click(button(page, 'Add 1 step'))
   expect(await readTitles(page)).toEqual(['MineMine', added[1]])
+})
+
+test('the stage before a slide’s is added before that slide', async ({ page }) => {
+  await openPaused(page, await loadReportedRun('partition'), 1600)
+  for (const name of ['Share', 'Make a lesson from this run', 'Create lesson'])
+    await click(button(page, name))
+  await click(thumbnails(page).and(page.getByRole('button', { name: /deletes it/ })))
+  await click(button(page, 'Step back'))
+  await click(button(page, 'Add this moment'))
+  const titles = await readTitles(page)
+  expect(titles[titles.findIndex((title) => title.includes('deletes it')) - 1]).toContain('both have entry 1')
 })
 
 test('acting on the cluster marks the later steps, keeps their episodes, and can be undone', async ({

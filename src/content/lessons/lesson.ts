@@ -239,22 +239,22 @@ export const isSameScene = (a: Scenario | null | undefined, b: Scenario | null |
   a != null && b != null && (a === b || dequal({ ...a, name: '' }, { ...b, name: '' }))
 
 /**
- * Returns where to insert a new step that shows a run at the time `at`, so that the run's steps stay in time order:
- * after the run's last step at or before that time, or else before its first step.
+ * Returns where to insert a new step that shows a run at some moment, so that the run's steps stay in time order:
+ * after the run's last step at or before that moment, or else before its first step.
  * @param index An index in `steps`. A run can appear in several stretches of a lesson, and only the stretch around
  * this index is searched.
- * @param at A simulated time, in µs.
+ * @param isReached Whether one of the run's steps is at or before the moment.
  * @param isThisRun Whether a step's scene is the run in question.
  */
 export function findMomentInsertionIndex(
   steps: readonly LessonStep[],
   index: number,
-  at: number,
+  isReached: (step: LessonStep) => boolean,
   isThisRun: (scene: Scenario) => boolean,
 ): number {
   const { start, stretch } = findRunStretch(steps, index, isThisRun)
   const lastEarlierIndex = stretch.findLastIndex(
-    (step) => step.scene !== null && isThisRun(step.scene) && step.at <= at,
+    (step) => step.scene !== null && isThisRun(step.scene) && isReached(step),
   )
   if (lastEarlierIndex !== -1) return start + lastEarlierIndex + 1
   const firstRunIndex = stretch.findIndex(({ scene }) => scene !== null)

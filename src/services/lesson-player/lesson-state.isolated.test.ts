@@ -9,6 +9,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import { isForcedTimeout } from '#core/simulation/model/facts.ts'
+import { shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -16,7 +17,7 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, redoEdit, renameScenario, undoEdit } from '../actions/edit.ts'
-import { pausePlayback } from '../actions/playback.ts'
+import { pausePlayback, stepPlayback } from '../actions/playback.ts'
 import { setToast, startPresenting, stopPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { isScriptedTimeout } from './current-step.ts'
 import { explainViolation } from './explain-violation.ts'
@@ -469,4 +470,22 @@ test('the winners of an election are not revealed in a lesson that was started m
   void startLesson(run, createLesson())
   await settle()
   expect(getLessonStore(run).getState()).toMatchObject({ isAnswerRevealed: false, electionForecasts: null })
+})
+
+test('a step is not reached at an earlier stage of its event, so Next returns to it', async () => {
+  const scene = { ...DEFAULT_SCENARIO, ...shortRun({ logs: ['1', '1', '11'] }, [1, timeOut(3)]) }
+  const steps = [
+    { ...BLANK_STEP, scene, at: millis(5) },
+    { ...BLANK_STEP, scene, at: millis(11), skip: 1, stage: 'compare' as const },
+    { ...BLANK_STEP, scene, at: millis(50) },
+  ]
+  void startLesson(run, { ...BLANK_LESSON, steps }, 1)
+  await settle()
+  void stepPlayback(run, -1)
+  await settle()
+  expect([run.player.now, getReachedStepIndex(run, getLessonStore(run).getState())]).toEqual([millis(11), 0])
+  goToAdjacentStep(run, 1)
+  await settle()
+  const state = getLessonStore(run).getState()
+  expect([state.index, isAtStep(run, state)]).toEqual([1, true])
 })

@@ -28,6 +28,7 @@ import {
 } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
+import { isBeforePosition } from '#engine/client/run/view-state.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
@@ -243,7 +244,8 @@ function findStepIndexAt(lesson: Lesson, position: StoredPosition, minIndex: num
   if (preferredMatch !== -1) return preferredMatch
   const firstMatch = lesson.steps.findIndex(isAtPosition)
   if (firstMatch !== -1) return firstMatch
-  return Math.max(0, findLastPassedIndex({ lesson, index: 0 }, position.at))
+  const lastPassed = findLastPassedIndex({ lesson, index: 0 }, ({ at }) => at <= position.at)
+  return Math.max(0, lastPassed)
 }
 
 /** Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed. */
@@ -358,15 +360,22 @@ export function isAtOrSeekingStep(run: Run, state: LessonState): boolean {
 export function getReachedStepIndex(run: Run, state: LessonState): number {
   if (!getCurrentStep(state)?.scene || state.isPlayingToStep) return state.index
   if (isLessonSuspended(run, state) || isAtOrSeekingStep(run, state)) return state.index
-  return findLastPassedIndex(state, run.player.now)
+  const { now } = run.player
+  return findLastPassedIndex(state, (step) =>
+    step.at === now ? !isBeforePosition(run, step) : step.at < now,
+  )
 }
 
 /**
- * Returns the index of the last step at or before the time `now` (µs) in the current step's scene. A lesson
+ * Returns the index of the last step that `isReached` in the current step's scene. A lesson
  * can come back to a scene later, so only the steps around the current one are searched.
  */
-function findLastPassedIndex({ lesson: { steps }, index }: LessonPosition, now: number): number {
-  return findMomentInsertionIndex(steps, index, now, (scene) => isSameScene(scene, steps[index]?.scene)) - 1
+function findLastPassedIndex(
+  { lesson: { steps }, index }: LessonPosition,
+  isReached: (step: LessonStep) => boolean,
+): number {
+  const isThisRun = (scene: Scenario) => isSameScene(scene, steps[index]?.scene)
+  return findMomentInsertionIndex(steps, index, isReached, isThisRun) - 1
 }
 
 /** Plays to the next step (1) or jumps to the previous one (−1). Returns false if there is none. */

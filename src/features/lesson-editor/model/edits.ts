@@ -193,11 +193,17 @@ export function avoidStepIds(draft: Draft, before: Draft, reservedIds: readonly 
   return { ...draft, lesson: { ...draft.lesson, steps } }
 }
 
-/** Inserts a step among those of its run, in the order of their moments. */
-export function insertMoment(draft: Draft, step: LessonStep): Draft {
+/**
+ * Inserts a step among those of its run, in the order of their moments.
+ * @param comesLater Whether another step at the same time shows a later event or stage.
+ */
+export function insertMoment(draft: Draft, step: LessonStep, comesLater = (_: LessonStep) => false): Draft {
+  const isReached = (other: LessonStep) => (other.at === step.at ? !comesLater(other) : other.at < step.at)
   const { steps } = draft.lesson
   // A run can appear in several parts of a lesson. The new step goes into the part that has the shown step.
-  const index = findMomentInsertionIndex(steps, draft.index, step.at, (scene) => isSameRun(scene, step.scene))
+  const index = findMomentInsertionIndex(steps, draft.index, isReached, (scene) =>
+    isSameRun(scene, step.scene),
+  )
   return insertSteps(draft, [step], index)
 }
 

@@ -4,6 +4,7 @@ import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { isBeforePosition } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
 import { notePresentedFromEditor } from '#services/lessons/return-to-editor.ts'
@@ -85,7 +86,8 @@ function addMoment(session: EditorSession, run: Run): void {
   run.withSettledFrame(() =>
     session.edit((draft) => {
       const scene = getShownStep(draft)?.scene ?? null
-      return scene === null ? draft : insertMoment(draft, captureMoment(run, scene))
+      if (scene === null) return draft
+      return insertMoment(draft, captureMoment(run, scene), (step) => isBeforePosition(run, step))
     }),
   )
 }
