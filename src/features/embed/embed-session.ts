@@ -11,10 +11,10 @@ import {
   adoptLinkSpeed,
   describeMissingStage,
   getLinkIntroduction,
-  offerWalkthrough,
   playUpToSharedMoment,
   showLinkIntroduction,
 } from '#services/sharing/link-introduction.ts'
+import { offerWalkthrough } from '#services/sharing/link-walkthrough.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { setToast, showToast } from '#services/ui-state/ui-store.ts'
 import { type EmbedContent, loadEmbedContent } from './embed-content.ts'

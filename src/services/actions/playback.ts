@@ -152,12 +152,21 @@ export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promi
     const displayedPosition = abandoned ?? player.getMoment()?.position
     const from = { ...displayedPosition, at: Math.floor(player.now) }
     const rest = await findAdjacentRest({ run, compared }, from, direction, isCancelled)
-    if (isCancelled() || state.getState().playing || state.getState().status.kind === 'failed') return
     // With no rest left to go to, stop after one round of heartbeats.
     const { kind, ...destination } = rest ?? { kind: 'heartbeats', at: findEndOfHeartbeatRound(run, from) }
+    if (direction === 1 && !isCancelled()) await getMoveQueue(run).stepGuard?.(destination)
+    if (isCancelled() || state.getState().playing || state.getState().status.kind === 'failed') return
     if (direction === 1 && !prefersReducedMotion()) player.playToRest(kind, destination)
     else await player.jumpToRest(kind, destination)
   })
+}
+
+/** Sees the rest that a step forward is about to go to, and can call the step off with `cancelQueuedMoves`. */
+type StepGuard = (rest: PlaybackPosition) => Promise<void>
+
+/** Sets a run's guard, or removes it with `null`. */
+export function setStepGuard(run: Run, guard: StepGuard | null): void {
+  getMoveQueue(run).stepGuard = guard
 }
 
 /**
@@ -329,7 +338,11 @@ type IsCancelled = () => boolean
  * Returns a run's queue of moves. `last` resolves when all of them are done. `seekCount` grows with each jump
  * to an absolute position, which cancels the moves that were queued before it.
  */
-const getMoveQueue = memoizePerRun(() => ({ last: Promise.resolve(), seekCount: 0 }))
+const getMoveQueue = memoizePerRun(() => ({
+  last: Promise.resolve(),
+  seekCount: 0,
+  stepGuard: null as StepGuard | null,
+}))
 
 /** Drops the moves that have been requested but have not begun. Call it before seeking elsewhere. */
 export function cancelQueuedMoves(run: Run): void {

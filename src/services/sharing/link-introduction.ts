@@ -4,7 +4,7 @@
 // - A walkthrough: on request, the run plays from its start up to the shared position. It is offered only if a beat
 //   comes before that position.
 
-import { type Micros, millis } from '#core/base/ids.ts'
+import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { moveView, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
@@ -30,38 +30,6 @@ export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | 
   getLinkIntroductionStore(run).setState({ introduction: hasText ? introduction : null })
 }
 
-/**
- * How far `offerWalkthrough` simulates to find a first beat. The shared position may be days of simulated
- * time away. If the recipient has canceled the long seek to it, the search must not do that same work again.
- */
-const BEAT_SEARCH_LIMIT = millis(60_000)
-
-/** Offers the walkthrough once the run is displayed, unless no beat comes before the shared position. */
-export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState): Promise<void> {
-  const { player, records, state } = run
-  const { openCount } = state.getState()
-  const isScenarioReplaced = () => state.getState().openCount !== openCount
-  const hasEarlierBeat = () => {
-    // A long run discards its oldest facts, so `beats` may lack the earliest beats. In that case, assume
-    // that there was one.
-    if (records.evicted.facts > 0) return true
-    const firstAt = player.schedule.beats[0]?.at
-    if (firstAt === undefined) return false
-    // A beat at exactly the shared time counts only if some of the events at that time have run by the shared
-    // position.
-    const includesEventsAtSharedTime = sharedView.skip !== 0
-    return includesEventsAtSharedTime ? firstAt <= sharedView.at : firstAt < sharedView.at
-  }
-  if (sharedView.at === 0) return
-  await player.settled()
-  // Simulate ahead if no beat is known yet. After a reload, or with a lead-in, the displayed position
-  // can lie before the first one.
-  const searchEnd = Math.min(sharedView.at, BEAT_SEARCH_LIMIT) as Micros
-  if (!hasEarlierBeat()) await run.simulateTo(searchEnd, () => isScenarioReplaced() || hasEarlierBeat())
-  if (!isScenarioReplaced() && hasEarlierBeat())
-    getLinkIntroductionStore(run).setState({ walkthroughEnd: sharedView })
-}
-
 /** Switches to the sender's playback speed, if the link has one that the Speed menu offers. */
 export function adoptLinkSpeed(run: Run, link: LinkOptions): void {
   const autoRate = AUTO_RATES.find((rate) => rate === link.autoRate)
@@ -80,15 +48,6 @@ export function playUpToSharedMoment(
   void playToView(run, sharedView)
   const shouldPlay = !startsPaused
   autoplay(run, shouldPlay)
-}
-
-/** Plays a link's lead-in once more. */
-export async function replayLeadIn(
-  run: Run,
-  { from, to }: NonNullable<LinkIntroduction['leadIn']>,
-): Promise<void> {
-  await run.player.seek(toRunPosition(from))
-  await playToView(run, to)
 }
 
 /** Plays at Auto speed, skipping quiet stretches, and pauses on a view's beat. Resolves as `Player.playTo` does. */

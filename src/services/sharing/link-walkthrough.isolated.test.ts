@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
@@ -13,7 +13,7 @@ import { getScenarioForExport, getViewStateToSave } from '#engine/client/run/vie
 import { MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, undoEdit } from '../actions/edit.ts'
-import { pausePlayback, resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
+import { pausePlayback, resumePlayback, seekToStart, seekToTime, stepPlayback } from '../actions/playback.ts'
 import { openScenario } from '../persistence/open-scenario.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
 import { findWalkthroughEnd } from './link-state.ts'
@@ -242,27 +242,99 @@ test('after a reload at the start, Play stops at the moment', async () => {
   expectPausedAt(200)
 })
 
-test.for([
-  ['played', playWalkthrough],
-  ['stepped', advanceWalkthrough],
-] as const)(
-  'a %s walkthrough ends on the shared stage, without showing the rest of its event',
-  async ([, move]) => {
-    const scenario = { ...DEFAULT_SCENARIO, ...shortRun({ logs: ['1', '1', '11'] }, [1, timeOut(3)]) }
-    const view = { at: millis(11), skip: 1, selection: null, stage: 'newTerm' }
-    await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink({ ...scenario, view }, null)))
-    await advance(10)
-    const shared = run.player.getMoment()?.position
-    expect(shared?.stage).toBe('roleChange')
+test('a walkthrough to a timeout, which Auto speed skips, does not play the campaign first', async () => {
+  void stepPlayback(run, 1)
+  await advance()
+  await playOut()
+  const shared = getScenarioForExport(run)
+  expect(shared.view.stage).toBe('timeOut')
+  await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(shared, null)))
+  await advance(10)
+  playWalkthrough(run)
+  await advance()
+  const roles = new Set<string>()
+  run.player.onTick(() => {
+    for (const { role } of run.player.getMoment()?.frame.servers ?? []) roles.add(role)
+  })
+  await playOut()
+  expect([getViewStateToSave(run), roles]).toEqual([shared.view, new Set(['follower'])])
+})
+
+describe('a link to the stage before a vote', () => {
+  const scenario = { ...DEFAULT_SCENARIO, ...shortRun({ logs: ['1', '1', '11'] }, [1, timeOut(3)]) }
+  const view = { at: millis(11), skip: 1, selection: null, stage: 'compare' }
+  const toLink = async (changes = {}, options = {}) =>
+    parseScenarioLink(await encodeScenarioLink({ ...scenario, view: { ...view, ...changes } }, null, options))
+
+  /** Goes through the walkthrough, and expects it to end on the stage without ever having shown S1's vote. */
+  async function expectToEndOnStage(move: () => unknown, stage = view.stage): Promise<void> {
     const votes = new Set<unknown>()
     run.player.onTick(() => void votes.add(run.player.getMoment()?.frame.servers[0]?.votedFor))
     do {
-      move(run)
-      await advance()
-      await playOut()
+      await move()
+      await advance(1)
     } while (isFollowing())
-    expect(run.player.getMoment()?.position).toEqual(shared)
-    expect(getViewStateToSave(run).stage).toBe('newTerm')
+    await playOut()
+    expect(getViewStateToSave(run)).toMatchObject({ at: view.at, skip: view.skip, stage })
     expect(votes).toEqual(new Set([null]))
-  },
-)
+  }
+  const play = () => {
+    resumePlayback(run)
+    return playOut()
+  }
+  const step = async () => {
+    advanceWalkthrough(run)
+    await advance()
+    await playOut()
+  }
+
+  test('is played from the start', async () => {
+    await openScenarioLink(run, await toLink())
+    await advance(10)
+    playWalkthrough(run)
+    await advance()
+    await expectToEndOnStage(playOut)
+  })
+
+  test.for([
+    ['patiently', step],
+    ['impatiently', () => advanceWalkthrough(run)],
+  ] as const)('is stepped through %s', async ([, move]) => {
+    await openScenarioLink(run, await toLink())
+    await advance(10)
+    await expectToEndOnStage(move)
+  })
+
+  test('is stepped through while another voter is selected', async () => {
+    await openScenarioLink(run, await toLink({ selection: SELECTION, stage: 'any/compare' }))
+    await advance(10)
+    await expectToEndOnStage(step, 'any/compare')
+  })
+
+  test('is played after a step in its lead-in', async () => {
+    await openScenarioLink(run, await toLink({}, { leadIn: view.at }))
+    await advance(10)
+    void stepPlayback(run, -1)
+    await advance()
+    await playOut()
+    await expectToEndOnStage(play)
+  })
+
+  test('is played after a reload at an earlier stage of that event', async () => {
+    void openScenario(run, { ...scenario, view: { ...view, stage: 'newTerm' } }, (await toLink()).fragment)
+    await restoreLinkIntroduction(run, new AbortController().signal)
+    await advance(10)
+    await play()
+    expect(getViewStateToSave(run)).toEqual(view)
+  })
+
+  test('returns to the stage when an edit there is undone', async () => {
+    await openScenarioLink(run, await toLink())
+    await advance(10)
+    addIntervention(run, { kind: 'Crash', server: serverId(3) })
+    await advance()
+    undoEdit(run)
+    await advance()
+    expect(getViewStateToSave(run)).toEqual(view)
+  })
+})

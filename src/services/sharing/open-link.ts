@@ -21,18 +21,18 @@ import type { ScenarioLink } from '../routing/routes.ts'
 import { resetRingTool, setSelection } from '../selection/selection.ts'
 import { setDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { reloadPage } from '../ui-state/reload.ts'
-import { notifyChunkLoadError, showToast, startComparison } from '../ui-state/ui-store.ts'
+import { showToast, startComparison } from '../ui-state/ui-store.ts'
 import { loadLinkedScenario } from './library-links.ts'
 import {
   adoptLinkSpeed,
   describeMissingStage,
   getLinkIntroduction,
-  offerWalkthrough,
   playUpToSharedMoment,
   showLinkIntroduction,
 } from './link-introduction.ts'
 import { describeMissingComparison, describeScenarioLinkChanges } from './link-notices.ts'
 import { hasLeftSharedRun } from './link-state.ts'
+import { offerWalkthrough } from './link-walkthrough.ts'
 
 /**
  * Opens a linked scenario. Resolves to false, changing nothing, if loading is aborted or the link is invalid.
@@ -90,7 +90,6 @@ export async function returnToSharedRun(run: Run): Promise<void> {
   editScenario(run, getViewStateToSave(run), sharedView, (draft) => void Object.assign(draft, original))
   resetRingTool(run)
   setSelection(run, sharedView.selection)
-  if (sharedView.stage !== undefined) void run.player.seek(toRunPosition(sharedView), sharedView.stage)
   if (link?.source.kind === 'encoded') await offerWalkthrough(run, sharedView)
 }
 
@@ -101,20 +100,7 @@ export async function restoreLinkIntroduction(run: Run, signal: AbortSignal): Pr
   const decoded = await loadLinkedScenario(link.source)
   if (!decoded.ok || signal.aborted) return
   showLinkIntroduction(run, getLinkIntroduction(decoded))
-  if (link.comparison === null) void restoreWalkthrough(run, decoded.scenario.view)
-}
-
-/**
- * Offers the walkthrough again after a reload. If playback is before the shared position, the walkthrough
- * resumes, so that playback still stops there.
- */
-async function restoreWalkthrough(run: Run, sharedView: ScenarioViewState): Promise<void> {
-  await offerWalkthrough(run, sharedView)
-  if (run.player.now < sharedView.at)
-    await trackWork(import('./link-walkthrough.ts')).then(
-      ({ followWalkthrough }) => followWalkthrough(run),
-      notifyChunkLoadError,
-    )
+  if (link.comparison === null) void offerWalkthrough(run, decoded.scenario.view)
 }
 
 /** Opens the second scenario of a comparison link beside the first. Does nothing for other links. */

@@ -18,7 +18,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { isFrameAt, toSeekPosition } from '../schedule/playback-position.ts'
 import { measureHurriedAdvance } from '../schedule/quiet-stretches.ts'
-import type { PlaybackSchedule } from '../schedule/schedule.ts'
+import { type PlaybackSchedule, TRANSITION_MS } from '../schedule/schedule.ts'
 import type { ApproachingMode } from './player-mode.ts'
 import type { Playhead } from './playhead.ts'
 import type { RunRecordsCache } from './record-cache.ts'
@@ -68,9 +68,15 @@ export class PlaybackAdvancer {
     return frame === null ? 0 : this.clock.getTime(frame, this.playhead.now)
   }
 
-  /** Returns the viewing time that is left until a position of this run. */
+  /**
+   * Returns the viewing time that is left until a position of this run. If that is a stage which the schedule skips,
+   * the time ends before the transition that would show more of its event.
+   */
   measureTimeUntil(end: PlaybackPosition): number {
-    return this.clock.schedule.viewingTimeOf(end) - this.currentMs
+    const { schedule } = this.clock
+    const endMs = schedule.viewingTimeOf(end)
+    const isSkipped = end.stage !== undefined && schedule.positionAt(endMs).stage !== end.stage
+    return endMs - (isSkipped ? TRANSITION_MS : 0) - this.currentMs
   }
 
   /** Returns the viewing time that is left until both this run and the compared one have reached `end`. */

@@ -12,7 +12,7 @@ import {
 import { millis, serverId } from '#core/base/ids.ts'
 import { ELECT_S1, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { offerWalkthrough } from '#services/sharing/link-introduction.ts'
+import { offerWalkthrough } from '#services/sharing/link-walkthrough.ts'
 import { setToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { useKeyboardCommands } from '../../../keyboard/use-keyboard-commands.ts'
 import { lerpPoint, type Point } from '../../scene/geometry.ts'
