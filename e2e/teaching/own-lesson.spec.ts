@@ -82,7 +82,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await expect(thumbnails(page)).toHaveCount(slideCount)
   await use(thumbnails(page).nth(3))
   await expect(thumbnails(page).nth(3)).toHaveAccessibleName(/^4\. S\d raises its term to 2/)
-  await expect(field(page, 'Text')).toHaveValue(/votes for itself/)
+  await expect(field(page, 'Text')).toHaveValue(/cut link blocked S3’s heartbeats/)
   const episodes = await readTitles(page)
   expect(episodes).toEqual(
     expect.arrayContaining(
