@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { DEFAULT_EXPERIMENT } from '#features/experiments/model/built-in.ts'
 import { encodeExperimentLink } from '#features/experiments/model/experiment-file.ts'
-import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
 import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
 import { openApp, press, stepPanel } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
@@ -77,10 +76,12 @@ test('a lesson shows experiments and their runs with a clicker, in the speaker w
   await expect(page.locator('.server')).toHaveCount(0)
 })
 
-test('a shared lecture skips an unknown experiment and reports a damaged one', async ({ page }) => {
-  const sources = ['no-such-experiment', 'e1.damaged', (await encodeExperimentLink(OWN)) ?? '']
-  const parts = sources.map((source) => ({ kind: 'experiment', source, title: '', notes: '' }) as const)
-  await openApp(page, `#/talk/${await encodeLectureLink({ name: '', about: '', parts })}`)
+test('a lesson reports a damaged experiment, and goes on to the next', async ({ page }) => {
+  const id = await saveLesson(
+    page,
+    `---\ntitle: Week 3\n---\n\n## Damaged\n> experiment: e1.damaged\n\nLook.\n\n## Intact {#intact}\n> experiment: ${await encodeExperimentLink(OWN)}\n\nLook again.\n`,
+  )
+  await openApp(page, `#/learn/${id}`)
   await expect(page.getByRole('main').getByRole('alert')).toContainText(
     anyOf(sourceText('experimentLinkIncomplete'), sourceText('noSuchExperiment')),
   )
@@ -91,6 +92,6 @@ test('a shared lecture skips an unknown experiment and reports a damaged one', a
     .click()
   await page.getByRole('button', { name: 'Back to the experiment' }).click()
   await expect(plot(page)).toBeVisible()
-  await expect(page).toHaveURL(/\/experiment-2$/)
-  await expectNoAxeViolations(page, 'an experiment in a lecture')
+  await expect(page).toHaveURL(/\/intact$/)
+  await expectNoAxeViolations(page, 'an experiment in a lesson')
 })

@@ -4,8 +4,7 @@ import { findLesson } from '#content/built-in/find-lesson.ts'
 import { BLANK_STEP } from '#content/lessons/lesson.ts'
 import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
 import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
-import { encodeLectureLink } from '#services/compatibility/testing/lecture-link.ts'
-import { CONVERTED_TITLES, LECTURE, SAVED_WORK } from '#services/compatibility/testing/saved-work.ts'
+import { SAVED_WORK } from '#services/compatibility/testing/saved-work.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { enterHostedAddress } from '../support/addresses.ts'
 import {
@@ -20,7 +19,7 @@ import {
   stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { playToNextStep, runClockUntilVisible } from '../support/lessons.ts'
+import { playToNextStep, runClockUntilVisible, saveLesson } from '../support/lessons.ts'
 import { openSpeakerWindow, readSlide, returnButton, slideCounter } from '../support/presentation.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
@@ -34,6 +33,58 @@ const rowButton = (page: Page, title: string, name: string) =>
   page.getByRole('group', { name: title }).getByRole('button', { name })
 
 const FIRST_STEP_TEXT = 'One server leads'
+
+const WEEK_5 = `---
+title: "Raft: week 5"
+description: How servers agree.
+---
+
+\`\`\`scenario
+seed: 7
+servers: 3
+script:
+  - 500 ms: crash S2
+\`\`\`
+
+##
+> at: 400 ms
+
+${FIRST_STEP_TEXT}.
+
+<!-- Ask who was here. -->
+
+##
+> at: 700 ms
+
+S2 has crashed.
+
+\`\`\`scenario
+servers: 3
+script:
+  - 10 ms: time-out S1
+\`\`\`
+
+## A leader
+> at: 90 ms
+
+S1 has won the election.
+
+<!-- Count the votes. -->
+
+## Heartbeats
+> at: 200 ms
+
+S1 stays the leader.
+`
+
+const toLessonRecord = (id: string, text: string) => ({
+  id,
+  text,
+  savedAt: 1,
+  version: {},
+  undo: [],
+  redo: [],
+})
 
 /** Fills the browser's storage from a page that runs none of the app. */
 async function fillStorage(
@@ -68,7 +119,7 @@ test('Teach starts without lessons or assignments, and loads none of the editor'
   await openApp(page, '#/teach')
   await expect(lessons(page)).toContainText('No lessons yet')
   await expect(page.getByRole('region', { name: 'Your assignments' })).toContainText('No assignments yet')
-  expect(scripts.filter((url) => /editor|codemirror|convert-lecture/i.test(url))).toEqual([])
+  expect(scripts.filter((url) => /editor|codemirror/i.test(url))).toEqual([])
   await page.getByText('Saved work belongs to one browser and one address').click()
   await expect(page.getByText(`This page is at ${new URL(page.url()).host}.`)).toBeVisible()
   await expectNoAxeViolations(page, 'the empty Teach page')
@@ -76,22 +127,19 @@ test('Teach starts without lessons or assignments, and loads none of the editor'
   await expect(page).toHaveURL(/#\/write/)
 })
 
-test('Teach lists earlier work as lessons, which can be deleted, restored or downloaded', async ({
-  page,
-}) => {
-  const damaged = { ...LECTURE, id: 'damaged', file: '{' }
-  const { indexedDB, localStorage } = SAVED_WORK
-  await fillStorage(page, {
-    localStorage,
-    indexedDB: { ...indexedDB, 'whitewater-lectures': [LECTURE, damaged] },
-  })
-  await openApp(page, '#/lectures')
-  // Their order is not fixed, because starting the app saves the last scenario again.
-  const readTitles = async () => (await lessonTitles(page).allTextContents()).toSorted()
-  const titles = CONVERTED_TITLES.toSorted()
-  await expect.poll(readTitles).toEqual(titles)
+test('Teach lists saved lessons, which can be deleted, restored or downloaded', async ({ page }) => {
+  const damaged = { id: 'damaged', savedAt: 1 }
+  const records = [
+    toLessonRecord('a', WEEK_5),
+    toLessonRecord('b', '---\ntitle: Unfinished\n---\n\n## Later\n> at: soon\n\nTo do.\n'),
+    toLessonRecord('c', '---\ntitle: Week 1\n---\n\n## Today\n\nLeaders.\n'),
+    damaged,
+  ]
+  await fillStorage(page, { localStorage: {}, indexedDB: { 'whitewater-lessons': records } })
+  await openApp(page, '#/teach')
+  await expect(lessonTitles(page)).toHaveText(['Raft: week 5', 'Unfinished', 'Week 1'])
   const row = (title: string) => lessons(page).getByRole('listitem').filter({ hasText: title })
-  await expect(row('Week 1')).toContainText('3 steps')
+  await expect(row('Raft: week 5')).toContainText('4 steps')
   await expect(row('Unfinished')).toContainText(sourcePattern('lessonMistake', { line: 6 }))
   await expect(rowButton(page, 'Unfinished', 'Present')).toBeDisabled()
   await expectNoAxeViolations(page, 'the Teach page')
@@ -101,7 +149,7 @@ test('Teach lists earlier work as lessons, which can be deleted, restored or dow
   await press(page, 'Enter')
   await click(rowButton(page, 'Raft: week 5', 'Delete'))
   await reloadApp(page)
-  await expect.poll(readTitles).toEqual(titles.filter((title) => title !== 'Raft: week 5'))
+  await expect(lessonTitles(page)).toHaveText(['Unfinished', 'Week 1'])
 
   const download = page.waitForEvent('download')
   await lessons(page).getByRole('button', { name: 'Save to file' }).click()
@@ -109,18 +157,14 @@ test('Teach lists earlier work as lessons, which can be deleted, restored or dow
 })
 
 test('Teach says what an update has changed in a lesson, and survives a costly one', async ({ page }) => {
-  const record = { savedAt: 1, version: {}, undo: [], redo: [] }
   const updated = {
-    ...record,
-    id: 'updated',
-    text: '---\ntitle: Updated\n---\n\n```include\nlesson: two-leaders\n```\n',
+    ...toLessonRecord('updated', '---\ntitle: Updated\n---\n\n```include\nlesson: two-leaders\n```\n'),
     included: { 'lesson/two-leaders/gone': 1 },
   }
-  const costly = {
-    ...record,
-    id: 'costly',
-    text: '---\ntitle: Costly\n---\n\n## Vote\n> at: 3000 s\n> be: S1\n> decide: vote\n\n### Well?\n',
-  }
+  const costly = toLessonRecord(
+    'costly',
+    '---\ntitle: Costly\n---\n\n## Vote\n> at: 3000 s\n> be: S1\n> decide: vote\n\n### Well?\n',
+  )
   await fillStorage(page, { localStorage: {}, indexedDB: { 'whitewater-lessons': [updated, costly] } })
   await openApp(page, '#/teach')
   await expect(lessons(page)).toContainText(sourceText('includedStepsChanged'))
@@ -154,14 +198,8 @@ test('Teach copies an assignment’s link, and leads to its grading', async ({ p
   await expect(page).toHaveURL(`/#/grade/${link}`)
 })
 
-test('an earlier version’s files open: a lecture as a lesson, and a scenario with its steps', async ({
-  page,
-}) => {
+test('an earlier version’s scenario file opens with its steps', async ({ page }) => {
   await openApp(page, '#/teach')
-  await openFile(page, 'week-5.lecture.json', LECTURE.file)
-  await expect(page).toHaveURL(/#\/write\/my-/)
-  await openApp(page, '#/teach')
-  await expect(lessonTitles(page)).toHaveText(['Raft: week 5'])
   await openFile(page, 'crash.whitewater.json', SAVED_WORK.scenarioFile)
   await expect(ringPane(page)).toBeVisible()
   await expect(stepPanel(page)).toContainText('Crash, week 5')
@@ -180,19 +218,13 @@ test('a tab that is reloaded after the update keeps its scenario and its what-if
   )
   await press(page, 'Escape')
   await expect(stepPanel(page)).toContainText('Crash, week 5')
-  await press(page, 'Control+z')
-  await openApp(page, '#/teach')
-  await expect(lessonTitles(page).filter({ hasText: 'Crash, week 5' })).toHaveCount(1)
 })
 
-test('an earlier version’s lecture opens at its address, is presented and is joined from a phone', async ({
-  page,
-  newIsolatedPage,
-}) => {
-  await fillStorage(page, SAVED_WORK)
-  await openApp(page, `#/talk/${LECTURE.id}/4`)
-  await expect(stepPanel(page)).toContainText('S1 has won the election')
-
+test('a saved lesson is presented and is joined from a phone', async ({ page, newIsolatedPage }) => {
+  await fillStorage(page, {
+    localStorage: {},
+    indexedDB: { 'whitewater-lessons': [toLessonRecord('a', WEEK_5)] },
+  })
   await openApp(page, '#/teach')
   await click(rowButton(page, 'Raft: week 5', 'Present'))
   await expect(heading(page)).toHaveText('Raft: week 5')
@@ -202,7 +234,6 @@ test('an earlier version’s lecture opens at its address, is presented and is j
   const firstSlide = await readSlide(page)
   const speaker = await openSpeakerWindow(page)
   const notes = speaker.getByRole('complementary', { name: 'Notes' })
-  await expect(notes).toContainText('Notes for part 1.')
   await expect(notes).toContainText('Ask who was here.')
   await page.bringToFront()
 
@@ -217,14 +248,14 @@ test('an earlier version’s lecture opens at its address, is presented and is j
   })
 
   await test.step('a reload keeps the step, the notes and the connection to the speaker window', async () => {
-    await press(page, '5', 'Enter')
-    await expect(slideCounter(page)).toContainText('5 /')
+    await press(page, '4', 'Enter')
+    await expect(slideCounter(page)).toContainText('4 /')
     const before = await readSlide(page)
     await reloadApp(page)
     await expect.poll(() => readSlide(page)).toEqual(before)
     await speaker.getByRole('button', { name: 'Back', exact: true }).click()
-    await expect(slideCounter(page)).toContainText('4 /')
-    await expect(notes).toContainText('Notes for part 2.')
+    await expect(slideCounter(page)).toContainText('3 /')
+    await expect(notes).toContainText('Count the votes.')
   })
 
   await test.step('a phone joins at the same step, and gets the teacher’s own run too', async () => {
@@ -235,20 +266,19 @@ test('an earlier version’s lecture opens at its address, is presented and is j
     await phone.goto((await scanQrCode(page)) ?? '')
     await expect(stepPanel(phone)).toContainText('S1 has won the election')
     await stepPanel(phone).getByRole('button', { name: 'Back', exact: true }).click()
-    await expect(stepPanel(phone)).toContainText('What if S1 crashes?')
+    await expect(stepPanel(phone)).toContainText('S2 has crashed')
     await expect(ringPane(phone)).toBeVisible()
   })
 })
 
-test('an earlier version’s link to a lecture opens, and a clicker leads through its sections to the end', async ({
-  page,
-}) => {
+test('a clicker leads through the lessons that a lecture includes, to the end', async ({ page }) => {
   const [first, last] = [getLesson('who-decides-who-leads'), getLesson('two-leaders')]
-  const parts = [first, last].map(({ id }) => ({ kind: 'lesson', id, notes: '' }) as const)
+  const includes = [first, last].map(({ id }) => `\`\`\`include\nlesson: ${id}\n\`\`\`\n`)
   const firstCount = listLessonSteps(first.id).length
   const count = firstCount + listLessonSteps(last.id).length
   await page.clock.install()
-  await openApp(page, `#/talk/${await encodeLectureLink({ name: 'Week 5', about: 'Read §5 first.', parts })}`)
+  const id = await saveLesson(page, ['---\ntitle: Week 5\n---\n', ...includes].join('\n'))
+  await openApp(page, `#/learn/${id}`)
   await expect(stepPanel(page)).toContainText(getStepText(first.id, 1))
   await press(page, 'p', ...`${firstCount}`, 'Enter')
   // The section ends with a goal, whose solution the clicker plays first.

@@ -8,23 +8,17 @@ import type { Run } from '#engine/client/run/run.ts'
 import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/is-trace-file.ts'
 import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
-import { isLectureFile } from '#services/compatibility/earlier-work.ts'
+import { isRetiredLectureFile, RETIRED_LECTURE_MESSAGE } from '#services/compatibility/retired-lectures.ts'
 import { saveImages, takeImages } from '#services/lessons/images.ts'
-import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { offerNewerVersionForFile } from '#services/offline/outdated-page.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentRoute, navigate } from '#services/routing/navigation.ts'
-import {
-  lessonEditorUrlFragment,
-  parseRoute,
-  SIMULATOR_URL_FRAGMENT,
-  TRACE_CHECKER_URL_FRAGMENT,
-} from '#services/routing/routes.ts'
+import { parseRoute, SIMULATOR_URL_FRAGMENT, TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { readWebPageFile } from '#services/sharing/web-page.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 
 /**
- * Opens a scenario, lesson, lecture, experiment or trace file, or a saved web page. Resolves to whether that worked.
+ * Opens a scenario, lesson, experiment or trace file, or a saved web page. Resolves to whether that worked.
  * @param others Files that were chosen with `file`. They are merged with it if it is a trace, and otherwise ignored.
  */
 export async function openUserFile(run: Run, file: File, ...others: File[]): Promise<boolean> {
@@ -55,12 +49,12 @@ async function openFileByKind(run: Run, file: File, others: readonly File[]): Pr
   return openJsonFile(run, file)
 }
 
-/** Lectures, experiments and scenarios are all JSON, and are distinguished by their fields. */
+/** Experiments and scenarios are both JSON, and are distinguished by their fields. */
 async function openJsonFile(run: Run, file: File): Promise<boolean> {
   if (file.size > MAX_SCENARIO_FILE_LENGTH) return rejectLargeScenario(file)
   const text = await file.text().catch(() => null)
   if (text === null) return rejectFile(t('This file could not be read.'))
-  if (isLectureFile(text)) return openLectureAsLesson(text)
+  if (isRetiredLectureFile(text)) return rejectFile(RETIRED_LECTURE_MESSAGE)
   if (isExperimentFile(text)) return openExperiment(text)
   return openScenarioText(run, text)
 }
@@ -122,17 +116,6 @@ const isWebPage = (name: string, prefix: string): boolean =>
 /** Downloads the lesson parser, which other kinds of file do not need. Resolves to `undefined` if that fails. */
 const loadLessonOpener = async () =>
   (await import('#services/lessons/open-lesson.ts').catch(notifyChunkLoadError)) ?? undefined
-
-/** Converts a lecture file, the format of an earlier version, into a lesson, and opens it in the lesson editor. */
-async function openLectureAsLesson(lectureFile: string): Promise<boolean> {
-  const module = await import('#services/compatibility/convert-lecture.ts').catch(notifyChunkLoadError)
-  const converted = module?.convertLectureFile(lectureFile)
-  if (converted === undefined) return false
-  if (typeof converted === 'string') return rejectFile(converted)
-  navigate(lessonEditorUrlFragment(addLesson(converted.text)))
-  if (converted.notice !== '') showToast(converted.notice)
-  return true
-}
 
 async function openExperiment(text: string): Promise<boolean> {
   const experiments = await import('#features/experiments/state/persistence.ts').catch(notifyChunkLoadError)

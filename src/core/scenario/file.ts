@@ -6,7 +6,7 @@ import { type ScenarioValidationResult, validateScenario } from './validate.ts'
 
 /** The scenario file format's version. Increment it when older versions of the app cannot read new files. */
 const FILE_VERSION = 1
-/** The size limit for scenario and lecture files, in bytes or characters. Every valid scenario is well below it. */
+/** The size limit for scenario files, in bytes or characters. Every valid scenario is well below it. */
 export const MAX_SCENARIO_FILE_LENGTH = 4_000_000
 
 /**

@@ -49,7 +49,7 @@ function dependsOnVersion6({ settings, script }: VersionedScenario): boolean {
 /** The maximum number of interventions in a scenario's script. */
 export const MAX_SCRIPT_LENGTH = 2000
 
-/** The maximum length of a scenario or lecture name, in UTF-16 code units. */
+/** The maximum length of a scenario's name, in UTF-16 code units. */
 export const MAX_SCENARIO_NAME_LENGTH = 80
 
 /** The server or message that the user has selected. */

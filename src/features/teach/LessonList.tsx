@@ -97,7 +97,7 @@ export function presentLesson(id: string): void {
   navigate(lessonUrlFragment(id))
 }
 
-/** The `savedAt` of a lesson that was converted from an earlier version's storage without a date. */
+/** The `savedAt` of a lesson that an earlier version converted from a record without a date. */
 const UNKNOWN_SAVE_TIME = 0
 
 function LessonRow({

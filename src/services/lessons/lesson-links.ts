@@ -13,7 +13,7 @@ import {
   WEB_PAGE_LIMITS,
 } from '#core/scenario/encoding/url-fragment.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
-import { isLectureLink } from '../compatibility/earlier-work.ts'
+import { isRetiredLectureLink, RETIRED_LECTURE_MESSAGE } from '../compatibility/retired-lectures.ts'
 import { takeImages } from './images.ts'
 import { describeIncludedChanges } from './included-changes.ts'
 import type { SavedLesson } from './lesson-repository.ts'
@@ -44,8 +44,6 @@ export interface LessonText {
   readonly text: string
   /** The saved lesson with this text, if this browser has one. */
   readonly saved?: SavedLesson | undefined
-  /** If the link was in an earlier version's format, says what its conversion has changed. */
-  readonly notice?: string
 }
 
 /**
@@ -59,9 +57,7 @@ export async function loadLessonText(idOrLink: string): Promise<LessonText | str
     const saved = findSavedLesson(idOrLink)
     return saved === undefined ? describeMissingLesson(idOrLink) : { text: saved.text, saved }
   }
-  // Earlier versions of the app shared lessons in another format, as lectures (`l1.…`).
-  if (isLectureLink(idOrLink))
-    return (await import('../compatibility/convert-lecture.ts')).convertLectureLink(idOrLink)
+  if (isRetiredLectureLink(idOrLink)) return RETIRED_LECTURE_MESSAGE
   // Allow more than a link's usual length, because the link may come from a lesson saved as a web page.
   const payload = await decodeUrlFragment(LINK_PREFIX, idOrLink, WEB_PAGE_LIMITS)
   if (payload === 'cut short') return t('The end of this link is missing. Copy the whole link and try again.')
@@ -110,8 +106,8 @@ export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | stri
   // Drop `formerIds`, with which a built-in lesson takes over the addresses of those that it has replaced.
   const { formerIds: _, ...written } = parsed.lesson
   const lesson = { ...written, title: written.title || t('Untitled lesson') }
-  // A lesson that is not saved here came from a link. Pass on any notice about converting that link.
-  if (saved === undefined) return { ...lesson, id: idOrLink, ...(loaded.notice && { notice: loaded.notice }) }
+  // A lesson that is not saved here came from a link.
+  if (saved === undefined) return { ...lesson, id: idOrLink }
 
   const wasOpenedById = idOrLink === saved.id
   const link = wasOpenedById ? await encodeLessonLink(text) : idOrLink

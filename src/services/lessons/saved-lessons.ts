@@ -15,7 +15,6 @@ import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/s
 import { currentUrlFragment } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment } from '../routing/routes.ts'
 import { showToast } from '../ui-state/ui-store.ts'
-import { type Conversion, convertSavedWork } from './convert-saved-work.ts'
 import { hasMissingImage, saveImages, takeImages, toLessonFile } from './images.ts'
 import type { IncludedSteps } from './included-changes.ts'
 import {
@@ -65,30 +64,9 @@ const copyIdsOfUnsaved = new Map<string, string>()
 /** The result of the latest edit, with which `updateLesson` recognizes continued typing in one field. */
 let lastEdit: { readonly id: string; readonly text: string; readonly field: string | undefined } | null = null
 
-/** The conversion into lessons of what earlier releases of the app have saved. A page normally starts it once. */
-let conversion: Promise<Conversion> | null = null
-/** The records that the conversion could not read. */
-let unconverted: readonly UnreadableStoredRecord[] = []
-
-/**
- * Refreshes `savedLessonStore` from storage, after converting what earlier releases have saved. If storage
- * hangs, resolves with a partial list and completes it later.
- */
+/** Refreshes `savedLessonStore` from storage. If storage hangs, resolves with a partial list and completes it later. */
 export async function loadSavedLessons(): Promise<void> {
-  conversion ??= convertSavedWork(() => {
-    // Storage had timed out and has now responded. Start over, to convert the records that were missed.
-    conversion = null
-    void loadSavedLessons()
-  })
-  // Both are awaited together, so that hanging storage costs only one timeout.
-  const [listing, { hasAdded, unreadable }] = await Promise.all([
-    lessonRepository.all(mergeStored),
-    conversion,
-  ])
-  unconverted = unreadable
-  // The listing may lack lessons that the conversion has just added. Read it again, unless storage is hanging.
-  const shouldReadAgain = hasAdded && !listing.isPartial
-  mergeStored(shouldReadAgain ? await lessonRepository.all(mergeStored) : listing)
+  mergeStored(await lessonRepository.all(mergeStored))
 }
 
 /** Loads the saved lessons now and whenever another tab may have changed them. Returns a cleanup function. */
@@ -123,7 +101,7 @@ function mergeStored({ records, unreadable, isPartial }: StoredDocumentListing<S
   savedLessonStore.setState({
     all: [...merged.values()],
     deleted: deleted.filter(({ id }) => !merged.has(id)),
-    unreadable: [...unreadable, ...unconverted],
+    unreadable,
     isPartial,
   })
 }

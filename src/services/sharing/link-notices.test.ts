@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest'
 import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
-import type { LecturePart } from '../compatibility/lecture-format.ts'
-import { encodeLectureLink } from '../compatibility/testing/lecture-link.ts'
-import { findLibraryEntry } from '../persistence/library.ts'
 import { parseRoute } from '../routing/routes.ts'
 import { describeMissingStep } from './link-notices.ts'
 import { loadRouteContent } from './route-content.ts'
@@ -13,9 +10,6 @@ async function loadNotice(fragment: string): Promise<string> {
   if (typeof content === 'string') throw new Error(content)
   return content.notice
 }
-
-const loadLectureNotice = async (...parts: LecturePart[]): Promise<string> =>
-  loadNotice(`#/talk/${await encodeLectureLink({ name: '', about: '', parts })})`)
 
 test.for([
   [1, 0, ''],
@@ -31,23 +25,6 @@ test.for([
 test('a lesson has a notice only for a step that it lacks', async () => {
   expect(await loadNotice('#/learn/is-a-majority-enough/9')).toBe('')
   expect(await loadNotice('#/learn/is-a-majority-enough/100')).toBe(describeMissingStep(100, 9))
-})
-
-test('a lecture has one notice for all its scenarios from older engines', async () => {
-  const scenario = findLibraryEntry('leader-crash')?.scenario
-  if (scenario === undefined) throw new Error('the scenario is missing')
-  const own = (engine: number): LecturePart => ({ kind: 'own', scenario: { ...scenario, engine }, notes: '' })
-  expect(await loadLectureNotice(own(ENGINE_VERSION))).toBe('')
-  const notice = await loadLectureNotice(own(ENGINE_VERSION), own(1), own(ENGINE_VERSION - 1))
-  expect(notice).toBe(describeOlderEngine({ ...FRESH_SCENARIO, engine: 1 }))
-  expect(notice).toContain('older version')
-})
-
-test('a lecture says which of its parts are unknown', async () => {
-  const lesson = (id: string): LecturePart => ({ kind: 'lesson', id, notes: '' })
-  expect(await loadLectureNotice(lesson('two-leaders'), lesson('gone'), lesson('also-gone'))).toMatch(
-    /^“gone” .* “also-gone” /,
-  )
 })
 
 test('engine 5 gets a notice only for a setting changed at time 0', () => {

@@ -12,14 +12,6 @@ test('a link to a removed step opens the outcome, and says so', async () => {
   })
 })
 
-test('a lecture from version 0.1 keeps a scenario that has lost its narration', async () => {
-  const from = (id: string, count: number) => Array(count).fill({ origin: { kind: 'scenario', id } })
-  expect(await load('#/talk/l0.IYWBonwGV2VlayAxAAICDGxlYWRlci1jcmFzaAIIZmlndXJlLTg')).toMatchObject({
-    lesson: { steps: [...from('leader-crash', 2), ...from('figure-8', 4)] },
-    notice: '',
-  })
-})
-
 test('a slide that a shorter lecture has dropped opens in the longest, and says so', async () => {
   const content = await load('#/learn/raft-in-45-minutes/roles')
   if (typeof content === 'string' || content.kind !== 'lesson') return expect.fail('no lesson')

@@ -24,7 +24,7 @@ const PLAIN = 0
 const DEFLATED = 1
 
 /** The reason that `decodeUrlFragment` could not decode a URL fragment. */
-export type UrlFragmentDecodeFailure = 'cut short' | 'newer version' | 'damaged' | 'too long'
+type UrlFragmentDecodeFailure = 'cut short' | 'newer version' | 'damaged' | 'too long'
 
 /**
  * Encodes bytes as the URL fragment `#<prefix><compression>.<data>`:
