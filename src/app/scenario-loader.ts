@@ -6,7 +6,6 @@
 // late answer without replacing anything that the user has done in the meantime.
 
 import { t } from '#core/i18n/translate.ts'
-import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '#services/persistence/database.ts'
 import { parseEditJournal } from '#services/persistence/journal.ts'
@@ -232,6 +231,6 @@ function readLastPosition() {
   return safeLocalStorage.getJson(LAST_SCENARIO_STORAGE_KEY) as {
     readonly id: unknown
     readonly savedAt: number
-    readonly view: ScenarioViewState
+    readonly view: SavedScenario['view']
   } | null
 }

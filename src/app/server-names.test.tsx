@@ -115,7 +115,6 @@ test('the speaker’s slide and answer follow the names, and the timer keeps run
       scenario: scene,
       position: { at: millis(0), skip: null },
       playback: 'pausedBySlide',
-      rest: null,
       debuggerTab: null,
       lessonState: { ...getLessonStore(run).getState(), lesson, index: 0 },
       nextLabel: 'Next',

@@ -72,7 +72,7 @@ async function loadPage(loadKind: 'reload' | 'new'): Promise<void> {
   await closePage()
   if (loadKind === 'new') fakeHistory.state = null
   run = new Run()
-  run.state.setState({ playing: false })
+  run.player.pause()
   await openInitialScenarioWithAutosave(run)
   run.start(() => {
     port = new InProcessSimulationWorker()

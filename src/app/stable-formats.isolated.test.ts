@@ -4,12 +4,13 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
-import { micros } from '#core/base/ids.ts'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
+import { decodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
-import { advanceWorldTo, toRunPosition } from '#core/simulation/history/position.ts'
+import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { decodeBuildLink } from '#features/build-raft/build-link.ts'
@@ -218,7 +219,9 @@ test('the stages of version 1.4’s slides show the same servers', async () => {
   for (const line of read('stages.txt', '1.4').trim().split('\n')) {
     const [step = '', expected] = line.split(' | ')
     const [at = '', skip = '', stage] = step.split(' ')
-    await stepper.run.player.seek(toRunPosition({ at: micros(Number(at)), skip: JSON.parse(skip) }), stage)
+    await stepper.run.player.seek(
+      decodeBookmark({ at: Number(at), skip: JSON.parse(skip), stage }) as Bookmark,
+    )
     const { eventCount, servers } = (await stepper.look()).moment.frame
     const states = servers.map((it) => [
       it.role,

@@ -2,10 +2,10 @@
 // agree on what belongs to a repair, and which stages it has.
 
 import type { ServerId } from '#core/base/ids.ts'
+import type { RepairStage } from '#core/scenario/stages.ts'
 import { type FactRecord, findRecord, type MessageRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { LogGap } from '#core/simulation/observations/log-gaps.ts'
-import type { RepairStage } from './stages.ts'
 
 /** A leader's work to bring one follower's log in line with its own. One that deletes nothing is a catch-up. */
 export interface Repair {

@@ -1,7 +1,7 @@
+import { INNER_STAGES, type InnerStage, type Stage } from '#core/scenario/stages.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { Repair } from '../episodes/repairs.ts'
-import { INNER_STAGES, type InnerStage, type Stage } from '../episodes/stages.ts'
-import type { PlaybackPosition } from './position.ts'
+import type { Cursor } from './cursor.ts'
 import type { Category } from './topics.ts'
 
 /**
@@ -47,17 +47,14 @@ export interface Beat extends BeatContent {
   readonly event: number
   readonly at: number
   /** The position just after each of its events, in order. */
-  readonly changes: readonly EventPosition[]
+  readonly changes: readonly Cursor[]
   /** The last of `changes`. The caption appears only there, so it is written once and foretells nothing. */
-  readonly position: EventPosition
+  readonly position: Cursor
   /** Where stepping stops: at `position`, or once the messages are under way or have arrived. */
-  readonly rest: PlaybackPosition
+  readonly rest: Cursor
   /** When all significant messages have arrived, in µs, or `null` if another beat comes first. */
   readonly quietAt: number | null
 }
-
-/** A position inside an event, or just after it. */
-export type EventPosition = PlaybackPosition & { readonly eventCount: number }
 
 /** Some consecutive entries of a leader's log. */
 export interface EntryRange {

@@ -3,6 +3,7 @@
 import { greatest } from 'd3-array'
 import { dequal } from 'dequal'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import {
   type FactRecord,
   findRecord,
@@ -10,7 +11,6 @@ import {
   type RecordOf,
 } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
-import type { Stage } from '../episodes/stages.ts'
 import type { BeatContent } from './beat.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
 import { findCategory } from './topics.ts'

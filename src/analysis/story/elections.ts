@@ -1,7 +1,7 @@
 // Which beats of an election Auto speed tells (§5.2).
 
+import { isElectionStage } from '#core/scenario/stages.ts'
 import { findRecord } from '#core/simulation/history/records.ts'
-import { isElectionStage } from '../episodes/stages.ts'
 import type { Beat, Hindsight } from './beat.ts'
 import { type Category, ELECTION_TOPICS, isEssentialFact, isFaultTopic, needsCaption } from './topics.ts'
 

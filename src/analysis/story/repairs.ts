@@ -1,9 +1,9 @@
 // The beats of a log repair (§5.3). Of several repairs at once, the story follows one, and sums up the others.
 
 import { greatest, least } from 'd3-array'
+import type { RepairStage } from '#core/scenario/stages.ts'
 import { type FactRecord, findRecord } from '#core/simulation/history/records.ts'
 import type { Repair, RepairEvent, RepairRound } from '../episodes/repairs.ts'
-import type { RepairStage } from '../episodes/stages.ts'
 import { type Beat, type BeatContent, type Hindsight, type StoryOptions, toStage } from './beat.ts'
 import { isUsers } from './commands.ts'
 import { listRoleChange } from './election-stages.ts'

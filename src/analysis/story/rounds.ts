@@ -3,9 +3,10 @@
 
 import { min } from 'd3-array'
 import { dequal } from 'dequal'
+import { isRepairStage } from '#core/scenario/stages.ts'
 import { findRecord, isOneLinkChange, type RecordedEvent } from '#core/simulation/history/records.ts'
-import { isRepairStage } from '../episodes/stages.ts'
 import { type Beat, type BeatContent, joinBeats } from './beat.ts'
+import { ALL_EVENTS, cursorAt } from './cursor.ts'
 import { isBallot, isCampaign } from './elections.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
 import { getTraits, isFaultTopic, needsCaption } from './topics.ts'
@@ -56,7 +57,7 @@ export class RoundBuilder {
         (message) => message.significantTransitTime ?? message.plannedEndsAt - at,
       )
       const underWayAt = at + Math.floor(UNDER_WAY_FRACTION * (min(flightTimes) ?? 0))
-      const rest = underWayAt > at ? { at: underWayAt } : position
+      const rest = underWayAt > at ? cursorAt(underWayAt) : position
       const quietAt = 1 + Math.max(this.busyUntil, at + Math.max(0, ...flightTimes))
       const beat = {
         ...content,
@@ -124,7 +125,7 @@ export class RoundBuilder {
     const beat = this.beats.pop()
     if (beat === undefined) return
     const justBefore = at === beat.position.at ? beat.position : { at, eventCount: event }
-    const rest = beat.rest.eventCount === undefined && beat.rest.at >= at ? justBefore : beat.rest
+    const rest = beat.rest.eventCount === ALL_EVENTS && beat.rest.at >= at ? justBefore : beat.rest
     // Stepping looks for a stuck cluster at `quietAt`, and on a slow network, endless elections never fall quiet.
     const fallback = isCampaign(beat) && rest.at < at ? rest.at + 1 : null
     this.beats.push({ ...beat, rest, quietAt: (beat.quietAt ?? 0) <= at ? beat.quietAt : fallback })
@@ -133,8 +134,8 @@ export class RoundBuilder {
   /** Playback no longer waits before a beat that another has passed, so the rest that ended there needs its own time. */
   private restInFlight(index: number): void {
     const beat = this.beats[index]
-    if (beat?.rest.eventCount !== undefined && beat.rest.at > beat.position.at)
-      this.beats[index] = { ...beat, rest: { at: beat.rest.at - 1 } }
+    if (beat !== undefined && beat.rest.eventCount !== ALL_EVENTS && beat.rest.at > beat.position.at)
+      this.beats[index] = { ...beat, rest: cursorAt(beat.rest.at - 1) }
   }
 
   private postponeQuiet(sentAt: number): void {
@@ -142,7 +143,7 @@ export class RoundBuilder {
     const beat = beats.at(-1)
     if (beat?.quietAt == null || sentAt >= beat.quietAt) return
     // A vote is split once all votes are cast, but the tallies show that only when they have arrived.
-    const rest = beat.topic === 'splitVote' ? { at: busyUntil } : beat.rest
+    const rest = beat.topic === 'splitVote' ? cursorAt(busyUntil) : beat.rest
     beats[beats.length - 1] = { ...beat, rest, quietAt: Math.max(beat.quietAt, busyUntil + 1) }
   }
 }

@@ -2,9 +2,9 @@
 
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import type { Stage } from '../episodes/stages.ts'
 
 /** How the beats of one topic are told. */
 interface Traits {

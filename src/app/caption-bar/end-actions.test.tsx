@@ -13,7 +13,7 @@ import { useBackToPreviousPageAction } from './end-actions.ts'
 
 test('the way back to a page survives edits, but not the opening of another scenario', async () => {
   const [run, port] = [new Run(), new InProcessSimulationWorker()]
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.start(() => port)
   const { result } = renderHook(() => ({ open: useOpenInSimulator(), back: useBackToPreviousPageAction() }), {
     wrapper: ({ children }) => <RunContext value={run}>{children}</RunContext>,

@@ -53,7 +53,7 @@ export async function renderControls(
   changes: Partial<Scenario> = {},
 ): Promise<Run> {
   run = new Run({ ...FRESH_SCENARIO, ...changes, view: { ...FRESH_SCENARIO.view, at: millis(ms) } })
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.player.start()
   run.start()
   await wait()

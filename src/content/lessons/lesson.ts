@@ -1,8 +1,8 @@
 import { dequal } from 'dequal'
-import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { msg } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
 import { LINK_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -114,7 +114,7 @@ export interface LessonSource {
 /**
  * One page or slide of a lesson. It shows a position in a run, an experiment, or only its text and perhaps an image.
  */
-export interface LessonStep extends ScenarioStep, StepPosition, StepDetails {
+export interface LessonStep extends ScenarioStep, Bookmark, StepDetails {
   /** The run that the step shows, or `null` if it shows none. The steps of one run share the object. */
   readonly scene: Scenario | null
   /** The ID or encoding of the experiment that the step shows. */

@@ -1,5 +1,6 @@
 import { isJsonObject } from '../base/json.ts'
 import { t } from '../i18n/translate.ts'
+import { encodeBookmark } from './bookmark-codec.ts'
 import { ENGINE_VERSION, SCENARIO_FORMAT_DEFAULTS, type Scenario } from './scenario.ts'
 import { diffSettings } from './settings/definition.ts'
 import { type ScenarioValidationResult, validateScenario } from './validate.ts'
@@ -24,7 +25,7 @@ export function serializeScenario(scenario: Scenario): string {
     formatField('settings', diffSettings(SCENARIO_FORMAT_DEFAULTS.settings, settings)),
     ...(initial === null ? [] : [formatListField('initial', initial)]),
     formatListField('script', script),
-    formatField('view', view),
+    formatField('view', encodeBookmark(view)),
     ...(steps.length === 0 ? [] : [formatListField('steps', steps)]),
   ]
   return `{\n  ${lines.join(',\n  ')}\n}\n`

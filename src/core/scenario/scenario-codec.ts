@@ -14,6 +14,7 @@ import {
 import { sanitizeDisplayName } from '../base/visible.ts'
 import { t } from '../i18n/translate.ts'
 import type { InitialServerState, ScriptItem } from '../simulation/model/script.ts'
+import { encodeBookmark } from './bookmark-codec.ts'
 import { ByteReader, ByteWriter, DecodeError } from './encoding/bytes.ts'
 import {
   arrayCodec,
@@ -51,6 +52,7 @@ import {
   type ScenarioViewState,
   type SelectedServerOrMessage,
 } from './scenario.ts'
+import { STAGES } from './stages.ts'
 import {
   DECISION_KINDS,
   type HighlightTarget,
@@ -150,7 +152,8 @@ export function encodeScenarioBytes(
   if (leadIn) writer.varint(LEAD_IN_TAG).varint(leadIn)
   if (opensDebugger) writer.varint(OPENS_DEBUGGER_TAG)
   if (autoRate) writer.varint(AUTO_RATE_TAG).varint(Math.round(100 * autoRate))
-  if (scenario.view.stage !== undefined) writer.varint(STAGE_TAG).text(scenario.view.stage)
+  const { stage } = encodeBookmark(scenario.view)
+  if (stage !== undefined) writer.varint(STAGE_TAG).text(stage)
   if (stateHash !== null) writer.varint(STATE_HASH_TAG).uint32(stateHash)
   return writer.toBytes()
 }
@@ -399,14 +402,16 @@ const selectionCodec = taggedUnionCodec<SelectedServerOrMessage>(
   { message: [2, { message: legacyMessageIdCodec }] },
 )
 
-const requiredViewFields: FieldCodecs<Omit<ScenarioViewState, 'stage'>> = {
+const requiredViewFields: FieldCodecs<Omit<ScenarioViewState, 'stage' | 'telling'>> = {
   at: timestampCodec,
   skip: nullableIntegerCodec(nonNegativeIntegerCodec),
   selection: nullableCodec(selectionCodec),
 }
 const viewFieldsCodec = objectCodec(requiredViewFields)
-/** Any name is valid, because a later version may have more stages. */
-const stageCodec = textCodec(40)
+const optionalViewFields = {
+  stage: enumCodec(STAGES),
+  telling: objectCodec({ level: enumCodec(['main', 'detail']), selected: nullableCodec(serverIdCodec) }),
+}
 
 /**
  * In a link, a view ends with a reserved number. Older links have a fixed playback speed there, which is ignored. The
@@ -415,7 +420,7 @@ const stageCodec = textCodec(40)
 const viewCodec: Codec<ScenarioViewState> = {
   ...viewFieldsCodec,
   validate: (value) =>
-    validateFields(value, { ...requiredViewFields, stage: stageCodec }, Object.keys(requiredViewFields)),
+    validateFields(value, { ...requiredViewFields, ...optionalViewFields }, Object.keys(requiredViewFields)),
   write(writer, value) {
     viewFieldsCodec.write(writer, value)
     writer.varint(0)

@@ -1,6 +1,6 @@
 import { type Micros, millis, type ServerId } from '../base/ids.ts'
 import { msg, t } from '../i18n/translate.ts'
-import { afterEventsAt, type StoredPosition } from '../simulation/history/position.ts'
+import { afterEventsAt } from '../simulation/history/position.ts'
 import {
   isInitialSettingsChange,
   listServersAddedBy,
@@ -8,6 +8,7 @@ import {
   type SimulationConfig,
 } from '../simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, DEFAULT_SETTINGS } from '../simulation/model/settings.ts'
+import { type Bookmark, pickBookmark } from './bookmark.ts'
 import type { ScenarioStep } from './step.ts'
 
 /**
@@ -57,22 +58,19 @@ export type SelectedServerOrMessage =
   | { readonly kind: 'server'; readonly server: ServerId }
   | { readonly kind: 'message'; readonly message: MessageId }
 
-/** A position, and which of the beats there is shown, by the name that `nameShownStage` gives it. */
-export interface ViewPosition extends StoredPosition {
-  readonly stage?: string | undefined
-}
-
 /** The playback position and selection with which a scenario opens. */
-export interface ScenarioViewState extends ViewPosition {
+export interface ScenarioViewState extends Bookmark {
   readonly selection: SelectedServerOrMessage | null
 }
 
-/** Returns a view at another position, with the same selection. A stage belongs to its position, so it is not kept. */
+/** Returns a view at another place, with the same selection. */
 export const moveView = (
   { selection }: Pick<ScenarioViewState, 'selection'>,
-  { at, skip }: StoredPosition,
-  stage?: string,
-): ScenarioViewState => ({ at, skip, selection, ...(stage !== undefined && { stage }) })
+  bookmark: Bookmark,
+): ScenarioViewState => {
+  const { at, skip, ...stageFields } = pickBookmark(bookmark)
+  return { at, skip, selection, ...stageFields }
+}
 
 /**
  * The document that defines a simulation, and that users save and share: a random seed, settings and a script of

@@ -3,6 +3,7 @@
 // and that the script names only servers that exist. Each `check…` function returns the first problem that it finds, or
 // `null`.
 
+import { isJsonObject } from '../base/json.ts'
 import { sanitizeDisplayName } from '../base/visible.ts'
 import { t } from '../i18n/translate.ts'
 import {
@@ -13,6 +14,7 @@ import {
   type ScriptItem,
 } from '../simulation/model/script.ts'
 import type { SiteLayout } from '../simulation/model/topology.ts'
+import { decodeBookmark } from './bookmark-codec.ts'
 import {
   formatValidationIssue,
   type ValidationIssue,
@@ -30,7 +32,7 @@ export type ScenarioValidationResult =
 
 /** Validates untrusted data as a scenario. All external input must pass this check before it is simulated. */
 export function validateScenario(input: unknown): ScenarioValidationResult {
-  const upgraded = upgradeScenario(input)
+  const upgraded = upgradeScenario(decodeView(input))
   const removedBugError = describeRemovedBug(upgraded)
   if (removedBugError !== null) return { ok: false, sentence: removedBugError }
   const issue = validateFields(upgraded, SCENARIO_FIELD_CODECS, Object.keys(SCENARIO_FIELD_CODECS))
@@ -41,6 +43,9 @@ export function validateScenario(input: unknown): ScenarioValidationResult {
   // Sanitize the name rather than rejecting the whole scenario over it.
   return { ok: true, scenario: { ...scenario, name: sanitizeDisplayName(scenario.name) } }
 }
+
+const decodeView = (input: unknown): unknown =>
+  isJsonObject(input) && 'view' in input ? { ...input, view: decodeBookmark(input['view']) } : input
 
 /** Checks that a scenario's fields agree with each other. Returns a user-facing error message, or `null` if they do. */
 export function findScenarioInconsistency(scenario: Scenario): string | null {

@@ -40,12 +40,14 @@ export interface FrameSource {
    * @param request.lastDelta The sequence number of the last `RunRecordsDelta` that the caller received.
    * @param request.breakpoints Stops short of the position, at the first event since the event count `from`
    * in which one of the rules takes effect.
+   * @param request.isLookingAhead Whether the frame will not be shown, so that its position does not count as reached.
    */
   frame(request: {
     position: RunPosition
     window: LogWindow
     lastDelta: number
     breakpoints?: { rules: readonly RuleId[]; from: number } | undefined
+    isLookingAhead?: boolean | undefined
   }): Frame
   /**
    * Finds the next or previous event of a given kind, or in which a given rule of Raft takes effect.
@@ -412,7 +414,7 @@ export interface RunRecordsDelta {
   readonly facts: readonly FactRecord[]
   /** Whether the run has no events from `endEvent` on. */
   readonly isLast: boolean
-  /** The most events that any frame has had. The records of later ones are only the story's look ahead. */
+  /** The most events that playback has reached. The records of later ones have only been looked ahead to. */
   readonly reachedEventCount: number
   /** The time of the last of those events. */
   readonly simulatedTo: Micros

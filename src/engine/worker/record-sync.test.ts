@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { RunRecordsCache } from '../client/run/record-cache.ts'
+import { RunRecordsCache } from '../client/playback/record-cache.ts'
 import type { Frame } from '../protocol/protocol.ts'
 import { SimulationWorkerSession } from './session.ts'
 

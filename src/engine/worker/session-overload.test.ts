@@ -6,7 +6,7 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
-import { RunRecordsCache } from '../client/run/record-cache.ts'
+import { RunRecordsCache } from '../client/playback/record-cache.ts'
 import type { Frame } from '../protocol/protocol.ts'
 import { SimulationWorkerSession } from './session.ts'
 

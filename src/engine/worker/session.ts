@@ -58,7 +58,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   private isSeeking = true
   /** The position of the last frame sent, as a number of processed events. */
   private lastEventCount = 0
-  /** The furthest that a frame has been: its number of events, and the time of the last one. */
+  /** The furthest that a frame has been, except to look ahead: its number of events, and the time of the last one. */
   private reached = { eventCount: 0, at: 0 as Micros }
   /** The number of events in the whole run, or Infinity until the look ahead has found its end. */
   private totalEventCount = Infinity
@@ -108,6 +108,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     window,
     lastDelta: acknowledgedBatch,
     breakpoints,
+    isLookingAhead = false,
   }: WorkerRequestParams['frame']): Frame {
     const history = this.requireHistory()
     const isOutOfTime = this.startTimer(this.isSeeking ? SEEK_TIME_SLICE_MS : TIME_SLICE_MS)
@@ -115,7 +116,7 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     this.isSeeking = !isSeekDone
 
     const { eventCount, now } = history.world
-    if (eventCount > this.reached.eventCount) this.reached = { eventCount, at: now }
+    if (!isLookingAhead && eventCount > this.reached.eventCount) this.reached = { eventCount, at: now }
     const isRecorded = isSeekDone && this.recordAround(eventCount, isOutOfTime)
     this.lastEventCount = eventCount
     // Recording replays events, which moves the history away from the position.

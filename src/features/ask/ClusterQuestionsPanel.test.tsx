@@ -21,7 +21,7 @@ async function renderAnswered() {
   const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'figure-8') ?? expect.unreachable()
   const run = new Run({ ...scenario, view: { ...scenario.view, at: millis(350), skip: null } })
   const port = new InProcessSimulationWorker()
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.start(() => port)
   await port.respondToAll()
   render(

@@ -6,7 +6,7 @@ import { getClusterQuestionsStore, submitClusterQuestion } from './ask-store.ts'
 
 test('the answer about a previously selected entry is discarded', async () => {
   const [run, port] = [new Run(), new InProcessSimulationWorker()]
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.start(() => port)
   await port.respondToAll()
   const resolvers: ((response: never) => void)[] = []

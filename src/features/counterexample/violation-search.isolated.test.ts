@@ -130,7 +130,7 @@ describe('counterexample search', () => {
   })
 
   test('reports how the counterexample differs from the current cluster', () => {
-    run.state.setState(({ scenario }) => ({ scenario: { ...scenario, servers: 5 } }))
+    run.state.setState({ scenario: { ...run.state.getState().scenario, servers: 5 } })
     startViolationSearch(run, 'best')
     worker(0).respond({ kind: 'found', scenario: 3, size: 4 })
     for (const workerIndex of [1, 2]) worker(workerIndex).respond({ kind: 'done' })

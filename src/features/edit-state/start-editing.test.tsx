@@ -15,7 +15,7 @@ test.for([
   async ([field, selected, opened]) => {
     const run = await renderControls(null, 40, shortRun({ servers: 4 }, ELECT_S1, [35, pause(2)]))
     setSelection(run, { kind: 'server', server: serverId(selected) })
-    run.state.setState({ playing: true })
+    run.player.play()
     startEditingServer(run, field)
     await wait()
     expect(getSelectedServerId(run)).toBe(opened)

@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import type { Micros } from '#core/base/ids.ts'
 import { activeCatalog } from '#core/i18n/translate.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { isPlayingOn, pausePlayback, resumePlayback } from '#services/actions/playback.ts'
 import { currentUrlFragment, onNavigation } from '#services/routing/navigation.ts'
@@ -143,11 +144,13 @@ function usePlayWhileVisible(run: Run | null, isVisible: boolean, { autoplay }: 
 function usePauseAtEndTime(run: Run | null, { to }: EmbedOptions): void {
   useEffect(() => {
     if (run === null || to === null) return
-    const end = (to * 1000) as Micros
-    return run.player.onTick((now) => {
-      if (now < end || !isPlayingOn(run)) return
-      pausePlayback(run)
-      void run.player.seek({ kind: 'time', at: end })
-    })
+    const end = afterEventsAt((to * 1000) as Micros)
+    // The player lifts its limit on getting there, so set it again whenever the run plays.
+    const limitPlayback = () => {
+      const { limit } = run.state.getState()
+      if (isPlayingOn(run) && (limit === null || limit.at > end.at)) run.player.setLimit(end)
+    }
+    limitPlayback()
+    return run.state.subscribe(limitPlayback)
   }, [run, to])
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { READ_AFTER_POWER_CUT } from '#analysis/causes/testing/cases.ts'
 import { millis } from '#core/base/ids.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { fakeRunState } from '#engine/client/run/testing/fake-state.ts'
 import { SimulationWorkerSession } from '#engine/worker/session.ts'
 import { executeHostPageCommand, forwardEventsToHostPage } from './host-page.ts'
 
@@ -15,7 +16,7 @@ test('the host page hears once of each violation that a seek passes, and finds t
   forwardEventsToHostPage(run, post)
   for (const ms of [0, 2000, 2500]) {
     const position = { kind: 'time', at: millis(ms) } as const
-    run.state.setState({
+    fakeRunState(run, {
       frame: session.frame({ position, window: { first: 'head', columns: 1 }, lastDelta: 0 }),
     })
   }

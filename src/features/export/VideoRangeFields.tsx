@@ -50,7 +50,7 @@ export function VideoRangeFields({ range, onChange }: Props) {
     const episode = episodes[index]
     if (episode === undefined) return onChange({ ...range, episode })
     const to = findReplayEndTime(run, episode)
-    onChange({ ...range, ...getEpisodeRange(episode, to, run.player.getSteppingSchedule()) })
+    onChange({ ...range, ...getEpisodeRange(episode, to, run.player.steppingSchedule) })
   }
   const error = validateVideoRange(range, schedule)
   const renderTimeField = (name: 'from' | 'to', label: string) => (

@@ -2,7 +2,7 @@
 
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { joinSentences } from '#core/i18n/join.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { findCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'

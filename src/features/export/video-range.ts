@@ -2,6 +2,7 @@
 // simulated time (µs) and viewing time (ms). The video's own clock is viewing time divided by the speed, `autoRate`.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Player } from '#engine/client/run/player.ts'
 import type { RunState } from '#engine/client/run/state.ts'
@@ -17,7 +18,7 @@ export interface VideoRange extends Pick<RunState, 'autoRate'> {
 
 /** Returns the schedule by which the page plays a range. The other functions in this file expect that one. */
 export const getVideoSchedule = ({ episode }: VideoRange, player: Player): PlaybackSchedule =>
-  episode === undefined ? player.schedule : player.getSteppingSchedule()
+  episode === undefined ? player.schedule : player.steppingSchedule
 
 /** The longest that the default range plays for. */
 const DEFAULT_VIDEO_MS = 12_000
@@ -54,7 +55,7 @@ const getViewingSpan = ({ from, to, episode }: VideoRange, schedule: PlaybackSch
   startMs: episode
     ? findLeadInStart(episode, schedule)
     : schedule.viewingTimeOfEvent({ event: BEFORE_ALL_EVENTS, at: from }),
-  endMs: schedule.viewingTimeOf({ at: to }),
+  endMs: schedule.viewingTimeOf(cursorAt(to)),
 })
 
 const findLeadInStart = ({ start }: Episode, schedule: PlaybackSchedule): number =>
@@ -84,7 +85,7 @@ export function getDefaultVideoRange(
 ): VideoRange {
   /** Returns the simulated time that is `videoMs` of video after `now`, or before it if that is negative. */
   const timeAfter = (videoMs: number) =>
-    schedule.positionAt(schedule.viewingTimeOf({ at: now }) + videoMs * autoRate).at
+    schedule.positionAt(schedule.viewingTimeOf(cursorAt(now)) + videoMs * autoRate).at
   const stepTimes = scenario.steps.map(({ at }) => at)
   const from = Math.max(timeAfter(-DEFAULT_VIDEO_MS), ...stepTimes.filter((at) => at < now))
   const isLongEnough = from < timeAfter(-MIN_DEFAULT_VIDEO_MS)

@@ -3,12 +3,11 @@
 // `Frame` is not a video frame.
 
 import type { Micros } from '#core/base/ids.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { isBetweenCaptions } from '#ui/cluster/caption/caption-subject.ts'
 import { drawSvgOnCanvas } from '#ui/images/svg-image.ts'
-import { CAPTION_BAND_HEIGHT_PX, type ExportCaption, getExportCaption } from './caption-band.ts'
+import { CAPTION_BAND_HEIGHT_PX, getExportCaption } from './caption-band.ts'
 import { createGifWriter } from './gif-frame.ts'
 import {
   EXPORT_LOG_WINDOW,
@@ -73,14 +72,13 @@ export async function renderVideo(
   try {
     const frameRate = VIDEO_FRAME_RATES[format]
     const frameCount = Math.round(getVideoDurationSeconds(options, getSchedule()) * frameRate)
-    let caption: ExportCaption | null = null
     let previousMoment: PlaybackMoment | undefined
     for (let i = 0; i < frameCount; i++) {
       const viewingMs = getViewingTimeInVideo(options, getSchedule(), i / frameRate)
       const moment = await run.momentAt(viewingMs, getSchedule, EXPORT_LOG_WINDOW, previousMoment)
       if (moment === null) throw new Error('the simulation does not answer')
       previousMoment = moment
-      if (hasCaptions && !(caption && isBetweenCaptions(moment))) caption = getExportCaption(run, moment)
+      const caption = hasCaptions ? getExportCaption(run, moment) : null
       await drawSvgOnCanvas(canvas, renderer.render(layout, moment, { caption }))
       await encoder.addFrame(i)
       if (signal.aborted) return null

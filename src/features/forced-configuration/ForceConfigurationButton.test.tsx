@@ -11,7 +11,7 @@ import { forcedConfigurationFeatureModule } from './feature.ts'
 test('the button appears even if the first frame arrives before its view has offered the command', async () => {
   registerFeatureModules([forcedConfigurationFeatureModule])
   const [run, port] = [new Run(), new InProcessSimulationWorker()]
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.start(() => port)
   await port.respondToAll()
   render(

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
-import { autoplay } from './playback.ts'
+import { autoplay, setPlaying } from './playback.ts'
 
 beforeEach(stubAnimationFrames)
 afterEach(() => vi.unstubAllGlobals())
@@ -14,7 +14,7 @@ test.for([
 ])('autoplay with %o', ({ isWanted, reducesMotion, plays }) => {
   vi.stubGlobal('matchMedia', () => ({ matches: reducesMotion }))
   const run = new Run(FRESH_SCENARIO)
-  run.state.setState({ playing: !plays })
+  setPlaying(run, !plays)
   autoplay(run, isWanted)
   expect(run.state.getState().playing).toBe(plays)
 })

@@ -33,7 +33,8 @@ function listEventsWith(kinds: readonly Fact['kind'][], count: number): number[]
 async function openRun(autoRate = 64) {
   const run = new Run(BUSY)
   const worker = new InProcessSimulationWorker()
-  run.state.setState({ playing: false, autoRate })
+  run.player.pause()
+  run.state.setState({ autoRate })
   run.player.start()
   run.start(() => worker)
   const settle = async () => {

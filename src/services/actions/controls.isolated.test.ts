@@ -15,7 +15,7 @@ import {
   shortRun,
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
-import { findNextRest, findPreviousRest, type Rest } from '#engine/client/run/find-rest.ts'
+import { findAdjacentRest } from '#engine/client/run/find-rest.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -90,12 +90,15 @@ test.for([true, false])('an edit ends the pause that was made for it (was playin
 
 test('stepping rests once at a lost majority, and at the same places in both directions', async () => {
   const run = await open([], [60, crash(2), crash(3)], [400, cut(2, 3)])
-  const findNext = (from: Omit<Rest, 'kind'>) => findNextRest(run, from, () => false)
-  const rests: Rest[] = []
-  for (let rest = await findNext({ at: millis(55) }); rest; rest = await findNext(rest)) rests.push(rest)
-  expect(rests.map(({ kind }) => kind)).toEqual(['beat', 'stuck', 'beat'])
-  for (const [i, rest] of rests.slice(1).entries())
-    expect(await findPreviousRest(run, rest, () => false)).toEqual(rests[i])
+  const move = async (direction: 1 | -1) => {
+    const destination = await findAdjacentRest(run, direction, () => false)
+    await run.player.seek(destination)
+    return destination
+  }
+  await run.player.seek({ kind: 'time', at: millis(55) })
+  const rests = [await move(1), await move(1), await move(1), await move(1)]
+  expect(rests.map(({ rest }) => rest)).toEqual(['beat', 'stuck', 'beat', 'heartbeats'])
+  expect([await move(-1), await move(-1), await move(-1)]).toEqual(rests.slice(0, 3).reverse())
 })
 
 test('stepping back stops at the nearer rest of two compared runs', async () => {
@@ -107,7 +110,7 @@ test('stepping back stops at the nearer rest of two compared runs', async () => 
 test('inside an event, moving forward by one event only finishes it', async () => {
   const run = await open([put()])
   await stepPlayback(run, 1)
-  run.player.jumpToDestination()
+  run.player.skipToDestination()
   await run.player.settled()
   const inside = run.player.getMoment()?.position
   expect(inside?.stage).toBe('append')
@@ -168,7 +171,7 @@ test('playback keeps the chosen speed, and crawls while the user points at a mes
   runStubbedAnimationFrames()
   expect(player.getViewingTime() - startMs).toBeCloseTo(32)
   const { now } = player
-  player.slowDownFor(state.getState().frame?.inFlightMessages[0] ?? null)
+  player.pointedMessage = state.getState().frame?.inFlightMessages[0] ?? null
   runStubbedAnimationFrames()
   // A trip of 10 ms takes 10 s.
   expect(player.now - now).toBeCloseTo(16)

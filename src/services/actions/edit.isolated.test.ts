@@ -10,6 +10,7 @@ import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
+import { fakeRunState } from '#engine/client/run/testing/fake-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
@@ -70,7 +71,7 @@ function expectTrueRecords(): void {
 
 beforeEach(async () => {
   run = new Run()
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.player.start()
   run.start(() => {
     port = new InProcessSimulationWorker()
@@ -432,7 +433,7 @@ test.for([
 
 test('a recorded run ignores edits', () => {
   const recorded = new Run(DEFAULT_SCENARIO, { isTrace: true })
-  recorded.state.setState({ frame: { ...frame(), epoch: 0 } })
+  fakeRunState(recorded, { frame: { ...frame(), epoch: 0 } })
   expect(recorded.isCurrentFrame({ ...frame(), epoch: 0 })).toBe(true)
   addIntervention(recorded, crash(1))
   renameScenario(recorded, 'Renamed')

@@ -4,7 +4,8 @@
 import { type Draft, produceWithPatches } from 'immer'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { MAX_SCRIPT_LENGTH, type Scenario, type ViewPosition } from '#core/scenario/scenario.ts'
+import { type Bookmark, pickBookmark } from '#core/scenario/bookmark.ts'
+import { MAX_SCRIPT_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import {
   afterEventsAt,
@@ -12,15 +13,9 @@ import {
   getWorldPosition,
   type RunPosition,
   type StoredPosition,
-  toRunPosition,
 } from '#core/simulation/history/position.ts'
 import { type Intervention, isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
-import {
-  applyEditOperation,
-  type EditOperation,
-  pickPosition,
-  type UndoEntry,
-} from '#engine/client/run/edit-history.ts'
+import { applyEditOperation, type EditOperation, type UndoEntry } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -86,10 +81,10 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
 }
 
 /** Adds the stage that is on screen to the displayed position, so that Undo does not show the rest of its event. */
-const withShownStage = (run: Run, position: StoredPosition): ViewPosition => ({
-  ...position,
-  stage: getViewStateToSave(run).stage,
-})
+function withShownStage(run: Run, position: StoredPosition): Bookmark {
+  const { stage, telling } = getViewStateToSave(run)
+  return { ...position, stage, telling }
+}
 
 /** Delays the interventions scheduled for the given time by `count` events, so that new ones fit before them. */
 const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number): readonly ScriptItem[] =>
@@ -167,14 +162,14 @@ export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
  */
 export function editScenario(
   run: Run,
-  before: ViewPosition,
-  after: ViewPosition,
+  before: Bookmark,
+  after: Bookmark,
   recipe: (draft: Draft<Scenario>) => void,
   seekTarget?: RunPosition,
   joinsPreviousEdit = false,
 ): void {
   const [, patches] = produceWithPatches(run.state.getState().scenario, recipe)
-  const change = { patches, before: pickPosition(before), after: pickPosition(after) }
+  const change = { patches, before: pickBookmark(before), after: pickBookmark(after) }
   commitOperation(run, joinsPreviousEdit ? { ...change, joins: joinsPreviousEdit } : change, seekTarget)
 }
 
@@ -193,11 +188,8 @@ function commitOperation(run: Run, operation: EditOperation, seekTarget?: RunPos
   const current = run.state.getState()
   const next = applyEditOperation(current, operation)
   if (next === current) return
-  // A stage would pause playback.
-  const showsStage = seekTarget === undefined && !current.playing && !run.player.isFollowing()
-  const stage = showsStage ? next.positionAfterEdit.stage : undefined
   // Load first, so that subscribers can tell that the displayed frame is outdated.
-  void run.load(next.scenario, seekTarget ?? toRunPosition(next.positionAfterEdit), stage)
+  void run.load(next.scenario, seekTarget ?? next.positionAfterEdit, 'edit')
   // Also clear any warning that the run may differ from what the scenario's author saw.
   run.state.setState({ ...next, isEdited: true, replayMismatchWarning: null })
   // The edit may have removed the wall.

@@ -77,7 +77,7 @@ function fromLibrary(name: string, ms: number): Scenario {
 
 beforeEach(async () => {
   run = new Run()
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.player.start()
   run.start(() => {
     port = new InProcessSimulationWorker()
@@ -229,8 +229,9 @@ describe('a long seek', { tags: 'slow' }, () => {
     const shown = [seekProgress?.time, seekProgress?.eventCount]
     expect(port.requests).toHaveLength(1)
     cancelSeekAndPause(run)
+    const frameBefore = frame()
     await port.respond()
-    expect([run.player.now, frame().eventCount]).toEqual(shown)
+    expect(frame()).toBe(frameBefore)
     await respondToAll()
     expect([run.player.now, frame().eventCount]).toEqual(shown)
   })

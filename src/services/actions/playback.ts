@@ -3,18 +3,12 @@
 // Stepping and the other relative moves go through a queue, so that each of several rapid key presses starts where the
 // previous one ended.
 
-import type { PlaybackPosition } from '#analysis/story/position.ts'
 import { formatNodeName, type LogIndex, type Micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import { toRunPosition } from '#core/simulation/history/position.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
-import {
-  findEndOfHeartbeatRound,
-  findNextRest,
-  findPreviousRest,
-  type Rest,
-} from '#engine/client/run/find-rest.ts'
+import { findAdjacentRest } from '#engine/client/run/find-rest.ts'
+import { prefersReducedMotion } from '#engine/client/run/frame-loop.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
@@ -28,17 +22,18 @@ import { showToastUntilRunChanges } from './run-toast.ts'
 export function resumePlayback(run: Run): void {
   const { frame } = run.state.getState()
   const canContinue = frame !== null && frame.end === null
-  if (canContinue || run.player.canPlayPastEnd()) run.state.setState({ playing: true })
+  if (canContinue || run.player.canPlayPastEnd()) run.player.play()
 }
 
 /** Pauses playback at the displayed time. */
 export function pausePlayback(run: Run): void {
-  run.state.setState({ playing: false })
+  run.player.pause()
 }
 
 /** Starts or pauses playback. Unlike `resumePlayback`, it also works while a scenario is loading. */
 export function setPlaying(run: Run, playing: boolean): void {
-  run.state.setState({ playing })
+  if (playing) run.player.play()
+  else run.player.pause()
 }
 
 /**
@@ -48,9 +43,6 @@ export function setPlaying(run: Run, playing: boolean): void {
 export function autoplay(run: Run, isWanted = true): void {
   setPlaying(run, isWanted && !prefersReducedMotion())
 }
-
-const prefersReducedMotion = (): boolean =>
-  globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false
 
 /**
  * Whether a run is playing continuously, as opposed to being paused or stepping to the next rest. Code that
@@ -118,7 +110,7 @@ export function seekToTime(run: Run, at: number): void {
  */
 export function seekToViewingTime(run: Run, viewingMs: number): Promise<void> {
   cancelQueuedMoves(run)
-  return run.player.seekToViewingTime(viewingMs)
+  return run.player.seek({ schedule: run.player.schedule, viewingMs: Math.max(0, viewingMs) })
 }
 
 const showTime = (run: Run, at: number): void =>
@@ -144,49 +136,19 @@ export function stepPlayback(run: Run, direction: 1 | -1, compared?: Run): Promi
   getAutoResumeState(run).resumesAfterEdit = false
   return enqueueMove(run, async (_, isCancelled) => {
     // If the previous press is still playing to its rest, › skips to that rest first, while ‹ abandons it.
-    if (direction === 1 && state.getState().stepping !== null) player.jumpToDestination()
-    // Pausing leaves stepping, and Auto speed may have no position inside the event that is being animated.
-    const abandoned = direction === -1 && state.getState().playing ? player.getMoment()?.position : undefined
+    if (direction === 1 && state.getState().stepping !== null) player.skipToDestination()
     pausePlayback(run)
     await player.settled()
-    const displayedPosition = abandoned ?? player.getMoment()?.position
-    const from = { ...displayedPosition, at: Math.floor(player.now) }
-    const rest = await findAdjacentRest({ run, compared }, from, direction, isCancelled)
-    // With no rest left to go to, stop after one round of heartbeats.
-    const { kind, ...destination } = rest ?? { kind: 'heartbeats', at: findEndOfHeartbeatRound(run, from) }
-    if (direction === 1 && !isCancelled()) await getMoveQueue(run).stepGuard?.(destination)
-    if (isCancelled() || state.getState().playing || state.getState().status.kind === 'failed') return
-    if (direction === 1 && !prefersReducedMotion()) player.playToRest(kind, destination)
-    else await player.jumpToRest(kind, destination)
+    const { now } = player
+    const rest = await findAdjacentRest(run, direction, isCancelled, compared)
+    const hasPlayedOn = state.getState().playing || player.now !== now
+    if (isCancelled() || hasPlayedOn || state.getState().status.kind === 'failed') return
+    if (direction === -1) return player.seek(rest)
+    player.stepTo(rest)
+    if (!prefersReducedMotion()) return
+    player.skipToDestination()
+    await player.settled()
   })
-}
-
-/** Sees the rest that a step forward is about to go to, and can call the step off with `cancelQueuedMoves`. */
-type StepGuard = (rest: PlaybackPosition) => Promise<void>
-
-/** Sets a run's guard, or removes it with `null`. */
-export function setStepGuard(run: Run, guard: StepGuard | null): void {
-  getMoveQueue(run).stepGuard = guard
-}
-
-/**
- * Returns the run's next or previous rest. If a `compared` run plays beside it, this returns the nearer of
- * their rests. The two runs' event counts are unrelated, so rests are compared by time.
- */
-async function findAdjacentRest(
-  { run, compared }: { run: Run; compared: Run | undefined },
-  from: PlaybackPosition,
-  direction: 1 | -1,
-  isCancelled: IsCancelled,
-): Promise<Rest | null> {
-  const find = direction === 1 ? findNextRest : findPreviousRest
-  const rest = await find(run, from, isCancelled)
-  const comparedRest = compared && (await find(compared, { at: from.at }, isCancelled))
-  if (!comparedRest) return rest
-  const comparedRestByTime = { kind: comparedRest.kind, at: comparedRest.at }
-  if (rest === null) return comparedRestByTime
-  const isComparedNearer = direction === 1 ? comparedRest.at < rest.at : comparedRest.at > rest.at
-  return isComparedNearer ? comparedRestByTime : rest
 }
 
 /** Pauses and moves one event forward (1) or backward (−1). */
@@ -305,7 +267,7 @@ export function seekToLogEntryAppend(
     if (!isInitialEntry && targetEventCount === eventCount) return
     const names = { server: formatNodeName(server), entryLabel }
     const before = run.player.currentPosition(frame)
-    const goBack = { label: t('Go back'), run: () => void run.player.seek(toRunPosition(before)) }
+    const goBack = { label: t('Go back'), run: () => void run.player.seek(before) }
     void run.player.seek({ kind: 'events', eventCount: targetEventCount })
     showToastUntilRunChanges(
       run,
@@ -341,7 +303,6 @@ type IsCancelled = () => boolean
 const getMoveQueue = memoizePerRun(() => ({
   last: Promise.resolve(),
   seekCount: 0,
-  stepGuard: null as StepGuard | null,
 }))
 
 /** Drops the moves that have been requested but have not begun. Call it before seeking elsewhere. */
@@ -390,7 +351,7 @@ async function getTargetEventCount({ player, state }: Run): Promise<number | nul
 export function pauseUntilNextEdit(run: Run): void {
   const { playing, stepping } = run.state.getState()
   if (!playing) return
-  run.state.setState({ playing: false })
+  run.player.pause()
   getAutoResumeState(run).resumesAfterEdit = stepping === null
 }
 
@@ -401,7 +362,7 @@ const getAutoResumeState = memoizePerRun((run) => {
     const wasEdited = operations !== before.operations
     if (autoResume.resumesAfterEdit && (playing || wasEdited)) {
       autoResume.resumesAfterEdit = false
-      run.state.setState({ playing: true })
+      run.player.play()
     }
   })
   return autoResume

@@ -60,7 +60,7 @@ export async function replayEpisode(run: Run, { start, end }: Pick<Episode, 'sta
  * episode if that comes first. It is never before the episode's last event has run.
  */
 function findSettledPosition(run: Run, end: Episode['end']): RunPosition {
-  const schedule = run.player.getSteppingSchedule()
+  const schedule = run.player.steppingSchedule
   const settled = schedule.positionAt(schedule.viewingTimeOfLastStage(end) + SETTLE_MS)
   // A stage that has begun by then is shown to its end, as when the followers learn of a commit.
   const beat = schedule.beats.findLast(({ start }) => start.at <= settled.at)

@@ -21,7 +21,7 @@ function paint(time: number): void {
 
 async function started(): Promise<{ run: Run; port: InProcessSimulationWorker }> {
   const [run, port] = [new Run(DEFAULT_SCENARIO), new InProcessSimulationWorker()]
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.player.start()
   onTestFinished(() => run.close())
   run.start(() => port)
@@ -45,7 +45,7 @@ test('two runs are independent', async () => {
 test('a throwing tick listener is reported, and stops neither the loop nor other listeners', async () => {
   const { run } = await started()
   const drawn: number[] = []
-  run.state.setState({ playing: true })
+  run.player.play()
   run.player.onTick(() => {
     throw new Error('injected error')
   })
@@ -90,7 +90,7 @@ test('a paused run requests one frame per change, and resumes without a jump', a
   paint(32)
   expect(ticks).toHaveLength(0)
   const pausedAtMs = run.player.getViewingTime()
-  run.state.setState({ playing: true })
+  run.player.play()
   paint(60_000)
   expect(run.player.getViewingTime()).toBeCloseTo(pausedAtMs + 16)
   expect(ticks).toHaveLength(1)

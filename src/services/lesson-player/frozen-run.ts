@@ -1,7 +1,7 @@
 // A frozen run holds one frame and has no simulation worker. Thumbnails and exported slides draw many of them with the
 // ordinary components. One live run simulates each position in turn, and `freezeRun` copies what it shows.
 
-import type { StepPosition } from '#analysis/episodes/step-stages.ts'
+import { type Bookmark, pickBookmark } from '#core/scenario/bookmark.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -17,14 +17,16 @@ export function startRunToFreeze(): Run {
   // Adding an action such as a crash normally discards the actions that are scripted after it. Keep them.
   run.keepsLaterInterventions = true
   run.player.setLogWindow(FROZEN_LOG_WINDOW)
+  // Unless a position has a stage, draw its last event as complete.
+  run.player.isPacedByLesson = () => true
   run.start()
   return run
 }
 
 /** Seeks to a position in a scenario, after opening that scenario if the run holds another. */
-export async function seekInScenario(run: Run, scenario: Scenario, position: StepPosition): Promise<void> {
+export async function seekInScenario(run: Run, scenario: Scenario, position: Bookmark): Promise<void> {
   if (run.state.getState().scenario !== scenario) await run.open(scenario)
-  await run.player.seek(toRunPosition(position), position.stage)
+  await run.player.seek(pickBookmark(position))
 }
 
 /**
@@ -35,9 +37,9 @@ export async function seekInScenario(run: Run, scenario: Scenario, position: Ste
  */
 export async function freezeRun(run: Run, step: LessonPosition | null): Promise<Run> {
   const { state, player, records } = run
-  const { frame: displayedFrame, scenario, stepping, stage } = state.getState()
+  const { frame: displayedFrame, scenario } = state.getState()
   const position = displayedFrame && toRunPosition(player.currentPosition(displayedFrame))
-  // Request the frame again, because a seek resolves before all the records up to that frame have arrived.
+  // Request the frame again, because the displayed one may include less of the logs.
   const frame = position && (await run.frameAt(position, FROZEN_LOG_WINDOW))
   // Either nothing is displayed, or the request has failed.
   if (frame === null) throw new Error('the simulation has failed')
@@ -54,10 +56,8 @@ export async function freezeRun(run: Run, step: LessonPosition | null): Promise<
     messages,
     statusChanges,
   })
-  frozenRun.state.setState({ frame, playing: false, stepping, stage })
-  frozenRun.player.copyTimeFrom(player)
-  // Unless the run is at a rest, draw its last event as complete.
-  frozenRun.player.isPacedByLesson = () => true
+  frozenRun.player.pause()
+  frozenRun.player.showCopyOf(player, frame)
   if (step !== null) attachStep(frozenRun, step)
   return frozenRun
 }

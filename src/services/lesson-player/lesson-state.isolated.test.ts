@@ -86,7 +86,8 @@ const stepPosition = () => {
 beforeEach(async () => {
   run = new Run()
   port = new InProcessSimulationWorker()
-  run.state.setState({ playing: false, autoRate: 4 })
+  run.player.pause()
+  run.state.setState({ autoRate: 4 })
   run.player.start()
   run.start(() => port)
   getLessonStore(run)
@@ -240,7 +241,7 @@ describe('an intervention in present mode', () => {
       await settle()
       const leader = run.state.getState().frame?.servers.find(({ role }) => role === 'leader')
       addIntervention(run, { kind: 'Crash', server: leader?.id ?? serverId(2) })
-      run.state.setState({ playing: false })
+      run.player.pause()
       await settle()
       expect(isSuspended()).toBe(true)
       expect(goToAdjacentStep(run, by)).toBe(true)

@@ -8,8 +8,6 @@
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
 import type { ElectionForecast } from '#analysis/ask/elections.ts'
-import type { StepPosition } from '#analysis/episodes/step-stages.ts'
-import { comparePositions } from '#analysis/story/position.ts'
 import {
   BLANK_LESSON,
   findMomentInsertionIndex,
@@ -19,16 +17,11 @@ import {
 } from '#content/lessons/lesson.ts'
 import { explainsScenario, toLesson } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
+import { type Bookmark, pickBookmark } from '#core/scenario/bookmark.ts'
 import { moveView, type Scenario } from '#core/scenario/scenario.ts'
-import {
-  afterEventsAt,
-  getWorldPosition,
-  type StoredPosition,
-  toRunPosition,
-} from '#core/simulation/history/position.ts'
+import { afterEventsAt, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
-import { isBeforePosition } from '#engine/client/run/view-state.ts'
 import { redoEdit, undoEdit } from '../actions/edit.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource, setPlaying } from '../actions/playback.ts'
 import { isPresenting } from '../ui-state/ui-store.ts'
@@ -138,14 +131,29 @@ export const getLessonStore = memoizePerRun((run) => {
     return getLessonStore(run).getState().attempt === null ? 'pausedBySlide' : 'pausedByGoal'
   })
   // Playback normally explains some events in stages. Skip those while the lesson's text does the explaining.
-  run.player.isPacedByLesson = () => isPacedByLesson(run)
+  run.player.isPacedByLesson = (at) => isPacedByLesson(run, at)
   return createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
 })
 
-/** Whether a lesson is showing one of its steps, or playing to the next. */
-function isPacedByLesson(run: Run): boolean {
+/** Whether a lesson is playing to its next step, or the current one explains the run at the time `at` (µs). */
+function isPacedByLesson(run: Run, at: number): boolean {
   const state = getLessonStore(run).getState()
-  return state.isPlayingToStep || isAtStep(run, state)
+  if (state.isPlayingToStep) return true
+  if (isLessonSuspended(run, state)) return false
+  return lastsThrough(state, at) || (!run.state.getState().playing && at === getCurrentStep(state)?.at)
+}
+
+/** Whether the current step is not tied to one position, and still applies at the time `at` (µs). */
+function lastsThrough(state: LessonState, at: number): boolean {
+  const step = getCurrentStep(state)
+  if (state.attempt !== null || state.isIdling || step?.scene === null) return true
+  // Revealing a `decide` question's answer plays the run up to `until`, where the server has handled the message.
+  return (
+    step?.question?.kind === 'decide' &&
+    state.isAnswerRevealed &&
+    at >= step.at &&
+    at <= step.question.until.at
+  )
 }
 
 /** Decides what becomes of the lesson when its run's scenario is edited or replaced. */
@@ -316,41 +324,20 @@ export function returnToStep(run: Run): Promise<void> {
  * during an attempt at a goal, while the step idles, and for a step without a scene.
  */
 export function isAtStep(run: Run, state: LessonState): boolean {
-  const { frame, playing, stepping, stage } = run.state.getState()
-  const { now } = run.player
+  const { player } = run
+  const { playing, stepping } = run.state.getState()
   const step = getCurrentStep(state)
   if (isLessonSuspended(run, state)) return false
-  const isPositionIrrelevant = state.attempt !== null || state.isIdling || step?.scene === null
-  if (isPositionIrrelevant) return true
-  if (frame === null || state.isPlayingToStep || step === undefined) return false
-
-  const { at, skip, question } = step
-  // Revealing a `decide` question's answer plays the run from `at` to `until`, where the server has handled the
-  // message. Any time in between counts as being at the step.
-  if (question?.kind === 'decide' && state.isAnswerRevealed) return now >= at && now <= question.until.at
-
-  // Otherwise playback must be paused at the step's position, or at the end of a run that stops short of it.
-  if (playing) return false
-  const hasRunEndedBeforeStep = frame.end !== null && at > frame.end.at
-  if (hasRunEndedBeforeStep) return stepping === null
-  if (now !== at) return false
-  // Several events can share the step's time.
-  const displayed = getWorldPosition({ now: frame.lastEventAt, eventCountAtTime: frame.eventCountAtTime }, at)
-  const eventCount = skip === null ? undefined : frame.eventCount - displayed.skip + skip
-  const rest = step.stage && run.player.findStageRest({ at, eventCount }, step.stage)
-  if (!rest) return stepping === null && (skip === null || displayed.skip === skip)
-  return stepping !== null && comparePositions(rest, { at, eventCount: frame.eventCount, stage }) === 0
+  if (lastsThrough(state, player.now)) return true
+  if (playing || state.isPlayingToStep || step === undefined) return false
+  // At one position, stepping and a step without a stage have different captions.
+  return player.compareTo(step) === 0 && player.hasStage(step) === (stepping !== null)
 }
 
 /** Whether playback is paused at the current step, or seeking to it. */
 export function isAtOrSeekingStep(run: Run, state: LessonState): boolean {
-  const { seekTarget } = run.player
   const step = getCurrentStep(state)
-  const isSeekingStep = step !== undefined && dequal(seekTarget, toRunPosition(step))
-  // A seek to a stage ends with a seek to its rest.
-  const isSeekingRest =
-    step?.stage !== undefined && run.player.isSeeking() && run.state.getState().stepping !== null
-  return isSeekingStep || isSeekingRest || isAtStep(run, state)
+  return (step !== undefined && dequal(run.player.seekTarget, toRunPosition(step))) || isAtStep(run, state)
 }
 
 /**
@@ -360,10 +347,7 @@ export function isAtOrSeekingStep(run: Run, state: LessonState): boolean {
 export function getReachedStepIndex(run: Run, state: LessonState): number {
   if (!getCurrentStep(state)?.scene || state.isPlayingToStep) return state.index
   if (isLessonSuspended(run, state) || isAtOrSeekingStep(run, state)) return state.index
-  const { now } = run.player
-  return findLastPassedIndex(state, (step) =>
-    step.at === now ? !isBeforePosition(run, step) : step.at < now,
-  )
+  return findLastPassedIndex(state, (step) => run.player.compareTo(step) >= 0)
 }
 
 /**
@@ -460,10 +444,8 @@ async function showStep(run: Run, step: LessonStep): Promise<void> {
   // After an attempt at a goal, keep showing the attempt instead of seeking back to the step.
   if (attempt !== null) return
   const { question } = step
-  const position: StepPosition = isAnswerRevealed && question?.kind === 'decide' ? question.until : step
-  await (isSceneOpen(run, step)
-    ? run.player.seek(toRunPosition(position), position.stage)
-    : openScene(run, step, position))
+  const position: Bookmark = isAnswerRevealed && question?.kind === 'decide' ? question.until : step
+  await (isSceneOpen(run, step) ? run.player.seek(pickBookmark(position)) : openScene(run, step, position))
 }
 
 /** Makes step `index` the current one, and plays the simulation up to it. */
@@ -479,7 +461,9 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   else if (!isSceneOpen(run, step)) await transitionToScene(run, step)
   // Slides have tighter limits on playback.
   const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
-  await run.player.playTo(toRunPosition(step), { ...getTransitionLimits(step, isSlide), stage: step.stage })
+  // A step may lie beyond the end of a link's walkthrough.
+  run.player.setLimit(null)
+  await run.player.playTo(pickBookmark(step), getTransitionLimits(step, isSlide))
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isPlayingToStep: false })
 }
 
@@ -492,9 +476,9 @@ function isSceneOpen(run: Run, { scene }: LessonStep): boolean {
 }
 
 /** Opens a step's scene at a position. A step without one leaves the run as it is. */
-function openScene(run: Run, { scene }: LessonStep, position: StepPosition): Promise<void> {
+function openScene(run: Run, { scene }: LessonStep, position: Bookmark): Promise<void> {
   if (scene === null) return Promise.resolve()
-  const scenario = { ...scene, view: moveView(scene.view, position, position.stage) }
+  const scenario = { ...scene, view: moveView(scene.view, position) }
   getLessonStore(run).setState({ opened: { scene, scenario } })
   return run.open(scenario)
 }

@@ -129,7 +129,7 @@ async function revealElectionWinners(run: Run, step: LessonStep): Promise<void> 
 export function revealAnswerOrAdvance(run: Run): boolean {
   const state = getLessonStore(run).getState()
   if (state.attempt?.phase === 'showing') {
-    run.player.jumpToDestination()
+    run.player.skipToDestination()
     getLessonStore(run).setState({ attempt: { ...state.attempt, phase: 'shown' } })
     return true
   }

@@ -3,7 +3,7 @@ import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { PictureId } from '#core/scenario/step.ts'
-import type { PlayToOptions } from '#engine/client/run/shared-clock.ts'
+import type { Route } from '#engine/client/playback/player-state.ts'
 
 /** The longest that playback takes from one step to the next, in milliseconds. */
 const MAX_TRANSITION_MS = { reading: 30_000, slide: 10_000, figure8Stages: 8000 } as const
@@ -14,7 +14,7 @@ const MAX_SLIDE_SPEEDUP = 2
  * Returns the limits on how long and how fast playback runs on its way to a step.
  * @param isSlide Whether the step is shown as a slide. An audience waits less patiently than a reader.
  */
-export function getTransitionLimits(step: LessonStep, isSlide: boolean): PlayToOptions {
+export function getTransitionLimits(step: LessonStep, isSlide: boolean): Omit<Route, 'to'> {
   // Two pictures need no speed limit, because they show no messages and keep the past in view: the stages of
   // the paper's Figure 8, and the terms of its Figure 5.
   if (showsOnly(step, 'stages')) return { maxMs: MAX_TRANSITION_MS.figure8Stages }

@@ -3,6 +3,7 @@ import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { fakeRunState } from '#engine/client/run/testing/fake-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
 import { listFramesWithVisibleViolations, shouldShowViolation } from './violations.ts'
@@ -13,7 +14,7 @@ const run = new Run()
 function showFrame(eventCount: number, what: 'nothing' | 'end', playing = false, epoch = 1): number[] {
   const end = what === 'end' ? { event: eventCount - 1, at: micros(0), fact: null } : null
   const frame: Frame = { ...buildInitialFrame(DEFAULT_SCENARIO), epoch, eventCount, end }
-  run.state.setState({ frame, playing })
+  fakeRunState(run, { frame, playing })
   return listFramesWithVisibleViolations(run, frame).map((shown) => shown.eventCount)
 }
 

@@ -1,4 +1,6 @@
+import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
+import { decodeBookmark, type Encoded } from '#core/scenario/bookmark-codec.ts'
 import { fillMissingSpeakerNotes, parseScenarioFile } from '#core/scenario/file.ts'
 import { nonNegativeIntegerCodec, timestampCodec } from '#core/scenario/intervention-codec.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
@@ -22,7 +24,7 @@ export type EditJournalParseResult =
  * journal's lines.
  * @param view The playback position and selection with which the scenario will open.
  */
-export function parseEditJournal(text: string, view: ScenarioViewState): EditJournalParseResult {
+export function parseEditJournal(text: string, view: Encoded<ScenarioViewState>): EditJournalParseResult {
   const [firstLine = '', ...lines] = upgradeJournal(text).split('\n')
   const original = parseScenarioFile(firstLine)
   if (!original.ok) return original
@@ -40,19 +42,24 @@ export function parseEditJournal(text: string, view: ScenarioViewState): EditJou
     versions.push(edits.scenario)
   }
   // `view` was stored separately. Validate it too, as part of one more version of the scenario.
-  const scenario = { ...edits.scenario, view }
+  const scenario = { ...edits.scenario, view: decodeBookmark(view) as ScenarioViewState }
   return findFirstInvalid([...versions, scenario]) ?? { ok: true, edits: { ...edits, scenario } }
 }
 
 /** Returns the history after the operation on one line, or `null` if the line is damaged. */
 function applyJournalLine(edits: EditHistory, line: string): EditHistory | null {
   try {
-    const operation: unknown = JSON.parse(line)
+    const operation = decodeOperation(JSON.parse(line))
     return isEditOperation(operation) ? upgradeEditedScenario(applyEditOperation(edits, operation)) : null
   } catch {
     return null
   }
 }
+
+const decodeOperation = (value: unknown): unknown =>
+  isJsonObject(value)
+    ? { ...value, before: decodeBookmark(value['before']), after: decodeBookmark(value['after']) }
+    : value
 
 /**
  * Converts the scenario to the current format. This is needed after every edit, because a saved edit can

@@ -6,12 +6,13 @@
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { EditHistory } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
-import { isPlayingOn } from '../actions/playback.ts'
+import { isPlayingOn, setPlaying } from '../actions/playback.ts'
 import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
 import { getScenarioLink, parseRoute, type ScenarioLink } from '../routing/routes.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
@@ -142,7 +143,8 @@ export function openSavedScenario(
   void replaceScenario(run, edits.scenario, edited ? edits : null, { id, link, originalJson })
   const engine = saved.engine ?? edits.scenario.engine
   const olderEngineNotice = describeOlderEngine({ ...edits.scenario, engine }) || null
-  run.state.setState({ playing, replayMismatchWarning: savedWarning ?? olderEngineNotice })
+  setPlaying(run, playing)
+  run.state.setState({ replayMismatchWarning: savedWarning ?? olderEngineNotice })
   return true
 }
 
@@ -163,7 +165,7 @@ export function saveOpenScenario(run: Run, isLeaving = false): void {
     savedAt: saveState.savedAt,
     link,
     left: isLeaving, // Whether the user has switched to another scenario.
-    view: getViewStateToSave(run),
+    view: encodeBookmark(getViewStateToSave(run)),
     journal: serializeEditJournal(originalJson, operations),
     // Saving the current engine version means that reopening shows no warning about an older engine. So while
     // a warning is showing, save the scenario's own version instead.

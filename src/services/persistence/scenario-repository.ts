@@ -1,5 +1,6 @@
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { isJsonObject } from '#core/base/json.ts'
+import { type Encoded, encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { MAX_SCENARIO_NAME_LENGTH, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import { upgradeJournal } from '../compatibility/journals.ts'
@@ -19,7 +20,7 @@ export interface SavedScenario {
   /** Whether the user switched to another scenario. If so, the next visit does not reopen this one. */
   readonly left: boolean
   /** The position and selection to restore. */
-  readonly view: ScenarioViewState
+  readonly view: Encoded<ScenarioViewState>
   /** The original scenario and its edit history, as JSON lines (see `serializeEditJournal`). */
   readonly journal: string
   /**
@@ -34,11 +35,16 @@ export interface SavedScenario {
  * undo or redo. Lines are only ever appended, so two journals conflict unless one starts with the other.
  */
 export const serializeEditJournal = (originalJson: string, operations: readonly EditOperation[]): string =>
-  [originalJson, ...operations.map((operation) => JSON.stringify(operation))].join('\n')
+  [originalJson, ...operations.map((operation) => JSON.stringify(encodeOperation(operation)))].join('\n')
+
+const encodeOperation = (operation: EditOperation): unknown =>
+  typeof operation === 'string'
+    ? operation
+    : { ...operation, before: encodeBookmark(operation.before), after: encodeBookmark(operation.after) }
 
 /** Serializes a scenario in the file format, on a single line. `whitewater` is the format's version. */
 export const serializeScenarioCompact = (scenario: Scenario): string =>
-  JSON.stringify({ whitewater: 1, ...scenario })
+  JSON.stringify({ whitewater: 1, ...scenario, view: encodeBookmark(scenario.view) })
 
 /** Stores edited scenarios in IndexedDB, comparing their journals to detect conflicts between tabs. */
 export class ScenarioRepository extends DocumentRepository<SavedScenario> {

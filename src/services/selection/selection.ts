@@ -96,16 +96,16 @@ export function resetRingTool(run: Run): void {
 
 /** Handles a click on server `id` according to the active tool. */
 export function applyRingToolToServer(run: Run, id: number): void {
-  const { tool, selection, draftPartition } = run.state.getState()
+  const { frame, tool, selection, draftPartition } = run.state.getState()
   switch (tool) {
     case 'crash':
       return crashOrRestartServer(run, id)
     case 'timeout':
       return triggerElectionTimeout(run, id)
     case 'partition':
-      return run.state.setState(({ frame }) => ({
+      return run.state.setState({
         draftPartition: cycleGroup(draftPartition, id, frame?.servers.length ?? 0),
-      }))
+      })
     case 'select':
     case 'command':
     case 'members': {

@@ -1,7 +1,6 @@
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { parseStageName } from '#engine/client/run/stage-names.ts'
 import { scenarioUrlFragment } from '../routing/routes.ts'
 
 /**
@@ -19,7 +18,7 @@ export async function findBuiltInScenarioUrlFragment(scenario: Scenario): Promis
   if (original !== current) return null
   const stepIndex = steps.findLastIndex(({ at }) => at === view.at)
   // Stepping can rest inside a step's event, which the step's address cannot say.
-  const isStepping = view.stage !== undefined && parseStageName(view.stage).level === 'detail'
+  const isStepping = view.stage !== undefined && view.telling?.level !== 'main'
   return stepIndex === -1 || isStepping ? null : scenarioUrlFragment(builtIn.id, stepIndex + 1)
 }
 

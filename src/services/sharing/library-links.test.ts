@@ -35,7 +35,7 @@ const crash = entriesWithSteps.find(({ id }) => id === 'unwritten')?.scenario ??
 if (crash === undefined) throw new Error('the library is empty')
 
 test('a position between steps, or a stage at one, has no step’s address', async () => {
-  for (const view of [{ at: millis(430) }, { stage: 'append' }])
+  for (const view of [{ at: millis(430) }, { stage: 'append' as const }])
     expect(await findBuiltInScenarioUrlFragment({ ...crash, view: { ...crash.view, ...view } })).toBeNull()
 })
 

@@ -6,13 +6,13 @@
 
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { withTelling } from '#core/scenario/bookmark.ts'
 import { moveView, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
-import { beforeEventsAt, toRunPosition } from '#core/simulation/history/position.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { WHOLE_EVENT } from '#engine/client/run/stage-names.ts'
-import { AUTO_RATES } from '#engine/client/run/state.ts'
-import { autoplay } from '../actions/playback.ts'
+import { AUTO_RATES, findSelectedServer } from '#engine/client/run/state.ts'
+import { autoplay, cancelQueuedMoves } from '../actions/playback.ts'
 import { getLinkIntroductionStore, type LinkIntroduction } from './link-state.ts'
 
 /** Returns the introduction of a decoded link. Its texts are empty if the link has none. */
@@ -45,19 +45,33 @@ export function playUpToSharedMoment(
   sharedView: ScenarioViewState,
   { startsPaused = false } = {},
 ): void {
-  void playToView(run, sharedView)
+  stopAtSharedMoment(run, sharedView)
   const shouldPlay = !startsPaused
   autoplay(run, shouldPlay)
 }
 
-/** Plays at Auto speed, skipping quiet stretches, and pauses on a view's beat. Resolves as `Player.playTo` does. */
-export const playToView = ({ player }: Run, view: ScenarioViewState): Promise<void> =>
-  player.playTo(toRunPosition(view), { hurriesWhenQuiet: true, level: 'main', stage: view.stage })
+/**
+ * Makes the shared position the player's limit. Playing skips quiet stretches on the way, and the recipient gets the
+ * sender's selection on arrival.
+ */
+export function stopAtSharedMoment(run: Run, sharedView: ScenarioViewState): void {
+  const { player, state } = run
+  // The caption there must not depend on what the recipient has selected meanwhile.
+  const limit = withTelling(sharedView, findSelectedServer(sharedView))
+  player.setLimit(limit, { hurries: true })
+  const unsubscribe = state.subscribe((current) => {
+    if (current.limit === limit) return
+    unsubscribe()
+    if (current.frame === null || !run.isCurrentFrame(current.frame) || player.compareTo(limit) !== 0) return
+    // Presses of › that are still waiting would go on from here.
+    cancelQueuedMoves(run)
+    state.setState({ selection: sharedView.selection })
+  })
+}
 
 /** Says that a run has opened without the stage that its link names, if so. Call it once the view is displayed. */
-export function describeMissingStage({ player }: Run, { stage }: ScenarioViewState): string {
-  if (stage === undefined || stage === WHOLE_EVENT) return ''
-  const position = player.getMoment()?.position
-  const isMissing = position !== undefined && !player.findStageRest(position, stage)
+export function describeMissingStage({ player }: Run, view: ScenarioViewState): string {
+  const needsStage = view.stage !== undefined && view.stage !== 'whole'
+  const isMissing = needsStage && player.getMoment() !== null && !player.hasStage(view)
   return isMissing ? t('The step that was shared does not occur here, so the link opens at its event.') : ''
 }

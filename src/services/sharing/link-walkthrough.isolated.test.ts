@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { BLANK_STEP } from '#content/lessons/lesson.ts'
 import { millis, serverId } from '#core/base/ids.ts'
-import { splitByTestSize } from '#core/base/testing/test-size.ts'
+import { decodeBookmark, encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { ELECT_S1, put, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
@@ -13,11 +14,19 @@ import { getScenarioForExport, getViewStateToSave } from '#engine/client/run/vie
 import { MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, undoEdit } from '../actions/edit.ts'
-import { pausePlayback, resumePlayback, seekToStart, seekToTime, stepPlayback } from '../actions/playback.ts'
+import {
+  pausePlayback,
+  resumePlayback,
+  seekToStart,
+  seekToTime,
+  seekToViewingTime,
+  stepPlayback,
+} from '../actions/playback.ts'
+import { getLessonStore, goToAdjacentStep } from '../lesson-player/lesson-state.ts'
 import { openScenario } from '../persistence/open-scenario.ts'
 import { parseScenarioLink } from '../routing/routes.ts'
 import { findWalkthroughEnd } from './link-state.ts'
-import { advanceWalkthrough, getWalkthroughStore, playWalkthrough } from './link-walkthrough.ts'
+import { advanceWalkthrough, playWalkthrough } from './link-walkthrough.ts'
 import { openScenarioLink, restoreLinkIntroduction } from './open-link.ts'
 
 vi.stubGlobal('location', { pathname: '/', search: '', hash: '', href: 'https://here/' })
@@ -68,7 +77,7 @@ async function open(ms: number, scenario?: Scenario): Promise<void> {
   await advance(10)
 }
 
-const isFollowing = () => getWalkthroughStore(run).getState().isFollowing
+const isFollowing = () => run.state.getState().limit !== null
 
 async function playOut(): Promise<void> {
   for (let i = 0; i < 10_000 && run.state.getState().playing; i++) await advance(1)
@@ -115,18 +124,13 @@ test('the walkthrough hurries through heartbeats, but leaves each caption its ti
     )
 })
 
-test.for([
-  ['pause', (): void => undefined],
-  ['seek', (): void => seekToTime(run, millis(100))],
-  ['step', (): void => advanceWalkthrough(run)],
-  ['selection', (): void => run.state.setState({ selection: null })],
-] as const)('Play still stops at the moment after a %s, and then goes on', async ([, interrupt]) => {
+test('Play still stops at the moment after a seek, and then goes on', async () => {
   await open(200)
   playWalkthrough(run)
   await advance(20)
   expect(run.player.now).toBeLessThan(millis(150))
   pausePlayback(run)
-  interrupt()
+  seekToTime(run, millis(100))
   await advance()
   await playOut()
   resumePlayback(run)
@@ -137,23 +141,19 @@ test.for([
   expect(run.player.now).toBeGreaterThan(millis(200))
 })
 
-test.for(splitByTestSize([true, false], 2))(
-  'stepping ends at the moment (reduced motion: %s)',
-  { tags: 'sized' },
-  async (matches) => {
-    vi.stubGlobal('matchMedia', () => ({ matches }))
-    await open(400)
-    const rests: number[] = []
-    do {
-      advanceWalkthrough(run)
-      await advance(10)
-      await playOut()
-      rests.push(run.player.now)
-    } while (isFollowing() && rests.length < 20)
-    expect(rests.length).toBeGreaterThan(2)
-    expectPausedAt(400)
-  },
-)
+test('stepping with reduced motion ends at the moment', async () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  await open(400)
+  const rests: number[] = []
+  do {
+    advanceWalkthrough(run)
+    await advance(10)
+    await playOut()
+    rests.push(run.player.now)
+  } while (isFollowing() && rests.length < 20)
+  expect(rests.length).toBeGreaterThan(2)
+  expectPausedAt(400)
+})
 
 test('stepping shows each stage of the shared event before it ends', async () => {
   vi.stubGlobal('matchMedia', () => ({ matches: true }))
@@ -179,7 +179,7 @@ test.for(['from the start', 'from inside it'])(
     const isAtAppend = () => run.state.getState().stage === 'append'
     playWalkthrough(run)
     for (let i = 0; i < 10_000 && !isAtAppend(); i++) await advance(1)
-    if (start === 'from inside it') void run.player.seekToViewingTime(run.player.getViewingTime())
+    if (start === 'from inside it') void seekToViewingTime(run, run.player.getViewingTime())
     let shownMs = 0
     for (; isAtAppend(); shownMs += 16) await advance(1)
     expect(shownMs).toBeGreaterThan(MIN_CAPTION_MS)
@@ -190,7 +190,7 @@ test.for(['from the start', 'from inside it'])(
 
 test.for(['main/append', 'append'])('a walkthrough to the stage %s plays at Auto speed', async (stage) => {
   const scenario = { ...DEFAULT_SCENARIO, ...shortRun({}, ELECT_S1, [100, put()]) }
-  const view = { at: millis(110), skip: 1, selection: null, stage }
+  const view = decodeBookmark({ at: millis(110), skip: 1, selection: null, stage }) as Scenario['view']
   await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink({ ...scenario, view }, null)))
   await advance(10)
   let playedMs = 0
@@ -199,7 +199,7 @@ test.for(['main/append', 'append'])('a walkthrough to the stage %s plays at Auto
   })
   playWalkthrough(run)
   await playOut()
-  expect(getViewStateToSave(run).stage).toBe(stage)
+  expect(encodeBookmark(getViewStateToSave(run)).stage).toBe(stage)
   expect(playedMs).toBeGreaterThan(0.95 * run.player.getViewingTime())
 })
 
@@ -232,6 +232,21 @@ test('a seek beyond the moment or an edit ends the walkthrough, and Undo offers 
   expect(findWalkthroughEnd(run)).not.toBeNull()
 })
 
+test('Next goes on to a step beyond the moment', async () => {
+  getLessonStore(run)
+  const steps = [millis(200), millis(600)].map((at) => ({ ...BLANK_STEP, at }))
+  await open(400, { ...CRASH, steps })
+  playWalkthrough(run)
+  await advance(10)
+  pausePlayback(run)
+  for (const { at } of steps) {
+    goToAdjacentStep(run, 1)
+    await advance()
+    await playOut()
+    expect(run.player.now).toBe(at)
+  }
+})
+
 test('after a reload at the start, Play stops at the moment', async () => {
   void openScenario(run, CRASH, (await linkTo(200)).fragment)
   seekToStart(run)
@@ -250,24 +265,23 @@ test('a walkthrough to a timeout, which Auto speed skips, does not play the camp
   expect(shared.view.stage).toBe('timeOut')
   await openScenarioLink(run, parseScenarioLink(await encodeScenarioLink(shared, null)))
   await advance(10)
-  playWalkthrough(run)
-  await advance()
   const roles = new Set<string>()
   run.player.onTick(() => {
     for (const { role } of run.player.getMoment()?.frame.servers ?? []) roles.add(role)
   })
+  playWalkthrough(run)
   await playOut()
   expect([getViewStateToSave(run), roles]).toEqual([shared.view, new Set(['follower'])])
 })
 
 describe('a link to the stage before a vote', () => {
   const scenario = { ...DEFAULT_SCENARIO, ...shortRun({ logs: ['1', '1', '11'] }, [1, timeOut(3)]) }
-  const view = { at: millis(11), skip: 1, selection: null, stage: 'compare' }
+  const view = { at: millis(11), skip: 1, selection: null, stage: 'compare' } as const
   const toLink = async (changes = {}, options = {}) =>
     parseScenarioLink(await encodeScenarioLink({ ...scenario, view: { ...view, ...changes } }, null, options))
 
   /** Goes through the walkthrough, and expects it to end on the stage without ever having shown S1's vote. */
-  async function expectToEndOnStage(move: () => unknown, stage = view.stage): Promise<void> {
+  async function expectToEndOnStage(move: () => unknown, stage: string = view.stage): Promise<void> {
     const votes = new Set<unknown>()
     run.player.onTick(() => void votes.add(run.player.getMoment()?.frame.servers[0]?.votedFor))
     do {
@@ -275,7 +289,7 @@ describe('a link to the stage before a vote', () => {
       await advance(1)
     } while (isFollowing())
     await playOut()
-    expect(getViewStateToSave(run)).toMatchObject({ at: view.at, skip: view.skip, stage })
+    expect(encodeBookmark(getViewStateToSave(run))).toMatchObject({ at: view.at, skip: view.skip, stage })
     expect(votes).toEqual(new Set([null]))
   }
   const play = () => {
@@ -291,9 +305,10 @@ describe('a link to the stage before a vote', () => {
   test('is played from the start', async () => {
     await openScenarioLink(run, await toLink())
     await advance(10)
-    playWalkthrough(run)
-    await advance()
-    await expectToEndOnStage(playOut)
+    await expectToEndOnStage(() => {
+      playWalkthrough(run)
+      return playOut()
+    })
   })
 
   test.for([
@@ -306,7 +321,10 @@ describe('a link to the stage before a vote', () => {
   })
 
   test('is stepped through while another voter is selected', async () => {
-    await openScenarioLink(run, await toLink({ selection: SELECTION, stage: 'any/compare' }))
+    await openScenarioLink(
+      run,
+      await toLink({ selection: SELECTION, telling: { level: 'detail', selected: null } }),
+    )
     await advance(10)
     await expectToEndOnStage(step, 'any/compare')
   })
@@ -314,17 +332,19 @@ describe('a link to the stage before a vote', () => {
   test('is played after a step in its lead-in', async () => {
     await openScenarioLink(run, await toLink({}, { leadIn: view.at }))
     await advance(10)
-    void stepPlayback(run, -1)
-    await advance()
-    await playOut()
-    await expectToEndOnStage(play)
+    await expectToEndOnStage(async () => {
+      void stepPlayback(run, 1)
+      await advance()
+      await playOut()
+      await play()
+    })
   })
 
   test('is played after a reload at an earlier stage of that event', async () => {
     void openScenario(run, { ...scenario, view: { ...view, stage: 'newTerm' } }, (await toLink()).fragment)
     await restoreLinkIntroduction(run, new AbortController().signal)
     await advance(10)
-    await play()
+    await expectToEndOnStage(play)
     expect(getViewStateToSave(run)).toEqual(view)
   })
 

@@ -1,29 +1,13 @@
-// Plays or steps through a link's walkthrough. The recipient uses the ordinary playback controls, and this file makes
-// them stop at the shared position.
+// Plays or steps through a link's walkthrough. The recipient uses the ordinary playback controls, and the player's limit
+// makes them stop at the shared position. The walkthrough is in progress for as long as that limit is set.
 
-import { createStore } from 'zustand/vanilla'
-import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import { type Micros, millis } from '#core/base/ids.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
-import { toRunPosition } from '#core/simulation/history/position.ts'
-import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import { isBeforePosition } from '#engine/client/run/view-state.ts'
-import { SMALLEST_LOG_WINDOW } from '#engine/protocol/protocol.ts'
-import {
-  cancelQueuedMoves,
-  isPlayingOn,
-  pausePlayback,
-  seekToStart,
-  setPlaying,
-  setStepGuard,
-  stepPlayback,
-} from '../actions/playback.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { seekToStart, setPlaying, stepPlayback } from '../actions/playback.ts'
 import { activeComparison } from '../ui-state/ui-store.ts'
-import { playToView } from './link-introduction.ts'
+import { stopAtSharedMoment } from './link-introduction.ts'
 import { findWalkthroughEnd, getLinkIntroductionStore, type LinkIntroduction } from './link-state.ts'
-
-/** Returns the store that says whether the walkthrough is in progress. */
-export const getWalkthroughStore = memoizePerRun(() => createStore(() => ({ isFollowing: false })))
 
 /**
  * How far `offerWalkthrough` simulates to find a first beat. The shared position may be days of simulated
@@ -58,7 +42,7 @@ export async function offerWalkthrough(run: Run, sharedView: ScenarioViewState):
   if (!hasEarlierBeat()) await run.simulateTo(searchEnd, () => isScenarioReplaced() || hasEarlierBeat())
   if (isScenarioReplaced() || !hasEarlierBeat()) return
   getLinkIntroductionStore(run).setState({ walkthroughEnd: sharedView })
-  if (isBeforePosition(run, sharedView)) followWalkthrough(run)
+  if (player.compareTo(sharedView) < 0) followWalkthrough(run)
 }
 
 /** Plays a link's lead-in once more. */
@@ -66,9 +50,9 @@ export async function replayLeadIn(
   run: Run,
   { from, to }: NonNullable<LinkIntroduction['leadIn']>,
 ): Promise<void> {
-  await run.player.seek(toRunPosition(from))
-  followWalkthrough(run)
-  await playToView(run, to)
+  await run.player.seek(from)
+  stopAtSharedMoment(run, to)
+  setPlaying(run, true)
 }
 
 /** Plays the walkthrough from the start, and pauses at its end. Does nothing if there is no walkthrough. */
@@ -78,8 +62,7 @@ export function playWalkthrough(run: Run): void {
 
 /** Steps forward once, as the › button does. If the walkthrough is not in progress, it is started first. */
 export function advanceWalkthrough(run: Run): void {
-  const { isFollowing } = getWalkthroughStore(run).getState()
-  if (isFollowing || rewindWalkthrough(run)) void stepPlayback(run, 1)
+  if (run.state.getState().limit !== null || rewindWalkthrough(run)) void stepPlayback(run, 1)
 }
 
 /** Seeks to the start of the run and begins the walkthrough. Returns false if there is none. */
@@ -92,70 +75,8 @@ function rewindWalkthrough(run: Run): boolean {
   return true
 }
 
-/**
- * Makes playing and stepping stop at the shared position, however the recipient pauses, steps and seeks
- * before it. This lasts until playback gets there, or the recipient seeks beyond it, edits the run or opens a
- * comparison.
- */
+/** Makes playing and stepping stop at the end of the walkthrough, unless the run is edited or compared with another. */
 function followWalkthrough(run: Run): void {
-  const store = getWalkthroughStore(run)
   const sharedView = findWalkthroughEnd(run)
-  if (sharedView === null || store.getState().isFollowing) return
-  store.setState({ isFollowing: true })
-  setStepGuard(run, async (rest) => {
-    if (await isPastEnd(run, rest, sharedView)) stopAtEnd(run, sharedView)
-  })
-  // `onTick` calls its listener in every animation frame, until the listener returns 'done'.
-  run.player.onTick(() => {
-    const isCanceled = findWalkthroughEnd(run) !== sharedView || activeComparison() !== null
-    if (!isCanceled && steerToEnd(run, sharedView) === 'underWay') return
-    store.setState({ isFollowing: false })
-    setStepGuard(run, null)
-    return 'done'
-  })
-}
-
-/**
- * Keeps playback headed for the end of the walkthrough. Call it in every animation frame until the
- * walkthrough is over.
- */
-function steerToEnd(run: Run, sharedView: ScenarioViewState): 'underWay' | 'over' {
-  const { player, state } = run
-  // Leave playback alone while it seeks, or while an earlier `playTo` is still under way.
-  if (player.isSeeking() || player.hasDestination()) return 'underWay'
-  if (isBeforePosition(run, sharedView)) {
-    // Turn continuous playback, but not stepping, into playback that stops at the shared position.
-    if (isPlayingOn(run)) void playToView(run, sharedView)
-    return 'underWay'
-  }
-
-  const { playing, stepping } = state.getState()
-  const isStepping = stepping !== null
-  const isAnimatingLastStep = isStepping && playing && player.now === sharedView.at
-  if (isAnimatingLastStep) return 'underWay'
-  // A recipient who seeks beyond the shared position stays there.
-  const hasJumpedPastEnd = !isStepping && player.now > sharedView.at
-  if (hasJumpedPastEnd) return 'over'
-  // Playback has arrived, or the simulation has halted.
-  stopAtEnd(run, sharedView)
-  return 'over'
-}
-
-/** Whether a rest lies past the shared position. If stepping lacks the shared stage, all of that event does. */
-async function isPastEnd(run: Run, rest: PlaybackPosition, view: ScenarioViewState): Promise<boolean> {
-  const { at, stage } = view
-  const frame = rest.at === at ? await run.frameAt(toRunPosition(view), SMALLEST_LOG_WINDOW) : null
-  if (frame === null) return rest.at > at
-  const { eventCount } = frame
-  const end = stage === undefined ? { at, eventCount } : run.player.findStageRest({ at, eventCount }, stage)
-  return comparePositions(rest, end ?? { at, eventCount: eventCount - 1 }) > 0
-}
-
-/** Pauses at exactly the shared position, with the sender's selection. */
-function stopAtEnd(run: Run, sharedView: ScenarioViewState): void {
-  const { player, state } = run
-  cancelQueuedMoves(run)
-  pausePlayback(run)
-  void player.seek(toRunPosition(sharedView), sharedView.stage)
-  state.setState({ selection: sharedView.selection })
+  if (sharedView !== null && activeComparison() === null) stopAtSharedMoment(run, sharedView)
 }

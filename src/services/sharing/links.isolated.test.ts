@@ -158,7 +158,7 @@ describe('opening a link', () => {
 
   test.for([0, 5])('pauses unless it is at the start: %i ms', async (ms) => {
     const run = new Run()
-    run.state.setState({ playing: true })
+    run.player.play()
     await open(run, await encodeScenarioLink(viewAt(millis(ms)), null))
     expect(run.state.getState().playing).toBe(ms === 0)
   })

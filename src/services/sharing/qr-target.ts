@@ -157,13 +157,8 @@ export function linkToOriginal({ origin }: LessonStep): string | null {
  * Resolves to the URL fragment of what a step shows beside its text: an experiment, or its scene at the step's
  * position. Resolves to `null` for a step that has only text.
  */
-export async function linkToPicture({
-  experiment,
-  scene,
-  at,
-  skip,
-  stage,
-}: LessonStep): Promise<string | null> {
+export async function linkToPicture(step: LessonStep): Promise<string | null> {
+  const { experiment, scene } = step
   if (experiment !== undefined) return experimentUrlFragment(experiment)
-  return scene && encodeScenarioLink({ ...scene, view: moveView(scene.view, { at, skip }, stage) }, null)
+  return scene && encodeScenarioLink({ ...scene, view: moveView(scene.view, step) }, null)
 }

@@ -57,7 +57,7 @@ const far: Scenario = {
 
 beforeEach(async () => {
   run = new Run()
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.start(() => {
     port = new InProcessSimulationWorker()
     return port

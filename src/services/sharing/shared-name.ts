@@ -12,6 +12,6 @@ export function getSharedName({ state, player }: Run): string {
   const { scenario } = state.getState()
   const moment = player.getMoment()
   if (moment === null || !isUnnamed(scenario)) return scenario.name
-  const facts = moment.facts.slice(0, moment.factCount).map(({ fact }) => fact)
+  const facts = moment.facts.map(({ fact }) => fact)
   return suggestTitle(facts) ?? (isSuggestedTitle(scenario.name) ? FRESH_SCENARIO.name : scenario.name)
 }

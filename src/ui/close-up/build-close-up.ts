@@ -3,14 +3,14 @@ import { isServer } from '#core/base/ids.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import type { CloseUpId, FigureId, ScenarioStep } from '#core/scenario/step.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { replayToStep, type StepReplay } from './replay.ts'
 import { buildHistoryScene } from './scene/history-scene.ts'
 import { buildMessageScene, type MessageStatus } from './scene/message-scene.ts'
 import type { CloseUpOptions, CloseUpScene } from './scene/scene.ts'
 import { buildStorageScene, buildVariablesScene } from './scene/servers-scene.ts'
 import { buildSnapshotScene } from './scene/snapshot-scene.ts'
-import { buildStagesScene, type Stage } from './scene/stages-scene.ts'
+import { buildStagesScene, type FigurePanel } from './scene/stages-scene.ts'
 
 /** The close-ups that need a step to say what they show. A figure needs only the run. */
 export type StepCloseUpId = Exclude<CloseUpId, FigureId>
@@ -61,7 +61,7 @@ interface CloseUpSubject {
   /** The run's state at the step, or `null` if the step has no run or replaying it would take too many events. */
   readonly replay: StepReplay | null
   /** In a story like Figure 8, the logs at the stages (a), (b), … that come before the step's own. */
-  readonly earlierStages: readonly Stage[]
+  readonly earlierStages: readonly FigurePanel[]
 }
 
 /** Returns the letter of the stage that a step shows, if any. */

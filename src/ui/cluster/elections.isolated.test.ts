@@ -4,13 +4,13 @@
 
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
-import { isElectionStage } from '#analysis/episodes/stages.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { BUG_IDS } from '#core/bugs/bugs.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { isElectionStage } from '#core/scenario/stages.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import {
   type Act,
@@ -25,6 +25,7 @@ import {
   transfer,
 } from '#core/simulation/testing/short-scripts.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { findStageRest } from '#engine/client/schedule/stage-rests.ts'
 import { watchRun } from './caption/testing/watch-run.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { buildRingScene } from './ring/scene/ring-scene.ts'
@@ -129,7 +130,10 @@ test('a step of version 1.4 still finds its rest in an election', async () => {
   const findRest = (topic: string, stage: 'event' | 'stepDown') => {
     const { position } =
       rests.find(({ moment }) => moment.beat?.topic === topic)?.moment ?? expect.unreachable()
-    return [stepper.run.player.findStageRest({ ...position, stage: undefined }, stage), position]
+    return [
+      findStageRest(stepper.run.player.steppingSchedule, { ...position, stage: undefined }, stage),
+      position,
+    ]
   }
   for (const [found, expected] of [findRest('voteGranted', 'event'), findRest('stepDown', 'stepDown')])
     expect(found).toEqual(expected)

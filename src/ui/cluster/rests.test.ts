@@ -4,9 +4,9 @@
 
 import { range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
-import { isRepairStage } from '#analysis/episodes/stages.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { isRepairStage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { crash, ELECT_S1, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { type CaptionSubject, listDescribedFacts } from './caption/caption-subject.ts'

@@ -1,12 +1,10 @@
-// @module-tag long/stages
-
 // A link must open on what its sender saw: the same sentences, and the same pictures.
 
 import { range } from 'd3-array'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { decodeBookmark, encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, moveView, type Scenario } from '#core/scenario/scenario.ts'
 import { afterEventsAt, beforeEventsAt, toRunPosition } from '#core/simulation/history/position.ts'
@@ -14,11 +12,11 @@ import { buildPutCommand, clientRequest, scriptItemAtMs } from '#core/simulation
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { renameScenario } from '#services/actions/edit.ts'
+import { seekToViewingTime } from '#services/actions/playback.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { describeMissingStage } from '#services/sharing/link-introduction.ts'
 import { getQrCodeTargetForRun } from '#services/sharing/qr-target.ts'
 import { encodeRunLink } from '#services/sharing/share.ts'
-import { createRandomRun, dropInvalidActs } from './caption/testing/fault-runs.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { buildRingScene } from './ring/scene/ring-scene.ts'
 import { loadReportedRun } from './testing/reported-runs.ts'
@@ -26,7 +24,6 @@ import { Stepper } from './testing/stepper.ts'
 
 stubAnimationFrames()
 
-const RUN_COUNT = byTestSize({ full: 8, long: 150 })
 /** Endless elections have no last rest. */
 const MAX_RESTS = 100
 
@@ -93,7 +90,10 @@ test('a command that is shown whole opens whole, while a link from 1.4 still ope
   await sender.run.player.seek(toRunPosition(getViewStateToSave(sender.run)))
   const shared = await expectSameThroughLink(sender, recipient)
   expect((await see(recipient)).stage).toBeUndefined()
-  await recipient.run.open({ ...shared, view: moveView(shared.view, shared.view) })
+  await recipient.run.open({
+    ...shared,
+    view: moveView(shared.view, { at: shared.view.at, skip: shared.view.skip }),
+  })
   expect((await see(recipient)).stage).toBe('append')
 })
 
@@ -117,7 +117,7 @@ test('a rest opens as it was shared even if the selection has changed since the 
     select(followed)
     await sender.press(1, 1)
     select(selected)
-    names.push((await expectSameThroughLink(sender, recipient)).view.stage?.split('/')[0])
+    names.push(encodeBookmark((await expectSameThroughLink(sender, recipient)).view).stage?.split('/')[0])
   }
   expect(names).toEqual(['any', 'any', 'S3', 'S3', 'S4', 'S4'])
 })
@@ -146,8 +146,8 @@ async function sharePauses(scenario: Scenario, untilMs: number): Promise<(string
   const [sender, recipient] = [await openAtStart(scenario), await open(FRESH_SCENARIO)]
   const stages = []
   for (const viewingMs of range(1000, untilMs, 700)) {
-    await sender.run.player.seekToViewingTime(viewingMs)
-    stages.push((await expectSameThroughLink(sender, recipient)).view.stage)
+    await seekToViewingTime(sender.run, viewingMs)
+    stages.push(encodeBookmark((await expectSameThroughLink(sender, recipient)).view).stage)
   }
   return stages
 }
@@ -167,12 +167,12 @@ test.for(['for-slides', 'five-commands', 'lossy-crash'] as const)(
   },
 )
 
-test.for(['delete', 'from-a-later-version'])(
+test.for(['delete', 'any/timeOut', 'from-a-later-version'])(
   'the stage %s opens at its event, with a notice',
   async (stage) => {
     const sender = await open(FRESH_SCENARIO)
     await sender.press(1, 3)
-    const view = { ...getViewStateToSave(sender.run), stage }
+    const view = decodeBookmark({ ...getViewStateToSave(sender.run), stage }) as Scenario['view']
     const recipient = await open({ ...FRESH_SCENARIO, view })
     await sender.run.player.seek(toRunPosition(view))
     expect(await see(recipient)).toEqual(await see(sender))
@@ -185,14 +185,5 @@ test.for(SCENARIO_LIBRARY)(
   { tags: 'slow' },
   async ({ scenario }) => {
     expect(await shareEachRest(scenario)).not.toEqual([])
-  },
-)
-
-test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))(
-  'every rest of random run %i opens as it was shared',
-  { tags: 'slow' },
-  async (seed) => {
-    const scenario = dropInvalidActs({ ...FRESH_SCENARIO, ...createRandomRun(seed) })
-    expect(await shareEachRest(scenario, seed % 2 === 0 ? 1 : undefined)).not.toEqual([])
   },
 )

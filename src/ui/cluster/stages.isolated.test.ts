@@ -5,9 +5,10 @@
 import { greatest, range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import type { ClaimId } from '#content/narration/facts/claim.ts'
-import { millis } from '#core/base/ids.ts'
+import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { doGuaranteesHold } from './caption/status/cluster-status.ts'
@@ -111,7 +112,7 @@ async function checkStages(scenario: Scenario): Promise<void> {
   expect(listFalseStageClaims(scenario, rests, events)).toEqual([])
   for (const rest of sound) checkPartialFrame(rest, events)
 
-  await stepper.run.player.jumpToRest(last.kind, { at: last.moment.now + 1 })
+  await stepper.run.player.seek(afterEventsAt(micros(last.moment.now + 1)))
   const back = await stepper.press(-1, rests.length + PRESSES)
   const summarize = ({ moment, claims }: SeenRest) => [moment.position, claims]
   expect(

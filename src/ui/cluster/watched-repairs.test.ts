@@ -2,11 +2,11 @@
 
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
-import { isElectionStage, isRepairStage } from '#analysis/episodes/stages.ts'
 import type { Level } from '#analysis/story/beat.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import { isElectionStage, isRepairStage } from '#core/scenario/stages.ts'
 import { findRecord } from '#core/simulation/history/records.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { crash } from '#core/simulation/testing/short-scripts.ts'

@@ -11,7 +11,7 @@ afterEach(cleanup)
 /** Renders the value 7, which accepts only digits. */
 function renderValue() {
   const run = new Run()
-  run.state.setState({ playing: true })
+  run.player.play()
   const commit = vi.fn((text: string) => (/^\d+$/.test(text) ? null : 'refused'))
   render(
     <RunContext value={run}>
@@ -70,7 +70,7 @@ test('playing closes the field without a change', async () => {
   const { run, commit, button } = renderValue()
   await userEvent.click(button)
   await userEvent.keyboard('5')
-  act(() => run.state.setState({ playing: true }))
+  act(() => run.player.play())
   expect(commit).not.toHaveBeenCalled()
   expect(field()).toBeNull()
 })

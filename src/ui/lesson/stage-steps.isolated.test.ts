@@ -1,17 +1,17 @@
 import { afterEach, beforeAll, expect, test } from 'vitest'
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { BLANK_LESSON, BLANK_STEP, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Stage } from '#core/scenario/stages.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
-import { getStepStage } from '#engine/client/schedule/stage-rests.ts'
+import { getRestStage } from '#engine/client/schedule/stage-rests.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
 import {
@@ -26,10 +26,18 @@ import { Stepper } from '../cluster/testing/stepper.ts'
 stubAnimationFrames()
 
 function describePicture({ player, state }: Run) {
-  const { position, transition, frame, factCount, stages } = player.getMoment() as PlaybackMoment
+  const { position, transition, frame, facts, stages } = player.getMoment() as PlaybackMoment
   const { stepping, stage } = state.getState()
   const logs = frame.servers.map(({ entries, commitIndex }) => [entries.map(({ term }) => term), commitIndex])
-  return { position, transition, logs, factCount, stepping, stage, stages: stages.map(({ kind }) => kind) }
+  return {
+    position,
+    transition,
+    logs,
+    factCount: facts.length,
+    stepping,
+    stage,
+    stages: stages.map(({ kind }) => kind),
+  }
 }
 
 /** A step for each rest of a run, and what › shows there. */
@@ -46,7 +54,7 @@ beforeAll(async () => {
     const [rest] = await stepper.press(1, 1)
     if (rest === undefined) break
     if (rest.kind !== 'beat') continue
-    const stage = getStepStage(player.currentSchedule.findBeat(rest.moment.position) as Beat)
+    const stage = getRestStage(rest.moment.beat as Beat)
     steps.push({ ...BLANK_STEP, scene, ...player.currentPosition(rest.moment.frame), stage })
     pictures.push(describePicture(stepper.run))
   }
@@ -60,7 +68,7 @@ async function openRun(): Promise<void> {
   run.player.start()
 }
 
-const indexOf = (stage: StepStage) => steps.findIndex((step) => step.stage === stage)
+const indexOf = (stage: Stage) => steps.findIndex((step) => step.stage === stage)
 const isAtCurrentStep = (shown = run) => isAtStep(shown, getLessonStore(shown).getState())
 
 async function move(by: 1 | -1): Promise<void> {

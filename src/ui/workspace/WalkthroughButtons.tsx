@@ -1,12 +1,7 @@
 import { CornerUpLeft, Play } from 'lucide-react'
-import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { findWalkthroughEnd, hasLeftSharedRun } from '#services/sharing/link-state.ts'
-import {
-  advanceWalkthrough,
-  getWalkthroughStore,
-  playWalkthrough,
-} from '#services/sharing/link-walkthrough.ts'
+import { advanceWalkthrough, playWalkthrough } from '#services/sharing/link-walkthrough.ts'
 import { returnToSharedRun } from '#services/sharing/open-link.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
@@ -19,7 +14,7 @@ import './walkthrough-buttons.css'
 export function WalkthroughButtons() {
   const run = useRun()
   const isOffered = useRunState(() => findWalkthroughEnd(run) !== null)
-  const { isFollowing } = useStore(getWalkthroughStore(run))
+  const isFollowing = useRunState(({ limit }) => limit !== null)
   if (!isOffered)
     return (
       <div className="walkthrough-buttons">

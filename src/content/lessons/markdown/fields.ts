@@ -1,10 +1,10 @@
 // The YAML fields of a lesson's Markdown file. Those of the whole lesson are in the front matter, and those of a step
 // are in a block quote below its `##` heading. The fields are described for authors in docs/lessons.md.
 
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import type { HighlightTarget, PictureId } from '#core/scenario/step.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
@@ -110,7 +110,7 @@ export interface StepFields extends QuestionFields {
   /** Where in the run the step pauses. By default, that is where the previous step ended. */
   readonly at?: StoredPosition
   /** The stage at which the step stops there. By default, it shows whole events. */
-  readonly stage?: StepStage
+  readonly stage?: Stage
   /** The pictures to show, or `text` for none. */
   readonly focus?: readonly PictureId[] | 'text'
   /** The ID or encoding of the experiment to show in place of a cluster. */

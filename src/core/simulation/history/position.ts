@@ -1,5 +1,5 @@
 // The two ways to name a position. Code seeks to a `RunPosition`, while links, files and saved work contain a
-// `StoredPosition`. Playback can also stop inside an event, which the engine names with a `PlaybackPosition`.
+// `StoredPosition`. Playback can also stop inside an event, which takes a `Cursor` or a `Bookmark`.
 
 import type { Micros } from '../../base/ids.ts'
 import type { WorldState } from '../cluster/world-state.ts'

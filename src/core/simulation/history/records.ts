@@ -58,11 +58,6 @@ export class RunRecords {
     return messages[index]?.serial === serial ? index : -1
   }
 
-  /** Whether `evictOldest` would remove messages or facts. */
-  protected get isOverfull(): boolean {
-    return Math.max(this.messages.length, this.facts.length) >= OVERFULL_FACTOR * this.minRetained
-  }
-
   /** Removes the records of `event` and all later events. */
   protected truncateFrom(event: number): void {
     const isKept = (record: { readonly event: number }) => record.event < event

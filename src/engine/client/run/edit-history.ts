@@ -3,7 +3,8 @@
 
 import { dequal } from 'dequal'
 import { applyPatches, enablePatches, type Patch } from 'immer'
-import type { Scenario, ViewPosition } from '#core/scenario/scenario.ts'
+import { type Bookmark, pickBookmark } from '#core/scenario/bookmark.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 
 enablePatches()
 
@@ -14,9 +15,9 @@ export type EditOperation = ScenarioChange | 'undo' | 'redo'
 export interface ScenarioChange {
   readonly patches: readonly Patch[]
   /** The playback position to show when this change is undone. */
-  readonly before: ViewPosition
+  readonly before: Bookmark
   /** The playback position to show when this change is applied or redone. */
-  readonly after: ViewPosition
+  readonly after: Bookmark
   /** Merges this change with the previous one into a single undo entry, as while dragging. */
   readonly joins?: true
 }
@@ -34,7 +35,7 @@ export interface EditHistory {
   readonly scenario: Scenario
   readonly operations: readonly EditOperation[]
   /** The position to show after the latest operation; initially the scenario's opening position. */
-  readonly positionAfterEdit: ViewPosition
+  readonly positionAfterEdit: Bookmark
   /** The undo stack, most recent last. */
   readonly undoable: readonly UndoEntry[]
   readonly redoable: readonly UndoEntry[]
@@ -42,18 +43,11 @@ export interface EditHistory {
   readonly abandoned: readonly UndoEntry[]
 }
 
-/** Copies only a position's own fields from a larger object, such as a view. */
-export const pickPosition = ({ at, skip, stage }: ViewPosition): ViewPosition => ({
-  at,
-  skip,
-  ...(stage !== undefined && { stage }),
-})
-
 /** Returns an empty edit history for a newly opened scenario. */
 export const createEditHistory = (scenario: Scenario): EditHistory => ({
   scenario,
   operations: [],
-  positionAfterEdit: pickPosition(scenario.view),
+  positionAfterEdit: pickBookmark(scenario.view),
   undoable: [],
   redoable: [],
   abandoned: [],

@@ -1,19 +1,18 @@
 // Finds where the Step back (‹) and Step forward (›) buttons stop, simulating no further than it takes to know.
-//
-// This file calls a `Rest` a stop. There is a stop:
+// There is a rest:
 // - at each beat;
 // - at each safety violation, and at the end of the run;
 // - where only routine heartbeats are in flight (the cluster is *quiet*), if the cluster is stuck in a new way, such
 //   as without a majority.
 
-import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
+import { type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
 import { micros } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/model/settings.ts'
-import { type Frame, SMALLEST_LOG_WINDOW } from '../../protocol/protocol.ts'
-import { toSeekPosition } from '../schedule/playback-position.ts'
+import type { Frame } from '../../protocol/protocol.ts'
+import type { Destination } from '../playback/player-state.ts'
+import { toSeekPosition } from '../schedule/frame-position.ts'
 import type { TimedBeat } from '../schedule/schedule.ts'
 import type { Run } from './run.ts'
-import type { RestKind } from './state.ts'
 import { isStillSettling, listStuckStates } from './stuck-states.ts'
 
 /**
@@ -28,43 +27,65 @@ const MAX_IDLE_HEARTBEATS = 1000
 /** However frequent the heartbeats, the search covers this many election timeouts, so that it sees an election. */
 const MIN_IDLE_TIMEOUTS = 2
 
-/** A position at which stepping stops, and what it shows there. */
-export interface Rest extends PlaybackPosition {
-  readonly kind: RestKind
-}
+/** Where stepping may rest. A candidate of the kind `stuck` counts only if the cluster is newly stuck there. */
+type Candidate = Pick<Destination, 'cursor' | 'rest'>
 
 /**
- * Returns the first stop after a position. It is `null` if the run is idle from there on, or on failure or
- * cancellation.
+ * Returns the rest that › (1) or ‹ (−1) leads to from what is shown. If nothing more will happen, › leads to the end of
+ * a round of heartbeats. After a failure or cancellation, the result means nothing.
+ * @param compared A run that follows this one. Its rests count too, by their times, since its events are unrelated.
  */
-export async function findNextRest(
+export async function findAdjacentRest(
   run: Run,
-  from: PlaybackPosition,
+  direction: 1 | -1,
   isCancelled: () => boolean,
-): Promise<Rest | null> {
+  compared?: Run,
+): Promise<Destination> {
+  const { telling } = run.player.steppingSchedule
+  const from = getStart(run, direction)
+  const find = direction === 1 ? findRestAfter : findRestBefore
+  const own = await find(run, from, isCancelled)
+  const sameTime = direction === 1 ? cursorAt(from.at) : { at: from.at, eventCount: 0 }
+  const other = compared && (await find(compared, sameTime, isCancelled))
+  const isOtherNearer = other && (own === null || direction * (other.cursor.at - own.cursor.at) < 0)
+  if (isOtherNearer) return { ...other, cursor: cursorAt(other.cursor.at), telling }
+  return { ...(own ?? { cursor: cursorAt(findEndOfHeartbeatRound(run, from)), rest: 'heartbeats' }), telling }
+}
+
+/** Returns the shown cursor, in the form that excludes the shown rest from a search in a direction. */
+function getStart({ player }: Run, direction: 1 | -1): Cursor {
+  const { position = START, frame } = player.getMoment() ?? {}
+  const at = Math.floor(position.at)
+  const isLastOfItsTime = position.stage === undefined && frame !== undefined && frame.nextEventAt > at
+  return direction === 1 && isLastOfItsTime ? cursorAt(at) : { ...position, at }
+}
+
+const START: Cursor = { at: 0, eventCount: 0 }
+
+/** Returns the first rest after a cursor. It is `null` if the run is idle from there on, or on failure or cancellation. */
+async function findRestAfter(run: Run, from: Cursor, isCancelled: () => boolean): Promise<Candidate | null> {
   const { frame } = run.state.getState()
   if (frame === null) return null
   const { latencyMax } = frame.settings
   const idleAt = findIdleTime(run, frame, from)
   let searchTo = from.at + Math.max(1, latencyMax)
   for (;;) {
-    const frameAhead = await fetchFrame(run, searchTo, isCancelled)
+    const frameAhead = await run.lookAheadTo({ kind: 'time', at: micros(searchTo) }, isCancelled)
     if (frameAhead === null) return null
     const hasRunEnded = frameAhead.end !== null
-    const candidates = listCandidateStops(run, frameAhead).filter((stop) => comparePositions(stop, from) > 0)
-    const stop = await findFirstConfirmedStop(run, candidates, isCancelled)
-    // A stop beyond the frame may come after a violation that has not been seen yet.
-    if (stop !== undefined && (hasRunEnded || stop.at <= searchTo)) return stop
-    if (stop === undefined && (searchTo >= idleAt || hasRunEnded)) return null
-    searchTo = stop?.at ?? Math.min(idleAt, searchTo + (searchTo - from.at))
+    const candidates = listCandidates(run, frameAhead).filter(
+      ({ cursor }) => compareCursors(cursor, from) > 0,
+    )
+    const found = await findFirstConfirmed(run, candidates, isCancelled)
+    // A rest beyond the frame may come after a violation that has not been seen yet.
+    if (found !== undefined && (hasRunEnded || found.cursor.at <= searchTo)) return found
+    if (found === undefined && (searchTo >= idleAt || hasRunEnded)) return null
+    searchTo = found?.cursor.at ?? Math.min(idleAt, searchTo + (searchTo - from.at))
   }
 }
 
-const fetchFrame = (run: Run, at: number, isCancelled: () => boolean): Promise<Frame | null> =>
-  run.frameAt({ kind: 'time', at: micros(at) }, SMALLEST_LOG_WINDOW, isCancelled)
-
 /** Returns the time at which a search for the next beat gives up, in µs. */
-function findIdleTime({ state, records }: Run, frame: Frame, from: PlaybackPosition): number {
+function findIdleTime({ state, records }: Run, frame: Frame, from: Cursor): number {
   const { electionTimeoutMax, heartbeatInterval } = frame.settings
   const needsPatience = canMissHeartbeats(frame) || isAnyoneWaiting(frame)
   const idleMicros = (needsPatience ? IDLE_TIMEOUTS.patient : IDLE_TIMEOUTS.usual) * electionTimeoutMax
@@ -91,20 +112,19 @@ const isAnyoneWaiting = ({ clients, servers }: Frame): boolean =>
   clients.some(({ pending }) => pending.length > 0) ||
   servers.some(({ stalledUntil }) => stalledUntil !== null)
 
-/** Returns the last stop before a position, or else the start of the run. */
-export async function findPreviousRest(
-  run: Run,
-  from: PlaybackPosition,
-  isCancelled: () => boolean,
-): Promise<Rest> {
-  const { frame } = run.state.getState()
-  const findLastStop = (knownFrame: Frame | null) => {
-    if (knownFrame === null) return undefined
-    const candidates = listCandidateStops(run, knownFrame).filter((stop) => comparePositions(stop, from) < 0)
-    return findFirstConfirmedStop(run, candidates.reverse(), isCancelled)
+/** Returns the last rest before a cursor, or else the start of the run. */
+async function findRestBefore(run: Run, from: Cursor, isCancelled: () => boolean): Promise<Candidate> {
+  const findLast = (frame: Frame | null) => {
+    if (frame === null) return undefined
+    const candidates = listCandidates(run, frame).filter(({ cursor }) => compareCursors(cursor, from) < 0)
+    return findFirstConfirmed(run, candidates.reverse(), isCancelled)
   }
-  const stop = (await findLastStop(frame)) ?? (await findLastStop(await fetchEarlierRecords(run)))
-  return stop ?? toUnconditionalStop({ at: 0, eventCount: 0 })
+  // A long run keeps some old facts without their messages, and so knows only some of their beats.
+  const firstMessage = run.records.withLookAhead.messages[0]
+  const cached = await findLast(run.state.getState().frame)
+  const isSure = cached !== undefined && cached.cursor.at >= (firstMessage?.sentAt ?? 0)
+  const found = isSure ? cached : ((await findLast(await fetchEarlierRecords(run))) ?? cached)
+  return found ?? { cursor: START, rest: 'beat' }
 }
 
 /**
@@ -115,33 +135,25 @@ async function fetchEarlierRecords(run: Run): Promise<Frame | null> {
   const from = run.state.getState().frame?.eventCount ?? 0
   const match = await run.request({ kind: 'find', target: 'notable', from, direction: -1 })
   const eventCount = match?.eventCount
-  return typeof eventCount === 'number'
-    ? run.frameAt({ kind: 'events', eventCount }, SMALLEST_LOG_WINDOW)
-    : null
+  return typeof eventCount === 'number' ? run.lookAheadTo({ kind: 'events', eventCount }) : null
 }
 
-/** Makes a stop that needs no check for a stuck cluster. All such stops have the kind `beat`. */
-const toUnconditionalStop = (position: PlaybackPosition): Rest => ({ ...position, kind: 'beat' })
-
-/** Returns the first candidate that really is a stop. A quiet position is one only if the cluster is newly stuck. */
-async function findFirstConfirmedStop(
+/** Returns the first candidate that really is a rest. */
+async function findFirstConfirmed(
   run: Run,
-  candidates: readonly Rest[],
+  candidates: readonly Candidate[],
   isCancelled: () => boolean,
-): Promise<Rest | undefined> {
-  for (const stop of candidates)
-    if (stop.kind !== 'stuck' || (await isNewlyStuck(run, stop, isCancelled))) return stop
+): Promise<Candidate | undefined> {
+  for (const candidate of candidates)
+    if (candidate.rest !== 'stuck' || (await isNewlyStuck(run, candidate.cursor, isCancelled)))
+      return candidate
   return undefined
 }
 
 /** Whether the cluster is stuck at a quiet position in a way that it was not when it had last settled. */
-async function isNewlyStuck(
-  run: Run,
-  position: PlaybackPosition,
-  isCancelled: () => boolean,
-): Promise<boolean> {
-  const listStatesAt = async (quiet: PlaybackPosition) => {
-    const frame = await run.frameAt(toSeekPosition(quiet), SMALLEST_LOG_WINDOW, isCancelled)
+async function isNewlyStuck(run: Run, position: Cursor, isCancelled: () => boolean): Promise<boolean> {
+  const listStatesAt = async (quiet: Cursor) => {
+    const frame = await run.lookAheadTo(toSeekPosition(quiet), isCancelled)
     if (frame?.end !== null) return []
     return isStillSettling(frame) ? null : listStuckStates(frame)
   }
@@ -157,51 +169,50 @@ async function isNewlyStuck(
 
 /**
  * Lists the quiet positions: a beat's messages have arrived, except for routine heartbeats, and the next beat has
- * not begun. Each is a candidate for a `stuck` stop, which `isNewlyStuck` has yet to confirm.
+ * not begun.
  */
-function listQuietPositions(run: Run): Rest[] {
+function listQuietPositions(run: Run): Cursor[] {
   // We cannot predict whether an imported trace or a learner's program is stuck.
   const isOtherImplementation = run.isTrace || run.hasProgram
   if (isOtherImplementation) return []
   const beats = listCachedBeats(run)
   return beats.flatMap(({ quietAt: at }, i) => {
     if (at === null) return []
-    // Suppose that the user stops here and crashes S1. The crash starts a beat at this very time. The time alone
-    // would then not put the stop before the crash, so also count the events that precede it.
+    // Suppose that the user rests here and crashes S1. The crash starts a beat at this very time. The time alone
+    // would then not put the rest before the crash, so also count the events that precede it.
     const nextBeat = beats[i + 1]
-    const eventCount = nextBeat?.at === at ? nextBeat.event : undefined
-    return { kind: 'stuck', at, eventCount }
+    return nextBeat?.at === at ? { at, eventCount: nextBeat.event } : cursorAt(at)
   })
 }
 
 /** Lists the beats whose records the page still has. */
 const listCachedBeats = ({ player, records }: Run): TimedBeat[] =>
-  player.getSteppingSchedule().beats.filter(({ event }) => event >= (records.facts[0]?.event ?? 0))
+  player.steppingSchedule.beats.filter(({ event }) => event >= (records.withLookAhead.facts[0]?.event ?? 0))
 
 /**
- * Lists, in order, the stops of the cached beats, the quiet positions between them, the violations up to
+ * Lists, in order, the rests of the cached beats, the quiet positions between them, the violations up to
  * `frame`, and the end of the run if `frame` has reached it.
  */
-function listCandidateStops(run: Run, frame: Frame): Rest[] {
-  const { records } = run
+function listCandidates(run: Run, frame: Frame): Candidate[] {
   const violations = frame.safety.pauseEvents.flatMap((event) => {
-    // Take the event's time from its last fact. Skip it if none of its facts is cached.
-    const eventCount = event + 1
-    const factCount = records.factsUpTo(eventCount)
-    const lastFact = records.facts[factCount - 1]
-    return lastFact?.event === event ? { at: lastFact.at, eventCount } : []
+    // Take the event's time from one of its facts. Skip it if none of them is cached.
+    const record = run.records.withLookAhead.facts.findLast((other) => other.event === event)
+    return record === undefined ? [] : { at: record.at, eventCount: event + 1 }
   })
   const end = frame.end === null ? [] : [{ at: frame.lastEventAt, eventCount: frame.eventCount }]
-  const positions = [...listCachedBeats(run).map((beat) => beat.rest), ...violations, ...end]
-  return [...positions.map(toUnconditionalStop), ...listQuietPositions(run)]
-    .filter(({ at }) => at <= (frame.end?.at ?? Infinity))
-    .sort(comparePositions)
+  const cursors = [...listCachedBeats(run).map((beat) => beat.rest), ...violations, ...end]
+  return [
+    ...cursors.map((cursor): Candidate => ({ cursor, rest: 'beat' })),
+    ...listQuietPositions(run).map((cursor): Candidate => ({ cursor, rest: 'stuck' })),
+  ]
+    .filter(({ cursor }) => cursor.at <= (frame.end?.at ?? Infinity))
+    .sort((a, b) => compareCursors(a.cursor, b.cursor))
 }
 
 /** Returns the last instant of the next round of heartbeats after `from`, in µs. The run must be simulated that far. */
-export function findEndOfHeartbeatRound({ records, state }: Run, from: PlaybackPosition): number {
+function findEndOfHeartbeatRound({ records, state }: Run, from: Cursor): number {
   const { frame, scenario } = state.getState()
-  const heartbeat = records.messages.find(
+  const heartbeat = records.withLookAhead.messages.find(
     ({ kind, event }) => event >= (frame?.eventCount ?? 0) && kind === 'AppendEntries',
   )
   const { heartbeatInterval } = (frame ?? scenario).settings

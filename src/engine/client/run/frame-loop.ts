@@ -16,6 +16,10 @@ let previousTime: number | null = null
 /** Whether the tab is in the background. False outside a browser. */
 export const isPageHidden = (): boolean => globalThis.document?.hidden === true
 
+/** Whether the user has asked for less animation. False outside a browser. */
+export const prefersReducedMotion = (): boolean =>
+  globalThis.matchMedia?.('(prefers-reduced-motion: reduce)').matches ?? false
+
 /**
  * Calls `callback` in every animation frame requested by `requestRedraw`, with the real time since the
  * previous one. All runs share this loop, so side-by-side runs stay in sync. Returns a function that unsubscribes.

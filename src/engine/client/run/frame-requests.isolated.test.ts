@@ -17,7 +17,7 @@ async function open() {
   const run = new Run(FRESH_SCENARIO)
   let port = new InProcessSimulationWorker()
   onTestFinished(() => run.close())
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.player.start()
   run.start(() => {
     port = new InProcessSimulationWorker()

@@ -5,9 +5,9 @@ import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { InProcessSimulationWorker } from '../../worker/testing/in-process-worker.ts'
+import { listRecentFacts, type PlaybackMoment } from '../playback/moment.ts'
 import { TRANSITION_MS } from '../schedule/schedule.ts'
 import { HeadlessPlayback } from '../schedule/testing/play-moments.ts'
-import { listRecentFacts, type PlaybackMoment } from './moment.ts'
 import { Run } from './run.ts'
 import { runStubbedAnimationFrames, stubAnimationFrames } from './testing/animation-frames.ts'
 
@@ -33,7 +33,7 @@ async function respond(): Promise<void> {
 async function open(scenario: Scenario, playing = true): Promise<Run> {
   const [run, port] = [new Run(scenario), new InProcessSimulationWorker()]
   opened.push({ run, port })
-  run.state.setState({ playing })
+  if (!playing) run.player.pause()
   run.player.start()
   run.start(() => port)
   await respond()
@@ -56,11 +56,11 @@ async function playFrames(count: number): Promise<void> {
 const momentOf = ({ player }: Run): PlaybackMoment => player.getMoment() ?? expect.unreachable()
 
 /** Reduces a moment to what a scene can see of it. */
-const summarize = ({ frame, now, transition, facts, factCount, ageOf }: PlaybackMoment) => ({
+const summarize = ({ frame, now, transition, facts, ageOf }: PlaybackMoment) => ({
   eventCount: frame.eventCount,
   now: now.toFixed(3),
   transition: transition.toFixed(6),
-  ages: facts.slice(0, factCount).map((record) => ageOf(record).toFixed(3)),
+  ages: facts.map((record) => ageOf(record).toFixed(3)),
 })
 
 // A multiple of Auto makes the same steps as a lower frame rate.
@@ -92,7 +92,7 @@ test.for(
 
     const [scrubbed, exported] = [await open(scenario, false), await open(scenario, false)]
     for (const [ms, moment] of [...played].filter((_, i) => i % 9 === 0).reverse()) {
-      void scrubbed.player.seekToViewingTime(ms)
+      void scrubbed.player.seek({ schedule: scrubbed.player.schedule, viewingMs: ms })
       const fetched = exported.momentAt(ms, () => exported.player.schedule, { first: 'head', columns: 10 })
       await respond()
       expect(summarize(momentOf(scrubbed))).toEqual(moment)
@@ -105,11 +105,11 @@ test.for(
 test('pausing freezes a transition, resuming continues it, and a seek finishes it', async () => {
   const run = await open(FRESH_SCENARIO)
   await playUntil(() => momentOf(run).transition > 0.3 && momentOf(run).transition < 1)
-  run.state.setState({ playing: false })
+  run.player.pause()
   const frozen = momentOf(run)
   await playFrames(10)
   expect(summarize(momentOf(run))).toEqual(summarize(frozen))
-  run.state.setState({ playing: true })
+  run.player.play()
   await playFrames(1)
   expect(momentOf(run).transition).toBeCloseTo(frozen.transition + 16 / TRANSITION_MS)
   void run.player.seek({ kind: 'events', eventCount: frozen.frame.eventCount })
@@ -120,7 +120,7 @@ test('pausing freezes a transition, resuming continues it, and a seek finishes i
 test.for([true, false])('an edit during a hold is shown at once (playing: %s)', async (playing) => {
   const run = await open(FRESH_SCENARIO)
   await playUntil(() => momentOf(run).transition < 1)
-  run.state.setState({ playing })
+  if (!playing) run.player.pause()
   const { lastEventAt, eventCountAtTime: skip } = momentOf(run).frame
   const script = [{ at: lastEventAt, skip, act: { kind: 'Crash', server: serverId(1) } }] as const
   void run.load({ ...FRESH_SCENARIO, script }, { kind: 'time', at: lastEventAt, eventCountAtTime: skip + 1 })
@@ -171,7 +171,7 @@ test('a violation is seen happening before playback pauses at it', async () => {
   const transitions: number[] = []
   await playUntil(() => {
     if (momentOf(run).frame.violation !== null) transitions.push(momentOf(run).transition)
-    if (momentOf(run).frame.end === null) run.state.setState({ playing: true })
+    if (momentOf(run).frame.end === null) run.player.play()
     return !run.state.getState().playing
   })
   expect(transitions[0]).toBeLessThan(0.5)
@@ -183,12 +183,7 @@ test('a shared clock holds for the beats of either run', async () => {
     ({ at: millis(ms), skip: 0, act: { kind: 'Crash', server: serverId(server) } }) as const
   const original = await open({ ...FRESH_SCENARIO, script: [crash(400, 1)] })
   const variant = await open({ ...FRESH_SCENARIO, script: [crash(300, 2)] })
-  variant.player.follow({
-    getTime: () => ({ now: original.player.now, eventCountAtTime: undefined }),
-    seek: (position) => original.player.seek(position),
-    playTo: (position) => original.player.playTo(position),
-  })
-  original.player.playUntilEndOf(variant.player)
+  variant.player.follow(original.player)
   original.state.setState({ autoRate: 2 })
   const heldAt = [new Set<Micros>(), new Set<Micros>()]
   let frames = 0

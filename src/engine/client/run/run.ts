@@ -1,6 +1,5 @@
-import { dequal } from 'dequal'
-import type { StoreApi } from 'zustand/vanilla'
 import type { Micros } from '#core/base/ids.ts'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { type RunPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import {
@@ -9,10 +8,13 @@ import {
   RECORDED_TRACE_EPOCH,
   SMALLEST_LOG_WINDOW,
   type WorkerRequest,
+  type WorkerRequestParams,
   type WorkerResponseMap,
 } from '../../protocol/protocol.ts'
 import { trackWork } from '../pending-work.ts'
-import { isFrameAt, toSeekPosition } from '../schedule/playback-position.ts'
+import { createPlaybackMoment, type PlaybackMoment } from '../playback/moment.ts'
+import { RunRecordsCache } from '../playback/record-cache.ts'
+import { isFrameAt, toSeekPosition } from '../schedule/frame-position.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import {
   type FrameSourcePort,
@@ -20,18 +22,16 @@ import {
   startSimulationWorker,
 } from '../workers/simulation-client.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
-import { createPlaybackMoment, type PlaybackMoment } from './moment.ts'
 import { Player } from './player.ts'
-import { RunRecordsCache } from './record-cache.ts'
 import { createErrorIsolatingStore } from './safe-store.ts'
-import { createInitialRunState, type RunState } from './state.ts'
+import { createInitialRunState, type RunStore } from './state.ts'
 
 /**
  * An open scenario with its simulation worker, playback clock and edit history. Views subscribe to `state`.
  * Several independent runs can exist at once.
  */
 export class Run {
-  readonly state: StoreApi<RunState>
+  readonly state: RunStore
   readonly records = new RunRecordsCache()
   readonly player: Player
   /**
@@ -53,10 +53,11 @@ export class Run {
   constructor(scenario: Scenario = DEFAULT_SCENARIO, { isTrace = false, hasProgram = false } = {}) {
     this.hasProgram = hasProgram
     this.isTrace = isTrace
-    this.state = createErrorIsolatingStore(createInitialRunState(scenario))
-    this.player = new Player(this.state, this.records, this)
+    const store = createErrorIsolatingStore(createInitialRunState(scenario))
+    this.state = store
+    this.player = new Player(store, this)
     this.state.subscribe(() => {
-      // Wait for a microtask, because the player marks a seek as finished only after it has published the frame.
+      // Wait for a microtask, so that all subscribers have seen this frame before an action replaces it.
       if (this.queuedActions.length > 0) queueMicrotask(() => this.runQueuedActions())
     })
   }
@@ -76,19 +77,18 @@ export class Run {
     // The displayed frame may predate the last edit.
     const isCurrent = frame !== null && this.isCurrentFrame(frame)
     const position = isCurrent
-      ? toRunPosition(this.player.currentPosition(frame))
+      ? this.player.currentPosition(frame)
       : (this.player.seekTarget ?? toRunPosition(scenario.view))
     // Reset the frame, the selection and the tools, because any of them may have caused the failure.
+    this.player.clear()
     this.state.setState({
       ...INITIAL_TOOL_STATE,
       status: { kind: 'starting' },
       restartCount: restartCount + 1,
-      frame: null,
-      playing: false,
       selection: null,
     })
     this.startWorker()
-    this.load(scenario, position)
+    void this.load(scenario, position)
   }
 
   /**
@@ -109,23 +109,26 @@ export class Run {
   }
 
   private loadAtView(scenario: Scenario): Promise<void> {
-    return this.load(scenario, toRunPosition(scenario.view), scenario.view.stage)
+    // A stage is a place to stop at.
+    if (scenario.view.stage !== undefined) this.player.pause()
+    return this.load(scenario, scenario.view)
   }
 
-  /** Sends `scenario` to the worker and seeks as `Player.seek` does, without touching the edit history. */
-  load(scenario: Scenario, position: RunPosition, stage?: string): Promise<void> {
+  /**
+   * Sends `scenario` to the worker and shows it at `target`, without touching the edit history.
+   * @param purpose `edit` if it is a changed version of the one that is shown.
+   */
+  load(scenario: Scenario, target: Bookmark | RunPosition, purpose: 'load' | 'edit' = 'load'): Promise<void> {
     const { client } = this
     if (client !== null && this.isTrace) {
       // The worker already has the trace, which cannot be edited. There is nothing to send, and only one revision.
       this.epoch = RECORDED_TRACE_EPOCH
-      this.player.connect(client, this.epoch)
     } else if (client !== null) {
       this.epoch++
-      this.player.connect(client, this.epoch)
       // Failures are reported through `status`.
       client.request({ kind: 'load', scenario, epoch: this.epoch }).catch(() => undefined)
     }
-    return this.player.seekAfterLoad(position, stage)
+    return this.player.load(target, purpose, { client, epoch: this.epoch, script: scenario.script })
   }
 
   /** Whether `frame` reflects the latest edit. */
@@ -150,8 +153,12 @@ export class Run {
    * seek or an undo from overtaking an edit that the user made first.
    */
   afterQueuedActions(action: () => void): void {
-    if (this.queuedActions.length === 0) action()
-    else this.queuedActions.push(action)
+    if (this.hasQueuedActions()) this.queuedActions.push(action)
+    else action()
+  }
+
+  hasQueuedActions(): boolean {
+    return this.queuedActions.length > 0
   }
 
   /** Discards the waiting actions. Call it when the position that they wait for will not be reached. */
@@ -189,14 +196,26 @@ export class Run {
    * edited in the meantime, or `isCancelled`, which is checked before each request to the worker, returns true.
    * @param window The range of log entries that the frame includes for each server.
    */
-  async frameAt(position: RunPosition, window: LogWindow, isCancelled = () => false): Promise<Frame | null> {
+  frameAt(position: RunPosition, window: LogWindow, isCancelled = () => false): Promise<Frame | null> {
+    return this.fetchFrame({ position, window }, isCancelled)
+  }
+
+  /** Like `frameAt`, but the position does not count as reached, so no view gives away what happens up to there. */
+  lookAheadTo(position: RunPosition, isCancelled = () => false): Promise<Frame | null> {
+    return this.fetchFrame({ position, window: SMALLEST_LOG_WINDOW, isLookingAhead: true }, isCancelled)
+  }
+
+  private async fetchFrame(
+    params: Omit<WorkerRequestParams['frame'], 'lastDelta'>,
+    isCancelled: () => boolean,
+  ): Promise<Frame | null> {
     const { client, epoch, records } = this
     if (client === null) return null
     return client.withFrameLock(async () => {
       // The worker answers in time slices, so ask again until it has reached the position and sent all records.
       while (this.epoch === epoch && !isCancelled()) {
         const frame = await client
-          .request({ kind: 'frame', position, window, lastDelta: records.lastDeltaNumber() })
+          .request({ kind: 'frame', ...params, lastDelta: records.lastDeltaNumber() })
           .catch(() => null)
         if (frame === null || this.client !== client) return null
         // Records are sent only once, so apply them even if the frame is obsolete.
@@ -228,22 +247,19 @@ export class Run {
     window: LogWindow,
     previous?: PlaybackMoment,
   ): Promise<PlaybackMoment | null> {
-    // A frame that shows only part of its last event (a stage) cannot be reused.
-    let frame = previous !== undefined && previous.position.stage === undefined ? previous.frame : null
-    let requested: RunPosition | null = null
+    let frame = previous?.wholeFrame ?? null
     // The schedule maps `viewingMs` to a position, but only guesses beyond the records that it has. Each frame brings
     // more records, which can reveal a pause on the way. Fetch until the frame matches the schedule's position.
     for (;;) {
       const { records } = this
       const schedule = getSchedule()
       const position = schedule.positionAt(viewingMs)
-      if (frame !== null && (isFrameAt(frame, position) || dequal(requested, toSeekPosition(position)))) {
+      if (frame !== null && isFrameAt(frame, position)) {
         // Simulated time stops once the run has ended.
         const now = frame.end === null ? position.at : frame.end.at
         return createPlaybackMoment({ frame, now, viewingMs, records, schedule })
       }
-      requested = toSeekPosition(position)
-      frame = await this.frameAt(requested, window)
+      frame = await this.frameAt(toSeekPosition(position), window)
       if (frame === null) return null
     }
   }
@@ -261,8 +277,9 @@ export class Run {
     this.client = new SimulationWorkerClient(this.makePort(), (failureMessage) => {
       // A worker that had timed out has responded after all.
       const hasRecovered = failureMessage === null
-      if (hasRecovered) this.state.setState({ status: { kind: 'ready' } })
-      else this.state.setState({ status: { kind: 'failed', message: failureMessage }, playing: false })
+      if (hasRecovered) return this.state.setState({ status: { kind: 'ready' } })
+      this.state.setState({ status: { kind: 'failed', message: failureMessage } })
+      this.player.pause()
     })
   }
 }

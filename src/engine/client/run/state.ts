@@ -1,8 +1,13 @@
-import type { InnerStage } from '#analysis/episodes/stages.ts'
+import type { StoreApi } from 'zustand/vanilla'
+import { shallow } from 'zustand/vanilla/shallow'
 import type { ServerId } from '#core/base/ids.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
 import type { Scenario, SelectedServerOrMessage } from '#core/scenario/scenario.ts'
+import type { InnerStage } from '#core/scenario/stages.ts'
 import type { Frame } from '../../protocol/protocol.ts'
+import type { RestKind } from '../playback/moment.ts'
+import { getStepping, isPlaying, type PlaybackContext, type PlayerState } from '../playback/player-state.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 
 /** The playback speeds that the user can choose, as multiples of the default speed, Auto. */
@@ -27,15 +32,8 @@ export type ServerPair = readonly [ServerId, ServerId]
 /** The wall stands for all the links between the sides of a partition. */
 export type LinkOrWall = ServerPair | 'wall'
 
-/** The observable state of a `Run`: its scenario and edit history, the displayed frame, playback and selection. */
-export interface RunState extends EditHistory {
-  readonly status: RunStatus
-  /** The number of restarts after a failure. Views remount when it changes. */
-  readonly restartCount: number
-  /** Whether the scenario was edited since it was opened. */
-  readonly isEdited: boolean
-  /** Goes up whenever another scenario is opened. */
-  readonly openCount: number
+/** What a run's `Player` publishes. Only its commands change that. */
+interface PlaybackState {
   /** The displayed state of the cluster; `null` until the worker's first response. */
   readonly frame: Frame | null
   /** Set while the frame's last event has been shown only up to and including this stage. */
@@ -43,12 +41,32 @@ export interface RunState extends EditHistory {
   /** How far an unfinished seek has simulated, in µs and in events, or `null` if none has reported progress. */
   readonly seekProgress: Pick<Frame, 'time' | 'eventCount'> | null
   readonly playing: boolean
+  /** What the ‹ or › button leads to, while playback heads there or is paused there. Otherwise `null`. */
+  readonly stepping: RestKind | null
+  /** The place that playing and stepping do not pass, if any. */
+  readonly limit: Bookmark | null
+}
+
+/** A run's store, as all but its player see it. */
+export interface RunStore extends Omit<StoreApi<RunState>, 'setState'> {
+  setState(
+    changes: Partial<Omit<RunState, keyof PlaybackState>> & { [Key in keyof PlaybackState]?: never },
+  ): void
+}
+
+/** The observable state of a `Run`: its scenario and edit history, the displayed frame, playback and selection. */
+export interface RunState extends EditHistory, PlaybackState {
+  readonly status: RunStatus
+  /** The number of restarts after a failure. Views remount when it changes. */
+  readonly restartCount: number
+  /** Whether the scenario was edited since it was opened. */
+  readonly isEdited: boolean
+  /** Goes up whenever another scenario is opened. */
+  readonly openCount: number
   /** Whether time stands still because the user is holding something. Unlike a pause, this interrupts nothing. */
   readonly isFrozen: boolean
   /** Whether the user has changed the network with a drag, and so needs no suggestion to try that. */
   readonly hasDraggedNetwork: boolean
-  /** What the ‹ or › button leads to, while playback heads there or is paused there. Otherwise `null`. */
-  readonly stepping: RestKind | null
   /** The playback speed, as a multiple of Auto speed. See `AUTO_RATES`. */
   readonly autoRate: number
   readonly selection: SelectedServerOrMessage | null
@@ -90,6 +108,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   isFrozen: false,
   hasDraggedNetwork: false,
   stepping: null,
+  limit: null,
   autoRate: 1,
   selection: null,
   selectedLink: null,
@@ -101,18 +120,36 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   ruleStop: null,
 })
 
+/** Returns what to change in a run's store after a transition of its player, or `null` if there is nothing. */
+export function listPlaybackChanges(
+  stored: RunState,
+  before: PlayerState,
+  after: PlayerState,
+  context: PlaybackContext,
+): Partial<RunState> | null {
+  const { shown, request, limit } = after
+  const frame = shown?.wholeFrame ?? null
+  const playing = isPlaying(after, context)
+  const hasMoved = playing || (request !== null && request.target !== before.request?.target)
+  const isNewFrame = frame !== null && frame !== stored.frame
+  const breakpoint = isNewFrame && frame.breakpoint && { rule: frame.breakpoint, event: frame.eventCount - 1 }
+  const next: Partial<RunState> = {
+    frame,
+    stage: shown?.position.stage,
+    seekProgress: request?.progress ?? null,
+    playing,
+    stepping: getStepping(after, context),
+    limit: limit?.bookmark ?? null,
+    ...(hasMoved && { ruleStop: null }),
+    ...(breakpoint && { ruleStop: { ...breakpoint, isBreakpoint: true } }),
+    ...(isNewFrame && { status: { kind: 'ready' } }),
+  }
+  return shallow({ ...stored, ...next }, stored) ? null : next
+}
+
 /** Whether the script goes on after the displayed frame. Acting on the cluster would replace that part. */
 export const hasInterventionsAhead = ({ frame, scenario }: RunState): boolean =>
   (frame?.interventionCount ?? 0) < scenario.script.length
-
-/** What playback shows at a rest. */
-export type RestKind =
-  /** A beat, such as a round of votes. */
-  | 'beat'
-  /** A problem that will not go away by itself, such as the lack of a majority. */
-  | 'stuck'
-  /** One round of heartbeats, when nothing else will happen. */
-  | 'heartbeats'
 
 /** Returns the ID of the selected server, or `null` if a message or nothing is selected. */
 export const findSelectedServer = ({ selection }: Pick<RunState, 'selection'>): ServerId | null =>

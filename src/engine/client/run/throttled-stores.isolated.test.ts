@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { Run } from './run.ts'
+import { fakeRunState } from './testing/fake-state.ts'
 import { getThrottledRunStores } from './throttled-stores.ts'
 
 let run: Run
@@ -11,7 +12,7 @@ beforeEach(() => {
   run = new Run()
   // The stores are created on first use, and must see every frame.
   getThrottledRunStores(run)
-  run.state.setState({ frame: frameOf(0) })
+  fakeRunState(run, { frame: frameOf(0) })
   vi.advanceTimersByTime(1000)
 })
 afterEach(() => {
@@ -25,7 +26,7 @@ test('passes on about ten frames a second, including the last', () => {
   let changes = 0
   const unsubscribe = getThrottledRunStores(run).throttled.subscribe(() => changes++)
   for (let i = 1; i <= 60; i++) {
-    run.state.setState({ frame: frameOf(i), status: { kind: 'ready' } })
+    fakeRunState(run, { frame: frameOf(i), status: { kind: 'ready' } })
     vi.advanceTimersByTime(1000 / 60)
   }
   vi.advanceTimersByTime(200)
@@ -40,7 +41,7 @@ test('slows to two updates a second when facts come too fast to read', () => {
   const unsubscribe = getThrottledRunStores(run).throttled.subscribe(() => times.push(performance.now()))
   for (let i = 1; i <= 180; i++) {
     run.records.facts.push({ event: i } as FactRecord)
-    run.state.setState({ frame: frameOf(i + 1), status: { kind: 'ready' } })
+    fakeRunState(run, { frame: frameOf(i + 1), status: { kind: 'ready' } })
     vi.advanceTimersByTime(1000 / 60)
   }
   unsubscribe()
@@ -58,17 +59,17 @@ test.each([
   (testCase) => {
     const { inFlightCount, playing, min, max } = testCase
     const { live } = getThrottledRunStores(run)
-    run.state.setState({ playing })
+    fakeRunState(run, { playing })
     let changes = 0
     const unsubscribe = live.subscribe(() => changes++)
     for (let i = 1; i <= 60; i++) {
-      run.state.setState({ frame: { ...frameOf(i), inFlightCount } })
+      fakeRunState(run, { frame: { ...frameOf(i), inFlightCount } })
       vi.advanceTimersByTime(1000 / 60)
     }
     unsubscribe()
     expect(changes).toBeGreaterThanOrEqual(min)
     expect(changes).toBeLessThanOrEqual(max)
-    run.state.setState({ playing: false })
+    fakeRunState(run, { playing: false })
     expect(live.getState().frame?.eventCount).toBe(60)
   },
 )
@@ -78,7 +79,7 @@ test('lag stays bounded with several runs', () => {
   let lag = 0
   for (let i = 1; i <= 120; i++) {
     for (const eachRun of runs) {
-      eachRun.state.setState({ frame: { ...frameOf(i), inFlightCount: 200 } })
+      fakeRunState(eachRun, { frame: { ...frameOf(i), inFlightCount: 200 } })
       lag = Math.max(lag, i - (getThrottledRunStores(eachRun).live.getState().frame?.eventCount ?? 0))
     }
     vi.advanceTimersByTime(1000 / 60)
@@ -88,41 +89,41 @@ test('lag stays bounded with several runs', () => {
 
 test('a long seek passes on few frames, and its final frame immediately', () => {
   const { live, throttled } = getThrottledRunStores(run)
-  run.state.setState({ playing: false })
+  fakeRunState(run, { playing: false })
   let changes = 0
   const unsubscribe = throttled.subscribe(() => changes++)
   for (let i = 1; i <= 300; i++) {
-    run.state.setState({ frame: { ...frameOf(i), isSeekDone: false } })
+    fakeRunState(run, { frame: { ...frameOf(i), isSeekDone: false } })
     vi.advanceTimersByTime(1000 / 60)
   }
   unsubscribe()
   expect(changes).toBeGreaterThanOrEqual(2)
   expect(changes).toBeLessThanOrEqual(3)
-  run.state.setState({ frame: { ...frameOf(301), isSeekDone: true } })
+  fakeRunState(run, { frame: { ...frameOf(301), isSeekDone: true } })
   expect([live, throttled].map((store) => store.getState().frame?.eventCount)).toEqual([301, 301])
 })
 
 test('a single step is not delayed', () => {
-  run.state.setState({ frame: frameOf(7) })
+  fakeRunState(run, { frame: frameOf(7) })
   expect(shown()).toBe(7)
 })
 
 test('user actions bypass the throttle', () => {
-  run.state.setState({ frame: frameOf(1) })
-  run.state.setState({ frame: frameOf(2) })
+  fakeRunState(run, { frame: frameOf(1) })
+  fakeRunState(run, { frame: frameOf(2) })
   expect(shown()).toBe(1)
   run.state.setState({ tool: 'crash' })
   expect([getThrottledRunStores(run).throttled.getState().tool, shown()]).toEqual(['crash', 2])
 })
 
 test('keeps updating after an exception', () => {
-  run.state.setState({ frame: frameOf(1) })
-  run.state.setState({ frame: frameOf(2) })
+  fakeRunState(run, { frame: frameOf(1) })
+  fakeRunState(run, { frame: frameOf(2) })
   vi.spyOn(run.records, 'factsUpTo').mockImplementationOnce(() => {
     throw new Error('injected error')
   })
   expect(() => vi.advanceTimersByTime(200)).toThrow('injected error')
-  run.state.setState({ frame: frameOf(3) })
+  fakeRunState(run, { frame: frameOf(3) })
   vi.advanceTimersByTime(200)
   expect(shown()).toBe(3)
 })

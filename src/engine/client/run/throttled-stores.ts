@@ -3,9 +3,9 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { beginWork } from '../pending-work.ts'
-import { getFrameAfterStage } from './partial-frame.ts'
+import { getFrameAfterStage } from '../playback/partial-frame.ts'
 import { memoizePerRun, type Run } from './run.ts'
-import type { RunState } from './state.ts'
+import type { RunState, RunStore } from './state.ts'
 
 /** Real time is divided into slots of this length. Throttled updates happen between slots, to share one repaint. */
 const SLOT_MS = 100
@@ -77,7 +77,7 @@ export function onThrottledTick({ player, state }: Run, listener: (now: number) 
  * @param onInterval Called at the end of each interval, with its actual length.
  */
 function throttleFrames(
-  source: StoreApi<RunState>,
+  source: RunStore,
   chooseIntervalMs: (state: RunState) => number,
   onInterval?: (elapsedMs: number) => void,
 ): StoreApi<RunState> {

@@ -1,6 +1,5 @@
 import { dequal } from 'dequal'
-import { comparePositions } from '#analysis/story/position.ts'
-import { MAX_SERVERS, type Micros } from '#core/base/ids.ts'
+import { MAX_SERVERS } from '#core/base/ids.ts'
 import {
   countScenarioServers,
   ENGINE_VERSION,
@@ -8,12 +7,10 @@ import {
   type Scenario,
   type ScenarioViewState,
   type SelectedServerOrMessage,
-  type ViewPosition,
 } from '#core/scenario/scenario.ts'
 import { toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
-import { countEventsShownAt } from '../schedule/playback-position.ts'
+import { getFramePosition } from '../schedule/frame-position.ts'
 import type { Run } from './run.ts'
-import { nameShownStage } from './stage-names.ts'
 import type { RunState } from './state.ts'
 
 /**
@@ -42,8 +39,8 @@ export function getViewStateToSave(run: Run): ScenarioViewState {
   const { frame, scenario, positionAfterEdit, selection, playing } = run.state.getState()
   if (frame !== null && run.isCurrentFrame(frame) && !isOpening(run)) {
     const view = getShownView(run)
-    // A stage would open paused.
-    return playing ? moveView(view, view) : view
+    // A view with a stage opens paused, so leave the stage out if the run should go on playing after a reload.
+    return playing ? moveView(view, { at: view.at, skip: view.skip }) : view
   }
   return { ...positionAfterEdit, selection: dropStaleSelection(selection, scenario) }
 }
@@ -57,8 +54,7 @@ function isOpening({ state, player: { seekTarget } }: Run): boolean {
 /** Returns the displayed position, beat and selection. */
 function getShownView({ state, player }: Run): ScenarioViewState {
   const view = getScenarioViewStateAtTime(player.now, state.getState())
-  const moment = player.getMoment()
-  return moment === null ? view : moveView(view, view, nameShownStage(moment, state.getState()))
+  return moveView(view, player.getBookmark() ?? view)
 }
 
 /**
@@ -71,23 +67,7 @@ export function getScenarioViewStateAtTime(
 ): ScenarioViewState {
   const validSelection = dropStaleSelection(selection, scenario)
   if (frame === null) return { ...scenario.view, selection: validSelection }
-  const at = Math.floor(now) as Micros
-  return { at, skip: countEventsShownAt(frame, at), selection: validSelection }
-}
-
-/**
- * Whether anything up to a position is still to be shown. Several events can share its time, and each can
- * have several stages.
- */
-export function isBeforePosition({ player }: Run, { at, skip, stage }: ViewPosition): boolean {
-  const moment = player.getMoment()
-  if (moment === null || moment.now > at) return false
-  const { frame, position } = moment
-  const hasEventsLeft = frame.nextEventAt <= at && (countEventsShownAt(frame, at) ?? 0) < (skip ?? Infinity)
-  if (frame.end === null && (moment.now < at || hasEventsLeft)) return true
-  const endOfEvent = { ...position, stage: undefined }
-  const end = stage === undefined ? null : player.findStageRest(endOfEvent, stage)
-  return comparePositions(position, end ?? endOfEvent) < 0
+  return { ...getFramePosition(frame, now), selection: validSelection }
 }
 
 /** Returns the selection, or `null` if it refers to a server that the scenario no longer has. */

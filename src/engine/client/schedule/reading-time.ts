@@ -3,9 +3,9 @@
 // has the same timing in every language.
 
 import { sum } from 'd3-array'
-import type { Stage } from '#analysis/episodes/stages.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { isEssentialFact, isUserCommandMilestone, type Topic } from '#analysis/story/topics.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 
 /** The least time from the start of one caption to the start of the next. */

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import { LOOK_AHEAD_EVENTS } from '#analysis/story/look-ahead.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
@@ -143,7 +144,7 @@ describe('the pace', () => {
     expect(refusers).toEqual([7, 7])
     const catchUps = schedule.beats.filter(({ topic }) => topic === 'catchUp')
     expect(catchUps).toHaveLength(2)
-    expect(schedule.viewingTimeOf({ at: until })).toBeLessThan(43_000)
+    expect(schedule.viewingTimeOf(cursorAt(until))).toBeLessThan(43_000)
   })
 
   test('only the first catch-up has stages', () => {
@@ -223,7 +224,7 @@ describe('the pace', () => {
   ] as const)('a simulated second passes quickly despite %s', { tags: 'slow' }, ([, scenario, seconds]) => {
     const { schedule } = simulate(scenario, millis(3000))
     const durationMs =
-      schedule.viewingTimeOf({ at: millis(3000) }) - schedule.viewingTimeOf({ at: millis(2000) })
+      schedule.viewingTimeOf(cursorAt(millis(3000))) - schedule.viewingTimeOf(cursorAt(millis(2000)))
     expect(durationMs).toBeLessThan(1000 * seconds)
   })
 

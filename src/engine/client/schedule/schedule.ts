@@ -9,19 +9,14 @@
 // - Hold: the last of them has voted, and one caption names them all.
 
 import { group } from 'd3-array'
-import { INNER_STAGES, type Stage } from '#analysis/episodes/stages.ts'
-import {
-  type Beat,
-  type EventPosition,
-  isToldAt,
-  type Level,
-  type StoryOptions,
-} from '#analysis/story/beat.ts'
+import { dequal } from 'dequal'
+import { type Beat, isToldAt, type Level, type StoryOptions } from '#analysis/story/beat.ts'
+import { ALL_EVENTS, type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
 import { isCampaign } from '#analysis/story/elections.ts'
-import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
 import { Story, type StorySource } from '#analysis/story/story.ts'
 import { ELECTION_TOPICS, getTraits } from '#analysis/story/topics.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import { INNER_STAGES, type Stage } from '#core/scenario/stages.ts'
 import { groupByEvent } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -61,11 +56,28 @@ export interface Telling extends StoryOptions {
 
 /** The telling of Auto speed. */
 export const AUTO_TELLING: Telling = { level: 'main', unit: 'stage', selected: null }
+/** The telling of a lesson's step without a stage, and of moving by single events. */
+export const WHOLE_EVENTS: Telling = { ...AUTO_TELLING, unit: 'event' }
+
+/** Returns the telling of stepping and replays, which follow the `selected` server wherever there is a choice. */
+export const getSteppingTelling = (selected: number | null): Telling => ({
+  level: 'detail',
+  unit: 'stage',
+  selected,
+})
+
+/** A viewing time in milliseconds, and the schedule in which it counts. */
+export interface ViewingTime {
+  readonly schedule: PlaybackSchedule
+  readonly viewingMs: number
+}
 
 /** A beat with its times, in milliseconds of viewing time. */
 export interface TimedBeat extends Beat {
+  /** The telling that it comes from. */
+  readonly telling: Telling
   /** Where and when the picture turns to it: at its first change after the previous caption appeared. */
-  readonly start: EventPosition
+  readonly start: Cursor
   readonly startMs: number
   /** When its caption appears. */
   readonly viewingMs: number
@@ -77,9 +89,9 @@ export interface TimedBeat extends Beat {
 
 /**
  * A part of the schedule, which lasts until the next one starts. If simulated time stands still in it, its
- * `rate` is 0 and it has an `eventCount`.
+ * `rate` is 0. Otherwise, its `eventCount` is `ALL_EVENTS`.
  */
-interface Segment extends Stretch, PlaybackPosition {
+interface Segment extends Stretch, Cursor {
   /** The viewing time at which the segment starts. */
   readonly startMs: number
   /** Whether the segment animates an event that has just happened. False for travel, and for a wait before an event. */
@@ -118,12 +130,12 @@ export class PlaybackSchedule {
   }
 
   /** Returns how many of the `beats` have had their caption at a position. */
-  countBeatsUpTo(position: PlaybackPosition): number {
-    return countLeadingMatches(this.beats, (beat) => comparePositions(beat.position, position) <= 0)
+  countBeatsUpTo(position: Cursor): number {
+    return countLeadingMatches(this.beats, (beat) => compareCursors(beat.position, position) <= 0)
   }
 
   /** Returns the latest beat that has had its caption at a position, or `null`. */
-  findBeat(position: PlaybackPosition): TimedBeat | null {
+  findBeat(position: Cursor): TimedBeat | null {
     return this.beats[this.countBeatsUpTo(position) - 1] ?? null
   }
 
@@ -146,7 +158,7 @@ export class PlaybackSchedule {
   }
 
   /** Returns the position at a viewing time, and how far the transition into it has run, from 0 to 1. */
-  positionAt(viewingMs: number): PlaybackPosition & { readonly transition: number } {
+  positionAt(viewingMs: number): Cursor & { readonly transition: number } {
     const ms = Math.max(0, viewingMs)
     const index = this.findSegmentIndex(ms)
     const { at, rate, startMs, eventCount, stage, isHold } = this.segments[index] as Segment
@@ -181,19 +193,52 @@ export class PlaybackSchedule {
     return this.findArrivalMs({ at, eventCount: event + 1 })
   }
 
-  /** Returns the first viewing time that shows a position, with its transition finished. */
-  viewingTimeOf(position: PlaybackPosition): number {
+  /**
+   * Returns the first viewing time that shows a position. If the schedule does not stop there, it is the time at which
+   * playback passes it.
+   * @param transition How far the transition into the position has run by then, from 0 to 1.
+   */
+  viewingTimeOf(position: Cursor, transition = 1): number {
     const ms = this.findArrivalMs(position)
-    const { eventCount, transition } = this.positionAt(ms)
-    return eventCount === position.eventCount && transition < 1 ? ms + TRANSITION_MS : ms
+    const reached = this.positionAt(ms)
+    const isAnimated =
+      reached.eventCount === position.eventCount && reached.stage === position.stage && reached.transition < 1
+    return isAnimated ? ms + transition * TRANSITION_MS : ms
+  }
+
+  /**
+   * Returns the viewing time at which this schedule shows the same as another schedule of the run.
+   * @param position What the other one shows, if that is known more exactly than its viewing time says.
+   */
+  convert({ schedule, viewingMs }: ViewingTime, position?: Cursor): number {
+    if (schedule === this) return viewingMs
+    const shown = schedule.positionAt(viewingMs)
+    // All of a hold has one position. Keep the time within it, if the two schedules agree that far.
+    if (dequal(this.positionAt(viewingMs), shown)) return viewingMs
+    return this.viewingTimeOf(position ?? shown, shown.transition)
+  }
+
+  /** Times a beat of another schedule as if this one had told it, `offsetMs` later than that one did. */
+  adopt(beat: TimedBeat, offsetMs: number): TimedBeat {
+    const viewingMs = beat.viewingMs + offsetMs
+    const next = this.beats[this.countBeatsUpTo(beat.position)]
+    const adopted = {
+      ...beat,
+      startMs: beat.startMs + offsetMs,
+      viewingMs,
+      readMs: beat.readMs + offsetMs,
+      endMs: viewingMs + MAX_READING_MS,
+    }
+    if (next !== undefined) endCaptionBefore(adopted, next)
+    return adopted
   }
 
   /** Returns the viewing time at which playback has passed all that comes before a position. */
-  private findArrivalMs(position: PlaybackPosition): number {
+  private findArrivalMs(position: Cursor): number {
     const { segments } = this
     const { at, eventCount } = position
     const startedCount = countLeadingMatches(segments, (segment) =>
-      eventCount === undefined ? segment.at <= at : comparePositions(segment, position) < 0,
+      eventCount === ALL_EVENTS ? segment.at <= at : compareCursors(segment, position) < 0,
     )
     const current = segments[startedCount - 1]
     if (current === undefined) return 0
@@ -228,20 +273,19 @@ export class PlaybackSchedule {
   }
 
   /** Lists the changes of the beats that have not been timed yet, in order. */
-  private listChanges(): { readonly beat: Beat; readonly position: EventPosition }[] {
-    const changes = new Map<EventPosition, Beat>()
-    let previous = this.beats.at(-1)?.position ?? { at: -1 }
+  private listChanges(): { readonly beat: Beat; readonly position: Cursor }[] {
+    const changes = new Map<Cursor, Beat>()
+    let previous = this.beats.at(-1)?.position ?? cursorAt(-1)
     for (const beat of this.story.listBeatsFrom(this.nextEvent)) {
       const isTold = isToldAt(this.telling.level, beat)
       // A summary comes after the beats that it stands in for, and takes over their changes.
       if (beat.isSummary && !isTold) continue
       for (const position of beat.changes)
-        if (position === beat.position || comparePositions(position, previous) > 0)
-          changes.set(position, beat)
+        if (position === beat.position || compareCursors(position, previous) > 0) changes.set(position, beat)
       if (isTold) previous = beat.position
     }
     return Array.from(changes, ([position, beat]) => ({ beat, position })).sort((a, b) =>
-      comparePositions(a.position, b.position),
+      compareCursors(a.position, b.position),
     )
   }
 
@@ -253,7 +297,7 @@ export class PlaybackSchedule {
   }
 
   /** Adds the wait before one of a beat's changes, and the hold after it. */
-  private readChange(beat: Beat, position: EventPosition, isLaterStage: boolean): void {
+  private readChange(beat: Beat, position: Cursor, isLaterStage: boolean): void {
     this.travelTo(position.at)
     const isTold = isToldAt(this.telling.level, beat)
     if (isTold && (this.upcoming === null || position === beat.position)) this.waitForReader(beat, position)
@@ -269,7 +313,7 @@ export class PlaybackSchedule {
   }
 
   /** An untold campaign makes the caption about an election obsolete, so it waits until that has been read. */
-  private passOver(beat: Beat, position: EventPosition): void {
+  private passOver(beat: Beat, position: Cursor): void {
     const latest = this.beats.at(-1)
     if (latest === undefined || !isCampaign(beat)) return
     if (ELECTION_TOPICS.includes(latest.topic)) this.waitForReader({ ...beat, position }, position)
@@ -277,16 +321,16 @@ export class PlaybackSchedule {
   }
 
   private addBeat(beat: Beat & Pick<TimedBeat, 'start' | 'startMs'>): void {
-    const { endMs: viewingMs, beats } = this
+    const { endMs: viewingMs, beats, telling } = this
     const latest = beats.at(-1)
-    if (latest !== undefined && beat.startMs < latest.endMs + STATUS_READING_MS) latest.endMs = viewingMs
+    if (latest !== undefined) endCaptionBefore(latest, { startMs: beat.startMs, viewingMs })
     const readMs = viewingMs + estimateReadingMs(beat, beats)
-    beats.push({ ...beat, viewingMs, readMs, endMs: viewingMs + MAX_READING_MS })
+    beats.push({ ...beat, telling, viewingMs, readMs, endMs: viewingMs + MAX_READING_MS })
     this.upcoming = null
   }
 
   /** Stands still before a change, so that the current caption has been read by the time that the beat's own appears. */
-  private waitForReader(beat: Beat, { at, eventCount }: EventPosition): void {
+  private waitForReader(beat: Beat, { at, eventCount }: Cursor): void {
     const latest = this.beats.at(-1)
     const unreadMs = (latest?.readMs ?? 0) - this.endMs - this.pace.estimateMsUntil(beat.position.at)
     const minWaitMs = this.telling.level === 'detail' && this.upcoming === null ? MIN_DETAIL_WAIT_MS : 0
@@ -296,7 +340,7 @@ export class PlaybackSchedule {
     if (waitMs > 0) this.standStill({ ...before, isHold: false }, waitMs)
   }
 
-  private standStill(position: PlaybackPosition & Pick<Segment, 'isHold'>, ms: number): void {
+  private standStill(position: Cursor & Pick<Segment, 'isHold'>, ms: number): void {
     this.segments.push({ ...position, at: this.at, rate: 0, startMs: this.endMs })
     this.endMs += ms
   }
@@ -320,7 +364,7 @@ export class PlaybackSchedule {
       const last = this.segments.at(-1)
       if (last?.rate === rate && last.isIdle === isIdle) continue
       const startMs = last === undefined || last.rate === 0 ? this.endMs : findViewingMsInTravel(last, at)
-      this.segments.push({ at, rate, isIdle, startMs, isHold: false })
+      this.segments.push({ ...cursorAt(at), rate, isIdle, startMs, isHold: false })
     }
   }
 
@@ -333,7 +377,7 @@ export class PlaybackSchedule {
     if (segments.length < 2 * MIN_RETAINED_SEGMENTS) return
     const count = segments.length - MIN_RETAINED_SEGMENTS
     const { at, startMs } = segments[count] as Segment
-    segments.splice(0, count, { at: 0, rate: at / startMs, startMs: 0, isHold: false })
+    segments.splice(0, count, { ...cursorAt(0), rate: at / startMs, startMs: 0, isHold: false })
     beats.splice(
       0,
       countLeadingMatches(beats, ({ viewingMs }) => viewingMs < startMs),
@@ -341,8 +385,13 @@ export class PlaybackSchedule {
   }
 }
 
+/** Keeps a caption up to the next one, unless the cluster's status can be read in between. */
+function endCaptionBefore(beat: TimedBeat, next: Pick<TimedBeat, 'startMs' | 'viewingMs'>): void {
+  if (next.startMs < beat.endMs + STATUS_READING_MS) beat.endMs = next.viewingMs
+}
+
 /** Returns how long to hold just after one of a beat's changes, or 0 for no hold. */
-function chooseHoldMs(beat: Beat, position: EventPosition): number {
+function chooseHoldMs(beat: Beat, position: Cursor): number {
   const { showsEveryTransition, isBrief } = getTraits(beat.topic)
   if (position !== beat.position) return showsEveryTransition ? TRANSITION_MS : 0
   if (position.stage !== undefined) return HOLD_MS

@@ -1,36 +1,34 @@
-// Converts between beats and the stages that a lesson's steps and links name.
+// Converts between beats and the stages that bookmarks name.
 
-import { isElectionStage } from '#analysis/episodes/stages.ts'
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import type { Beat } from '#analysis/story/beat.ts'
-import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
+import { type Cursor, compareCursors } from '#analysis/story/cursor.ts'
+import { isElectionStage, type Stage } from '#core/scenario/stages.ts'
 import type { PlaybackSchedule } from './schedule.ts'
 
-/** Returns the `stage` with which a step at a beat's rest shows that rest. */
-export function getStepStage({ stage, topic, rest }: Pick<Beat, 'stage' | 'topic' | 'rest'>): StepStage {
+/**
+ * Returns the stage with which a bookmark shows a beat's rest. A repair's `copy` is called `append` there, as in Figure 2.
+ * No event has both kinds of append.
+ */
+export function getRestStage({ stage, topic, rest }: Pick<Beat, 'stage' | 'topic' | 'rest'>): Stage {
   if (stage !== undefined) return stage === 'copy' ? 'append' : stage
   if (topic === 'reply' || topic === 'stepDown') return topic
   return rest.stage === 'roleChange' ? 'roleChange' : 'event'
 }
 
-/** In version 1.4, elections had no stages, so their rests also keep the names that they had then. */
-const hasStage = (beat: Beat, stage: string): boolean =>
-  getStepStage(beat) === stage ||
-  (isElectionStage(beat.stage) && getStepStage({ ...beat, stage: undefined }) === stage)
+/** Whether a bookmark's stage names a beat. In version 1.4, elections had no stages, and their names then still count. */
+export const isNamedBy = (beat: Beat, stage: Stage): boolean =>
+  getRestStage(beat) === stage ||
+  (isElectionStage(beat.stage) && getRestStage({ ...beat, stage: undefined }) === stage)
 
 /**
  * Returns where playback stops to show a stage at the time of `position`, or `null` if it does not occur then. The
  * result is `position` itself unless the rest lies before it.
  */
-export function findStageRest(
-  schedule: PlaybackSchedule,
-  position: PlaybackPosition,
-  stage: string,
-): PlaybackPosition | null {
+export function findStageRest(schedule: PlaybackSchedule, position: Cursor, stage: Stage): Cursor | null {
   // These states last, so the position's own time will do.
   if (stage === 'stuck' || stage === 'heartbeats') return position
-  const isReached = (other: PlaybackPosition) => comparePositions(other, position) <= 0
-  for (const beat of schedule.beats.filter((other) => hasStage(other, stage)).reverse()) {
+  const isReached = (other: Cursor) => compareCursors(other, position) <= 0
+  for (const beat of schedule.beats.filter((other) => isNamedBy(other, stage)).reverse()) {
     // Once its messages are under way, any time up to the rest shows a beat.
     if (beat.position.at < beat.rest.at && isReached(beat.position) && position.at <= beat.rest.at)
       return position

@@ -10,7 +10,7 @@ import { autoplay, pausePlayback, seekToEvent, setPlaying } from '#services/acti
 import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import type { StageTestId } from '../model/stages/check-program.ts'
-import { BUILD_RAFT_STAGES, type Stage } from '../model/stages/stages.ts'
+import { BUILD_RAFT_STAGES, type BuildStage } from '../model/stages/stages.ts'
 import type { ProgramCounterexample } from '../worker/protocol.ts'
 import { checkProgramInWorker, type ProgramCheck, startProgramWorker } from './program-workers.ts'
 import {
@@ -60,7 +60,7 @@ export interface ProgramSessionState {
 }
 
 /** Returns a stage by its number, which must exist. */
-export const getStage = (stage: number): Stage => BUILD_RAFT_STAGES[stage - 1] as Stage
+export const getStage = (stage: number): BuildStage => BUILD_RAFT_STAGES[stage - 1] as BuildStage
 
 /** One program in Build Raft: its text, the cluster that runs it, and its checks. */
 export class ProgramSession {

@@ -5,7 +5,7 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { BUGGY_PROGRAMS, SOLUTION_PROGRAM } from '../model/stages/programs.ts'
-import { BUILD_RAFT_STAGES, type Stage } from '../model/stages/stages.ts'
+import { BUILD_RAFT_STAGES, type BuildStage } from '../model/stages/stages.ts'
 import { writeProgramWith } from '../model/stages/testing/legal-choices.ts'
 import { OWN_TERM_CHECK, writeProgramUpTo } from '../model/stages/testing/staged-program.ts'
 import { runProgramJob } from './jobs.ts'
@@ -13,7 +13,7 @@ import type { ProgramCounterexample } from './protocol.ts'
 import { getProgramView } from './protocol.ts'
 import { ProgramWorkerSession } from './session.ts'
 
-const scenarioOf = (stage: number) => (BUILD_RAFT_STAGES[stage - 1] as Stage).scenario
+const scenarioOf = (stage: number) => (BUILD_RAFT_STAGES[stage - 1] as BuildStage).scenario
 const on = (ms: number, kind: 'Crash' | 'Restart' | 'TimeOut' | 'Isolate', id: number) => ({
   at: millis(ms),
   skip: 0,

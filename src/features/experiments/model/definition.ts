@@ -134,7 +134,7 @@ function buildSeries(base: Scenario, variation: Variation): ExperimentSeries {
       servers < base.servers ? base.script.filter((item) => !isOnMissingLink(item, servers)) : base.script,
     settings: { ...base.settings, ...settings },
     // Drop the selection and the steps, which may refer to servers that a smaller cluster lacks.
-    view: moveView({ selection: null }, base.view),
+    view: moveView({ selection: null }, { at: base.view.at, skip: base.view.skip }),
     steps: [],
   })
   if (!validation.ok) throw invalidSeriesError(validation.sentence)

@@ -53,7 +53,7 @@ test('what the user does after a scenario’s last step is told, and nothing is 
   const run = new Run(EXPLAINED)
   const restart = scriptItemAtMs(1500, restartServer(3))
   const patches = [{ op: 'add' as const, path: ['script', 1], value: restart }]
-  run.state.setState((state) => applyEditOperation(state, { patches, before: restart, after: restart }))
+  run.state.setState(applyEditOperation(run.state.getState(), { patches, before: restart, after: restart }))
   const [first, ...narrated] = await convert(run)
   expect(first?.text).toBe(STEP.text)
   expect(narrated[1]).toMatchObject({ id: 'step-3', at: millis(500) })

@@ -1,5 +1,5 @@
 import { dequal } from 'dequal'
-import type { PlaybackPosition } from '#analysis/story/position.ts'
+import { type Cursor, cursorAt } from '#analysis/story/cursor.ts'
 import { BLANK_LESSON, type LessonStep } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
@@ -51,10 +51,10 @@ export async function prepareRunChoice(run: Run, signal?: AbortSignal): Promise<
 }
 
 /** Of a run with too many rests, the stretch around the playhead is offered. Two thirds of it lie in the past. */
-function findExcerptStart({ player }: Run): PlaybackPosition | undefined {
-  const schedule = player.getSteppingSchedule()
+function findExcerptStart({ player }: Run): Cursor | undefined {
+  const schedule = player.steppingSchedule
   if (schedule.beats.length < MAX_RESTS) return undefined
-  const skippedCount = schedule.countBeatsUpTo({ at: player.now }) - Math.floor((2 / 3) * MAX_RESTS)
+  const skippedCount = schedule.countBeatsUpTo(cursorAt(player.now)) - Math.floor((2 / 3) * MAX_RESTS)
   return schedule.beats[skippedCount - 1]?.rest
 }
 

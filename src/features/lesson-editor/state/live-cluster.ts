@@ -2,8 +2,9 @@ import { dequal } from 'dequal'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { pickBookmark } from '#core/scenario/bookmark.ts'
 import { moveView, type Scenario } from '#core/scenario/scenario.ts'
-import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
+import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
@@ -32,15 +33,15 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     | null = null
 
   function goTo(step: LessonStep): void {
-    const { scene, stage } = step
+    const { scene } = step
     pausePlayback(run)
     // Go back from a tool such as Crash to plain selecting.
     resetRingTool(run)
     setSelection(run, null)
     if (scene === null) return
-    if (scene === openScene) return void run.player.seek(toRunPosition(step), stage)
+    if (scene === openScene) return void run.player.seek(pickBookmark(step))
     openScene = scene
-    void run.open({ ...scene, view: moveView({ selection: null }, step, stage) }).then(simulateAhead)
+    void run.open({ ...scene, view: moveView({ selection: null }, step) }).then(simulateAhead)
   }
 
   /** Simulates up to the scene's last step or scripted action, so that the seek bar can mark the events until then. */

@@ -1,14 +1,14 @@
-import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
 import { DEFAULT_SCENARIO, ENGINE_VERSION, FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { MAX_HIGHLIGHT_TARGETS } from '#core/scenario/step.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { getStepStage } from '#engine/client/schedule/stage-rests.ts'
+import { getRestStage } from '#engine/client/schedule/stage-rests.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCaptionStore } from '#ui/cluster/caption/use-caption.ts'
 
@@ -32,7 +32,7 @@ export const createClusterStep = (servers: number): LessonStep => ({
 })
 
 /** Returns the position of a run's playhead, rounded down to a whole microsecond, and any stage shown there. */
-export function getPlayheadPosition({ player, state }: Run): StepPosition {
+export function getPlayheadPosition({ player, state }: Run): Bookmark {
   const moment = player.getMoment()
   if (moment === null) return afterEventsAt(Math.floor(player.now) as Micros)
   const { frame, position, beat } = moment
@@ -40,18 +40,17 @@ export function getPlayheadPosition({ player, state }: Run): StepPosition {
   const playhead = player.currentPosition(frame)
   if (stepping === 'stuck') return { ...playhead, stage: stepping }
   if (beat === null || (stepping !== 'beat' && (beat.stage ?? position.stage) === undefined)) return playhead
-  const stage = getStepStage(beat)
-  return player.findStageRest(position, stage) === null ? playhead : { ...playhead, stage }
+  const atStage = { ...playhead, stage: getRestStage(beat) }
+  return player.hasStage(atStage) ? atStage : playhead
 }
 
 /** Like `getPlayheadPosition`, but goes back to a stage whose caption is still being read while the run moves on. */
-export function getCaptionPosition(run: Run): StepPosition {
+export function getCaptionPosition(run: Run): Bookmark {
   const playhead = getPlayheadPosition(run)
-  const { beat, viewingMs = Infinity } = run.player.getMoment() ?? {}
-  if (playhead.stage !== undefined || beat?.stage === undefined || viewingMs >= beat.endMs) return playhead
-  const stage = getStepStage(beat)
-  const hasRest = run.player.findStageRest(beat.position, stage) !== null
-  return hasRest ? { ...afterEventsAt(beat.position.at as Micros), stage } : playhead
+  const { beat, phase } = run.player.getMoment() ?? {}
+  if (playhead.stage !== undefined || beat?.stage === undefined || phase !== 'new') return playhead
+  const atStage = { ...afterEventsAt(beat.position.at as Micros), stage: getRestStage(beat) }
+  return run.player.hasStage(atStage) ? atStage : playhead
 }
 
 /** Returns a step for the moment that a run shows. Its text and highlights come from the current caption. */

@@ -4,17 +4,17 @@
 import { min, range, sort, union } from 'd3-array'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Beat } from '#analysis/story/beat.ts'
+import { type Cursor, cursorAt } from '#analysis/story/cursor.ts'
 import { isCampaign } from '#analysis/story/elections.ts'
-import type { PlaybackPosition } from '#analysis/story/position.ts'
 import { suggestTitle } from '#content/narration/run-title.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { micros, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
-import { findNextRest } from '#engine/client/run/find-rest.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { findAdjacentRest } from '#engine/client/run/find-rest.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { toSeekPosition } from '#engine/client/schedule/playback-position.ts'
+import { toSeekPosition } from '#engine/client/schedule/frame-position.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { findCaptionSubject, toCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
@@ -39,7 +39,7 @@ export interface RunSlides {
 /** Which stretch of a run to make slides of. */
 export interface RunExtent {
   /** The position after which to begin. By default, the start of the run. */
-  readonly from?: PlaybackPosition | undefined
+  readonly from?: Cursor | undefined
   /** How far the user has played the run, in µs. The script is followed to its end in any case. */
   readonly watchedTo: number
   readonly signal?: AbortSignal | undefined
@@ -55,7 +55,7 @@ export const MAX_RESTS = 300
 const SETTLING = { timeouts: 10, rounds: 8 } as const
 const ROUND_TOPICS: readonly RestOutline['topic'][] = ['timeout', 'preVote', 'request']
 
-const START: PlaybackPosition = { at: 0, eventCount: 0 }
+const START: Cursor = { at: 0, eventCount: 0 }
 
 /**
  * Makes the slides of a run, and divides them among its episodes.
@@ -69,7 +69,7 @@ export async function makeRunSlides(run: Run, extent: RunExtent): Promise<RunSli
   const title = suggestTitle(records.facts.map(({ fact }) => fact))
   const openings = new Map<number, RunSlide>()
   for (const index of parts.map(getFirstRest)) {
-    const frame = await fetchFrame(run, { at: 0, eventCount: rests[index]?.firstEvent })
+    const frame = await fetchFrame(run, { at: 0, eventCount: rests[index]?.firstEvent ?? 0 })
     openings.set(index, createOpeningSlide(run.state.getState().scenario, frame, title))
   }
   const isExcerpt = isCutShort || extent.from !== undefined
@@ -88,19 +88,18 @@ async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExt
   let laterRounds = 0
   player.setLogWindow(FROZEN_LOG_WINDOW)
   await player.settled()
-  await player.jumpToRest('beat', from)
-  for (let position = from; rests.length < MAX_RESTS; ) {
-    const rest = await findNextRest(run, position, () => signal?.aborted === true)
+  await player.seek({ cursor: from, telling: player.steppingSchedule.telling, rest: 'beat' })
+  while (rests.length < MAX_RESTS) {
+    const next = await findAdjacentRest(run, 1, () => signal?.aborted === true)
     signal?.throwIfAborted()
     // This also tells a failed simulation from an idle one.
-    const { settings, eventCount } = await fetchFrame(run, rest ?? position)
+    const { settings, eventCount } = await fetchFrame(run, next.cursor)
     const settledAt = endsAt + SETTLING.timeouts * settings.electionTimeoutMax
-    if (rest === null || rest.at > settledAt) break
-    await player.jumpToRest(rest.kind, rest)
-    position = { ...player.getMoment()?.position, at: Math.floor(player.now) }
+    if (next.rest === 'heartbeats' || next.cursor.at > settledAt) break
+    await player.seek(next)
     const shown = readRest(run)
     if (shown === null) continue
-    if (rest.at > endsAt && !shown.isStuck && ROUND_TOPICS.includes(shown.topic)) laterRounds++
+    if (next.cursor.at > endsAt && !shown.isStuck && ROUND_TOPICS.includes(shown.topic)) laterRounds++
     // Split votes usually end by chance, so their outcome is worth waiting for.
     if (shown.topic === 'splitVote') laterRounds = 0
     if (laterRounds > SETTLING.rounds) break
@@ -116,9 +115,9 @@ async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExt
 /** Returns a slide about what the last rest leaves unsettled, unless that is the rest's own subject. */
 async function readUnsettledEnd(run: Run, last: RestSlides | undefined): Promise<RestSlides | null> {
   if (last === undefined || last.isStuck || last.topic === 'violation') return null
-  const { latencyMax } = (await fetchFrame(run, { at: last.step.at })).settings
+  const { latencyMax } = (await fetchFrame(run, cursorAt(last.step.at))).settings
   const at = micros(last.step.at + 2 * latencyMax)
-  const slide = createClosingSlide(last.step, await fetchFrame(run, { at }), at)
+  const slide = createClosingSlide(last.step, await fetchFrame(run, cursorAt(at)), at)
   return slide && { ...last, ...slide, short: undefined, isKey: false, isStuck: true }
 }
 
@@ -158,7 +157,7 @@ function createShortSlide(run: Run, told: Beat, moment: PlaybackMoment, slide: R
   }
 }
 
-async function fetchFrame(run: Run, position: PlaybackPosition): Promise<Frame> {
+async function fetchFrame(run: Run, position: Cursor): Promise<Frame> {
   const frame = await run.frameAt(toSeekPosition(position), FROZEN_LOG_WINDOW)
   if (frame === null) throw new Error('the simulation has failed')
   return frame

@@ -2,14 +2,14 @@ import { least } from 'd3-array'
 import { LOOK_AHEAD_EVENTS } from '#analysis/story/look-ahead.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { LessonProblem } from '#content/lessons/markdown/check-lesson.ts'
-import { STAGE_NAMES } from '#content/lessons/markdown/stage.ts'
+import { getStageName } from '#content/lessons/markdown/stage.ts'
 import { timeSyntax } from '#content/lessons/markdown/values.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { NULL_CHECKER, SimulationHistory } from '#core/simulation/history/history.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
-import { findStageRest, getStepStage } from '#engine/client/schedule/stage-rests.ts'
+import { findStageRest, getRestStage } from '#engine/client/schedule/stage-rests.ts'
 
 /** A step that lies further into its run is not checked, because that would block the page. */
 const MAX_EVENTS = 20_000
@@ -34,10 +34,10 @@ export function findStageProblems(step: LessonStep): LessonProblem[] {
     const schedule = new PlaybackSchedule(scene.settings, { level: 'detail', unit: 'stage', selected })
     schedule.extend({ facts, messages, knownEventCount: Infinity })
     if (findStageRest(schedule, { at, eventCount }, stage) !== null) return []
-    for (const beat of schedule.beats) if (getStepStage(beat) === stage) times.push(beat.rest.at)
+    for (const beat of schedule.beats) if (getRestStage(beat) === stage) times.push(beat.rest.at)
   }
   const nearest = least(times, (time) => Math.abs(time - at))
-  const name = STAGE_NAMES[stage]
+  const name = getStageName(stage)
   const sentence =
     nearest === undefined
       ? t(

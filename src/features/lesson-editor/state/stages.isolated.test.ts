@@ -80,7 +80,7 @@ test('moving a step takes the stage at the playhead, or clears it', async () => 
   const stepper = await Stepper.open(getShownStep(draft)?.scene ?? expect.unreachable())
   const { run } = stepper
   const moveHere = () => getShownStep(updateStep(draft, getPlayheadPosition(run)))
-  await run.player.seek({ kind: 'time', at: millis(30) }, 'match')
+  await run.player.seek({ at: millis(30), skip: null, stage: 'match' })
   await stepper.press(1, 1)
   expect(moveHere()).toMatchObject({ at: millis(30), stage: 'delete' })
   await run.player.seek({ kind: 'time', at: millis(35) })
@@ -97,10 +97,10 @@ test('a pause at Auto speed keeps the stage that is being read, and nothing that
   const { player } = stepper.run
   await player.seek({ kind: 'time', at: millis(500) })
   const learn = player.schedule.beats.find(({ stage }) => stage === 'learn') ?? expect.unreachable()
-  await player.seekToViewingTime(learn.endMs - 1)
+  await player.seek({ schedule: player.schedule, viewingMs: learn.endMs - 1 })
   expect(player.now).toBeGreaterThan(learn.position.at)
   expect(getCaptionPosition(stepper.run)).toMatchObject({ at: learn.position.at, stage: 'learn' })
   const crash = player.schedule.beats.at(-1) ?? expect.unreachable()
-  await player.seekToViewingTime(player.schedule.viewingTimeOfEvent(crash) - 1)
+  await player.seek({ schedule: player.schedule, viewingMs: player.schedule.viewingTimeOfEvent(crash) - 1 })
   expect(getPlayheadPosition(stepper.run)).toEqual({ at: millis(457), skip: 0 })
 })

@@ -3,9 +3,9 @@
 
 import { ChartScatter } from 'lucide-react'
 import { createContext, memo, type ReactNode, use, useEffect, useLayoutEffect, useRef, useState } from 'react'
-import type { StepPosition } from '#analysis/episodes/step-stages.ts'
 import type { Lesson, LessonStep, TitleSlideFields } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -18,7 +18,7 @@ import { EditorContext } from './editor-context.ts'
 import './lesson-editor.css'
 
 /** Resolves to a frozen run at a moment, or to `null` if simulating fails or `signal` aborts before it starts. */
-type Capture = (scene: Scenario, moment: StepPosition, signal: AbortSignal) => Promise<Run | null>
+type Capture = (scene: Scenario, moment: Bookmark, signal: AbortSignal) => Promise<Run | null>
 
 const CaptureContext = createContext<Capture | null>(null)
 

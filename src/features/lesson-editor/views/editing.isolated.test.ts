@@ -200,7 +200,7 @@ describe('the live cluster', () => {
     const { session, run } = await connect()
     const crash = scriptItemAtMs(50, crashServer(2))
     const patches = [{ op: 'add' as const, path: ['script', 1], value: crash }]
-    run.state.setState((state) => applyEditOperation(state, { patches, before: crash, after: crash }))
+    run.state.setState(applyEditOperation(run.state.getState(), { patches, before: crash, after: crash }))
     expect(run.keepsLaterInterventions).toBe(true)
     expect(session.state.getState().text).toContain('50 ms: crash S2')
     expect(list(session, 'needsReview').map(Boolean)).toEqual([false, true])

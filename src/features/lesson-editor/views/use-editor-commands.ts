@@ -4,7 +4,6 @@ import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { isBeforePosition } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
 import { notePresentedFromEditor } from '#services/lessons/return-to-editor.ts'
@@ -87,7 +86,7 @@ function addMoment(session: EditorSession, run: Run): void {
     session.edit((draft) => {
       const scene = getShownStep(draft)?.scene ?? null
       if (scene === null) return draft
-      return insertMoment(draft, captureMoment(run, scene), (step) => isBeforePosition(run, step))
+      return insertMoment(draft, captureMoment(run, scene), (step) => run.player.compareTo(step) < 0)
     }),
   )
 }

@@ -6,10 +6,9 @@
 // sends `ping` when it starts, so that a speaker window that is already open says `hello` again.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
-import type { Rest } from '#engine/client/run/find-rest.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
@@ -21,14 +20,9 @@ import type { UpcomingSlide } from '../control/navigation.ts'
 export interface PresentationStatus {
   /** The scenario being presented, or `null` if it is unchanged since the previous message. */
   readonly scenario: Scenario | null
-  /** How far the scenario has been simulated. */
-  readonly position: StoredPosition
+  /** What the audience sees. An action in the speaker window, such as a crash, applies to exactly that. */
+  readonly position: Bookmark
   readonly playback: PlaybackStatus
-  /**
-   * Where Step forward or Step back has stopped, or where playback is partway through showing an event. This is more
-   * exact than `position`. It is `null` at all other times.
-   */
-  readonly rest: Rest | null
   /** The tab of the debugger pane, or `null` if that is closed. While it is open, arrow keys move by single events. */
   readonly debuggerTab: PersistentDebuggerTab | null
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
@@ -48,8 +42,11 @@ export interface PresentationStatus {
   readonly commands: readonly UiCommandId[]
 }
 
-/** The message that the audience window sends on connecting. An open speaker window replies with `hello`. */
-type Ping = 'ping'
+/**
+ * The audience window sends `ping` on connecting, and an open speaker window replies with `hello`. It sends `busy` in
+ * place of a status while an edit has yet to be shown.
+ */
+type Ping = 'ping' | 'busy'
 
 /** A message from the speaker window to the audience window. */
 export type PresenterCommand =

@@ -4,9 +4,10 @@
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { withTelling } from '#core/scenario/bookmark.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { Rest } from '#engine/client/run/find-rest.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { findSelectedServer } from '#engine/client/run/state.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
 import { getPlaybackStatus, seekToViewingTime } from '#services/actions/playback.ts'
 import { replayEpisode } from '#services/actions/replay.ts'
@@ -93,10 +94,13 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
     null
   const publish = () => {
     const { frame, scenario } = run.state.getState()
+    const position = run.player.getBookmark()
+    if (!isConnected || position === null || frame === null) return
     // A frame from before an edit would rewind the speaker window, which drops the actions that wait there.
-    if (!isConnected || frame === null || !run.isCurrentFrame(frame)) return
+    if (!run.isCurrentFrame(frame)) return channel.send('busy')
     const lessonState = getLessonStore(run).getState()
-    const status = getStatus(run, run.player.currentPosition(frame))
+    // The speaker window has a selection of its own.
+    const status = getStatus(run, withTelling(position, findSelectedServer(run.state.getState())))
     // The scenario and the lesson are large, so `null` is sent in their place while they are unchanged.
     const changes = {
       scenario: scenario === lastSent?.scenario ? null : scenario,
@@ -174,7 +178,6 @@ function getStatus(run: Run, position: Status['position']): Status {
   return {
     position,
     playback: getPlaybackStatus(run),
-    rest: getExactStop(run, position),
     debuggerTab: getDebuggerStore(run).getState().tab,
     nextLabel: getPresentationNextLabel(run),
     upcoming: getUpcomingSlide(run),
@@ -183,19 +186,4 @@ function getStatus(run: Run, position: Status['position']): Status {
     hasDialog: uiStore.getState().dialog !== null,
     commands: listUiCommandStates(run).flatMap(({ id, isEnabled }) => (isEnabled ? [id] : [])),
   }
-}
-
-/**
- * Returns exactly where playback has stopped, which `position` cannot do inside an event. Returns `null` unless
- * playback is at a stage, or the presenter is using Step forward or Step back.
- */
-function getExactStop(run: Run, position: Status['position']): Rest | null {
-  const { stepping, stage, frame } = run.state.getState()
-  // Ordinary playback also pauses at stages. Those are reported too, so that an action in the speaker window, such as
-  // a crash, applies to exactly what the audience sees.
-  if (stepping === null && stage === undefined) return null
-  const kind = stepping ?? 'beat'
-  const isAfterAllEventsAtTime = position.skip === null
-  const eventCount = isAfterAllEventsAtTime ? undefined : frame?.eventCount
-  return { kind, at: position.at, eventCount, stage }
 }

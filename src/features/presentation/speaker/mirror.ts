@@ -3,13 +3,11 @@
 // forwarded, and the audience window then repeats it.
 
 import { dequal } from 'dequal'
-import type { LessonStep } from '#content/lessons/lesson.ts'
 import { moveView, type Scenario } from '#core/scenario/scenario.ts'
-import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#services/actions/playback.ts'
 import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
-import { getCurrentStep, getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
+import { getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import { getDebuggerStore } from '#ui/hooks/debugger-state.ts'
 import {
@@ -34,6 +32,7 @@ export function mirrorPresentation(
   const store = getLessonStore(run)
   let audienceState = store.getState()
   let isSuspended = false
+  let latestStatus: PresentationStatus | undefined
   // This copy stays paused, so have it report the audience window's playback status as its own. Until the first
   // message arrives, assume that playback is waiting at a slide.
   let playback: PlaybackStatus = 'pausedBySlide'
@@ -42,6 +41,8 @@ export function mirrorPresentation(
   const channel = openSpeakerWindowChannel(PEER, id, (status) => {
     // The audience window has just started or reloaded, so connect again.
     if (status === 'ping') return channel.send({ kind: 'hello' })
+    if (status === 'busy') return latestStatus && onStatus(latestStatus)
+    latestStatus = status
     const { lesson, ...progress } = status.lessonState ?? audienceState
     // Each message with a lesson state brings a new copy of the lesson. Keep the old object if the two are equal,
     // because lessons are compared by identity.
@@ -51,7 +52,7 @@ export function mirrorPresentation(
     }
     isSuspended = status.isSuspended
     playback = status.playback
-    showPosition(run, status, getCurrentStep(audienceState))
+    showPosition(run, status)
     getDebuggerStore(run).setState({ tab: status.debuggerTab })
     showLesson()
     onStatus(status)
@@ -110,19 +111,12 @@ const toLocalLessonState = (state: LessonState, { isSuspended }: { isSuspended: 
 })
 
 /** Brings `run` to the audience window's scenario and position. */
-function showPosition(run: Run, status: PresentationStatus, step: LessonStep | undefined): void {
-  const { scenario: newScenario, position, rest } = status
+function showPosition(run: Run, { scenario: newScenario, position }: PresentationStatus): void {
   const hasSameHistory =
     newScenario === null ||
     dequal(pickSimulationConfig(newScenario), pickSimulationConfig(run.state.getState().scenario))
-  // Seeking to the step's stage makes this window follow the same repair as the audience's.
-  const stage = rest?.at === step?.at ? step?.stage : undefined
-  // The exact stop can be found only once its event has been simulated, so seek first if the run is not that far yet.
-  const needsSeek = rest === null || run.records.simulatedTo < rest.at || stage !== undefined
-  if (!hasSameHistory) void run.open({ ...newScenario, view: moveView({ selection: null }, position, stage) })
-  else if (needsSeek) void run.player.seek(toRunPosition(position), stage)
-  // `withSettledFrame` waits until the opening or seek above has finished.
-  if (rest !== null) run.withSettledFrame(() => void run.player.jumpToRest(rest.kind, rest))
+  if (hasSameHistory) void run.player.seek(position)
+  else void run.open({ ...newScenario, view: moveView({ selection: null }, position) })
 }
 
 /** Returns the parts of a scenario that determine its history. */

@@ -18,7 +18,7 @@ export function cancelRunComparison({ original, initialView }: RunComparison): v
   pausePlayback(original)
   setSelection(original, initialView.selection)
   endComparison()
-  void original.player.seek(toRunPosition(initialView), initialView.stage)
+  void original.player.seek(initialView)
 }
 
 /** Ends the comparison and replaces the original scenario with the what-if scenario, as one undoable edit. */

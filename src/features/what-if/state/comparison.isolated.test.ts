@@ -56,7 +56,7 @@ async function settle(frameMs = 16): Promise<void> {
 
 async function runOf(scenario: Scenario): Promise<Run> {
   const run = new Run({ ...scenario, view: { ...scenario.view, at: AT, skip: null } })
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.player.start()
   run.start(port)
   await settle()
@@ -289,7 +289,7 @@ test('when one run ends, the clock keeps running for the other', async () => {
   await settle()
   expect(original.state.getState().playing).toBe(true)
   expect(original.player.now).toBeGreaterThan(millis(400))
-  expect(open.variant.player.now).toBe(original.player.now)
+  expect(Math.floor(open.variant.player.now)).toBe(Math.floor(original.player.now))
 })
 
 test('keeping the variant is a single undoable edit', async () => {

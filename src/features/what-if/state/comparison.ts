@@ -4,9 +4,7 @@ import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import { type ClusterStateDiff, diffClusterStates } from '#analysis/compare/state-diff.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { moveView, type Scenario, type ScenarioViewState } from '#core/scenario/scenario.ts'
-import { type RunPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
-import type { SharedPlaybackClock } from '#engine/client/run/shared-clock.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
@@ -33,9 +31,6 @@ export interface RunComparison {
   close(): void
 }
 
-/** The `Frame.epoch` with which a new run starts. */
-const INITIAL_EPOCH = 0
-
 /**
  * Starts a what-if run that plays in sync with the original. The caller must close the returned comparison.
  * @param makePort Starts the variant's worker.
@@ -47,7 +42,7 @@ export function startRunComparison(
 ): RunComparison {
   const shown = getViewStateToSave(original)
   // Compared runs show whole events.
-  const view = moveView(shown, shown)
+  const view = moveView(shown, { at: shown.at, skip: shown.skip })
   // The panes are small, so a selection's popover would cover other servers.
   setSelection(original, null)
   cancelWaitingActions(original)
@@ -67,16 +62,20 @@ export function startRunComparison(
   if (savedHistory !== null) void variant.open(savedHistory.scenario, savedHistory)
   // A what-if intervention is inserted into the script. Normally, adding one discards all the later ones.
   variant.keepsLaterInterventions = true
-  copyPlaybackState(original, variant, { includesFrame: savedHistory === null })
-  variant.player.follow(createSharedClock(original, variant))
+  const stopFollowing = variant.player.follow(original.player)
+  const { frame, autoRate } = original.state.getState()
+  variant.state.setState({ autoRate })
+  // Show the original's frame until the variant's own worker responds.
+  if (savedHistory === null && frame !== null && original.isCurrentFrame(frame))
+    variant.player.showCopyOf(original.player, frame)
   if (whatIf.intervention !== undefined) addIntervention(variant, whatIf.intervention)
   variant.player.start()
   variant.start(makePort)
   const { differences, stop } = trackRunDifferences(original, variant)
-  const cleanups = [stop, ...linkRuns(original, variant)]
+  const cleanups = [stop, stopFollowing, ...linkRuns(original, variant)]
   // The original may have reopened elsewhere after a reload, as in a lesson. Seek to where the comparison was saved.
   const savedView = savedHistory?.scenario.view
-  if (savedView !== undefined && savedView.at !== view.at) void original.player.seek(toRunPosition(savedView))
+  if (savedView !== undefined && savedView.at !== view.at) void original.player.seek(savedView)
   startRequestedPlayback(original, whatIf)
   return {
     original,
@@ -91,23 +90,8 @@ export function startRunComparison(
   }
 }
 
-/**
- * Gives the variant the original's play state and speed (`autoRate`). With `includesFrame`, the variant also shows the
- * original's frame until its own worker responds.
- */
-function copyPlaybackState(original: Run, variant: Run, { includesFrame }: { includesFrame: boolean }): void {
-  const { frame, playing, autoRate } = original.state.getState()
-  const canReuseFrame = frame !== null && includesFrame && original.isCurrentFrame(frame)
-  variant.state.setState({
-    playing,
-    autoRate,
-    ...(canReuseFrame && { frame: { ...frame, epoch: INITIAL_EPOCH } }),
-  })
-}
-
 /** Makes the two runs react to each other. Returns the functions that undo this. */
 const linkRuns = (original: Run, variant: Run): (() => void)[] => [
-  original.player.playUntilEndOf(variant.player),
   syncState(original, variant),
   syncState(variant, original),
   pauseOnViolation(original, variant),
@@ -118,80 +102,19 @@ const linkRuns = (original: Run, variant: Run): (() => void)[] => [
 function startRequestedPlayback(original: Run, whatIf: ComparisonOptions): void {
   if (whatIf.autoplay === true) autoplay(original)
   if (whatIf.until !== undefined)
-    void original.player.playTo(positionAt(whatIf.until), { maxMs: MAX_PLAYBACK_MS })
+    void original.player.playTo({ kind: 'time', at: whatIf.until }, { maxMs: MAX_PLAYBACK_MS })
 }
 
 /** Whether the run's current frame is the end of its simulation. */
 export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?.end ?? null) !== null
 
-const positionAt = (at: Micros) => ({ kind: 'time', at }) as const
-
 /** If a comparison has a time to play `until`, playback speeds up to get there within this many ms. */
 const MAX_PLAYBACK_MS = 30_000
 
-/** Returns the clock that the variant follows, which reads and moves the original's player. */
-function createSharedClock(original: Run, variant: Run): SharedPlaybackClock {
-  // The variant's event counts mean nothing to the original, so they are converted to times.
-  const toTimePosition = (position: RunPosition) =>
-    position.kind === 'time' ? position : positionAt(estimateTimeAfterEvents(variant, position.eventCount))
-  return {
-    getTime: () => getTimeForVariant(original, variant),
-    seek: (position) => original.player.seek(toTimePosition(position)),
-    playTo: (position, options) => original.player.playTo(toTimePosition(position), options),
-  }
-}
-
-/** The `eventCountAtTime` that includes every event at that time. A stored position writes this as `null`. */
-const ALL_EVENTS = undefined
-
-/** Returns where the variant should be: the time `now` (µs), and how many events at exactly that time have run. */
-function getTimeForVariant(original: Run, variant: Run): ReturnType<SharedPlaybackClock['getTime']> {
-  const { now } = original.player
-  const { frame, positionAfterEdit } = original.state.getState()
-  // While the original loads a new or edited scenario, its frame is stale. Use the position at which it will open.
-  if (frame === null || !original.isCurrentFrame(frame)) {
-    const { at, skip: eventCountAtTime } = positionAfterEdit
-    return { now: at, eventCountAtTime: eventCountAtTime ?? ALL_EVENTS }
-  }
-
-  // During a long seek, the original shows intermediate frames. Send the variant straight to the target, because an
-  // edit made meanwhile applies at the variant's position.
-  const { seekTarget } = original.player
-  const isIntermediateFrame = !frame.isSeekDone
-  if (isIntermediateFrame && original.player.isSeeking() && seekTarget?.kind === 'time')
-    return { now: seekTarget.at, eventCountAtTime: seekTarget.eventCountAtTime }
-
-  const { at, skip: originalEventCount } = original.player.currentPosition(frame)
-  if (originalEventCount === null) return { now, eventCountAtTime: ALL_EVENTS }
-  // Each extra intervention at this exact time adds one event to the variant.
-  const extraEventCount = Math.max(0, countInterventionsAt(variant, at) - countInterventionsAt(original, at))
-  return { now, eventCountAtTime: originalEventCount + extraEventCount }
-}
-
-const countInterventionsAt = ({ state }: Run, at: number): number =>
-  state.getState().scenario.script.filter((item) => item.at === at).length
-
-/**
- * Estimates the simulated time at which a run has processed the given number of events, using its recorded messages and
- * facts. The latest record gives the time, or else it is 0.
- */
-function estimateTimeAfterEvents({ records }: Run, eventCount: number): Micros {
-  const message = records.messages.findLast(({ event }) => event < eventCount)
-  const fact = records.facts.findLast(({ event }) => event < eventCount)
-  if (message !== undefined && (fact === undefined || message.event > fact.event)) return message.sentAt
-  return fact?.at ?? (0 as Micros)
-}
-
 /** The parts of a run's state that are kept equal in both runs. */
-const SHARED_KEYS = [
-  'playing',
-  'isFrozen',
-  'stepping',
-  'autoRate',
-  'selection',
-] as const satisfies readonly (keyof RunState)[]
+const SHARED_KEYS = ['isFrozen', 'autoRate', 'selection'] as const satisfies readonly (keyof RunState)[]
 
-/** Copies changes of playback state and selection from one run to the other. Returns an unsubscribe function. */
+/** Copies changes of the shared parts from one run to the other. Returns an unsubscribe function. */
 function syncState(from: Run, to: Run): () => void {
   return from.state.subscribe((state, before) => {
     const target = to.state.getState()

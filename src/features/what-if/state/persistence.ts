@@ -1,3 +1,4 @@
+import { decodeBookmark, type Encoded, encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { serializeEditJournal } from '#services/persistence/scenario-repository.ts'
@@ -22,9 +23,9 @@ interface SavedComparison {
   /** JSON lines: first the variant's initial scenario, then one line for each edit. */
   readonly journal: string
   /** The playback position and selection at the time of saving. */
-  readonly view: ScenarioViewState
+  readonly view: Encoded<ScenarioViewState>
   /** The playback position and selection when the comparison began. */
-  readonly begun: ScenarioViewState
+  readonly begun: Encoded<ScenarioViewState>
   readonly title?: string | undefined
 }
 
@@ -44,8 +45,8 @@ export function autosaveRunComparison(
     const saved: SavedComparison = {
       place: currentLocationKey(),
       journal,
-      view: getViewStateToSave(variant),
-      begun: initialView,
+      view: encodeBookmark(getViewStateToSave(variant)),
+      begun: encodeBookmark(initialView),
       title,
     }
     safeSessionStorage.set(COMPARISON_STORAGE_KEY, JSON.stringify(saved))
@@ -77,7 +78,8 @@ function clearSavedComparison(): void {
 export async function restoreSavedRunComparison(): Promise<boolean> {
   const saved = readSavedComparison()
   if (saved === null) return false
-  const { place, journal, view, begun: initialView, title } = saved
+  const { place, journal, view, begun, title } = saved
+  const initialView = decodeBookmark(begun) as ScenarioViewState
   const { parseEditJournal } = await import('#services/persistence/journal.ts')
   const parsed = parseEditJournal(journal, view)
   if (place !== currentLocationKey() || !parsed.ok) return false

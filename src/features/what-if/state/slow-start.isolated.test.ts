@@ -23,7 +23,7 @@ async function runFrames(...workers: InProcessSimulationWorker[]): Promise<void>
 test('playback waits for a what-if run whose worker is slow to start', async () => {
   const [fast, slow] = [new InProcessSimulationWorker(), new InProcessSimulationWorker()]
   const original = new Run({ ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: AT, skip: null } })
-  original.state.setState({ playing: false })
+  original.player.pause()
   original.player.start()
   original.start(() => fast)
   await runFrames(fast)

@@ -5,8 +5,8 @@
 
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
 import type { Size } from '../../cluster/scene/geometry.ts'
@@ -45,13 +45,6 @@ export function progressOf({ moment, isStill }: FigureOptions, record: EventTime
 export const colorTermOf = ({ omitted }: FigureOptions, term: number): number =>
   omitted.includes('terms') ? 1 : term
 
-/** Lists each server's first status and its changes up to the moment, in order. */
-export const listStatusChanges = ({ statusChanges, frame }: PlaybackMoment): ServerStatusChange[] =>
-  statusChanges.slice(
-    0,
-    countLeadingMatches(statusChanges, ({ event }) => event < frame.eventCount),
-  )
-
 /** A recorded fact of a known kind. */
 export type FactRecordOf<Kind extends FactRecord['fact']['kind']> = FactRecord & {
   readonly fact: { readonly kind: Kind }
@@ -59,19 +52,19 @@ export type FactRecordOf<Kind extends FactRecord['fact']['kind']> = FactRecord &
 
 /** Lists the facts of some kinds in order, from the event with the index `fromEvent` up to the moment. */
 export function listFacts<Kind extends FactRecord['fact']['kind']>(
-  { facts, factCount }: PlaybackMoment,
+  { facts }: PlaybackMoment,
   kinds: readonly Kind[],
   fromEvent = -Infinity,
 ): FactRecordOf<Kind>[] {
   const first = countLeadingMatches(facts, ({ event }) => event < fromEvent)
   return facts
-    .slice(first, factCount)
+    .slice(first)
     .filter((record): record is FactRecordOf<Kind> => kinds.includes(record.fact.kind as Kind))
 }
 
 /** Returns the index of the first event whose animation may still be running. */
 export function findFirstMovingEvent(options: FigureOptions): number {
   const { facts, frame } = options.moment
-  const isDone = (record: FactRecord) => record.event < frame.eventCount && progressOf(options, record) === 1
+  const isDone = (record: FactRecord) => progressOf(options, record) === 1
   return facts[countLeadingMatches(facts, isDone)]?.event ?? frame.eventCount
 }

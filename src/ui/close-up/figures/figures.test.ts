@@ -1,5 +1,6 @@
 import { cross, range } from 'd3-array'
 import { beforeAll, describe, expect, test } from 'vitest'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -12,7 +13,7 @@ import {
   membershipChange,
   partitionNetwork,
 } from '#core/simulation/model/script-builders.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import {
@@ -55,7 +56,7 @@ const draw = (ids: FigureId[], moment: PlaybackMoment, options: Partial<FigureOp
 function momentAt(scenario: Scenario, ms: number): PlaybackMoment {
   const playback = new HeadlessPlayback(scenario, { window: WINDOW, unit: 'event' })
   playback.frameAt({ kind: 'time', at: millis(ms + 500) })
-  return playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms) }))
+  return playback.momentAt(playback.schedule.viewingTimeOf(cursorAt(millis(ms))))
 }
 
 const listShapes = <Kind extends FigureShape['kind']>({ shapes }: FigureScene, kind: Kind) =>

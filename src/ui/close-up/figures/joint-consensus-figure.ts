@@ -12,7 +12,7 @@ import { quorumSize } from '#core/bugs/bugs.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isSameConfiguration, isSameServerSet } from '#core/raft/model/configuration.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { fitText, tallyShape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
@@ -52,10 +52,10 @@ const MAX_RADIUS_EM = 1.4
 /** How far down its band each of these is centered, as a fraction. The tally is measured up from the bottom. */
 const CENTER_SHARE = { periodTitle: 0.55, axis: 0.45, setTitle: 0.6, tally: 0.58 } as const
 
-/** The stages of a change in order, each with its relative width in the chart. Time is not to scale. */
-const STAGE_WIDTHS = { old: 3, jointCreated: 2, jointCommitted: 0.7, newCreated: 2, newCommitted: 3 } as const
-type Stage = keyof typeof STAGE_WIDTHS
-const STAGES = Object.keys(STAGE_WIDTHS) as Stage[]
+/** The phases of a change in order, each with its relative width in the chart. Time is not to scale. */
+const PHASE_WIDTHS = { old: 3, jointCreated: 2, jointCommitted: 0.7, newCreated: 2, newCommitted: 3 } as const
+type Phase = keyof typeof PHASE_WIDTHS
+const PHASES = Object.keys(PHASE_WIDTHS) as Phase[]
 
 /** The latest membership change, as far as it has come in the log of `source`. */
 interface Change {
@@ -65,8 +65,8 @@ interface Change {
   readonly old: readonly ServerId[]
   /** The voters of C_new, or `null` if no change has been requested. Set even before the change's first entry. */
   readonly next: readonly ServerId[] | null
-  /** Has a key for each stage that has been reached. The value is when it began, or `undefined` if that is unknown. */
-  readonly stages: ReadonlyMap<Stage, EventTime | undefined>
+  /** Has a key for each phase that has been reached. The value is when it began, or `undefined` if that is unknown. */
+  readonly phases: ReadonlyMap<Phase, EventTime | undefined>
   /** The leader that stepped down because C_new leaves it out, and when it did. */
   readonly removedLeader: (EventTime & { readonly server: ServerId }) | undefined
 }
@@ -84,14 +84,14 @@ function findChange(moment: PlaybackMoment): Change | null {
   const findCommit = (record: typeof latestAppend) =>
     record &&
     listFacts(moment, ['Committed'], record.event).find(({ fact }) => fact.last >= record.fact.index)
-  const stages = new Map<Stage, EventTime | undefined>([['old', undefined]])
+  const phases = new Map<Phase, EventTime | undefined>([['old', undefined]])
   const isCommitted = members.index <= highestCommitIndex
 
   // The server is in C_old,new.
   if (members.next !== null) {
-    stages.set('jointCreated', latestAppend)
-    if (isCommitted) stages.set('jointCommitted', findCommit(latestAppend))
-    return { source, old: members.voters, next: members.next, stages, removedLeader: undefined }
+    phases.set('jointCreated', latestAppend)
+    if (isCommitted) phases.set('jointCommitted', findCommit(latestAppend))
+    return { source, old: members.voters, next: members.next, phases, removedLeader: undefined }
   }
 
   // The server is in C_old if no change of the voters is on record. It is also in C_old if it has been asked for a
@@ -100,22 +100,22 @@ function findChange(moment: PlaybackMoment): Change | null {
   const previous = latestAppend?.fact.oldConfiguration
   const haveVotersChanged = previous !== undefined && !isSameServerSet(previous.voters, members.voters)
   if (target !== null || latestAppend === undefined || !haveVotersChanged)
-    return { source, old: members.voters, next: target, stages, removedLeader: undefined }
+    return { source, old: members.voters, next: target, phases, removedLeader: undefined }
 
   // The server is in C_new. It got there through C_old,new, unless the change did not use joint consensus.
   if (previous.next !== null) {
     const jointAppend = appends.findLast(
       ({ event, fact }) => event <= latestAppend.event && isSameConfiguration(fact.configuration, previous),
     )
-    stages.set('jointCreated', jointAppend).set('jointCommitted', findCommit(jointAppend))
+    phases.set('jointCreated', jointAppend).set('jointCommitted', findCommit(jointAppend))
   }
-  stages.set('newCreated', latestAppend)
-  if (isCommitted) stages.set('newCommitted', findCommit(latestAppend))
+  phases.set('newCreated', latestAppend)
+  if (isCommitted) phases.set('newCommitted', findCommit(latestAppend))
   const stepDown = listFacts(moment, ['SteppedDown'], latestAppend.event).find(
     ({ fact }) => fact.why.kind === 'Removed',
   )
   const removedLeader = stepDown && { ...stepDown, server: stepDown.fact.server }
-  return { source, old: previous.voters, next: members.voters, stages, removedLeader }
+  return { source, old: previous.voters, next: members.voters, phases, removedLeader }
 }
 
 /** Returns the minimum size of Figure 11 in ems, at which either set has space for all the servers. */
@@ -152,7 +152,7 @@ export function buildJointConsensusFigure(options: FigureOptions): FigureScene {
     height: stretch * BAND_EM.set * fontSize,
   }
   return combineScenes(
-    { shapes: buildChart(options, change, chart, fontSize), description: describeStages(change) },
+    { shapes: buildChart(options, change, chart, fontSize), description: describePhases(change) },
     buildSets(options, change, area, fontSize),
   )
 }
@@ -164,20 +164,20 @@ interface Chart {
   /** The font size of everything but the configurations' names. */
   readonly smallSize: number
   readonly minFontSize: number
-  /** How far a stage has appeared, from 0 to 1. */
-  appearanceOf(stage: Stage): number
-  /** Where a stage starts. One that has not been reached starts at the right edge. */
-  xOf(stage: Stage): number
+  /** How far a phase has appeared, from 0 to 1. */
+  appearanceOf(phase: Phase): number
+  /** Where a phase starts. One that has not been reached starts at the right edge. */
+  xOf(phase: Phase): number
   /** The middle of a row, counted from the bottom. */
   yOf(row: number): number
 }
 
-function layOutChart(options: FigureOptions, { stages }: Change, area: Box, fontSize: number): Chart {
+function layOutChart(options: FigureOptions, { phases }: Change, area: Box, fontSize: number): Chart {
   const { minFontSize } = options
-  const appearanceOf = (stage: Stage) => (stages.has(stage) ? progressOf(options, stages.get(stage)) : 0)
-  const sumWidths = (some: readonly Stage[]) =>
-    sum(some, (stage) => appearanceOf(stage) * STAGE_WIDTHS[stage])
-  const shareBefore = (stage: Stage) => sumWidths(STAGES.slice(0, STAGES.indexOf(stage))) / sumWidths(STAGES)
+  const appearanceOf = (phase: Phase) => (phases.has(phase) ? progressOf(options, phases.get(phase)) : 0)
+  const sumWidths = (some: readonly Phase[]) =>
+    sum(some, (phase) => appearanceOf(phase) * PHASE_WIDTHS[phase])
+  const shareBefore = (phase: Phase) => sumWidths(PHASES.slice(0, PHASES.indexOf(phase))) / sumWidths(PHASES)
   const pitch = (area.height - BAND_EM.title * fontSize) / ROW_COUNT
   return {
     area,
@@ -185,17 +185,17 @@ function layOutChart(options: FigureOptions, { stages }: Change, area: Box, font
     smallSize: smallFontSize(options, fontSize),
     minFontSize,
     appearanceOf,
-    xOf: (stage) => lerp(area.x + NAME_WIDTH_EM * fontSize, rightOf(area), shareBefore(stage)),
+    xOf: (phase) => lerp(area.x + NAME_WIDTH_EM * fontSize, rightOf(area), shareBefore(phase)),
     yOf: (row) => area.y + area.height - (row + 0.5) * pitch,
   }
 }
 
 /** Builds the configurations over time, and the periods in which one of them can decide alone. */
 function buildChart(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureShape[] {
-  const { stages, removedLeader } = change
+  const { phases, removedLeader } = change
   const chart = layOutChart(options, change, area, fontSize)
   const { xOf, appearanceOf, smallSize } = chart
-  const hasJoint = stages.has('jointCreated')
+  const hasJoint = phases.has('jointCreated')
   const newRow = hasJoint ? 2 : 1
   const left = xOf('old')
   const right = rightOf(area)
@@ -235,13 +235,13 @@ function buildChart(options: FigureOptions, change: Change, area: Box, fontSize:
 }
 
 /**
- * Builds a configuration's name and its line up to the x coordinate `end`. The line is dashed from the stage `created`
- * to the stage `committed`, and solid from there. Builds nothing if `created` has not been reached.
+ * Builds a configuration's name and its line up to the x coordinate `end`. The line is dashed from the phase `created`
+ * to the phase `committed`, and solid from there. Builds nothing if `created` has not been reached.
  */
 function buildLine(
   { area, fontSize, smallSize, appearanceOf, xOf, yOf }: Chart,
   name: string,
-  { row, created, committed, end }: { row: number; created: Stage; committed: Stage; end: number },
+  { row, created, committed, end }: { row: number; created: Phase; committed: Phase; end: number },
 ): FigureShape[] {
   const y = yOf(row)
   const segment = (from: number, to: number, isDashed: boolean) => {
@@ -319,13 +319,13 @@ function buildStepDown(
 
 /** Builds the old and the new set of servers. The old set is centered until a change begins, and then slides left. */
 function buildSets(options: FigureOptions, change: Change, area: Box, fontSize: number): FigureScene {
-  const { old, next, stages } = change
+  const { old, next, phases } = change
   const gap = SET_EM.gap * fontSize
   const half = { ...area, width: (area.width - gap) / 2 }
-  const isJoint = stages.has('jointCreated')
-  const isNew = stages.has('newCreated')
+  const isJoint = phases.has('jointCreated')
+  const isNew = phases.has('newCreated')
   const catchUp = listFacts(options.moment, ['CatchUpStarted']).at(-1)
-  const changeStart = catchUp ?? stages.get(isJoint ? 'jointCreated' : 'newCreated')
+  const changeStart = catchUp ?? phases.get(isJoint ? 'jointCreated' : 'newCreated')
   const arrival = next === null ? 0 : progressOf(options, changeStart)
   const oldBox = { ...half, x: lerp(centerOf(area).x - half.width / 2, area.x, arrival) }
   const parts = [
@@ -446,10 +446,10 @@ function buildTally(options: FigureOptions, set: ServerSet, tally: Tally, captio
 }
 
 /** Describes the chart for screen readers. */
-function describeStages({ stages, removedLeader }: Change): string[] {
-  const describe = (configuration: string, created: Stage, committed: Stage) => {
-    if (stages.has(committed)) return [t('{configuration} is committed', { configuration })]
-    return stages.has(created) ? [t('{configuration} is not committed yet', { configuration })] : []
+function describePhases({ phases, removedLeader }: Change): string[] {
+  const describe = (configuration: string, created: Phase, committed: Phase) => {
+    if (phases.has(committed)) return [t('{configuration} is committed', { configuration })]
+    return phases.has(created) ? [t('{configuration} is not committed yet', { configuration })] : []
   }
   return [
     ...describe(NAMES.joint, 'jointCreated', 'jointCommitted'),

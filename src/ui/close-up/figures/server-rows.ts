@@ -45,11 +45,9 @@ export const measureServerRowsEm = (frame: Frame): number =>
 
 /** Centers the rows in an area. They glide to their new places when the network splits or heals. */
 export function layOutServerRows(options: FigureOptions, area: Box, fontSize: number): ServerRows {
-  const { frame, facts, factCount } = options.moment
+  const { frame, facts } = options.moment
   const after = stackRows(options, frame, area, fontSize)
-  const lastPartitionChange = facts.findLast(
-    ({ sidesBefore }, i) => i < factCount && sidesBefore !== undefined,
-  )
+  const lastPartitionChange = facts.findLast(({ sidesBefore }) => sidesBefore !== undefined)
   const progress = progressOf(options, lastPartitionChange)
   if (lastPartitionChange?.sidesBefore === undefined || progress === 1) return after
   // The rows are still moving. Lay them out for the network as it was before the change, and interpolate.

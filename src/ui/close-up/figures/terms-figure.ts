@@ -18,7 +18,7 @@ import { ROLE_NAMES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
 import { CROWNED_SPACING_RADII, MIN_RADIUS_EM, serverShape } from './discs.ts'
-import { type FigureOptions, type FigureScene, listStatusChanges, progressOf } from './figure.ts'
+import { type FigureOptions, type FigureScene, progressOf } from './figure.ts'
 import { buildTimeAxis, type FigureShape, lineShape, panelShape } from './figure-shapes.ts'
 
 /** The height of the bar under another figure. */
@@ -108,7 +108,7 @@ function placePhases(
   getMinWidthEm: (phase: Phase, term: Term) => number,
 ): PlacedPhase[] {
   const capacity = Math.max(1, Math.floor(area.width / (MIN_TERM_EM * fontSize)))
-  const terms = listTerms(listStatusChanges(options.moment), capacity + 1)
+  const terms = listTerms(options.moment.statusChanges, capacity + 1)
   // With one term too many, the oldest shrinks to nothing while the newest grows in.
   const newestStart = terms.at(-1)?.phases[0]?.start
   const oldestScale = terms.length > capacity ? 1 - progressOf(options, newestStart) : 1
@@ -317,7 +317,7 @@ function buildLane(
     const fraction = clamp((at - phase.start.at) / Math.max(1, phase.duration), 0, 1)
     return lerp(phase.x, phase.x + phase.width, fraction)
   }
-  const changes = listStatusChanges(moment).filter(({ server }) => server === id)
+  const changes = moment.statusChanges.filter(({ server }) => server === id)
   const { y } = centerOf(lane)
   return changes.flatMap((change, i): FigureShape[] => {
     const { role, state, term } = change

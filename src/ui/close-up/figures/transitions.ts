@@ -4,9 +4,9 @@
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerStatusChange } from '#core/simulation/history/records.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { formatServerName } from '../../components/format.ts'
-import { listFacts, listStatusChanges } from './figure.ts'
+import { listFacts } from './figure.ts'
 
 /** Where the figure draws a server: in a role's box, or among the crashed servers. */
 export type Place = 'crashed' | 'follower' | 'candidate' | 'leader'
@@ -39,7 +39,7 @@ const ARROWS: Readonly<Record<Place, Partial<Record<Place, readonly Arrow[]>>>> 
 
 /** Lists the transitions up to a moment, in order. */
 export function listTransitions(moment: PlaybackMoment): Transition[] {
-  const changes = listStatusChanges(moment)
+  const changes = moment.statusChanges
   const statusByServer: ServerStatusChange[] = []
   return changes.flatMap((after): Transition[] => {
     const before = statusByServer[after.server]

@@ -13,7 +13,7 @@ import type { CloseUpScene } from './scene.ts'
 import { type CloseUpOptions, combineScenes, fitFontSize, MARGIN_EM } from './scene.ts'
 
 /** The logs at one stage. */
-export interface Stage {
+export interface FigurePanel {
   /** Its letter. */
   readonly name: string
   readonly servers: readonly ServerViewModel[]
@@ -71,7 +71,7 @@ const countColumns = (logs: readonly ServerViewModel[]): number =>
 export function buildStagesScene(
   options: CloseUpOptions,
   name: string,
-  earlier: readonly Stage[],
+  earlier: readonly FigurePanel[],
 ): CloseUpScene {
   const { servers } = options
   const { fontSize, left, earlierCellEm, currentCellEm, currentColumns } = fitPanels(options, earlier)
@@ -101,7 +101,7 @@ export function buildStagesScene(
 }
 
 /** Chooses the font size and the widths of the entries so that the panels fit, and the `left` edge that centers them. */
-function fitPanels(options: CloseUpOptions, earlier: readonly Stage[]) {
+function fitPanels(options: CloseUpOptions, earlier: readonly FigurePanel[]) {
   const { servers, serversAtStep } = options
   const serversAtStageStart = earlier.at(-1)?.servers ?? []
   // The current panel is wide enough for the logs at the start and the end of its stage, so that the layout does not
@@ -135,7 +135,11 @@ interface PanelLayout {
   readonly isCurrent: boolean
 }
 
-function buildPanel(options: CloseUpOptions, { name, servers }: Stage, layout: PanelLayout): CloseUpScene {
+function buildPanel(
+  options: CloseUpOptions,
+  { name, servers }: FigurePanel,
+  layout: PanelLayout,
+): CloseUpScene {
   const { top, height, rowPitch, grid, isCurrent } = layout
   const { fontSize } = grid
   const x = grid.x - WIDTH_EM.gutter * fontSize

@@ -9,6 +9,7 @@ import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { crashServer, isolateServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { fakeRunState } from '#engine/client/run/testing/fake-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { undoEdit } from '#services/actions/edit.ts'
@@ -23,7 +24,7 @@ afterEach(cleanup)
 async function renderAt(ms: number, changes: Partial<Scenario> = {}) {
   const port = new InProcessSimulationWorker()
   const run = new Run({ ...FRESH_SCENARIO, ...changes, view: { ...FRESH_SCENARIO.view, at: millis(ms) } })
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.start(() => port)
   await port.respondToAll()
   render(
@@ -296,7 +297,7 @@ test('Drop others leaves one message of a broadcast, as one edit', { tags: 'slow
 
 test('nothing can be done to a run that has ended', async () => {
   const { run } = await renderAt(300)
-  act(() => run.state.setState(({ frame }) => ({ frame: { ...frame, end: {} } as Frame })))
+  act(() => fakeRunState(run, { frame: { ...run.state.getState().frame, end: {} } as Frame }))
   await waitFor(() => expect(enabledLabels()).toEqual(['More']))
 })
 

@@ -3,10 +3,10 @@
 // a function that ends it.
 
 import { useEffect, useState } from 'react'
-import type { Stage } from '#analysis/episodes/stages.ts'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
 import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { joinSentences } from '#core/i18n/join.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { COMMIT_BEFORE_LONGER_LOG_WINS, LEADER_THAT_CANNOT_HEAR } from '#analysis/causes/testing/cases.ts'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { millis } from '#core/base/ids.ts'
@@ -23,7 +24,7 @@ function captionAt(scenario: Scenario, ms: number, source?: Parameters<typeof bu
   const playback = new HeadlessPlayback(scenario, { unit: 'event' })
   playback.frameAt({ kind: 'time', at: millis(ms + 100) })
   const { schedule } = playback
-  const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
+  const moment = playback.momentAt(schedule.viewingTimeOf(cursorAt(millis(ms))))
   const subject = findCaptionSubject(moment, { playing: false }) ?? expect.unreachable()
   return buildCaptionText(subject, moment, source)
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import type { ClaimId } from '#content/narration/facts/claim.ts'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -11,6 +12,7 @@ import {
   put,
   shortRun,
 } from '#core/simulation/testing/short-scripts.ts'
+import { createPlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { isolate } from '#engine/worker/testing/examples.ts'
 import { findCaptionSubject } from './caption-subject.ts'
@@ -19,10 +21,12 @@ import { chooseCaption } from './caption-text.ts'
 /** Returns the caption's claim IDs 15 ms after S1's cluster meets `acts`, as if its events were `ageMs` old. */
 function readCaption(acts: Act[], ageMs: number, stepping: 'beat' | 'stuck' | null, source = {}) {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...shortRun({}, ELECT_S1, [50, ...acts]) })
-  const { schedule } = playback
+  const { schedule, records } = playback
   playback.frameAt({ kind: 'time', at: millis(65) })
-  const shown = playback.momentAt(schedule.viewingTimeOf({ at: millis(65) }))
-  const moment = { ...shown, viewingMs: (shown.beat?.viewingMs ?? 0) + ageMs }
+  const shown = playback.momentAt(schedule.viewingTimeOf(cursorAt(millis(65))))
+  const viewingMs = (shown.beat?.viewingMs ?? 0) + ageMs
+  const { frame, now } = shown
+  const moment = createPlaybackMoment({ frame, now, viewingMs, records, schedule, stepping, isAtRest: true })
   const subject = findCaptionSubject(moment, { playing: false, stepping }) ?? expect.unreachable()
   return chooseCaption(subject, moment, source).claims.map(({ id }) => id)
 }

@@ -1,12 +1,11 @@
 import type { Beat } from '#analysis/story/beat.ts'
-import { comparePositions } from '#analysis/story/position.ts'
 import { isEssentialFact, isFaultTopic } from '#analysis/story/topics.ts'
 import { findMostImportantFact } from '#content/narration/fact-highlights.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
 import { type FactRecord, isCutOrRestoration } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
@@ -55,44 +54,33 @@ export function findCaptionSubject(
   moment: PlaybackMoment,
   { playing = true, stepping = null }: Partial<Pick<RunState, 'playing' | 'stepping'>> = {},
 ): CaptionSubject | null {
-  const { beat, beatsInView, frame, position, schedule, transition, viewingMs } = moment
-  if (beat !== null && stepping === 'stuck' && !playing) return toCaptionSubject(beat, moment, 'stuck')
-  // Pausing Auto speed on the way to a beat's caption changes nothing.
-  const isOnTheWay =
-    stepping === null && schedule.telling.unit === 'stage' && beat !== (beatsInView[0] ?? null)
-  const isAtEvent = transition === 1 && position.at === frame.lastEventAt
-  const pausedEvent = !playing && isAtEvent && !isOnTheWay ? frame.lastEvent : null
-  if (pausedEvent !== null && !isPausedAtBeat(moment, stepping))
-    return findSubjectOfEvent(pausedEvent, moment)
-  if (beat === null) return findUntoldSubject(moment, moment.beatsInView.length === 0 ? moment.factCount : 0)
-  if (pausedEvent !== null || stepping === 'beat' || stepping === 'stuck')
-    return toCaptionSubject(beat, moment, 'chosen')
-  if (viewingMs < beat.endMs && stepping === null) {
+  const { beat, frame, position, transition, viewingMs, phase } = moment
+  if (phase === 'event' && frame.lastEvent !== null) return findSubjectOfEvent(frame.lastEvent, moment)
+  if (beat === null)
+    return findUntoldSubject(moment, moment.beatsInView.length === 0 ? moment.facts.length : 0)
+  if (phase === 'stuck') return toCaptionSubject(beat, moment, 'stuck')
+  const isByEvents = stepping === null && moment.schedule.telling.unit === 'event'
+  const isPausedAtEvent = isByEvents && !playing && transition === 1 && position.at === frame.lastEventAt
+  if (phase === 'new' && (isPausedAtEvent || stepping !== null)) {
+    const subject = toCaptionSubject(beat, moment, 'chosen')
+    // Moving by single events describes each event, also if it ends a beat whose headline is about an earlier one.
+    const isOther =
+      isByEvents &&
+      beat.position.eventCount === frame.eventCount &&
+      subject.record.event < frame.eventCount - 1
+    return isOther && frame.lastEvent !== null ? findSubjectOfEvent(frame.lastEvent, moment) : subject
+  }
+  if (phase === 'new') {
     const subject = toCaptionSubject(beat, moment, 'new')
     return { ...subject, neighbors: [...subject.neighbors, ...listInterruptedOutcomes(beat, moment)] }
   }
   const sampleAgeMs = (viewingMs - beat.endMs) % SAMPLE_INTERVAL_MS
   const sampledCount = countLeadingMatches(moment.facts, (record) => moment.ageOf(record) > sampleAgeMs)
-  const sample = findUntoldSubject(moment, Math.min(sampledCount, moment.factCount))
+  const sample = findUntoldSubject(moment, sampledCount)
   // A sample keeps the beat's `firstEvent`, so that screen readers do not announce it.
   return sample !== null && sample.firstEvent >= beat.position.eventCount
     ? { ...sample, firstEvent: beat.event }
     : toCaptionSubject(beat, moment, 'past')
-}
-
-/**
- * Whether the picture has turned to a beat whose caption is still to come, as when the first of three rivals has timed
- * out. Playback then leaves the previous beat's caption as it is, instead of rewording it for its last second.
- */
-export const isBetweenCaptions = ({ beat, beatsInView, viewingMs, frame }: PlaybackMoment): boolean =>
-  beat !== null && beat !== beatsInView[0] && viewingMs < beat.endMs && !frame.diagnosis?.standingCause
-
-/** Whether a pause at an event keeps the latest beat's caption. Moving by single events tells each of them instead. */
-function isPausedAtBeat(moment: PlaybackMoment, stepping: RunState['stepping']): boolean {
-  const { beat, position, schedule, frame } = moment
-  if (beat === null || comparePositions(position, beat.rest) > 0) return false
-  if (stepping !== null || schedule.telling.unit === 'stage') return true
-  return toCaptionSubject(beat, moment, 'chosen').record.event === frame.eventCount - 1
 }
 
 /**
@@ -157,10 +145,10 @@ function findUntoldSubject({ facts }: PlaybackMoment, count: number): CaptionSub
 }
 
 /** Returns the subject that consists of the last event alone. */
-function findSubjectOfEvent(lastEvent: DisplayedEvent, { facts, factCount }: PlaybackMoment): CaptionSubject {
+function findSubjectOfEvent(lastEvent: DisplayedEvent, { facts }: PlaybackMoment): CaptionSubject {
   const first = countLeadingMatches(facts, ({ event }) => event < lastEvent.event)
-  const eventFacts = facts.slice(first, factCount)
-  const record = pickHeadlineRecord(eventFacts, facts, factCount) ?? lastEvent
+  const eventFacts = facts.slice(first)
+  const record = pickHeadlineRecord(eventFacts, facts, facts.length) ?? lastEvent
   return { firstEvent: lastEvent.event, record, neighbors: eventFacts, phase: 'chosen' }
 }
 
@@ -184,7 +172,7 @@ export function toCaptionSubject(
     ({ event, fact }) => event === keyRecord.event && fact.kind !== 'TermAdopted',
   )
   const record =
-    pickHeadlineRecord([keyRecord, ...sameEventRecords], moment.facts, moment.factCount) ?? keyRecord
+    pickHeadlineRecord([keyRecord, ...sameEventRecords], moment.facts, moment.facts.length) ?? keyRecord
   return { firstEvent, record, neighbors, phase }
 }
 

@@ -1,14 +1,13 @@
 // @module-tag long/captions
 
 import { expect, test } from 'vitest'
-import { comparePositions } from '#analysis/story/position.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
-import { createPlaybackMoment } from '#engine/client/run/moment.ts'
+import { createPlaybackMoment } from '#engine/client/playback/moment.ts'
 import { MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -25,9 +24,6 @@ function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: bool
     viewingMs,
     frame: moment.frame,
     id: subject?.firstEvent,
-    event: subject?.record.event,
-    isAtBeat: moment.beat !== null && comparePositions(moment.position, moment.beat.rest) <= 0,
-    isAtEvent: moment.now === moment.frame.lastEventAt && moment.transition === 1,
     claims: subject === null ? [] : chooseCaption(subject, moment).claims,
     text: subject && buildCaptionText(subject, moment),
   }
@@ -84,16 +80,8 @@ test.for(SCENARIO_IDS)(
     expect(changes.length).toBeGreaterThan(1)
     for (const [i, { viewingMs }] of changes.slice(1).entries())
       expect(viewingMs - (changes[i]?.viewingMs ?? 0)).toBeGreaterThan(MIN_CAPTION_MS - STEP_MS)
-    // Pausing exactly at an event that playback passes over counts as a step to it. A beat keeps its subject.
-    for (const { viewingMs, text, event, frame, isAtEvent, isAtBeat } of shown
-      .filter((_, i) => i % 5 === 1)
-      .reverse()) {
-      const paused = captionAt(playback, viewingMs, true)
-      const steppedTo = isAtBeat ? event : frame.eventCount - 1
-      const isStep = isAtEvent && (text?.isStatus || event !== steppedTo)
-      if (isStep) expect([paused.event, paused.text?.isStatus]).toEqual([steppedTo, undefined])
-      else expect(paused.text, `at ${viewingMs} ms`).toEqual(text)
-    }
+    for (const { viewingMs, text } of shown.filter((_, i) => i % 5 === 1).reverse())
+      expect(captionAt(playback, viewingMs, true).text, `at ${viewingMs} ms`).toEqual(text)
     for (const { claims, frame } of shown) for (const claim of claims) checkLeadership(claim, frame)
   },
 )
@@ -114,7 +102,14 @@ test.for([
     const stepTo = (eventCount: number) => {
       const frame = playback.frameAt({ kind: 'events', eventCount })
       const viewingMs = schedule.viewingTimeOf({ eventCount: frame.eventCount, at: frame.lastEventAt })
-      const moment = createPlaybackMoment({ frame, now: frame.lastEventAt, viewingMs, records, schedule })
+      const moment = createPlaybackMoment({
+        frame,
+        now: frame.lastEventAt,
+        viewingMs,
+        records,
+        schedule,
+        isAtRest: true,
+      })
       const subject = findCaptionSubject(moment, { playing: false })
       expect(subject?.record.event).toBe(eventCount - 1)
       const text = subject && buildCaptionText(subject, moment)

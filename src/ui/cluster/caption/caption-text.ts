@@ -1,7 +1,6 @@
 // Puts the caption below the ring into words. While its subject is new, the caption describes those events. Later, it
 // switches to the cluster's status.
 
-import { isElectionStage } from '#analysis/episodes/stages.ts'
 import { findCategory, isUserCommandMilestone, type Topic } from '#analysis/story/topics.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import {
@@ -15,9 +14,10 @@ import { describeDuration, type EventSentence, formatSentenceParts } from '#cont
 import { MANUAL_CLIENT_ID, type Micros, type ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isElectionStage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { describeStage, describeStuckWrite } from './describe-stage.ts'
 import { describeSubject } from './describe-subject.ts'
@@ -188,7 +188,7 @@ const isShownAmidElections = (record: FactRecord): boolean =>
 function listStatusCaptions(moment: PlaybackMoment, source: RunSource): Caption[] {
   const statuses = describeClusterStatus(moment.frame, source)
   const latest = moment.facts
-    .slice(Math.max(0, moment.factCount - MAX_LOOKBACK), moment.factCount)
+    .slice(-MAX_LOOKBACK)
     .findLast(({ fact }) => fact.kind === 'Committed' || fact.kind === 'CommandDuplicated')
   if (latest?.fact.kind !== 'CommandDuplicated' || latest.fact.client !== MANUAL_CLIENT_ID) return statuses
   return [describeEvents(latest, [latest], moment, source), ...statuses.filter(({ isIdle }) => !isIdle)]

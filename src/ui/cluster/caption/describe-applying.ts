@@ -7,7 +7,7 @@ import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { listSkips } from '../selectors/skipped-commands.ts'
 
 /** The most entries that a sentence names by their commands. */
@@ -69,21 +69,16 @@ function listSkipsIn({ first, last }: Commit, moment: PlaybackMoment): FactOfKin
 }
 
 /** Lists a commit's entries as far as the frame has them, including those that the server has compacted since. */
-function listKnownEntries(
-  { server, first, last }: Commit,
-  { frame, facts, factCount }: PlaybackMoment,
-): LogEntry[] {
+function listKnownEntries({ server, first, last }: Commit, { frame, facts }: PlaybackMoment): LogEntry[] {
   const { entries = [], snapshot } = frame.servers[server - 1] ?? {}
   const compacted =
     (snapshot?.lastIncludedIndex ?? 0) < first
       ? []
-      : facts
-          .slice(0, factCount)
-          .flatMap(({ fact }) =>
-            fact.kind === 'SnapshotTaken' && fact.server === server && fact.last >= first
-              ? (fact.removed ?? [])
-              : [],
-          )
+      : facts.flatMap(({ fact }) =>
+          fact.kind === 'SnapshotTaken' && fact.server === server && fact.last >= first
+            ? (fact.removed ?? [])
+            : [],
+        )
   const known = [...entries, ...compacted]
   return range(first, last + 1).flatMap((index) => known.find((entry) => entry.index === index) ?? [])
 }

@@ -12,7 +12,7 @@ import { hasQuorum, listVoters } from '#core/raft/model/configuration.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { FactRecord, RecordOf } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject } from './caption-subject.ts'
 import { describeSubject } from './describe-subject.ts'
@@ -26,7 +26,7 @@ import { findTermAt } from './status/unsettled.ts'
  * @param ordinary The caption that these facts would have outside a stage.
  */
 export function describeElectionStage(
-  { stage, neighbors: records }: CaptionSubject,
+  { stage, firstEvent, neighbors: records }: CaptionSubject,
   moment: PlaybackMoment,
   ordinary: readonly Claim[],
 ): readonly Claim[] | null {
@@ -34,7 +34,7 @@ export function describeElectionStage(
   const record = records[0] as FactRecord
   const { fact } = record
   if (stage === 'vote') return describeBallots(records, moment)
-  if (stage === 'announce') return describeAnnouncement(fact, moment)
+  if (stage === 'announce') return describeAnnouncement(fact, firstEvent, moment)
   if (stage === 'timeOut' && 'rule' in fact) {
     const cause = ordinary[1] ?? explainByRandomTimeouts([record], moment)
     return [stageClaim('timesOut', { server: fact.server }), ...(cause ? [cause] : [])]
@@ -189,7 +189,7 @@ function describeVictory(
 function wasAskedAgain(
   voter: ServerId,
   { server, term }: FactOfKind<'BecameLeader'>,
-  { frame, facts, messages }: PlaybackMoment,
+  { facts, messages }: PlaybackMoment,
 ): boolean {
   const campaign = facts.findLast(
     ({ fact }) => fact.kind === 'BecameCandidate' && fact.server === server && fact.term === term,
@@ -197,7 +197,6 @@ function wasAskedAgain(
   const exchange = messages.filter(
     ({ from, to, copy, event }) =>
       event >= (campaign?.event ?? Infinity) &&
-      event < frame.eventCount &&
       copy === 0 &&
       ((from === server && to === voter) || (from === voter && to === server)),
   )
@@ -245,9 +244,13 @@ function describeDefeat({ id, currentTerm: term, members, peers }: ServerViewMod
   ]
 }
 
-function describeAnnouncement(fact: Fact, { request }: PlaybackMoment): Claim[] | null {
-  if (request?.message.kind !== 'AppendEntries') return null
-  const { from: leader, to: server, term } = request.message
+/** A heartbeat records no fact of its own, but the reply in its `event` shows who has received it. */
+function describeAnnouncement(fact: Fact, event: number, { messages }: PlaybackMoment): Claim[] | null {
+  const reply = messages.findLast(
+    (message) => message.event === event && message.kind === 'AppendEntriesReply',
+  )
+  if (reply === undefined || !('term' in fact)) return null
+  const [leader, server, term] = [reply.to, reply.from, fact.term]
   const values = { leader, server, term }
   const concession = fact.kind === 'YieldedToLeader' ? listFactClaims(fact).summary?.[0] : undefined
   return [stageClaim('announcesItself', values), concession ?? stageClaim('resetsTimer', values)]

@@ -6,7 +6,6 @@
 import { greatest, groups } from 'd3-array'
 import { dequal } from 'dequal'
 import { listResends } from '#analysis/episodes/resends.ts'
-import { isElectionStage, type Stage } from '#analysis/episodes/stages.ts'
 import {
   areConnected,
   canSendMessage,
@@ -22,9 +21,10 @@ import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
+import { isElectionStage, type Stage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject } from './caption-subject.ts'
@@ -182,10 +182,9 @@ function describeStoring(
   const isWriting = followers.some(({ writing }) => writing !== null && writing.durableIndex < fact.last)
   // A late request may already say that its entries are committed. One event then has two stages: the follower
   // stores the entries, and then learns of the commit. Between the two, do not say that it cannot apply them.
-  const isBetweenStages = moment.position.stage !== undefined
-  const nextFact = isBetweenStages ? moment.facts[moment.factCount]?.fact : undefined
-  const isAboutToApply = nextFact?.kind === 'CommitLearned' && nextFact.last >= fact.first
-  const isUnapplied = !isAboutToApply && followers.every(({ lastApplied }) => lastApplied < fact.first)
+  const isUnapplied = servers.every(
+    (id) => (moment.wholeFrame.servers[id - 1]?.lastApplied ?? 0) < fact.first,
+  )
   const headline = stageClaim(isWriting ? 'writeBeforeReplying' : 'storeAndReply', values)
   const leader = frame.servers[fact.leader - 1] as ServerViewModel
   if (leader.state !== 'up')

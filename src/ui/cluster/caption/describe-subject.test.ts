@@ -1,6 +1,7 @@
 // Examples of what a caption must not leave out.
 
 import { expect, test } from 'vitest'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
 import type { ClaimId } from '#content/narration/facts/claim.ts'
 import { millis } from '#core/base/ids.ts'
@@ -26,7 +27,7 @@ function captionAt(setup: SimulationConfig, ms: number) {
   // As after rewinding, the future is known, and must make no difference.
   playback.frameAt({ kind: 'time', at: millis(ms + 500) })
   const { schedule } = playback
-  const moment = playback.momentAt(schedule.viewingTimeOf({ at: millis(ms) }))
+  const moment = playback.momentAt(schedule.viewingTimeOf(cursorAt(millis(ms))))
   const subject = findCaptionSubject(moment) ?? expect.unreachable()
   return { ...buildCaptionText(subject, moment), claims: chooseCaption(subject, moment).claims }
 }

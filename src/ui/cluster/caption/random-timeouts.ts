@@ -3,7 +3,7 @@ import { CAPTION_UPDATES, describeFirstTimeouts } from '#content/narration/facts
 import type { Claim } from '#content/narration/facts/claim.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { type Fact, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
 /** After this many events, the records may no longer reach back to a run's first election. */
@@ -35,7 +35,8 @@ export function explainByRandomTimeouts(
     didAllTimeOutNaturally &&
     didOnlySomeTimeOut &&
     event < MAX_EVENTS_BEFORE_FIRST_ELECTION &&
-    findFirstRace(facts)?.event === event
+    // The stage of a timeout is shown before the candidacy that is its fact.
+    findFirstRace([...facts, first])?.event === event
   return isFirstRace ? describeFirstTimeouts(servers) : null
 }
 

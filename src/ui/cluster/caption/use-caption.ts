@@ -3,9 +3,7 @@
 
 import { useStore } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import type { Stage } from '#analysis/episodes/stages.ts'
-import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { hasInterventionsAhead } from '#engine/client/run/state.ts'
@@ -14,7 +12,7 @@ import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { type CaptionSubject, findCaptionSubject, isBetweenCaptions } from './caption-subject.ts'
+import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
 import type { CaptionText, RunSource } from './caption-text.ts'
 
 /** What the caption describes, and its text. Both are `null` until something worth a caption happens. */
@@ -50,22 +48,14 @@ export const useCaption = (): Caption => useStore(getCaptionStore(useRun()))
 /** Returns the store that holds a run's current caption, creating it on first use. */
 export const getCaptionStore = memoizePerRun((run) => {
   const caption = createErrorIsolatingStore(LOADING_CAPTION)
-  let shown: CaptionPlace | undefined
   const update = (): void => {
     const moment = run.player.getMoment()
-    // After an edit, keep the old caption, like the old picture, until the worker has sent the new state.
-    if (moment === null || !run.isCurrentFrame(moment.frame)) return
-    if (run.records.lacksFactsUpTo(moment.frame.eventCount)) {
+    if (moment === null) return
+    if (run.isCurrentFrame(moment.frame) && run.records.lacksFactsUpTo(moment.frame.eventCount)) {
       if (!caption.getState().isLoading) caption.setState(LOADING_CAPTION)
       return
     }
-    const state = run.state.getState()
-    const subject = findCaptionSubject(moment, state)
-    const place = findPlace(subject, moment)
-    // Playing and stepping tell different beats. After a switch between them, the caption must not go back.
-    if (state.playing && shown !== undefined && goesBack(shown, place)) return
-    if (state.playing && isBetweenCaptions(moment) && shown?.since === place.since) return
-    shown = place
+    const subject = findCaptionSubject(moment, run.state.getState())
     const { record = null, firstEvent = null, stage } = subject ?? {}
     const text =
       subject && wordingModule
@@ -83,25 +73,6 @@ export const getCaptionStore = memoizePerRun((run) => {
   })
   return caption
 })
-
-/** The position at which a caption is worded, the one since which it applies, and the scenario's revision. */
-interface CaptionPlace {
-  readonly position: PlaybackPosition
-  readonly since: PlaybackPosition
-  readonly epoch: number
-}
-
-function findPlace(subject: CaptionSubject | null, { position, beat, frame }: PlaybackMoment): CaptionPlace {
-  const isAboutEvents = subject?.phase === 'new' || subject?.phase === 'chosen'
-  const since = isAboutEvents && subject.firstEvent === beat?.event ? beat.position : position
-  return { position, since, epoch: frame.epoch }
-}
-
-/** Whether playback has moved on, but to an earlier caption. */
-const goesBack = (shown: CaptionPlace, next: CaptionPlace): boolean =>
-  next.epoch === shown.epoch &&
-  comparePositions(next.position, shown.position) >= 0 &&
-  comparePositions(next.since, shown.since) < 0
 
 /** Returns what limits the caption about a subject in this run. */
 export function getRunSource(run: Run, { record, neighbors }: CaptionSubject): RunSource {

@@ -40,7 +40,7 @@ async function renderAt(ms: number, view: ReactNode, { isInWorkbench = true } = 
   const port = new InProcessSimulationWorker()
   const script = ms < 200 ? [] : [scriptItemAtMs(200, crashServer(5))]
   const run = new Run({ ...FRESH_SCENARIO, script, view: { ...FRESH_SCENARIO.view, at: millis(ms) } })
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.start(() => port)
   await port.respondToAll()
   render(
@@ -145,9 +145,9 @@ test('nothing can be edited during playback, or in the table of a lesson', async
   const { run } = await renderAt(300, [<VariablesTable key="table" />, <ServerPanel key="panel" />])
   act(() => selectServer(run, 1))
   expect(screen.queryAllByTitle(/^Edit/)).not.toEqual([])
-  act(() => run.state.setState({ playing: true }))
+  act(() => run.player.play())
   expect(screen.queryAllByTitle(/^Edit/)).toEqual([])
-  act(() => run.state.setState({ playing: false }))
+  act(() => run.player.pause())
   cleanup()
   await renderAt(300, <VariablesTable />, { isInWorkbench: false })
   expect([screen.getAllByRole('row').length, screen.queryAllByTitle(/^Edit/)]).toEqual([7, []])

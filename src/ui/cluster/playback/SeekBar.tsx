@@ -1,6 +1,7 @@
 import { memo, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { Episode } from '#analysis/episodes/episode.ts'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import { isSameScene } from '#content/lessons/lesson.ts'
 import { isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -158,7 +159,7 @@ function getKnownViewingTime(run: Run): number {
   const stepTimes = lesson.steps.flatMap(({ scene, at }) => (isSameScene(scene, openScenario) ? at : []))
   const simulatedUntil = records.simulatedTo
   const latestTime = Math.max(simulatedUntil, ...stepTimes)
-  return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf({ at: latestTime }))
+  return Math.max(player.getViewingTime(), player.schedule.viewingTimeOf(cursorAt(latestTime)))
 }
 
 /**

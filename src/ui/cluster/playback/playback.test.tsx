@@ -69,7 +69,7 @@ async function open(id: string, ms: number, view: ReactNode): Promise<HTMLElemen
   const scenario = SCENARIO_LIBRARY.find((entry) => entry.id === id)?.scenario ?? DEFAULT_SCENARIO
   run = new Run({ ...scenario, steps: [], view: { ...scenario.view, at: micros(0) } })
   worker = new InProcessSimulationWorker()
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.player.start()
   run.start(() => worker)
   await wait(100)
@@ -77,6 +77,12 @@ async function open(id: string, ms: number, view: ReactNode): Promise<HTMLElemen
   await wait(100)
   return render(<RunContext value={run}>{view}</RunContext>).container
 }
+
+const playAt = (autoRate: number) =>
+  act(() => {
+    run.state.setState({ autoRate })
+    run.player.play()
+  })
 
 test('one click replays a repair from before it starts, and pauses once the picture has settled', async () => {
   await open('minority-leader', 800, <SeekBar />)
@@ -130,7 +136,7 @@ test('the terms and marks end up in the same places if the look ahead arrives la
 test('a run that was playing goes on after a replay', async () => {
   await open('minority-leader', 800, <SeekBar />)
   const repair = listEpisodes(run).findLast(({ kind }) => kind === 'repair')
-  act(() => run.state.setState({ playing: true, autoRate: 4 }))
+  playAt(4)
   fireEvent.click(screen.getByRole('button', { name: /repair/ }))
   await wait(100)
   expect(run.player.now).toBeLessThan(repair?.end.at ?? 0)
@@ -161,7 +167,7 @@ test('under load, a change of scale does not search the run for episodes again',
   await wait(100)
   void run.player.seek({ kind: 'time', at: millis(10_000) })
   await wait(100)
-  act(() => run.state.setState({ playing: true, autoRate: 4 }))
+  playAt(4)
   await wait(500)
 
   const onTextUpdate = vi.fn()
@@ -177,7 +183,7 @@ test('under load, a change of scale does not search the run for episodes again',
 async function listenToElection(autoRate: number): Promise<string[]> {
   const region = await open('first-election', 0, <ScreenReaderAnnouncer />)
   const heard: string[] = ['']
-  act(() => run.state.setState({ playing: true, autoRate }))
+  playAt(autoRate)
   await wait(9000 / autoRate, () => {
     if (region.textContent !== heard.at(-1)) heard.push(region.textContent)
   })
@@ -213,7 +219,7 @@ test('faster playback does not flood a screen reader', async () => {
 
 test('a screen reader hears every fault that the user causes, however soon after the last caption', async () => {
   const region = await open('first-election', 1000, <ScreenReaderAnnouncer />)
-  act(() => run.state.setState({ playing: true }))
+  act(() => run.player.play())
   for (const server of [1, 2, 3]) {
     act(() => void addIntervention(run, { kind: 'Crash', server: serverId(server) }))
     await wait(400)
@@ -228,7 +234,7 @@ test('opening a later moment never shows the caption of the start', async () => 
   run.close()
   const scenario = { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: millis(2000) } }
   run = new Run(scenario)
-  run.state.setState({ playing: false })
+  run.player.pause()
   const { container } = render(
     <RunContext value={run}>
       <EventCaption />

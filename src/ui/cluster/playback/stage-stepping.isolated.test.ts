@@ -3,9 +3,9 @@
 import { pairs } from 'd3-array'
 import { dequal } from 'dequal'
 import { describe, expect, test } from 'vitest'
-import { isRepairStage, type Stage } from '#analysis/episodes/stages.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { isRepairStage, type Stage } from '#core/scenario/stages.ts'
 import {
   crash,
   cut,
@@ -252,7 +252,7 @@ test('a run that is compared with another never rests inside an event', async ()
     await Stepper.open(createDeposedLeaderRun()),
     await Stepper.open(createDeposedLeaderRun()),
   ]
-  stepper.run.player.playUntilEndOf(other.run.player)
+  other.run.player.follow(stepper.run.player)
   const rests = await stepper.press(1, 6)
   expect(readHeadlines(rests)).toContain('groupDeletedAndCaughtUp')
   expect(rests.flatMap(({ moment }) => moment.position.stage ?? [])).toEqual([])
@@ -260,9 +260,13 @@ test('a run that is compared with another never rests inside an event', async ()
 
 test('an action that is waiting does not change how the run is told', async () => {
   const stepper = await openIdleCluster()
+  const playOn = async () => {
+    stepper.run.player.tick(16)
+    return (await stepper.look()).moment.schedule.telling.unit
+  }
   await act(stepper, 'split')
   resumePlayback(stepper.run)
-  expect(stepper.run.player.currentSchedule.telling.unit).toBe('stage')
+  expect(await playOn()).toBe('stage')
   await act(stepper, 'sendToMajority')
-  expect(stepper.run.player.currentSchedule.telling.unit).toBe('stage')
+  expect(await playOn()).toBe('stage')
 })

@@ -19,6 +19,7 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { addIntervention } from '#services/actions/edit.ts'
 import {
   isPlayingOn,
   pausePlayback,
@@ -26,12 +27,15 @@ import {
   seekToStart,
   seekToViewingTime,
   stepPlayback,
+  stepPlaybackByEvent,
 } from '#services/actions/playback.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
+import { listEpisodes } from '#services/actions/replay.ts'
 import { findCaptionSubject } from '../caption/caption-subject.ts'
 import { chooseCaption } from '../caption/caption-text.ts'
 import { createRandomRun, SCRIPTED_RUNS } from '../caption/testing/fault-runs.ts'
 import { getCaptionStore, loadCaptionSentences } from '../caption/use-caption.ts'
+import { loadReportedRun } from '../testing/reported-runs.ts'
 
 const FRAME_MS = 16
 let run: Run
@@ -119,6 +123,59 @@ test.for([
     expect(await press(-1, story.length)).toEqual(story.toReversed())
   },
 )
+
+test('a pause soon after a step and Play keeps the step’s caption', async () => {
+  await open()
+  expect((await press(1, 6)).at(-1)).toBe('announcesItself')
+  resumePlayback(run)
+  await play(400)
+  expect(readHeadline()).toBe('announcesItself')
+  pausePlayback(run)
+  expect(readHeadline()).toBe('announcesItself')
+})
+
+test('the seek bar names no winner before the step that does', async () => {
+  await open()
+  const outcomes = []
+  for (let i = 0; i < 5; i++) outcomes.push([...(await press(1)), listEpisodes(run)[0]?.isComplete])
+  expect(outcomes.slice(3)).toEqual([
+    ['groupVoted', false],
+    ['isLeader', true],
+  ])
+})
+
+test.for([true, false])(
+  'an action inside an event is shown after its stages (playing: %s)',
+  async (playsOn) => {
+    const { script, ...scenario } = await loadReportedRun('click-during-stages')
+    await open({ ...scenario, script: script.slice(0, -1) })
+    resumePlayback(run)
+    while (readHeadline() !== 'learnsTermFromRequest') await play(FRAME_MS)
+    if (!playsOn) pausePlayback(run)
+    addIntervention(run, (script.at(-1) ?? expect.unreachable()).act)
+    const shownMs = new Map<unknown, number>()
+    for (let ms = 0; getMoment().frame.servers[0]?.state === 'down' && ms < 10_000; ms += FRAME_MS) {
+      shownMs.set(readHeadline(), (shownMs.get(readHeadline()) ?? 0) + FRAME_MS)
+      runStubbedAnimationFrames()
+      await new Promise((resolve) => setImmediate(resolve))
+    }
+    expect([...shownMs.keys(), readHeadline()]).toEqual([
+      'learnsTermFromRequest',
+      'oneLogIsEmpty',
+      'refusedVote',
+      'restarted',
+    ])
+    expect([...shownMs.values()].filter((ms) => ms < 1000 || ms > 2000)).toEqual([])
+    expect(isPlaying()).toBe(playsOn)
+  },
+)
+
+test('a step by one event stays where it is if every server is down', async () => {
+  await open(shortRun({}, [1, crash(1), crash(2), crash(3)]), 100)
+  stepPlaybackByEvent(run, 1)
+  await expect.poll(() => run.player.now).toBe(millis(1))
+  expect([countEvents(), run.player.isSeeking()]).toEqual([3, false])
+})
 
 test('one press returns to an election whose records the page does not have', { tags: 'slow' }, async () => {
   await open(FRESH_SCENARIO, 3_000_000)
@@ -312,9 +369,7 @@ describe('stepping reaches every group for which Auto speed holds, and every vio
     const later = micros(atLast.lastEventAt + 40 * atLast.settings.electionTimeoutMax)
     const { eventCount, safety } = rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later }) : atLast
     const groups = auto.schedule.beats.filter(({ event }) => event < eventCount)
-    const told = run.player
-      .getSteppingSchedule()
-      .beats.flatMap(({ facts }) => facts.map(({ event }) => event))
+    const told = run.player.steppingSchedule.beats.flatMap(({ facts }) => facts.map(({ event }) => event))
     const major = groups.filter(({ topic }) => !getTraits(topic).isMinor)
     expect(major.filter(({ event }) => event >= last || !told.includes(event))).toEqual([])
     expect(rests).toEqual(expect.arrayContaining(safety.pauseEvents.map((event) => event + 1)))

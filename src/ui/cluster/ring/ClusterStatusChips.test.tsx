@@ -19,7 +19,7 @@ afterEach(cleanup)
 async function listChips(scenario: Scenario, hasDebugger: boolean | null) {
   const port = new InProcessSimulationWorker()
   const run = new Run({ ...scenario, steps: [], view: { ...scenario.view, at: millis(800), skip: null } })
-  run.state.setState({ playing: false })
+  run.player.pause()
   run.start(() => port)
   await port.respondToAll()
   const { container } = render(

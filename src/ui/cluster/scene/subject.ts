@@ -3,7 +3,7 @@ import type { RunOccurrence } from '#core/scenario/conditions.ts'
 import type { DecisionQuestion, HighlightTarget, ScenarioStep } from '#core/scenario/step.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { type CaptionSubject, listDescribedFacts } from '../caption/caption-subject.ts'
 
 /**

@@ -7,7 +7,7 @@ import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.
 import type { ServerId } from '#core/base/ids.ts'
 import { highlightServers } from '#core/scenario/step.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import { isStageCurrent } from '#engine/client/run/moment.ts'
+import { isStageCurrent } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'

@@ -3,7 +3,7 @@
 
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /** Whether a server's state machine has passed over an entry, as a duplicate or because its session had expired. */
@@ -13,8 +13,8 @@ export type SkipTest = (server: ServerViewModel, entry: LogEntry) => boolean
  * Lists the skips up to a moment. Only leaders report a skip, but every state machine makes the same choice, so a
  * report holds for each server that has reached the entry. A leader that has restarted can report one again.
  */
-export const listSkips = ({ facts, factCount }: PlaybackMoment): FactOfKind<'CommandSkipped'>[] =>
-  facts.slice(0, factCount).flatMap(({ fact }) => (fact.kind === 'CommandSkipped' ? [fact] : []))
+export const listSkips = ({ facts }: PlaybackMoment): FactOfKind<'CommandSkipped'>[] =>
+  facts.flatMap(({ fact }) => (fact.kind === 'CommandSkipped' ? [fact] : []))
 
 /** Builds the test for a moment. It reads the run's facts only once it meets an entry that has a session. */
 export function createSkipTest(moment: PlaybackMoment): SkipTest {

@@ -60,6 +60,8 @@ export const REPORTED_LINKS = {
     '#w0.UzNGyY4BBgIGAAAABA1GcmVzaCBjbHVzdGVyBQMQAREBEgEHBbjVOQkCAgMEAwECBZI4cQQBAXgBMfKKGXEEAQF5ATLuyggggKsJDQi3k3sCAAAJA5rnZQ',
   'nine-contested':
     '#w1.hQF5pevUY2RjkmdgYGDmZOF1K0otzlBIziktLkktYud7sNCOk4mFmYWVjZWRiZ2D89IhnUIWRsYKRsPmuUyMIGYlo1FfF1MhE0jQ-PNKRkYxFj5GJjFmPkZmMVY-RhYxJjlGVjF2PkY2MTY-RnYxRj5GDjEOPkZOhR2L2Hg5Vm-4zwi0mvPIa-s5AA',
+  'click-during-stages':
+    '#w0.T_IDFFMBBgIfAAAAAwMEG0Egc2VydmVymUBzIGNyYXNoIGFuZCByZXR1cm4HBOaLFyCEJ3EEAQF4ATGDnQIBRbusAgEpCM-V-QIAAQEBAAkpDAPL',
 }
 
 /** Decodes one of `REPORTED_LINKS`. Its `view` is where the link opens. */

@@ -1,6 +1,5 @@
 // Every position at which a built-in lesson or scenario comes to rest, with what its picture is about.
 
-import type { StepStage } from '#analysis/episodes/step-stages.ts'
 import { findSolutionEnd, withGoalMoves } from '#analysis/goals/attempt.ts'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
@@ -9,9 +8,10 @@ import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
-import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
-import { toSeekPosition } from '#engine/client/schedule/playback-position.ts'
+import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { toSeekPosition } from '#engine/client/schedule/frame-position.ts'
 import { findStageRest } from '#engine/client/schedule/stage-rests.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findCaptionSubject } from '../caption/caption-subject.ts'
@@ -81,7 +81,14 @@ export function* stepToRests(scenario: Scenario, count: number) {
   for (const { rest } of schedule.beats.slice(0, count)) {
     const frame = playback.frameAt(toSeekPosition(rest))
     const viewingMs = schedule.viewingTimeOf(rest)
-    const moment = createPlaybackMoment({ frame, now: rest.at, viewingMs, records, schedule })
+    const moment = createPlaybackMoment({
+      frame,
+      now: rest.at,
+      viewingMs,
+      records,
+      schedule,
+      stepping: 'beat',
+    })
     const caption = findCaptionSubject(moment, { playing: false, stepping: 'beat' })
     if (caption === null) continue
     yield {
@@ -92,7 +99,7 @@ export function* stepToRests(scenario: Scenario, count: number) {
   }
 }
 
-function restAtStage(scenario: Scenario, step: LessonStep, stage: StepStage) {
+function restAtStage(scenario: Scenario, step: LessonStep, stage: Stage) {
   const playback = new HeadlessPlayback(scenario, {
     window: { first: 'head', columns: 64 },
     level: 'detail',

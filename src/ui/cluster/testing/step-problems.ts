@@ -100,7 +100,7 @@ function* findMissingOnRing(
     if (message?.label == null || isCovered(message.box)) yield 'the highlighted message cannot be seen'
   }
 
-  const facts = moment.facts.slice(0, moment.factCount).map(({ fact }) => fact)
+  const facts = moment.facts.map(({ fact }) => fact)
   for (const claim of subject.evidence) {
     const fact = facts.findLast((other) => isOccurrence(other, claim))
     const cards = fact === undefined ? [] : listCards(fact)

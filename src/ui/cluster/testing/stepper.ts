@@ -2,9 +2,8 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment, RestKind } from '#engine/client/playback/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
-import type { RestKind } from '#engine/client/run/state.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
 import { type CaptionSubject, findCaptionSubject } from '../caption/caption-subject.ts'
@@ -31,7 +30,8 @@ export class Stepper {
     const run = new Run({ ...FRESH_SCENARIO, ...setup })
     const selection =
       selected === undefined ? null : ({ kind: 'server', server: serverId(selected) } as const)
-    run.state.setState({ playing: false, selection })
+    run.player.pause()
+    run.state.setState({ selection })
     run.player.setLogWindow({ first: 'head', columns: 64 })
     run.start(createDirectPort)
     await run.player.settled()
@@ -47,7 +47,7 @@ export class Stepper {
     const rests: SeenRest[] = []
     while (rests.length < times) {
       await stepPlayback(this.run, direction)
-      this.run.player.jumpToDestination()
+      this.run.player.skipToDestination()
       const rest = await this.look()
       if (rest.kind === 'heartbeats' || rest.moment.frame.eventCount === 0) break
       rests.push(rest)

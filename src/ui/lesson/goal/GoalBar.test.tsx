@@ -57,7 +57,8 @@ async function renderGoal(
   ]
   const port = new InProcessSimulationWorker()
   run = new Run({ ...scene })
-  run.state.setState({ playing: false, autoRate: 4 })
+  run.player.pause()
+  run.state.setState({ autoRate: 4 })
   void startLesson(run, { ...BLANK_LESSON, id: 'goal', steps, ...fields })
   run.player.start()
   run.start(() => port)

@@ -57,7 +57,8 @@ function ScoredDecision({ onAnswer }: { onAnswer: (chosen: readonly number[]) =>
 async function renderDecision(lesson: Lesson, stepId: string) {
   const port = new InProcessSimulationWorker()
   run = new Run()
-  run.state.setState({ playing: false, autoRate: 4 })
+  run.player.pause()
+  run.state.setState({ autoRate: 4 })
   const { stepNumber } = resolveLessonStep(lesson, { stepNumber: 1, stepId })
   void startLesson(run, lesson, stepNumber - 1)
   run.player.start()

@@ -4,9 +4,9 @@ import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Frame, LogWindow } from '../../../protocol/protocol.ts'
 import { SimulationWorkerSession } from '../../../worker/session.ts'
-import { createPlaybackMoment, type PlaybackMoment } from '../../run/moment.ts'
-import { RunRecordsCache } from '../../run/record-cache.ts'
-import { isFrameAt, toSeekPosition } from '../playback-position.ts'
+import { createPlaybackMoment, type PlaybackMoment } from '../../playback/moment.ts'
+import { RunRecordsCache } from '../../playback/record-cache.ts'
+import { isFrameAt, toSeekPosition } from '../frame-position.ts'
 import { AUTO_TELLING, PlaybackSchedule, type Telling } from '../schedule.ts'
 
 /** Shows a scenario at any viewing time, as playback at Auto speed would, without a browser or a worker. */

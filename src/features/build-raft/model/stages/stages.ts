@@ -8,7 +8,7 @@ import type { HandlerName } from '../sandbox/handler-call.ts'
 import { createServersWithLogs } from './initial-logs.ts'
 
 /** One stage of Build Raft: its instructions, in which backticks mark code, and the scenario that runs the program. */
-export interface Stage {
+export interface BuildStage {
   readonly title: string
   readonly task: string
   /** The stage's part of Figure 2, by the handler that it belongs in. `null` stands for all of them. */
@@ -28,7 +28,7 @@ const put = (ms: number, id: number, key: string, value: string) =>
 const THREE_SERVERS: Scenario = { ...FRESH_SCENARIO, servers: 3 }
 
 /** The stages in order, so that stage 1 is at index 0. */
-export const BUILD_RAFT_STAGES: readonly Stage[] = [
+export const BUILD_RAFT_STAGES: readonly BuildStage[] = [
   {
     title: t('Ask for votes'),
     task: t('Every server runs your class. Have it start an election when its timer runs out.'),

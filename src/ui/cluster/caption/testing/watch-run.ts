@@ -9,17 +9,15 @@ export function watchRun(
   { viewingMs = 90_000, stepMs = 200 } = {},
 ): CaptionSample[] {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup })
-  let previous: CaptionSample | undefined
   return Array.from({ length: viewingMs / stepMs }, (_, i) => {
     const moment = playback.momentAt(i * stepMs)
-    previous = {
+    return {
       atMs: i * stepMs,
       durationMs: stepMs,
       eventCount: moment.frame.eventCount,
       stage: moment.position.stage,
-      claims: readCaption(moment, previous),
+      claims: readCaption(moment),
       isInterrupted: false,
     }
-    return previous
   })
 }

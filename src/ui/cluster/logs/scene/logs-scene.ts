@@ -1,7 +1,7 @@
 import { dequal } from 'dequal'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Size } from '../../scene/geometry.ts'
 import type { LogColumns } from './columns.ts'
 import { buildConsistencyCheck, type ConsistencyCheck } from './consistency-check.ts'

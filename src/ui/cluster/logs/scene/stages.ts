@@ -1,7 +1,7 @@
-import { isRepairStage } from '#analysis/episodes/stages.ts'
 import { findDifferentLogs } from '#analysis/story/election-stages.ts'
+import { isRepairStage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { PlaybackMoment, ShownStage } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment, ShownStage } from '#engine/client/playback/moment.ts'
 
 /** A stage whose marks are visible. */
 export interface StageInView extends Pick<ShownStage, 'kind' | 'facts'> {

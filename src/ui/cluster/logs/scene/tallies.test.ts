@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -41,7 +42,7 @@ test.for([
     playback.frameAt({ kind: 'time', at: millis(700) })
     let hidden = 0
     for (let ms = 500; ms < 600; ms += 7) {
-      const moment = playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(ms) }))
+      const moment = playback.momentAt(playback.schedule.viewingTimeOf(cursorAt(millis(ms))))
       for (const width of [390, 745]) {
         const { tallies, columns } = buildLogsScene(moment, { width, height: 420, scrollOffset })
         for (const { index, shapes } of tallies) {
@@ -116,7 +117,7 @@ test.for([false, true])(
     const settings = { ...DEFAULT_SCENARIO.settings, noOp: false, voteTwice }
     const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 3, settings, script })
     playback.frameAt({ kind: 'time', at: millis(900) })
-    const moment = playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(900) }))
+    const moment = playback.momentAt(playback.schedule.viewingTimeOf(cursorAt(millis(900))))
     const read = (hasOpenQuestion: boolean) =>
       listShapeGroups(buildLogsScene(moment, { width: 745, height: 420, hasOpenQuestion }))
         .flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : [])))

@@ -3,12 +3,12 @@
 // Durations are in milliseconds of viewing time.
 
 import { sum } from 'd3-array'
-import { isRepairStage } from '#analysis/episodes/stages.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import { isRepairStage } from '#core/scenario/stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
-import { getTransitionOf, isStageCurrent, type ShownStage } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { getTransitionOf, isStageCurrent, type ShownStage } from '#engine/client/playback/moment.ts'
 import type { Telling } from '#engine/client/schedule/schedule.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
@@ -77,7 +77,7 @@ export class SceneTiming {
     this.isSkipped = createSkipTest(moment)
     this.isAtRest = isAtRest
     this.skipsAnimations = reducedMotion || isAtRest
-    this.facts = moment.facts.slice(Math.max(0, moment.factCount - MAX_RECENT_FACTS), moment.factCount)
+    this.facts = moment.facts.slice(-MAX_RECENT_FACTS)
     this.stages = moment.stages
       .map(({ kind, facts, ageMs, lifetimeMs }) => {
         const fadedIn = this.rise(ageMs)

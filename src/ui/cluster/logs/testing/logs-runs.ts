@@ -8,7 +8,7 @@ import {
   expireElectionTimer,
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Telling } from '#engine/client/schedule/schedule.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { OracleRun, Random } from '../../ring/testing/oracle-run.ts'

@@ -117,7 +117,9 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
       },
     }
   })
-  const unfreeze = () => run.state.setState((state) => (state.isFrozen ? { isFrozen: false } : state))
+  const unfreeze = () => {
+    if (run.state.getState().isFrozen) run.state.setState({ isFrozen: false })
+  }
 
   const onHover = useEffectEvent((event: PointerEvent, element: HTMLElement) => {
     if (event.buttons !== 0) return

@@ -16,7 +16,7 @@ import {
   put,
   shortRun,
 } from '#core/simulation/testing/short-scripts.ts'
-import { createPlaybackMoment } from '#engine/client/run/moment.ts'
+import { createPlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback, playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
 import {

@@ -1,11 +1,11 @@
 // Writes the cards that appear beside a server to explain a decision, such as granting a vote or stepping down. A card
 // shows what the server compared and the outcome, for example "last term 2 < 3" above "S1’s log is behind".
 
-import type { Stage } from '#analysis/episodes/stages.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import { type Fact, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'

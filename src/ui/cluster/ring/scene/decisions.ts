@@ -3,7 +3,7 @@ import { isOccurrence } from '#analysis/goals/occurrences.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { ServerFact } from '#core/bugs/bugs.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
-import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { isStageCurrent, type PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { boxAround } from '../../scene/geometry.ts'
 import { measureLabel } from '../../scene/LabelGlyph.tsx'
@@ -205,12 +205,9 @@ function listCaptionDecisions(recent: readonly RecentFact[], caption: RestCaptio
 const fadeIn = (transition: number): number => Math.min(1, MIN_OPACITY + FADE_IN_SPEED * transition)
 
 /** For each kind of decision that a lesson says has happened (its `evidence`), finds the latest one so far. */
-export const findEvidence = (
-  { facts, factCount }: PlaybackMoment,
-  { evidence }: PictureSubject,
-): ServerFact[] =>
+export const findEvidence = ({ facts }: PlaybackMoment, { evidence }: PictureSubject): ServerFact[] =>
   evidence.flatMap((occurrence) => {
-    const { fact } = facts.findLast(({ fact }, i) => i < factCount && isOccurrence(fact, occurrence)) ?? {}
+    const { fact } = facts.findLast(({ fact }) => isOccurrence(fact, occurrence)) ?? {}
     return fact !== undefined && hasCard(fact) ? [fact] : []
   })
 

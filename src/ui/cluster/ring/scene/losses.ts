@@ -2,7 +2,7 @@ import { listResends } from '#analysis/episodes/resends.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
-import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { isStageCurrent, type PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { distanceBetween } from '../../scene/geometry.ts'
@@ -47,13 +47,12 @@ function listNamedLosses({ stages: [stage], messages }: PlaybackMoment): ShownLo
 
 /** Lists the recent messages that have been lost by now, the last one sent first. */
 function listLostMessages({ frame, messages, now }: PlaybackMoment): MessageRecord[] {
-  const sentCount = countLeadingMatches(messages, ({ event }) => event < frame.eventCount)
   // `now` is the playback clock, and `frame.lastEventAt` is the time of the cluster state that is drawn. Several events
   // can share a time, so a loss that is due by the clock may not have happened in that state yet.
   const isStillInFlight = ({ endsAt, serial }: MessageRecord) =>
     endsAt >= frame.lastEventAt && frame.inFlightMessages.some((flight) => flight.serial === serial)
   return messages
-    .slice(Math.max(0, sentCount - MAX_SEARCHED_MESSAGES), sentCount)
+    .slice(-MAX_SEARCHED_MESSAGES)
     .filter((record) => record.lossReason !== null && record.endsAt <= now && !isStillInFlight(record))
     .reverse()
 }
@@ -62,20 +61,14 @@ function listLostMessages({ frame, messages, now }: PlaybackMoment): MessageReco
  * Whether a lost message should look as if it had never been sent, and so gets no cross. That can apply only to
  * a message that was lost at the instant of its sending, and then in two cases:
  * - Playback is partway through showing the event that sends it.
- * - It is an AppendEntries with entries, from a leader that crashed at that same instant.
+ * - It has entries, and was dropped. That is how a script crashes a leader between appending and sending.
  */
 function isUnsent(
-  { event, from, sentAt, endsAt, entries }: MessageRecord,
-  { position, statusChanges }: PlaybackMoment,
+  { event, sentAt, endsAt, entries, lossReason }: MessageRecord,
+  { position }: PlaybackMoment,
 ): boolean {
-  if (endsAt > sentAt) return false
-  const isInsideEvent = position.stage !== undefined
-  const isInsideSendingEvent = isInsideEvent && event + 1 === position.eventCount
-  if (isInsideSendingEvent) return true
-  return (
-    entries !== undefined &&
-    statusChanges.some(({ server, state, at }) => server === from && state === 'down' && at === sentAt)
-  )
+  const isInsideSendingEvent = position.stage !== undefined && event + 1 === position.eventCount
+  return endsAt === sentAt && (isInsideSendingEvent || (entries !== undefined && lossReason === 'Dropped'))
 }
 
 /**
@@ -126,9 +119,7 @@ function getLossAgeMs(
   moment: PlaybackMoment,
 ): number {
   const factsUpToLoss = countLeadingMatches(moment.facts, ({ at }) => at <= lostAt)
-  // The facts from `factCount` on have not been played yet.
-  const playedFactsUpToLoss = Math.min(moment.factCount, factsUpToLoss)
-  const lastFact = moment.facts[playedFactsUpToLoss - 1]
+  const lastFact = moment.facts[factsUpToLoss - 1]
   // If something happened at the very time of the loss, use its event.
   if (lastFact?.at === lostAt) return moment.ageOf({ event: lastFact.event, at: lostAt })
   // Otherwise, use the earliest event that it can have been: the one after both the sending and that fact.

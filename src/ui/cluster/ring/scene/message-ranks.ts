@@ -1,10 +1,10 @@
 // Chooses which messages on the ring may have a label, and which of them get space first. That depends on a message's
 // kind, the subject, and the stage that the caption describes.
 
-import { isRepairStage } from '#analysis/episodes/stages.ts'
+import { isRepairStage } from '#core/scenario/stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
-import { isStageCurrent, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { isStageCurrent, type PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { PictureSubject } from '../../scene/subject.ts'
 import { listUndelivered } from '../../selectors/messages.ts'

@@ -9,7 +9,7 @@ import { least } from 'd3-array'
 import { isServer } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { listRepairLanes } from '../../logs/scene/lanes.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
@@ -154,9 +154,9 @@ const onlyPlainShape = (labels: readonly Label[]): readonly Label[] => labels.sl
 /** Lists what each message could say. The subject and a held message have words even if they are only heartbeats. */
 function labelMessages(
   messages: readonly RankedMessage[],
-  { frame, facts, factCount }: PlaybackMoment,
+  { frame, facts }: PlaybackMoment,
 ): LabeledMessage[] {
-  const context = { eventCount: frame.eventCount, factCount, servers: frame.servers, facts }
+  const context = { eventCount: frame.eventCount, servers: frame.servers, facts }
   return messages.map(({ flight, rank, mayHaveLabel }) => {
     if (!mayHaveLabel) return { flight, rank, labels: [], isRoutine: rank === MESSAGE_RANK.routine }
     const usualLabels = getLabels(flight, context)
@@ -166,15 +166,10 @@ function labelMessages(
   })
 }
 
-/**
- * Caches `listMessageLabels` per message. `eventCount` and `factCount` are passed only so that the labels are
- * computed again when playback moves on.
- */
-const getLabels = memoizeByObject<
-  InFlightMessage,
-  Label[],
-  MessageContext & { eventCount: number; factCount: number }
->(listMessageLabels)
+/** Caches `listMessageLabels` per message. `eventCount` is passed so that comparing the contexts is quick. */
+const getLabels = memoizeByObject<InFlightMessage, Label[], MessageContext & { eventCount: number }>(
+  listMessageLabels,
+)
 
 /**
  * While the picture of the logs shows the repair of one follower's log, shrinks the messages that are not to

@@ -6,7 +6,7 @@ import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import { getTransitionOf, listRecentFacts, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { getTransitionOf, listRecentFacts, type PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 
@@ -114,11 +114,11 @@ export function findVoteRefusal(
 /** Whether an intervention has delayed a message that is still on its way. */
 export function isMessageHeld(
   { id, message, legStartsAt, arrivesAt }: InFlightMessage,
-  { facts, factCount, now }: PlaybackMoment,
+  { facts, now }: PlaybackMoment,
 ): boolean {
   // A delay starts a new leg of the trip.
   const first = countLeadingMatches(facts, ({ at }) => at < legStartsAt)
-  for (let i = first; i < factCount && facts[i]?.at === legStartsAt; i++) {
+  for (let i = first; facts[i]?.at === legStartsAt; i++) {
     const { fact } = facts[i] as FactRecord
     if (fact.kind !== 'MessageDelayed' || fact.from !== id.from || fact.to !== id.to) continue
     if ((fact.copy ?? 0) !== id.copy) continue

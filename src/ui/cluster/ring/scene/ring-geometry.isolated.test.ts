@@ -1,12 +1,13 @@
 // @module-tag long/verdicts
 
 import { expect, test } from 'vitest'
+import { cursorAt } from '#analysis/story/cursor.ts'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { cutLink, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import {
   type Box,
@@ -234,7 +235,7 @@ test('under heavy load, messages are dots', { tags: 'slow' }, () => {
   const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, servers: 9, settings })
   playback.frameAt({ kind: 'time', at: millis(700) })
   const { messages } = buildRingScene(
-    playback.momentAt(playback.schedule.viewingTimeOf({ at: millis(600) })),
+    playback.momentAt(playback.schedule.viewingTimeOf(cursorAt(millis(600)))),
     LAPTOP,
   )
   expect(messages.length).toBeGreaterThan(32)

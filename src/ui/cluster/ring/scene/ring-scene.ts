@@ -3,7 +3,7 @@ import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import { type FactRecord, isOneLinkChange } from '#core/simulation/history/records.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Size } from '../../scene/geometry.ts'
 import { boxesOverlap, smoothstep } from '../../scene/geometry.ts'
@@ -65,7 +65,7 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
   const moment = skipsAnimation ? { ...actualMoment, transition: 1 } : actualMoment
   const { frame, transition } = moment
   // Usually, the latest event has not changed the layout.
-  const contents = getContents(frame, { facts: moment.facts, factCount: moment.factCount })
+  const contents = getContents(frame, { facts: moment.facts })
   const layout = getLayout(contents, pane)
   const earlier = transition < 1 ? getContentsBefore(moment) : contents
   if (dequal(earlier, contents)) return buildInLayout(moment, layout, options)
@@ -125,7 +125,6 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     counts: counts.map(({ count }) => count),
     leases: timers.map((running) => running.some(({ kind }) => kind === 'lease')),
     facts: moment.facts,
-    factCount: moment.factCount,
   })
   const space = stationary.space.copy()
   const messageOptions = { space, crowned, subject: labelSubject, isAtRest, selected, reducedMotion }
@@ -207,7 +206,7 @@ function removeFades(scene: RingScene): RingScene {
   }
 }
 
-interface StationaryInputs extends Pick<PlaybackMoment, 'facts' | 'factCount'> {
+interface StationaryInputs extends Pick<PlaybackMoment, 'facts'> {
   readonly layout: RingLayout
   readonly chips: Size | null
   readonly crowned: readonly number[]
@@ -283,21 +282,18 @@ function getServerOpacity(id: number, { frame, transition }: PlaybackMoment): nu
 
 /** Returns the parts of the cluster's state that decide the layout. */
 const getContents = memoizeByObject(
-  (
-    frame: Frame,
-    { facts, factCount }: Pick<PlaybackMoment, 'facts' | 'factCount'>,
-  ): Required<RingContents> => {
+  (frame: Frame, { facts }: Pick<PlaybackMoment, 'facts'>): Required<RingContents> => {
     const sides = getSides(frame)
-    const earlierSides = sides.length === 0 ? [] : listEarlierSides(facts, factCount)
+    const earlierSides = sides.length === 0 ? [] : listEarlierSides(facts)
     return { serverCount: frame.servers.length, topology: frame.topology, sides, earlierSides }
   },
 )
 
 /** Lists the partitions that were drawn since the network was whole. One change of several links counts once. */
-function listEarlierSides(facts: readonly FactRecord[], factCount: number): Sides[] {
+function listEarlierSides(facts: readonly FactRecord[]): Sides[] {
   const earlierSides: Sides[] = []
   let sides: Sides | undefined
-  for (let i = factCount - 1; i >= 0; i--) {
+  for (let i = facts.length - 1; i >= 0; i--) {
     sides = facts[i]?.sidesBefore ?? sides
     if (sides === undefined || isOneLinkChange(facts[i - 1], facts[i])) continue
     if (sides.length === 0) break
@@ -312,17 +308,17 @@ function listEarlierSides(facts: readonly FactRecord[], factCount: number): Side
  * cluster with sites, the servers do not move apart gradually for a new one, so the current contents are returned for
  * that event.
  */
-function getContentsBefore({ frame, facts, factCount }: PlaybackMoment): Required<RingContents> {
-  const contents = getContents(frame, { facts, factCount })
+function getContentsBefore({ frame, facts }: PlaybackMoment): Required<RingContents> {
+  const contents = getContents(frame, { facts })
   let first = countLeadingMatches(facts, ({ event }) => event < frame.eventCount - 1)
-  while (first < factCount && isOneLinkChange(facts[first - 1], facts[first])) first--
-  const records = facts.slice(first, factCount)
+  while (first < facts.length && isOneLinkChange(facts[first - 1], facts[first])) first--
+  const records = facts.slice(first)
   const addedCount = records.filter(({ fact }) => fact.kind === 'ServerAdded').length
   if (addedCount > 0 && frame.topology.sites.length > 0) return contents
   const before = { ...contents, serverCount: contents.serverCount - addedCount }
   const sides = records.find(({ sidesBefore }) => sidesBefore)?.sidesBefore
   if (sides === undefined) return before
-  const earlierSides = sides.length === 0 ? [] : listEarlierSides(facts, factCount - records.length)
+  const earlierSides = sides.length === 0 ? [] : listEarlierSides(facts.slice(0, first))
   return { ...before, sides, earlierSides }
 }
 

@@ -2,7 +2,7 @@ import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { buildRandomEdit } from '#core/simulation/testing/random-edit.ts'
-import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/run/moment.ts'
+import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { isRunningLeader, OracleRun, Random } from './oracle-run.ts'
 import {

@@ -1,6 +1,6 @@
 import { sum } from 'd3-array'
-import type { InnerStage } from '#analysis/episodes/stages.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
+import type { InnerStage } from '#core/scenario/stages.ts'
 import { type Change, listChanges } from './changes.ts'
 import { type ClusterState, listClusterStates } from './cluster-state.ts'
 import { makesStatement, type Statement } from './statements.ts'

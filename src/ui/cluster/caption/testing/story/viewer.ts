@@ -1,13 +1,13 @@
-import type { InnerStage } from '#analysis/episodes/stages.ts'
 import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { PlaybackMoment } from '#engine/client/run/moment.ts'
+import type { InnerStage } from '#core/scenario/stages.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
-import { findCaptionSubject, isBetweenCaptions } from '../../caption-subject.ts'
+import { findCaptionSubject } from '../../caption-subject.ts'
 import { chooseCaption } from '../../caption-text.ts'
 
 /** The time between two samples. It is longer once the cluster has not changed for `QUIET_MS`. */
@@ -105,12 +105,11 @@ export class Viewer {
       durationMs,
       eventCount,
       stage: this.moment.position.stage,
-      claims: readCaption(this.moment, this.samples.at(-1)),
+      claims: readCaption(this.moment),
       isInterrupted: false,
     })
     this.nowMs += durationMs
-    const schedule = player.currentSchedule
-    await player.seekToViewingTime(player.getViewingTime(schedule) + durationMs, schedule.telling)
+    await player.seek({ schedule: player.schedule, viewingMs: player.getViewingTime() + durationMs })
     await this.settle()
   }
 
@@ -122,11 +121,8 @@ export class Viewer {
   }
 }
 
-/** Returns the sentences that the page shows as it plays from one sample to a moment. */
-export function readCaption(moment: PlaybackMoment, previous: CaptionSample | undefined): readonly Claim[] {
-  const isShown =
-    previous?.isInterrupted === false && previous.eventCount >= (moment.beat?.position.eventCount ?? 0)
-  if (isShown && isBetweenCaptions(moment)) return previous.claims
+/** Returns the sentences that the page shows at a moment of playing. */
+export function readCaption(moment: PlaybackMoment): readonly Claim[] {
   const subject = findCaptionSubject(moment)
   return subject === null ? [] : chooseCaption(subject, moment).claims
 }

@@ -6,7 +6,7 @@
  * followers learn of the commit. The reply to the client comes between the last two, and is not a stage.
  * `resend` happens only if the leader has to make up for lost messages before it can commit.
  */
-type CommandStage = 'append' | 'send' | 'store' | 'resend' | 'commit' | 'learn'
+const COMMAND_STAGES = ['append', 'send', 'store', 'resend', 'commit', 'learn'] as const
 
 /**
  * The stages of the repair of one follower's log. The leader's request arrives, and deposes the follower if it was a
@@ -28,10 +28,28 @@ export const isElectionStage = (stage: Stage | undefined): boolean =>
   ELECTION_STAGES.some((own) => own === stage)
 
 /**
- * One rule's share of an election, a command or a log repair.
- * `otherRepair` sums up an event of a repair whose own stages are not shown.
+ * The rests that no rule names. Only a bookmark needs to tell them apart.
+ * - `reply`: a client receives its reply.
+ * - `roleChange`: a change of role that more of the event follows. If a leader steps down, it is always `stepDown`.
+ * - `event`: any other beat, such as a crash.
+ * - `stuck`: the cluster has fallen quiet in a state that will not change by itself.
+ * - `heartbeats`: a round of heartbeats is over, and nothing else will happen.
+ * - `whole`: all of an event that would otherwise open at its first stage, namely a command of the user's.
+ * - `unknown`: a stage that a later version has named. It never occurs.
  */
-export type Stage = (typeof ELECTION_STAGES)[number] | CommandStage | RepairStage | 'otherRepair'
+const OTHER_STAGES = ['reply', 'roleChange', 'event', 'stuck', 'heartbeats', 'whole', 'unknown'] as const
+
+/** Links and files contain these names. `otherRepair` sums up an event of a repair whose own stages are not shown. */
+export const STAGES = [
+  ...ELECTION_STAGES,
+  ...COMMAND_STAGES,
+  ...REPAIR_STAGES,
+  'otherRepair',
+  ...OTHER_STAGES,
+] as const
+
+/** What playback shows at a rest. Mostly, that is one rule's share of an election, a command or a log repair. */
+export type Stage = (typeof STAGES)[number]
 
 /** Whether a stage belongs to a log repair. */
 export const isRepairStage = (stage: Stage): boolean =>
@@ -49,7 +67,7 @@ export const INNER_STAGES = [
   'delete',
   'copy',
   'store',
-] as const
+] as const satisfies readonly Stage[]
 
 /** A stage that can be followed by another in the same event. In `roleChange`, a leader steps down, for example. */
 export type InnerStage = (typeof INNER_STAGES)[number]

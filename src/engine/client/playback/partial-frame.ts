@@ -1,8 +1,8 @@
 // Shows the cluster's state in the middle of an event. The simulation only runs whole events, so this file takes the
 // frame after the event and undoes the facts that belong to later stages.
 
-import type { InnerStage } from '#analysis/episodes/stages.ts'
 import { logIndex, NEVER, type Term } from '#core/base/ids.ts'
+import type { InnerStage } from '#core/scenario/stages.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'

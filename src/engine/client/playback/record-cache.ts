@@ -1,13 +1,28 @@
 import { LOOK_AHEAD_EVENTS } from '#analysis/story/look-ahead.ts'
 import type { StorySource } from '#analysis/story/story.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import { RunRecords } from '#core/simulation/history/records.ts'
+import type { InnerStage } from '#core/scenario/stages.ts'
+import {
+  type FactRecord,
+  type MessageRecord,
+  RunRecords,
+  type ServerStatusChange,
+} from '#core/simulation/history/records.ts'
 import type { RunRecordsDelta } from '../../protocol/protocol.ts'
+import { countFactsAfter } from './partial-frame.ts'
 
 type Update = Pick<
   RunRecordsDelta,
   'firstEvent' | 'endEvent' | 'messages' | 'changed' | 'statusChanges' | 'facts'
 >
+
+/** The records of all that has been shown, in event order. Nothing that comes later is among them. */
+export interface ShownRecords {
+  readonly facts: readonly FactRecord[]
+  readonly messages: readonly MessageRecord[]
+  /** Each server's first status and its changes. */
+  readonly statusChanges: readonly ServerStatusChange[]
+}
 
 /** A copy of the worker's records. */
 class CopiedRecords extends RunRecords {
@@ -16,7 +31,6 @@ class CopiedRecords extends RunRecords {
 
   /** Replaces the end of the records with an update's, updates changed messages, and evicts the oldest records. */
   update(update: Update): void {
-    if (update.firstEvent < this.endEvent) this.copyLists()
     this.truncateFrom(update.firstEvent)
     for (const record of update.messages) this.messages.push(record)
     for (const change of update.statusChanges) this.statusChanges.push(change)
@@ -25,18 +39,8 @@ class CopiedRecords extends RunRecords {
       const index = this.indexOfMessage(record.serial)
       if (index >= 0) this.messages[index] = record
     }
-    if (this.isOverfull) this.copyLists()
     this.evictOldest()
     this.endEvent = update.endEvent
-  }
-
-  /**
-   * Copies the lists of messages and facts before any are removed. What is on screen may still be drawn from the old
-   * lists, and refer to their elements by index.
-   */
-  private copyLists(): void {
-    this.messages = this.messages.slice()
-    this.facts = this.facts.slice()
   }
 }
 
@@ -44,10 +48,10 @@ class CopiedRecords extends RunRecords {
  * The page's copy of what the worker has recorded about a run: messages, server status changes and facts. The worker
  * sends them in numbered updates, or deltas. The cache is mutated in place, so check `version` to detect changes.
  *
- * Its lists end at the furthest position that has been asked for, so that no view gives away what comes next.
+ * Its lists end at the furthest position that playback has reached, so that no view gives away what comes next.
  */
 export class RunRecordsCache extends CopiedRecords {
-  /** All that the worker has sent, including the look ahead. Only the story and its schedules read it. */
+  /** All that the worker has sent, including the look ahead. Only the story, its schedules and the search for a rest read it. */
   readonly withLookAhead = new CopiedRecords()
   /** See `StorySource`. */
   knownEventCount = 0
@@ -67,6 +71,7 @@ export class RunRecordsCache extends CopiedRecords {
   truncationCount = 0
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
+  private lastShown: { readonly key: string; readonly records: ShownRecords } | null = null
 
   /** Returns the number to send with the next request, so that the worker knows which records the page has. */
   lastDeltaNumber(): number {
@@ -85,10 +90,8 @@ export class RunRecordsCache extends CopiedRecords {
     withLookAhead.update(delta)
     const endEvent = Math.min(delta.endEvent, delta.reachedEventCount)
     const firstEvent = Math.min(delta.firstEvent, this.endEvent, endEvent)
-    const slice = <T extends { readonly event: number }>(list: readonly T[]) =>
-      list.slice(
-        ...[firstEvent, endEvent].map((end) => countLeadingMatches(list, ({ event }) => event < end)),
-      )
+    const slice = <T extends EventRecord>(list: readonly T[]) =>
+      list.slice(countBefore(list, firstEvent), countBefore(list, endEvent))
     this.update({
       firstEvent,
       endEvent,
@@ -116,6 +119,28 @@ export class RunRecordsCache extends CopiedRecords {
 
   /** Counts the cached facts that precede the given event index. */
   factsUpTo(eventCount: number): number {
-    return countLeadingMatches(this.facts, (fact) => fact.event < eventCount)
+    return countBefore(this.facts, eventCount)
+  }
+
+  /**
+   * Returns the records of the first `eventCount` events. Animation frames ask for the same ones again and again, and
+   * get the same lists, so that pictures can be memoized by them.
+   * @param stage Set if the last event has been shown only up to this stage. Its later facts are then left out.
+   */
+  getRecordsUpTo(eventCount: number, stage: InnerStage | undefined): ShownRecords {
+    const key = `${this.version} ${eventCount} ${stage}`
+    if (this.lastShown?.key === key) return this.lastShown.records
+    const cut = <T extends EventRecord>(list: readonly T[]) => list.slice(0, countBefore(list, eventCount))
+    const facts = cut(this.facts)
+    const ofLastEvent = facts.slice(this.factsUpTo(eventCount - 1)).map(({ fact }) => fact)
+    if (stage !== undefined) facts.length -= countFactsAfter(stage, ofLastEvent)
+    const records = { facts, messages: cut(this.messages), statusChanges: cut(this.statusChanges) }
+    this.lastShown = { key, records }
+    return records
   }
 }
+
+type EventRecord = { readonly event: number }
+
+const countBefore = (list: readonly EventRecord[], eventCount: number): number =>
+  countLeadingMatches(list, ({ event }) => event < eventCount)

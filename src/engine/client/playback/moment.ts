@@ -1,24 +1,43 @@
+// A moment is all that is on screen. Most of this file decides which beat it is about. A beat, such as four votes, has
+// three places in a run:
+//
+//   start: the picture turns to it → position: its caption appears → rest: stepping stops
+//   (the first vote)                 (the last vote)                 (there, or once its messages are under way)
+
 import type { Repair } from '#analysis/episodes/repairs.ts'
-import type { InnerStage, Stage } from '#analysis/episodes/stages.ts'
-import type { Beat, EventPosition } from '#analysis/story/beat.ts'
-import { comparePositions, type PlaybackPosition } from '#analysis/story/position.ts'
+import type { Beat } from '#analysis/story/beat.ts'
+import { type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
-import type { FactRecord, MessageRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { MAX_READING_MS } from '../schedule/reading-time.ts'
 import { type PlaybackSchedule, type TimedBeat, TRANSITION_MS } from '../schedule/schedule.ts'
-import { countFactsAfter, getFrameAfterStage } from './partial-frame.ts'
-import type { RunRecordsCache } from './record-cache.ts'
+import { getFrameAfterStage } from './partial-frame.ts'
+import type { RunRecordsCache, ShownRecords } from './record-cache.ts'
+
+/** What playback shows at a rest. */
+export type RestKind =
+  /** A beat, such as a round of votes. */
+  | 'beat'
+  /** A problem that will not go away by itself, such as the lack of a majority. */
+  | 'stuck'
+  /** One round of heartbeats, when nothing else will happen. */
+  | 'heartbeats'
 
 /**
- * One position of playback, with everything that a picture may depend on. Playing, scrubbing and exporting to
- * the same position give equal moments, so they give the same picture.
+ * One position of playback, with everything that a picture or a caption may depend on. In one telling, playing,
+ * scrubbing and exporting to the same position give equal moments, so they give the same picture.
  */
-export interface PlaybackMoment {
+export interface PlaybackMoment extends ShownRecords {
   /** The cluster's state. If only part of an event has been shown, the event's later changes are undone. */
   readonly frame: Frame
-  readonly position: PlaybackPosition
+  /** The same state after all of the last event. */
+  readonly wholeFrame: Frame
+  readonly position: Cursor
+  /** Set if ‹ or › has stopped here. */
+  readonly rest: RestKind | null
   /** The simulated time in µs. It may be fractional, and stands still while playback shows an event. */
   readonly now: number
   /**
@@ -26,24 +45,22 @@ export interface PlaybackMoment {
    * before and after that event. It stays at 1 until the next animation begins.
    */
   readonly transition: number
-  /** The facts, in event order. Those from `factCount` on lie in the future and must not be drawn. */
-  readonly facts: readonly FactRecord[]
-  readonly factCount: number
-  /** The recorded messages, in sending order. Those with `event >= frame.eventCount` lie in the future. */
-  readonly messages: readonly MessageRecord[]
-  /**
-   * Each server's first status and its changes, in event order. Those with `event >= frame.eventCount` lie in
-   * the future.
-   */
-  readonly statusChanges: readonly ServerStatusChange[]
   /** Returns how long ago playback reached an earlier event, in milliseconds of viewing time. */
   ageOf(record: { readonly event: number; readonly at: number }): number
   /** The viewing time in `schedule`, in milliseconds. */
   readonly viewingMs: number
   /** Its later beats lie in the future. */
   readonly schedule: PlaybackSchedule
-  /** The latest beat that has had its caption. */
+  /** The beat whose caption came last. After a switch of telling, it can be one that `schedule` does not tell. */
   readonly beat: TimedBeat | null
+  /**
+   * What has become of that caption.
+   * - `new`: it is on screen.
+   * - `past`: its time is over, so the cluster's status is shown.
+   * - `stuck`: stepping has stopped after it, to say why the cluster is stuck.
+   * - `event`: a jump has landed on an event that it does not tell, and that event is described instead.
+   */
+  readonly phase: 'new' | 'past' | 'stuck' | 'event'
   /** The last two beats to which the picture has turned, latest first. It turns to one shortly before its caption. */
   readonly beatsInView: readonly TimedBeat[]
   /** Those of them that are stages. */
@@ -72,41 +89,100 @@ interface PlaybackMomentSource extends Pick<PlaybackMoment, 'frame' | 'now'> {
   readonly viewingMs: number
   readonly records: RunRecordsCache
   readonly schedule: PlaybackSchedule
-  /** Whether the user is stepping. A replay has the same schedule, but does not stop where the cluster is stuck. */
-  readonly isStepping?: boolean
+  /** The rest that stepping is at or heads for. A replay has the same schedule, but no rests. */
+  readonly stepping?: RestKind | null
+  /** Whether it is at that rest. */
+  readonly isAtRest?: boolean
+  /** The moment that playback has moved on from, if it has not jumped. */
+  readonly previous?: PlaybackMoment | undefined
+  /** The last beat to tell, if that is not simply the latest. */
+  readonly lastBeat?: TimedBeat | undefined
 }
 
 /** Builds the moment of a frame that is shown at a viewing time of `schedule`. */
 export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMoment {
-  const { frame, now, viewingMs, records, schedule } = source
+  const { frame, now, viewingMs, records, schedule, stepping = null, isAtRest = false } = source
   const { eventCount } = frame
   const scheduled = schedule.positionAt(viewingMs)
   // If the schedule is not stopped at this frame's last event, that event is shown as complete.
   const { stage, transition } =
     scheduled.eventCount === eventCount ? scheduled : { stage: undefined, transition: 1 }
   const position = { at: now, eventCount, stage }
-  // Only the events count, because the clock of a compared run can be ahead of its frame.
-  const isReached = (other: EventPosition) => comparePositions({ ...other, at: now }, position) <= 0
-  const begunCount = countLeadingMatches(schedule.beats, ({ start }) => isReached(start))
-  const beatsInView = schedule.beats.slice(Math.max(0, begunCount - 2), begunCount).reverse()
+  const beatsInView = listBeatsInView(source, position)
+  const beat = beatsInView.find((other) => includesChange(position, other.position)) ?? null
   return {
     frame: getFrameAfterStage(frame, stage),
+    wholeFrame: frame,
     position,
+    rest: isAtRest ? stepping : null,
     now,
     transition,
     viewingMs,
     schedule,
-    beat: beatsInView.find((beat) => isReached(beat.position)) ?? null,
+    beat,
+    phase: isAtUntoldEvent(source, position, beatsInView[0]) ? 'event' : findPhase(source, beat),
     beatsInView,
     stages: listShownStages(source, beatsInView),
     request: findHandledRequest(source, beatsInView[0]),
     findRepairOf: (record) => schedule.story.findRepairOf(record),
-    facts: records.facts,
-    factCount: countShownFacts(records, eventCount, stage),
-    messages: records.messages,
-    statusChanges: records.statusChanges,
+    ...records.getRecordsUpTo(eventCount, stage),
     ageOf: (record) => Math.max(0, viewingMs - schedule.viewingTimeOfEvent(record)),
   }
+}
+
+/** Whether a cursor includes one of a beat's changes. Only the events count, since a run's last frame outlasts its time. */
+const includesChange = (cursor: Cursor, change: Cursor): boolean =>
+  compareCursors({ ...change, at: cursor.at }, cursor) <= 0
+
+/**
+ * Returns `PlaybackMoment.beatsInView`. Tellings have different beats, so a moment that follows another takes from its
+ * own schedule only those whose captions were still to come. It keeps the others as they were told.
+ */
+function listBeatsInView(
+  { schedule, previous, lastBeat }: PlaybackMomentSource,
+  position: Cursor,
+): readonly TimedBeat[] {
+  const { beats } = schedule
+  const begunCount = countLeadingMatches(beats, ({ start }) =>
+    includesChange(lastBeat?.position ?? position, start),
+  )
+  const latest = beats.slice(Math.max(0, begunCount - 2), begunCount).reverse()
+  if (previous === undefined) return latest
+  const wasTold = (beat: Beat) => includesChange(previous.position, beat.position)
+  const offsetMs = schedule.convert(previous, previous.position) - previous.viewingMs
+  const kept = previous.beatsInView
+    .filter(wasTold)
+    .map((beat) => (previous.schedule === schedule ? beat : schedule.adopt(beat, offsetMs)))
+  return [...latest.filter((beat) => !wasTold(beat)), ...kept].slice(0, 2)
+}
+
+/** Returns `PlaybackMoment.phase`. A caption that has given way does not come back as playback moves on. */
+function findPhase(
+  { viewingMs, stepping = null, isAtRest, previous, lastBeat }: PlaybackMomentSource,
+  beat: TimedBeat | null,
+): PlaybackMoment['phase'] {
+  if (beat === null || stepping === 'heartbeats') return 'past'
+  if (stepping === 'stuck' && isAtRest) return 'stuck'
+  if (lastBeat !== undefined) return 'new'
+  // While stepping, the user sets the pace, so a caption's time does not run out.
+  if (stepping === null && viewingMs >= beat.endMs) return 'past'
+  if (previous === undefined || !includesChange(previous.position, beat.position)) return 'new'
+  return previous.phase === 'event' ? 'past' : previous.phase
+}
+
+/** Whether a jump has landed right on an event, which is not part of the `latest` beat that the picture has turned to. */
+function isAtUntoldEvent(
+  { frame, schedule, stepping = null, isAtRest }: PlaybackMomentSource,
+  position: Cursor,
+  latest: Beat | undefined,
+): boolean {
+  if (!isAtRest || frame.lastEvent === null || position.at !== frame.lastEventAt) return false
+  if (latest === undefined) return true
+  // Moving by single events describes each event of a beat, and only its last one by the beat's caption.
+  const isByEvents = stepping === null && schedule.telling.unit === 'event'
+  return isByEvents
+    ? latest.position.eventCount !== frame.eventCount
+    : compareCursors(position, latest.rest) > 0
 }
 
 const CAUSED_BY_MESSAGE: readonly (Stage | undefined)[] = ['newTerm', 'compare', 'announce']
@@ -125,33 +201,18 @@ function findHandledRequest(
   return isInCaption && facts.some((record) => schedule.story.findRepairOf(record)) ? flight : null
 }
 
-/**
- * Counts the facts of the first `eventCount` events that have been shown.
- * @param stage The stage at which playback stands inside the last event, or `undefined` if that event is complete.
- */
-function countShownFacts(
-  records: RunRecordsCache,
-  eventCount: number,
-  stage: InnerStage | undefined,
-): number {
-  const count = records.factsUpTo(eventCount)
-  if (stage === undefined) return count
-  const lastEventFacts = records.facts.slice(records.factsUpTo(eventCount - 1), count).map(({ fact }) => fact)
-  return count - countFactsAfter(stage, lastEventFacts)
-}
-
 function listShownStages(
-  { schedule, frame, now, viewingMs, isStepping }: PlaybackMomentSource,
+  { schedule, frame, now, viewingMs, stepping = null }: PlaybackMomentSource,
   beats: readonly TimedBeat[],
 ): ShownStage[] {
   return beats.flatMap((beat, i) => {
     const { stage: kind, event, startMs, quietAt } = beat
     if (kind === undefined) return []
     // Stepping can stop at `quietAt` to explain that the cluster is stuck. The stage must be over by then.
-    const isQuiet = isStepping && quietAt !== null && now >= quietAt
+    const isQuiet = stepping !== null && quietAt !== null && now >= quietAt
     const endMs = Math.min(
       beat.viewingMs + MAX_READING_MS,
-      isQuiet ? schedule.viewingTimeOf({ at: quietAt - 1 }) : Infinity,
+      isQuiet ? schedule.viewingTimeOf(cursorAt(quietAt - 1)) : Infinity,
       beats[i - 1]?.startMs ?? Infinity,
     )
     const facts = beat.facts.filter((record) => record.event < frame.eventCount)
@@ -171,7 +232,7 @@ export function getTransitionOf(moment: PlaybackMoment, record: Pick<FactRecord,
 
 /** Lists the facts that playback reached at most `maxAgeMs` of viewing time ago, oldest first. */
 export function listRecentFacts(moment: PlaybackMoment, maxAgeMs: number): readonly FactRecord[] {
-  const { facts, factCount } = moment
+  const { facts } = moment
   const first = countLeadingMatches(facts, (record) => moment.ageOf(record) > maxAgeMs)
-  return facts.slice(first, factCount)
+  return facts.slice(first)
 }

@@ -1,0 +1,189 @@
+// What an animation frame does to a player. Playback moves on in viewing time, and the schedule says which cursor that
+// is. If it has reached the limit or its destination, playback ends there. If the shown frame covers it, it is shown at
+// once. Otherwise, it is shown when its frame has arrived.
+
+import { type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
+import type { Frame } from '../../protocol/protocol.ts'
+import { isFrameAt } from '../schedule/frame-position.ts'
+import type { ViewingTime } from '../schedule/schedule.ts'
+import { arriveAt, createRequest, dropDestination, skipToDestination, stopHeading } from './commands.ts'
+import type { PlaybackMoment } from './moment.ts'
+import {
+  canPlayPastEnd,
+  isPlaying,
+  type PlaybackContext,
+  type PlayerState,
+  type Target,
+} from './player-state.ts'
+import { resolve } from './resolve.ts'
+import { getStartTime, showTime } from './show.ts'
+import { getFollowerTime, measureAdvance, measureMaxMicros } from './speed.ts'
+
+/** The outcome of an animation frame. */
+interface Advance {
+  readonly state: PlayerState
+  /** Set if time has passed: how much viewing time, and up to which simulated time (µs). A follower does the same. */
+  readonly passed?: { readonly viewingMs: number; readonly at: number }
+}
+
+/** Moves playback on by `elapsedMs` of real time. */
+export function advance(state: PlayerState, elapsedMs: number, context: PlaybackContext): Advance {
+  const { shown, intent } = state
+  if (shown === null) return { state }
+  if (intent.kind === 'finishing') return { state: finishEvent(state, shown, elapsedMs, context) }
+  if (!canAdvance(state, context)) return { state }
+  const unknown = findUnsimulatedTarget(state)
+  if (unknown !== null) return { state: { ...state, request: createRequest('lookup', unknown) } }
+  if (hasEnded(shown, context)) return { state: stopAtEnd(state) }
+
+  const from = getStartTime(state, shown, context)
+  const viewingMs = measureAdvance(state, from, elapsedMs, context)
+  const to = addViewingTime(from, viewingMs, findLatestTime(shown, viewingMs, context))
+  const next = moveTo(countPlayedTime(state, elapsedMs * context.autoRate), shown, from, to, context)
+  const hasArrived = next.request?.purpose === 'arrival'
+  return hasArrived ? { state: next } : { state: next, passed: { viewingMs, at: getCursor(to).at } }
+}
+
+/** Moves a follower on as far as its leader has just moved. */
+export function keepUp(state: PlayerState, { passed }: Advance, context: PlaybackContext): PlayerState {
+  const { shown } = state
+  if (passed === undefined || shown === null || state.request !== null) return state
+  const from = getStartTime(state, shown, context)
+  const to = addViewingTime(from, passed.viewingMs, endOfMicrosecond(passed.at))
+  return moveTo(state, shown, from, to, context)
+}
+
+/** Whether playback is on, and waits for no frame. Two compared runs wait for each other's, unless one has failed. */
+function canAdvance(state: PlayerState, context: PlaybackContext): boolean {
+  const { compared, isFrozen } = context
+  const waitsForFollower = compared !== null && compared.state.request !== null && !compared.context.hasFailed
+  const isLeading = state.intent.kind !== 'following'
+  return isLeading && isPlaying(state, context) && !isFrozen && state.request === null && !waitsForFollower
+}
+
+/** Returns the place up to which the run must be simulated before playback can choose its speed, if any. */
+function findUnsimulatedTarget({ intent, limit }: PlayerState): Target | null {
+  if (intent.kind === 'heading' && intent.plan === null) return intent.route.to
+  return intent.kind === 'playing' && limit?.hurries && !limit.isSimulated ? limit.bookmark : null
+}
+
+/** Whether the run has ended, and its last transition has been shown. */
+const hasEnded = ({ frame, transition, position }: PlaybackMoment, context: PlaybackContext): boolean =>
+  frame.end !== null && transition === 1 && position.stage === undefined && !canPlayPastEnd(context)
+
+/** Ends playback at the end of the run, which then stands for any place beyond it. */
+function stopAtEnd(state: PlayerState): PlayerState {
+  if (state.intent.kind !== 'playing') return skipToDestination(state)
+  return state.limit === null
+    ? { ...state, intent: { kind: 'paused' } }
+    : arriveAt(state, state.limit.bookmark)
+}
+
+const countPlayedTime = (state: PlayerState, ms: number): PlayerState =>
+  state.intent.kind === 'stepping'
+    ? { ...state, intent: { ...state.intent, playedMs: state.intent.playedMs + ms } }
+    : state
+
+/** Returns the simulated time (µs) that an advance must not pass. Compared runs move at the pace of the slower one. */
+function findLatestTime(shown: PlaybackMoment, advanceMs: number, context: PlaybackContext): number {
+  const follower = context.compared?.context.hasFailed ? null : getFollowerTime(context)
+  const followerAt = follower?.schedule.positionAt(follower.viewingMs + advanceMs).at ?? Infinity
+  return Math.min(shown.now + measureMaxMicros(advanceMs, context), endOfMicrosecond(followerAt))
+}
+
+/** Compared runs stay within the same microsecond, so that both have run its events, whatever the rounding. */
+const endOfMicrosecond = (at: number): number => Math.floor(at) + 0.99
+
+/** Returns the time that comes `advanceMs` after another, but stops at the simulated time `latestAt` (µs). */
+function addViewingTime(
+  { schedule, viewingMs }: ViewingTime,
+  advanceMs: number,
+  latestAt: number,
+): ViewingTime {
+  const later = { schedule, viewingMs: viewingMs + advanceMs }
+  if (getCursor(later).at <= latestAt) return later
+  return { schedule, viewingMs: Math.max(viewingMs, schedule.viewingTimeOf(cursorAt(latestAt))) }
+}
+
+const getCursor = ({ schedule, viewingMs }: ViewingTime) => schedule.positionAt(viewingMs)
+
+/** Moves on to a later time, or asks for the frame that this takes. */
+function moveTo(
+  state: PlayerState,
+  { wholeFrame: frame }: PlaybackMoment,
+  from: ViewingTime,
+  to: ViewingTime,
+  context: PlaybackContext,
+): PlayerState {
+  const end = findReachedEnd(state, to, frame, context)
+  if (end !== null) return arriveAt(state, end)
+  const intent = hasReachedDestination(state, to, context) ? dropDestination(state.intent) : state.intent
+  if (isFrameAt(frame, getCursor(to))) return { ...state, intent, shown: showTime(to, frame, context, state) }
+  // While the next frame is being fetched, move on to the last microsecond of this one.
+  const viewingMs = to.schedule.viewingTimeOf({ at: frame.nextEventAt - 1, eventCount: frame.eventCount })
+  const isOnTheWay = from.viewingMs < viewingMs && viewingMs < to.viewingMs
+  const shown = isOnTheWay ? showTime({ ...to, viewingMs }, frame, context, state) : state.shown
+  return { ...state, intent, shown, request: createRequest('playback', to) }
+}
+
+/**
+ * Returns the place at which playback ends, if it would reach that by a time: the limit, or else its destination.
+ * @param frame The latest frame that the player has.
+ */
+export function findReachedEnd(
+  state: PlayerState,
+  time: ViewingTime,
+  frame: Frame,
+  context: PlaybackContext,
+): Target | null {
+  const { intent, limit } = state
+  const mayBeAtLimit = limit !== null && getCursor(time).at >= limit.bookmark.at
+  const isAtLimit = mayBeAtLimit && hasReached(time, resolve(limit.bookmark, frame, context).cursor)
+  // A destination before the limit comes first. If it lies beyond, its arrival is held to the limit.
+  if (hasReachedDestination(state, time, context)) {
+    if (intent.kind === 'stepping') return intent.destination
+    if (intent.kind === 'heading' && !intent.route.playsOn) return intent.route.to
+  }
+  return isAtLimit ? limit.bookmark : null
+}
+
+function hasReachedDestination(
+  { intent }: PlayerState,
+  time: ViewingTime,
+  context: PlaybackContext,
+): boolean {
+  if (intent.kind === 'heading')
+    return intent.plan !== null && hasReached(time, intent.plan.destination.cursor)
+  if (intent.kind !== 'stepping') return false
+  const { cursor } = intent.destination
+  return hasReached(time, cursor) && !isFollowerAnimating(cursor.at, context)
+}
+
+/** Whether a time lies at or beyond a cursor, with the transition into that finished. */
+function hasReached(time: ViewingTime, cursor: Cursor): boolean {
+  const position = getCursor(time)
+  const order = compareCursors(position, cursor)
+  return order > 0 || (order === 0 && position.transition === 1)
+}
+
+/** Whether a follower has a beat at a simulated time (µs) that it has not shown in full yet. */
+function isFollowerAnimating(at: number, context: PlaybackContext): boolean {
+  const follower = getFollowerTime(context)
+  const beat = follower?.schedule.findBeat(cursorAt(at))
+  return follower !== null && beat?.position.at === at && !hasReached(follower, beat.position)
+}
+
+/** Plays the remaining stages of the shown event, all of which its frame has. Then it lets the edit be shown. */
+function finishEvent(
+  state: PlayerState,
+  shown: PlaybackMoment,
+  elapsedMs: number,
+  context: PlaybackContext,
+): PlayerState {
+  const from = getStartTime(state, shown, context)
+  const to = addViewingTime(from, measureAdvance(state, from, elapsedMs, context), Infinity)
+  const isOver = getCursor(to).eventCount !== shown.frame.eventCount || !context.canDelayEdit()
+  // The edit's request has been held back. With another intent, it is fetched.
+  if (isOver) return stopHeading(state)
+  return { ...state, shown: showTime(to, shown.wholeFrame, context, state) }
+}

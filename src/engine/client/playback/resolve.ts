@@ -1,0 +1,131 @@
+// Converts between bookmarks, which are stored, and the cursors that playback works with.
+
+import { ALL_EVENTS, type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
+import type { Stage } from '#core/scenario/stages.ts'
+import { type RunPosition, type StoredPosition, toStoredPosition } from '#core/simulation/history/position.ts'
+import type { Frame } from '../../protocol/protocol.ts'
+import { getFramePosition } from '../schedule/frame-position.ts'
+import { AUTO_TELLING, getSteppingTelling, type Telling, WHOLE_EVENTS } from '../schedule/schedule.ts'
+import { findStageRest, getRestStage, isNamedBy } from '../schedule/stage-rests.ts'
+import type { PlaybackMoment } from './moment.ts'
+import { clampToEnd, type Destination, isBookmark, type PlaybackContext } from './player-state.ts'
+
+/**
+ * Returns what a bookmark, or a plain position, shows. If its stage does not occur there, that is whole events.
+ * @param frame A frame at the bookmark's time. With any other, the cursor is only good for comparing with that frame's.
+ */
+export function resolve(place: Bookmark | RunPosition, frame: Frame, context: PlaybackContext): Destination {
+  const stage = isBookmark(place) ? resolveStage(place, frame, context) : null
+  if (stage !== null) return stage
+  const cursor = locate(place, frame, context)
+  // Between events, the caption is the one that Auto speed would have there. At an event, it is that event's own.
+  const showsEvents = cursor.at === frame.lastEventAt || context.isPacedByLesson(cursor.at)
+  return { cursor, telling: showsEvents ? WHOLE_EVENTS : AUTO_TELLING, rest: null }
+}
+
+/** Like `resolve`, but returns `null` unless the bookmark has a stage that occurs there. */
+export function resolveStage(bookmark: Bookmark, frame: Frame, context: PlaybackContext): Destination | null {
+  const { stage } = bookmark
+  if (stage === undefined || stage === 'whole') return null
+  const position = locate(bookmark, frame, context)
+  for (const telling of listTellings(bookmark, frame, context)) {
+    const schedule = context.getSchedule(telling)
+    const cursor = findStageRest(schedule, position, stage)
+    if (cursor !== null) return { cursor, telling, rest: telling.level === 'main' ? null : toRestKind(stage) }
+    // The bookmark may have been made after the stage's rest. See `nameCaptionBetweenRests`.
+    if (bookmark.telling?.selected !== telling.selected) continue
+    const told = schedule.beats.slice(0, schedule.countBeatsUpTo(position))
+    const lastBeat = told.findLast((beat) => isNamedBy(beat, stage))
+    // Playing on would have replaced that caption at the next beat of Auto speed.
+    const played = context.getSchedule(AUTO_TELLING).findBeat(position)
+    if (lastBeat !== undefined && (played === null || compareCursors(played.position, lastBeat.rest) <= 0))
+      return { cursor: position, telling, rest: null, lastBeat }
+  }
+  return null
+}
+
+const toRestKind = (stage: Stage) => (stage === 'stuck' || stage === 'heartbeats' ? stage : 'beat')
+
+/** Lists the tellings to look for a stage in. Stepping tells some stages only of the server that it follows. */
+function listTellings({ telling }: Bookmark, { servers }: Frame, context: PlaybackContext): Telling[] {
+  if (telling?.level === 'main') return [AUTO_TELLING]
+  const preferred = telling === undefined ? context.selectedServer : telling.selected
+  return [...new Set([preferred, null, ...servers.map(({ id }) => id)])].map(getSteppingTelling)
+}
+
+/** Returns the cursor of a position, with its last event complete. `frame` is as in `resolve`. */
+function locate(place: Bookmark | RunPosition, frame: Frame, context: PlaybackContext): Cursor {
+  if (isBookmark(place)) return locateTime(place, frame, context)
+  if (place.kind === 'time') return locateTime(toStoredPosition(place), frame, context)
+  return { at: frame.lastEventAt, eventCount: place.eventCount }
+}
+
+/**
+ * A stored position counts only the events at its own time, and a cursor counts all. If 40 events come before 5 ms and
+ * three happen then, `{ at: 5 ms, skip: 2 }` has the event count 42. Only a frame around that time knows the 40.
+ */
+function locateTime({ at, skip }: StoredPosition, frame: Frame, context: PlaybackContext): Cursor {
+  const { lastEventAt, eventCount, eventCountAtTime, end } = frame
+  if (end !== null && at > end.at) return { at: clampToEnd(at, frame, context), eventCount }
+  const nextEventAt = end === null ? frame.nextEventAt : Infinity
+  if (at < lastEventAt || at > nextEventAt) return cursorAt(at)
+  const countBefore = lastEventAt === at ? eventCount - eventCountAtTime : eventCount
+  // If more events are due at that time, the frame does not know how many.
+  const maxCount = nextEventAt === at ? ALL_EVENTS : eventCount
+  return { at, eventCount: Math.min(countBefore + (skip ?? ALL_EVENTS), maxCount) }
+}
+
+/** Returns the bookmark that shows a moment's position and caption again, when `selected` is selected. */
+export function toBookmark(moment: PlaybackMoment, selected: ServerId | null): Bookmark {
+  const { wholeFrame, now, schedule } = moment
+  const position = getFramePosition(wholeFrame, now)
+  const stage = findStageAt(moment)
+  if (stage === undefined) return { ...position, ...nameCaptionBetweenRests(moment) }
+  const isDefault = schedule.telling.level === 'detail' && schedule.telling.selected === selected
+  return isDefault ? { ...position, stage } : { ...position, stage, telling: toStored(schedule.telling) }
+}
+
+/** Returns what a bookmark must add to its position if the caption there is not the one that it would open on. */
+function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage' | 'telling'> {
+  const { beat, phase, rest, schedule } = moment
+  // A caption outlasts its rest if the user has played on from a step, or has paused during one.
+  const hasStepped = [beat, schedule].some((told) => told?.telling.level === 'detail')
+  const isOnScreen = phase === 'new' || phase === 'stuck'
+  if (hasStepped && isOnScreen && rest === null && beat?.telling.unit === 'stage')
+    return { stage: phase === 'stuck' ? phase : getRestStage(beat), telling: toStored(beat.telling) }
+  return isAtUsersAppend(moment.wholeFrame, moment.now)
+    ? { stage: 'whole', telling: toStored(AUTO_TELLING) }
+    : {}
+}
+
+const toStored = ({ level, selected }: Telling): Bookmark['telling'] => ({
+  level: level === 'detail' ? level : 'main',
+  selected: selected as ServerId | null,
+})
+
+/** Returns the stage whose rest a moment is at in its own schedule, if any. */
+function findStageAt({
+  position,
+  frame,
+  schedule,
+  rest,
+  beatsInView: [beat],
+}: PlaybackMoment): Stage | undefined {
+  const { unit, level } = schedule.telling
+  if (unit === 'event') return undefined
+  if (rest === 'stuck' || rest === 'heartbeats') return rest
+  // Between two events, a bookmark without a stage shows the beats of Auto speed anyway.
+  if (level === 'main' && position.at !== frame.lastEventAt) return undefined
+  if (beat?.telling !== schedule.telling) return undefined
+  const stage = getRestStage(beat)
+  const cursor = findStageRest(schedule, position, stage)
+  return cursor !== null && compareCursors(cursor, position) === 0 ? stage : undefined
+}
+
+/** Whether the user has just given a leader a command. A paused run then loads with the entry appended, but not sent. */
+export const isAtUsersAppend = ({ lastEvent, lastEventAt }: Frame, now: number): boolean =>
+  now === lastEventAt &&
+  lastEvent?.trigger?.kind === 'Act' &&
+  lastEvent.facts.some(({ kind }) => kind === 'CommandAppended')

@@ -1,0 +1,118 @@
+// Builds the moment to put on screen, either after a jump or as playback moves on.
+
+import type { Cursor } from '#analysis/story/cursor.ts'
+import type { Frame } from '../../protocol/protocol.ts'
+import {
+  AUTO_TELLING,
+  getSteppingTelling,
+  type PlaybackSchedule,
+  type Telling,
+  type ViewingTime,
+  WHOLE_EVENTS,
+} from '../schedule/schedule.ts'
+import { createPlaybackMoment, type PlaybackMoment } from './moment.ts'
+import { getFrameAfterStage } from './partial-frame.ts'
+import {
+  clampToEnd,
+  type Destination,
+  getStepping,
+  type PlaybackContext,
+  type PlayerState,
+} from './player-state.ts'
+
+/** Returns the moment at a destination, whose frame is given. It does not depend on what was shown before. */
+export function showDestination(
+  { cursor, telling, rest, lastBeat }: Destination,
+  frame: Frame,
+  context: PlaybackContext,
+): PlaybackMoment {
+  const schedule = context.getSchedule(telling)
+  const now = clampToEnd(cursor.at, frame, context)
+  const wholeEvent: Cursor = { at: now, eventCount: frame.eventCount }
+  const stageMs = schedule.viewingTimeOf({ ...wholeEvent, stage: cursor.stage })
+  const stopsAtStage = schedule.positionAt(stageMs).stage === cursor.stage
+  const viewingMs = stopsAtStage ? stageMs : schedule.viewingTimeOf(wholeEvent)
+  const source = { frame, now, viewingMs, records: context.records, schedule, lastBeat }
+  return createPlaybackMoment({ ...source, stepping: rest, isAtRest: true })
+}
+
+/**
+ * Returns the moment at a viewing time, whose frame is given.
+ * @param from The state that playback moves on from, whose caption then stays until a later beat begins.
+ */
+export function showTime(
+  { schedule, viewingMs }: ViewingTime,
+  frame: Frame,
+  context: PlaybackContext,
+  from?: PlayerState,
+): PlaybackMoment {
+  // Converting a time to viewing time and back can round it down.
+  const at = Math.max(schedule.positionAt(viewingMs).at, from?.shown?.now ?? 0)
+  const now = clampToEnd(at, frame, context)
+  const source = { frame, now, viewingMs, records: context.records, schedule }
+  if (from === undefined) return createPlaybackMoment(source)
+  const stepping = getStepping(from, context)
+  return createPlaybackMoment({ ...source, stepping, previous: from.shown ?? undefined })
+}
+
+/** Shows a moment of another run, which has the same history, or nothing. `frame` is a copy of that moment's frame. */
+export function showCopy(
+  state: PlayerState,
+  moment: PlaybackMoment | null,
+  frame: Frame,
+  context: PlaybackContext,
+): PlayerState {
+  if (moment === null) return showNothing(state)
+  const destination = { cursor: moment.position, telling: moment.schedule.telling, rest: moment.rest }
+  return { ...state, shown: showDestination(destination, { ...frame, epoch: context.epoch }, context) }
+}
+
+/** Shows nothing until the next frame arrives. */
+export const showNothing = (state: PlayerState): PlayerState => ({ ...state, shown: null })
+
+/** Shows all of the last event, with its animation finished. */
+export function finishTransition(state: PlayerState, context: PlaybackContext): PlayerState {
+  const { shown } = state
+  if (shown?.frame.epoch !== context.epoch) return state
+  const { position, schedule, rest, wholeFrame } = shown
+  const destination = { cursor: { ...position, stage: undefined }, telling: schedule.telling, rest }
+  return { ...state, shown: showDestination(destination, wholeFrame, context) }
+}
+
+/** Draws what is shown from a new copy of its frame, which has other log entries. Any other frame changes nothing. */
+export function replaceFrame(state: PlayerState, wholeFrame: Frame): PlayerState {
+  const { shown } = state
+  const isCopy = shown?.frame.epoch === wholeFrame.epoch && shown.frame.eventCount === wholeFrame.eventCount
+  if (!isCopy || !wholeFrame.isSeekDone) return state
+  return {
+    ...state,
+    shown: { ...shown, wholeFrame, frame: getFrameAfterStage(wholeFrame, shown.position.stage) },
+  }
+}
+
+/** Returns where playback moves on from: the shown time, in the schedule that suits the intent. */
+export function getStartTime(
+  state: PlayerState,
+  shown: PlaybackMoment,
+  context: PlaybackContext,
+): ViewingTime {
+  return getShownTime(shown, context.getSchedule(chooseTelling(state, shown, context)))
+}
+
+/** Returns the time at which a schedule shows a moment. */
+export const getShownTime = (shown: PlaybackMoment, schedule: PlaybackSchedule): ViewingTime => ({
+  schedule,
+  viewingMs: schedule.convert(shown, shown.position),
+})
+
+function chooseTelling({ intent }: PlayerState, shown: PlaybackMoment, context: PlaybackContext): Telling {
+  const { compared } = context
+  if (intent.kind === 'following' && compared !== null)
+    return chooseTelling(compared.state, shown, compared.context)
+  if (intent.kind === 'stepping') return intent.destination.telling
+  if (intent.kind === 'finishing') return shown.schedule.telling
+  if (intent.kind === 'heading' && intent.plan?.destination.rest) return intent.plan.destination.telling
+  if (context.isPacedByLesson(shown.now)) return WHOLE_EVENTS
+  const isReplay = intent.kind === 'heading' && intent.route.level === 'detail'
+  return isReplay ? getSteppingTelling(context.selectedServer) : AUTO_TELLING
+}
