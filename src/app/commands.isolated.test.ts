@@ -1,5 +1,6 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { TRACE } from '#engine/client/run/capabilities.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { resolveUiCommandsForView } from '#services/commands/command.ts'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
@@ -77,7 +78,7 @@ test.for([
 })
 
 test('a recorded run has playback commands and Help, but no tools, other dialogs or present mode', () => {
-  const recorded = new Run(DEFAULT_SCENARIO, { isTrace: true })
+  const recorded = new Run(DEFAULT_SCENARIO, TRACE)
   for (const shortcut of [...'xtcmrfpqs', 'Enter', 'Space']) executeShortcut(recorded, shortcut)
   expect(recorded.state.getState()).toMatchObject({ tool: 'select', playing: false })
   expect(uiStore.getState().dialog).toBeNull()

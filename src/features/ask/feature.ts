@@ -23,7 +23,7 @@ export const clusterQuestionsFeatureModule: FeatureModule = {
   // While the questions are visible, a click on a log entry selects it as the entry to ask about. Returning true
   // prevents the click's usual effect. Runs of a program that the user wrote keep the usual effect.
   onLogEntryClick(run, entry) {
-    if (run.hasProgram || !isClusterQuestionsPanelVisible(run)) return false
+    if (run.capabilities.showsCode || !isClusterQuestionsPanelVisible(run)) return false
     // The dynamic import keeps the store out of the startup bundle. The visible panel has already downloaded it.
     trackWork(import('./ask-store.ts')).then(
       ({ selectLogEntryForQuestion }) => selectLogEntryForQuestion(run, entry),

@@ -25,7 +25,7 @@ export function getExportCaption(
   if (subject === null) {
     const { servers } = moment.frame
     const opening = chooseOpening(servers.length, currentLeader(servers)?.id)
-    return { headline: run.isTrace ? '' : formatOpening(opening), detail: '' }
+    return { headline: run.capabilities.isStateKnown ? formatOpening(opening) : '', detail: '' }
   }
   const text = buildCaptionText(subject, moment, { ...getRunSource(run, subject), omitsAdvice: true })
   return { headline: text.headline, detail: text.idleDetail ?? text.detail }

@@ -110,8 +110,7 @@ export function listPaletteItems(simulation: Run, lessons: readonly Lesson[]): P
   // Only the workbench has the command "Reset the layout".
   const hasWorkbench = offers('pane.reset')
   const canActOnServers = offers('tool.crash')
-  // Servers that run a learner's own program (in Build Raft) get no items for settings, sites or clients.
-  const isBuiltInRaft = !simulation.hasProgram
+  const { canEditServers } = simulation.capabilities
   const items = [
     ...actions.map(
       ({ id, label, keywords, shortcut }): PaletteItem => ({
@@ -124,12 +123,12 @@ export function listPaletteItems(simulation: Run, lessons: readonly Lesson[]): P
     ),
     ...(hasWorkbench && canEditRun(simulation) ? listWorkbenchItems(simulation) : []),
     ...listPageItems(),
-    ...(isBuiltInRaft ? listSettingItems({ viewHasSettings: offers('dialog.settings') }) : []),
+    ...(canEditServers ? listSettingItems({ viewHasSettings: offers('dialog.settings') }) : []),
     ...listScenarioItems(),
     ...listLessonItems(lessons),
     ...listGlossaryItems(lessons),
     ...(canActOnServers ? listServerItems(simulation) : []),
-    ...(canActOnServers && isBuiltInRaft ? listPlaceItems(simulation) : []),
+    ...(canActOnServers && canEditServers ? listPlaceItems(simulation) : []),
   ]
   return withEnglishKeywords(items)
 }

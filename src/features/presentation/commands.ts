@@ -15,7 +15,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
     keys: ['p'],
     group: 'page',
     order: 30,
-    enabled: (run) => !run.isTrace,
+    enabled: (run) => run.capabilities.canEdit,
     run: togglePresenting,
   },
   {

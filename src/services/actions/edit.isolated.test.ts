@@ -5,6 +5,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
+import { TRACE } from '#engine/client/run/capabilities.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -432,7 +433,7 @@ test.for([
 })
 
 test('a recorded run ignores edits', () => {
-  const recorded = new Run(DEFAULT_SCENARIO, { isTrace: true })
+  const recorded = new Run(DEFAULT_SCENARIO, TRACE)
   fakeRunState(recorded, { frame: { ...frame(), epoch: 0 } })
   expect(recorded.isCurrentFrame({ ...frame(), epoch: 0 })).toBe(true)
   addIntervention(recorded, crash(1))

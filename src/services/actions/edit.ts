@@ -23,7 +23,7 @@ import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 
 /** Whether a run's scenario can be edited. False for a recorded trace, which is read-only. */
-export const canEditRun = (run: Run): boolean => !run.isTrace
+export const canEditRun = (run: Run): boolean => run.capabilities.canEdit
 
 /**
  * Inserts an intervention at the displayed position, as an undoable edit. Discards later steps and,

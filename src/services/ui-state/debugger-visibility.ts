@@ -15,11 +15,11 @@ export const debuggerVisibilityStore = createStore(() => ({
 
 /** Whether the page that shows `run` has its debugger open. */
 export const isDebuggerOpen = (run: Run, visibility = debuggerVisibilityStore.getState()): boolean =>
-  run.isTrace ? visibility.trace : visibility.simulation
+  run.capabilities.canEdit ? visibility.simulation : visibility.trace
 
 /** Opens or closes the debugger of the page that shows `run`. */
 export function setDebuggerOpen(run: Run, isOpen: boolean): void {
-  if (run.isTrace) return debuggerVisibilityStore.setState({ trace: isOpen })
+  if (!run.capabilities.canEdit) return debuggerVisibilityStore.setState({ trace: isOpen })
   safeLocalStorage.set(STORAGE_KEY, isOpen ? 'open' : 'closed')
   debuggerVisibilityStore.setState({ simulation: isOpen })
 }

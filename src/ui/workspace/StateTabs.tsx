@@ -22,9 +22,9 @@ const BODIES: Readonly<Record<StateTabId, ComponentType>> = {
  * only the variables.
  */
 export function StateTabs() {
-  const { isTrace } = useRun()
-  const open = useUiState((state) => (isTrace ? 'variables' : state.stateTab))
-  const tabs = STATE_TABS.filter(({ id }) => !isTrace || id === 'variables')
+  const { isStateKnown } = useRun().capabilities
+  const open = useUiState((state) => (isStateKnown ? state.stateTab : 'variables'))
+  const tabs = STATE_TABS.filter(({ id }) => isStateKnown || id === 'variables')
   const Body = BODIES[open]
   return (
     <section className="panels state-tabs" data-tab={open} aria-label={t('State')}>

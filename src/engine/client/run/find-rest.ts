@@ -172,9 +172,7 @@ async function isNewlyStuck(run: Run, position: Cursor, isCancelled: () => boole
  * not begun.
  */
 function listQuietPositions(run: Run): Cursor[] {
-  // We cannot predict whether an imported trace or a learner's program is stuck.
-  const isOtherImplementation = run.isTrace || run.hasProgram
-  if (isOtherImplementation) return []
+  if (!run.capabilities.areRulesKnown) return []
   const beats = listCachedBeats(run)
   return beats.flatMap(({ quietAt: at }, i) => {
     if (at === null) return []

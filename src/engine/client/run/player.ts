@@ -37,6 +37,7 @@ import {
 } from '../schedule/schedule.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { AnimationListeners, type PlaybackTickListener } from './animation-listeners.ts'
+import type { RunCapabilities } from './capabilities.ts'
 import { FrameFetcher, type FrameOrder } from './frame-fetcher.ts'
 import { isPageHidden, onAnimationFrame, prefersReducedMotion, requestRedraw } from './frame-loop.ts'
 import { ScheduleCache } from './schedule-cache.ts'
@@ -45,10 +46,7 @@ import { findSelectedServer, listPlaybackChanges, type RunState } from './state.
 /** The parts of a `Run` that its player uses. */
 interface PlayerHost {
   readonly records: RunRecordsCache
-  /** Whether the run is a trace that another Raft implementation recorded. */
-  readonly isTrace: boolean
-  /** Whether the servers run a learner's program. */
-  readonly hasProgram: boolean
+  readonly capabilities: RunCapabilities
   hasQueuedActions(): boolean
   afterQueuedActions(action: () => void): void
 }
@@ -408,9 +406,8 @@ export class Player {
   }
 
   private getSchedule(telling: Telling): PlaybackSchedule {
-    // The order of the rules is unknown in a trace or a learner's program. Compared runs share only the time, so they
-    // would differ if one of them stopped inside an event.
-    const hasStages = !this.run.isTrace && !this.run.hasProgram && this.compared === null
+    // Compared runs share only the time, so they would differ if one of them stopped inside an event.
+    const hasStages = this.run.capabilities.areRulesKnown && this.compared === null
     const { settings } = this.store.getState().scenario
     return this.schedules.get(hasStages ? telling : { ...telling, unit: 'event' }, settings)
   }

@@ -21,6 +21,7 @@ import {
   SimulationWorkerClient,
   startSimulationWorker,
 } from '../workers/simulation-client.ts'
+import { type RunCapabilities, SIMULATION } from './capabilities.ts'
 import { createEditHistory, type EditHistory } from './edit-history.ts'
 import { Player } from './player.ts'
 import { createErrorIsolatingStore } from './safe-store.ts'
@@ -39,10 +40,7 @@ export class Run {
    * some runs keep them, such as the variant in a comparison.
    */
   keepsLaterInterventions = false
-  /** Whether this is a read-only trace recorded by another program. */
-  readonly isTrace: boolean
-  /** Whether the servers run a learner's program, which implements only Figure 2 and whose state cannot be edited. */
-  readonly hasProgram: boolean
+  readonly capabilities: RunCapabilities
   private client: SimulationWorkerClient | null = null
   private makePort: (() => FrameSourcePort) | null = null
   /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
@@ -50,9 +48,8 @@ export class Run {
   /** The actions that wait for an edit or a seek to finish, oldest first. */
   private queuedActions: ((frame: Frame) => void)[] = []
 
-  constructor(scenario: Scenario = DEFAULT_SCENARIO, { isTrace = false, hasProgram = false } = {}) {
-    this.hasProgram = hasProgram
-    this.isTrace = isTrace
+  constructor(scenario: Scenario = DEFAULT_SCENARIO, capabilities = SIMULATION) {
+    this.capabilities = capabilities
     const store = createErrorIsolatingStore(createInitialRunState(scenario))
     this.state = store
     this.player = new Player(store, this)
@@ -120,7 +117,7 @@ export class Run {
    */
   load(scenario: Scenario, target: Bookmark | RunPosition, purpose: 'load' | 'edit' = 'load'): Promise<void> {
     const { client } = this
-    if (client !== null && this.isTrace) {
+    if (client !== null && !this.capabilities.canEdit) {
       // The worker already has the trace, which cannot be edited. There is nothing to send, and only one revision.
       this.epoch = RECORDED_TRACE_EPOCH
     } else if (client !== null) {

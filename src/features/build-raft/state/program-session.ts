@@ -4,6 +4,7 @@
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import { serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { PROGRAM } from '#engine/client/run/capabilities.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
 import { autoplay, pausePlayback, seekToEvent, setPlaying } from '#services/actions/playback.ts'
@@ -89,7 +90,7 @@ export class ProgramSession {
       isTestRun: false,
       shownFailure: null,
     }))
-    this.run = new Run(scenario ?? getStage(stage).scenario, { hasProgram: true })
+    this.run = new Run(scenario ?? getStage(stage).scenario, PROGRAM)
   }
 
   /** Starts the cluster. Returns a function that stops all workers. */

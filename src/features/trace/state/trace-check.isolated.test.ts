@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { PAPER_NUMBERING } from '#core/base/display-format.ts'
+import { TRACE } from '#engine/client/run/capabilities.ts'
 import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
 import type { TraceCheckResult, TraceWorkerResponse } from '../worker/protocol.ts'
 import { startTraceCheck, traceCheckStore, unloadTraceFile } from './trace-check.ts'
@@ -39,7 +40,7 @@ test('a trace is playable during the check, then seeks to the first problem', ()
   workers[0]?.respond({ kind: 'parsed', metadata })
   const check = currentCheck()
   const run = check.kind === 'open' ? check.playback?.run : undefined
-  expect(run?.isTrace).toBe(true)
+  expect(run?.capabilities).toBe(TRACE)
   expect(run?.state.getState()).toMatchObject({ playing: false, scenario: { servers: 3 } })
   expect(workers[0]?.transferred).toEqual([expect.any(MessagePort)])
   workers[0]?.respond({

@@ -5,6 +5,7 @@ import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
+import { TRACE } from '#engine/client/run/capabilities.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { connectFrameSource, type FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
@@ -168,7 +169,7 @@ function createRecordedRun(
   engine: FrameSourcePort,
 ): Run {
   const settings = estimateSettings(latencyMicros)
-  const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, settings }, { isTrace: true })
+  const run = new Run({ ...DEFAULT_SCENARIO, name, servers: names.length, settings }, TRACE)
   pausePlayback(run)
   // Pause at the end of the trace.
   run.state.subscribe(({ frame, playing }) => {

@@ -301,7 +301,7 @@ function ActionButton({
   return (
     <Button
       // If the servers run the user's own program, the page's primary action is to run that code, not to send.
-      variant={isSend && !run.hasProgram ? 'primary' : 'plain'}
+      variant={isSend && !run.capabilities.showsCode ? 'primary' : 'plain'}
       singleClick={!isSend}
       onClick={() =>
         waitingAction === undefined || isSend
@@ -357,7 +357,7 @@ function formatLabel(button: BarButton): string {
 /** The menu of less common actions. `retry` is its Retry item, or `null` if there is nothing to retry. */
 function MoreMenu({ retry }: { readonly retry: BarButton | null }) {
   const run = useRun()
-  const { hasProgram } = run
+  const { canEditServers } = run.capabilities
   const { replay } = useRepairReplay()
   const presenting = useUiState(isPresenting)
   const trigger = (
@@ -383,13 +383,13 @@ function MoreMenu({ retry }: { readonly retry: BarButton | null }) {
       label: t('Choose servers to split off…'),
       showsShortcut: true,
     },
-    !hasProgram && {
+    canEditServers && {
       kind: 'command',
       command: 'tool.members',
       label: t('Change the members…'),
       showsShortcut: true,
     },
-    presenting && !hasProgram && { kind: 'command', command: 'dialog.settings', label: t('Settings…') },
+    presenting && canEditServers && { kind: 'command', command: 'dialog.settings', label: t('Settings…') },
     { kind: 'separator' },
     { kind: 'command', command: 'cluster.crashLeaderAndDrop' },
     // Split and Heal share one button in the bar, which may be showing something else, so both are always listed here.

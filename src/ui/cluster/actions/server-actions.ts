@@ -57,7 +57,9 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     clockRateAction(run, server),
     ...listStorageLossActions(run, server),
   ]
-  const offered = run.hasProgram ? all.filter(({ kind }) => PROGRAM_ACTION_KINDS.includes(kind)) : all
+  const offered = run.capabilities.canEditServers
+    ? all
+    : all.filter(({ kind }) => PROGRAM_ACTION_KINDS.includes(kind))
   return frame.end === null
     ? offered
     : offered.map((action) => ({ ...action, disabledReason: t('The run has ended.') }))

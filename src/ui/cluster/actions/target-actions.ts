@@ -132,7 +132,7 @@ function listRestOfBroadcast(frame: Frame, id: MessageId): InFlightMessage[] {
 
 /** Lists the message actions that optional features add. There are none if the servers run the user's own code. */
 export function listFeatureMessageActions(run: Run, frame: Frame, flight: InFlightMessage) {
-  if (run.hasProgram) return []
+  if (!run.capabilities.canEditServers) return []
   return listFeatureModules()
     .flatMap((feature) => feature.messageActions?.(run, flight) ?? [])
     .map((action) => ({ ...action, disabledReason: whyCannotActOnMessage(frame, flight.id) }))

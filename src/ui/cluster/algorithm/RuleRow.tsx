@@ -47,7 +47,7 @@ export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
   const run = useRun()
   const [showsBugs, setShowsBugs] = useState(false)
   // An imported trace is only a recording, so it offers no breakpoints, jumps or bugs.
-  const hasControls = onExpand !== null && !run.isTrace
+  const hasControls = onExpand !== null && run.capabilities.areRulesKnown
   const showsLinks = isDeciding || isExpanded
   // Collapsing the row also closes its list of bugs.
   if (showsBugs && !isExpanded) setShowsBugs(false)

@@ -104,15 +104,15 @@ type CaptionOrOpening = Omit<CaptionText, 'event'> & { readonly event: string | 
 /** Returns the caption's text or, before anything has happened, the opening. Returns `null` while loading. */
 function useCaptionOrOpening(): CaptionOrOpening | null {
   const { record: captionedEvent, text, isLoading } = useCaption()
-  const { isTrace } = useRun()
+  const { isStateKnown } = useRun().capabilities
   const isAtStart = useRunState(({ frame, scenario }) => (frame?.time ?? scenario.view.at) === 0)
   const serverCount = useRunState(({ scenario }) => scenario.servers)
   const leader = useRunState(({ frame }) => currentLeader(frame?.servers ?? [])?.id)
   // Past the start, a caption that is still loading probably has an event, so the opening must not flash up.
   const mayHaveEvent = captionedEvent !== null || (!isAtStart && isLoading)
   if (mayHaveEvent) return text
-  const headline = isTrace
-    ? t('Play or step through your trace.')
-    : formatOpening(chooseOpening(serverCount, leader))
+  const headline = isStateKnown
+    ? formatOpening(chooseOpening(serverCount, leader))
+    : t('Play or step through your trace.')
   return { headline, detail: '', event: null, rule: null }
 }

@@ -15,6 +15,7 @@ import {
 } from '#core/simulation/model/script-builders.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { changeSettingsIntervention } from '#core/simulation/testing/intervention-builders.ts'
+import { PROGRAM, TRACE } from '#engine/client/run/capabilities.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import { findCaptionSubject } from './caption-subject.ts'
@@ -39,8 +40,8 @@ const NO_PROMISE = formatClaim(CAPTION_UPDATES.guaranteeExcludesUnsafeSettings)
 
 test('correct Raft promises that committed entries are never lost, but a program or a trace does not', () => {
   expect(captionAt(commitWith({}), 81).detail).toBe(PROMISE)
-  expect(captionAt(commitWith({}), 81, { hasProgram: true }).detail).toBe('')
-  expect(captionAt(commitWith({}), 81, { isTrace: true }).detail).toBe('')
+  expect(captionAt(commitWith({}), 81, { capabilities: PROGRAM }).detail).toBe('')
+  expect(captionAt(commitWith({}), 81, { capabilities: TRACE }).detail).toBe('')
 })
 
 test.for<Partial<Settings>>([

@@ -13,6 +13,7 @@ import {
   shortRun,
 } from '#core/simulation/testing/short-scripts.ts'
 import { createPlaybackMoment } from '#engine/client/playback/moment.ts'
+import { TRACE } from '#engine/client/run/capabilities.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { isolate } from '#engine/worker/testing/examples.ts'
 import { findCaptionSubject } from './caption-subject.ts'
@@ -36,7 +37,7 @@ const TWO_FAULTS = [cut(2, 3), disk(2, 5)]
 test.for<[string, ClaimId, Parameters<typeof readCaption>]>([
   ['an event lasts six seconds', 'isDown', [[crash(2)], 5999, null]],
   ['the status follows', 'serversStopped', [[crash(2)], 6001, null]],
-  ['a trace has no status', 'isDown', [[crash(2)], 6001, null, { isTrace: true }]],
+  ['a trace has no status', 'isDown', [[crash(2)], 6001, null, { capabilities: TRACE }]],
   ['stepping keeps the event', 'isDown', [[crash(2)], 6001, 'beat']],
   ['a status has a turn of seven seconds', 'cannotHear', [TWO_FAULTS, 12_999, null]],
   ['the next one follows', 'diskIsSlow', [TWO_FAULTS, 13_001, null]],

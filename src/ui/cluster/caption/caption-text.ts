@@ -18,6 +18,7 @@ import { isElectionStage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { type RunCapabilities, SIMULATION } from '#engine/client/run/capabilities.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import { describeStage, describeStuckWrite } from './describe-stage.ts'
 import { describeSubject } from './describe-subject.ts'
@@ -53,13 +54,8 @@ export interface ChosenCaption extends Caption {
 
 /** Where a run and its events come from, which limits what can be said about them. */
 export interface RunSource {
-  /**
-   * Whether the run is an imported trace. It may lack some servers' roles, so playback does not switch to the
-   * status.
-   */
-  readonly isTrace?: boolean
-  /** Whether the servers run the user's own program. As for a trace, Raft's guarantees are then not promised. */
-  readonly hasProgram?: boolean
+  /** By default, those of the simulator. A status needs the whole state to be known, and a promise the rules. */
+  readonly capabilities?: RunCapabilities
   /**
    * Whether a lesson made a server's timer run out early in these events. That stands for a natural timeout, so the
    * caption does not say that it was forced.
@@ -161,7 +157,7 @@ function chooseStatus(
   moment: PlaybackMoment,
   source: RunSource,
 ): Caption | undefined {
-  if (source.isTrace || phase === 'chosen') return undefined
+  if (source.capabilities?.isStateKnown === false || phase === 'chosen') return undefined
   const repeatedElections = describeRepeatedElections(moment.frame) ?? undefined
   // At Auto speed, a stage of one more election does not interrupt the caption about all of them.
   const isOwnRule = stage && (!isElectionStage(stage) || moment.schedule.telling.level === 'detail')
@@ -206,8 +202,8 @@ function describeEvents(
   source: RunSource,
 ): Caption {
   const { statements, detail } = describeSubject(record, neighbors, moment)
-  // A trace or the user's own program may choose its timeouts in any way.
-  const areTimeoutsRandom = !source.isTrace && !source.hasProgram
+  // Another implementation may choose its timeouts in any way.
+  const areTimeoutsRandom = source.capabilities?.areRulesKnown !== false
   // The sentence about random timeouts only ever replaces a second sentence, and is never added to the others.
   const randomTimeoutsNote =
     areTimeoutsRandom && detail !== undefined
@@ -238,10 +234,13 @@ function findElectionCause(
 }
 
 /** Whether a sentence may be shown for a run from this source. `RunSource` gives the reasons. */
-function appliesToSource(claim: Claim, { isTrace, hasProgram, isScripted, omitsAdvice }: RunSource): boolean {
+function appliesToSource(
+  claim: Claim,
+  { capabilities = SIMULATION, isScripted, omitsAdvice }: RunSource,
+): boolean {
   if (isAdvice(claim)) return !omitsAdvice
   const { id } = claim
-  if (id === 'neverLost') return !isTrace && !hasProgram
+  if (id === 'neverLost') return capabilities.areRulesKnown
   return !(id === 'wasForcedToTimeOut' && isScripted)
 }
 

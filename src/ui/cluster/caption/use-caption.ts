@@ -79,8 +79,7 @@ export function getRunSource(run: Run, { record, neighbors }: CaptionSubject): R
   const lesson = getLessonStore(run).getState()
   const state = run.state.getState()
   return {
-    isTrace: run.isTrace,
-    hasProgram: run.hasProgram,
+    capabilities: run.capabilities,
     isScripted: [record, ...neighbors].some((item) => 'fact' in item && isScriptedTimeout(lesson, item)),
     omitsAdvice: hasInterventionsAhead(state),
     suggestsDrag: state.isEdited && !state.hasDraggedNetwork,

@@ -57,7 +57,8 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   const ownScrollState = useState<number | null>(null)
   const scrollState = comparison?.position ?? ownScrollState
   const [scrollOffset] = scrollState
-  const invitesCommand = !useRunState(hasInterventionsAhead) && !run.isTrace && comparison === undefined
+  const invitesCommand =
+    !useRunState(hasInterventionsAhead) && run.capabilities.canEdit && comparison === undefined
   const label = comparison?.label ?? t('Logs')
   const options: LogsSceneOptions = {
     ...size,

@@ -147,9 +147,13 @@ function JumpMenu({ isNarrow }: { isNarrow: boolean }) {
     {
       kind: 'command',
       command: 'time.previousIntervention',
-      ...(run.isTrace && { label: t('Previous crash') }),
+      ...(!run.capabilities.canEdit && { label: t('Previous crash') }),
     },
-    { kind: 'command', command: 'time.nextIntervention', ...(run.isTrace && { label: t('Next crash') }) },
+    {
+      kind: 'command',
+      command: 'time.nextIntervention',
+      ...(!run.capabilities.canEdit && { label: t('Next crash') }),
+    },
     hasRedo && { kind: 'separator' },
     hasRedo && { kind: 'command', command: 'page.redo' },
   ]

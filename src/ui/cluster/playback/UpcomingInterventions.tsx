@@ -63,8 +63,7 @@ function useSimulateAhead(): void {
   const run = useRun()
   const script = useRunState(({ scenario }) => scenario.script)
   useEffect(() => {
-    // Do not simulate ahead if the servers run a learner's program, which may be slow or never return.
-    if (run.hasProgram) return
+    if (!run.capabilities.canSimulateAhead) return
     let isCancelled = false
     void run.player.settled().then(() => {
       const lastInterventionAt = script.at(-1)?.at ?? 0

@@ -20,7 +20,7 @@ export function usePrefersSingleEvents(): boolean {
   const run = useRun()
   const isDebuggerPaneOpen = useStore(getDebuggerStore(run), ({ tab }) => tab !== null)
   // Only the simulator and the trace viewer provide this context. Elsewhere it is `null`.
-  return useContext(DebuggerOpenContext) ?? (isDebuggerPaneOpen || run.hasProgram)
+  return useContext(DebuggerOpenContext) ?? (isDebuggerPaneOpen || run.capabilities.showsCode)
 }
 
 /** The swapped key bindings, which a view installs while single events are the default. */

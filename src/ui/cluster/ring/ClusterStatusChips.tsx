@@ -66,13 +66,12 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
   // Such an edit is what suspends a lesson.
   const isLessonEdited = useIsLessonSuspended()
   const reportsNetwork = isLessonEdited || !isLesson
-  // The servers may run a learner's own program, or the run may be a trace.
-  const { hasProgram, isTrace } = run
-  const hasSafetyChip = !hidesWarnings && !hasProgram && (showsSafe || isFailure)
+  const { showsCode, canEdit } = run.capabilities
+  const hasSafetyChip = !hidesWarnings && !showsCode && (showsSafe || isFailure)
   return (
     <div ref={ref} className="status-chips">
       {safetyChip ?? (hasSafetyChip && <SafetyChip />)}
-      {hasBug && !isTrace && !hidesWarnings && <BugsChip />}
+      {hasBug && canEdit && !hidesWarnings && <BugsChip />}
       {hasUnsafeEdit && !hidesWarnings && <UnsafeEditChip />}
       {isUnreliable && reportsNetwork && <NetworkChip />}
       {stalled.length > 0 && (

@@ -157,9 +157,9 @@ function RingPaneContent(props: Props) {
   )
 }
 
-/** The state of a learner's program cannot be edited, and that includes its timers. */
-const getEditableMoves = ({ hasProgram }: Run): AllowedMoves =>
-  hasProgram ? { ...ALL_MOVES, hasKind: (kind) => kind !== 'SetTimer' } : ALL_MOVES
+/** A server's timers are part of its state. */
+const getEditableMoves = ({ capabilities }: Run): AllowedMoves =>
+  capabilities.canEditServers ? ALL_MOVES : { ...ALL_MOVES, hasKind: (kind) => kind !== 'SetTimer' }
 
 /** How long a seek must take before its progress overlay appears. */
 const PROGRESS_DELAY_MS = 300

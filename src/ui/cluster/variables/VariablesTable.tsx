@@ -25,7 +25,7 @@ import { ServerHeader, StateTable, useTableSource, ValueCell, VariableHeader } f
  * stop, and the arrow keys move between them.
  */
 export function VariablesTable() {
-  const { isTrace } = useRun()
+  const isPartial = !useRun().capabilities.isStateKnown
   const isInSimulatorOrTraceViewer = useIsInWorkbench()
   const presenting = useUiState(isPresenting)
   const canEdit = useCanEditState()
@@ -35,7 +35,7 @@ export function VariablesTable() {
   if (clusterState === null) return null
 
   const { servers, settings } = clusterState
-  const groups = listVariableGroups(clusterState, isTrace)
+  const groups = listVariableGroups(clusterState, isPartial)
   const hasSeveralLeaders = groups.filter(({ leader }) => leader !== null).length > 1
   const columns = groups.flatMap(({ names, leader }) => names.map((name): Column => ({ name, leader })))
   const ruleVariables = decidingRule === null ? [] : listRuleVariables(decidingRule)
@@ -57,7 +57,7 @@ export function VariablesTable() {
   const hasSlowDisk = servers.some(
     ({ diskLatency, writing }) => (diskLatency ?? settings.diskLatency) > 0 || writing !== null,
   )
-  const legend = isTrace
+  const legend = isPartial
     ? t('? marks a value that the trace does not record.')
     : hasSlowDisk && t('* marks a value that is not yet on disk, so a crash would lose it.')
   return (
@@ -87,7 +87,7 @@ export function VariablesTable() {
         {servers.map((server, row) => (
           <tr key={server.id} data-state={server.state}>
             <ServerHeader server={server} />
-            {buildVariableCells(clusterState, groups, server, isTrace).map((cell, i) => (
+            {buildVariableCells(clusterState, groups, server, isPartial).map((cell, i) => (
               <ValueCell
                 key={i}
                 {...cell}

@@ -1,5 +1,5 @@
 // Computes the columns and cells of the variables table, which shows the state of Figure 2 with a row per server.
-// `isTrace` means that the state comes from an imported trace instead of a simulation, so some values are unknown.
+// `isPartial` means that some values are unknown, as in an imported trace.
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
@@ -49,10 +49,10 @@ export interface VariableGroup {
  * Returns the column groups of the variables table. Each leader gets a group for its nextIndex and matchIndex, highest
  * term first. In a trace, only the first leader does.
  */
-export function listVariableGroups({ servers, settings }: TableSource, isTrace: boolean): VariableGroup[] {
+export function listVariableGroups({ servers, settings }: TableSource, isPartial: boolean): VariableGroup[] {
   const persistent = listPersistentVariables(settings)
   const forgotten = (['currentTerm', 'votedFor'] as const).filter((name) => !persistent.includes(name))
-  const leaders = isTrace ? listLeaders(servers).slice(0, 1) : listLeaders(servers)
+  const leaders = isPartial ? listLeaders(servers).slice(0, 1) : listLeaders(servers)
   // Without a leader, nextIndex and matchIndex still get their columns, which are then empty.
   const leadersOfGroups = leaders.length === 0 ? [null] : leaders
   const groups: VariableGroup[] = [
@@ -71,13 +71,13 @@ export function buildVariableCells(
   source: TableSource,
   groups: readonly VariableGroup[],
   server: ServerViewModel,
-  isTrace: boolean,
+  isPartial: boolean,
 ): StateCell[] {
   return groups.flatMap(({ names, leader }) =>
     names.map((name) => {
-      if (name !== 'nextIndex' && name !== 'matchIndex') return serverCell(source, server, name, isTrace)
+      if (name !== 'nextIndex' && name !== 'matchIndex') return serverCell(source, server, name, isPartial)
       if (leader === null || leader === server) return notApplicable()
-      return isTrace ? placeholder(UNKNOWN) : leaderCell(source, leader, server.id, name)
+      return isPartial ? placeholder(UNKNOWN) : leaderCell(source, leader, server.id, name)
     }),
   )
 }
@@ -97,11 +97,11 @@ function serverCell(
   { changes }: TableSource,
   server: ServerViewModel,
   name: ServerVariableName,
-  isTrace: boolean,
+  isPartial: boolean,
 ): StateCell {
   const isVolatile = name === 'commitIndex' || name === 'lastApplied'
   const isLost = isVolatile && server.state === 'down'
-  const isUnknown = name === 'lastApplied' ? isTrace : server.unrecorded?.includes(TRACE_FIELDS[name])
+  const isUnknown = name === 'lastApplied' ? isPartial : server.unrecorded?.includes(TRACE_FIELDS[name])
   if (isUnknown && !isLost) return placeholder(UNKNOWN)
   const format = (value: number | null): StateCell => {
     if (value === null) return placeholder(isVolatile ? LOST : NO_VALUE)

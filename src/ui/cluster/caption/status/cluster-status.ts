@@ -13,6 +13,7 @@ import {
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { ADVICE_MESSAGES } from '#content/narration/facts/state-claims.ts'
 import { listMembers } from '#core/raft/model/configuration.ts'
+import { SIMULATION } from '#engine/client/run/capabilities.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { canElectLeader } from '#services/actions/quick-actions.ts'
 import { describeStandingCause } from './election-causes.ts'
@@ -54,7 +55,7 @@ const DETAILS_PER_CAPTION = 2
  */
 export function describeClusterStatus(
   frame: Frame,
-  { hasProgram = false, suggestsDrag = false } = {},
+  { capabilities = SIMULATION, suggestsDrag = false } = {},
 ): Caption[] {
   const repeatedElections = describeRepeatedElections(frame)
   if (repeatedElections !== null) return [repeatedElections]
@@ -66,7 +67,7 @@ export function describeClusterStatus(
     frame,
     members: servers.filter(({ id }) => memberIds.includes(id)),
     mostUpToDate: leader ?? (greatest(servers, compareLogRecency) as ServerViewModel),
-    isSound: !hasProgram && doGuaranteesHold(frame),
+    isSound: capabilities.areRulesKnown && doGuaranteesHold(frame),
   }
   const problems = addMissingReplies(
     leader ? listProblemsUnderLeader(cluster) : [describeLackOfLeader(cluster)],

@@ -86,7 +86,7 @@ export function getRunLogsOptions(
     initialLength: measureInitialLength(scenario),
     // A scenario's steps explain its logs by the entries' terms, so all terms should stay in view.
     prefersWholeLogs: scenario.steps.length > 0,
-    hasStateMachines: !run.isTrace,
+    hasStateMachines: run.capabilities.isStateKnown,
   }
 }
 
