@@ -43,6 +43,8 @@ export interface Beat extends BeatContent {
   readonly level: Level
   /** Set if it stands in for several beats, which the `detail` level tells one by one instead. */
   readonly isSummary?: true
+  /** The outcomes of commands whose captions this one has cut short, and so repeats. */
+  readonly recap?: readonly FactRecord[]
   /** The index of its first event, and that event's time in µs. */
   readonly event: number
   readonly at: number
@@ -67,6 +69,8 @@ export interface EntryRange {
 export interface Hindsight {
   /** The latest beat of the `main` level. */
   readonly previous: Beat | undefined
+  /** The shortest time that a message takes, in µs. */
+  readonly latencyMin: number
   /** The time that a round of messages takes to cross the network, in µs. */
   readonly roundMicros: number
   /** Lists the beats that follow within a number of rounds, or else within the look ahead. They have no level yet. */

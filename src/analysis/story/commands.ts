@@ -12,7 +12,7 @@ import {
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import { listResends } from '../episodes/resends.ts'
 import { type Beat, type BeatContent, type EntryRange, type Hindsight, toStage } from './beat.ts'
-import { isFaultTopic, isUserCommandMilestone, type Topic } from './topics.ts'
+import { isEssentialFact, isFaultTopic, isUserCommandMilestone, type Topic } from './topics.ts'
 
 type Append = RecordOf<'CommandAppended'>
 
@@ -134,8 +134,9 @@ const includes = ({ leader, first, last }: EntryRange, { fact }: Append): boolea
 interface CommandEpisode {
   /** The append of the first, which the story follows. */
   readonly first: Append
-  /** When the latest was appended, in µs. */
+  /** When the latest was appended, in µs, and at which index. */
   lastAt: number
+  lastIndex: number
   /** The stages that have yet to be explained. */
   readonly stages: Set<Beat['stage']>
 }
@@ -168,7 +169,24 @@ export class CommandPicker {
   /** Returns the beat, a summary to tell in its place, or `null` to leave it out. */
   pick(beat: Beat, hindsight: Hindsight): Beat | null {
     if (isSuccess(beat)) return this.pickReply(beat, hindsight)
-    return this.isWorthTelling(beat, hindsight) ? beat : null
+    const recap = this.listInterruptedOutcomes(beat, hindsight)
+    if (!this.isWorthTelling(beat, hindsight)) return null
+    return recap.length === 0 ? beat : { ...beat, recap, isSummary: true }
+  }
+
+  /**
+   * A request or a fault takes over the caption at once. If "x←3 is committed" has only just appeared, or is about to,
+   * the new caption repeats it.
+   */
+  private listInterruptedOutcomes({ topic, at }: Beat, { previous, latencyMin }: Hindsight): FactRecord[] {
+    if (previous === undefined || (topic !== 'request' && !isFaultTopic(topic))) return []
+    // The caption of a commit may have been waiting to sum it up with that of the leader's next entry.
+    const { leader = 0, last = 0 } = previous.entries ?? {}
+    const mayHaveWaited = last < (this.episodes.get(leader)?.lastIndex ?? 0)
+    const graceMicros = previous.topic === 'commit' && (topic === 'request' || mayHaveWaited) ? latencyMin : 0
+    if (at - previous.position.at > graceMicros) return []
+    const facts = [...(previous.recap ?? []), ...previous.facts]
+    return facts.filter(({ fact }) => COMMIT_FACTS.includes(fact.kind) && isEssentialFact(fact))
   }
 
   /** The replies of an episode are told together, at the last. */
@@ -208,6 +226,7 @@ export class CommandPicker {
 
   private readAppend({ facts, at }: Beat, { previous, roundMicros }: Hindsight): boolean {
     const first = findRecord(facts, 'CommandAppended') as Append
+    const lastIndex = first.fact.index
     const episode = this.episodes.get(first.fact.server)
     if (
       episode === undefined ||
@@ -218,10 +237,11 @@ export class CommandPicker {
       const isProbe = this.lastRequestAt - this.lastUpsetAt <= roundMicros
       const stages = new Set<Beat['stage']>(isNew && !isProbe ? ['send', 'store', 'learn'] : [])
       if (isNew) stages.add('resend')
-      this.episodes.set(first.fact.server, { first, lastAt: at, stages })
+      this.episodes.set(first.fact.server, { first, lastAt: at, lastIndex, stages })
       return true
     }
     episode.lastAt = at
+    episode.lastIndex = lastIndex
     episode.stages.delete('send')
     const sharesCaption = previous?.topic === 'append' && at - previous.at <= roundMicros
     return sharesCaption || at === this.lastRequestAt

@@ -150,7 +150,12 @@ export class Story {
       const roundMicros = measureRound(this.toldSettings)
       const listAhead = (rounds = Infinity) =>
         ahead.filter(({ at }) => at - beat.position.at <= rounds * roundMicros)
-      this.pick(beat, { previous: this.latestMain, roundMicros, listAhead })
+      this.pick(beat, {
+        previous: this.latestMain,
+        latencyMin: this.toldSettings.latencyMin,
+        roundMicros,
+        listAhead,
+      })
     }
   }
 

@@ -213,7 +213,7 @@ function useRenderedImage(
         time: formatMillisWithoutUnit(moment.now),
       })
       const layout = layOutExportImage(sections, moment.frame)
-      const caption = hasCaptions ? getExportCaption(run, moment, run.state.getState()) : null
+      const caption = hasCaptions ? getExportCaption(run, moment) : null
       setImage(renderer.render(layout, moment, { title, focus: { subject, isAtRest, selection }, caption }))
       setOutdated(false)
       renderer.dispose()

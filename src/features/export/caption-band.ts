@@ -4,7 +4,6 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { RunState } from '#engine/client/run/state.ts'
 import { findCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
 import { buildCaptionText, type CaptionText } from '#ui/cluster/caption/caption-text.ts'
 import { chooseOpening, formatOpening } from '#ui/cluster/caption/opening.ts'
@@ -15,13 +14,9 @@ import { measureTextWidth, renderTextAsSvg } from '#ui/images/svg-text.ts'
 
 export type ExportCaption = Pick<CaptionText, 'headline' | 'detail'>
 
-/** Returns the caption that the page shows at a moment, without any advice. By default, the page is playing. */
-export function getExportCaption(
-  run: Run,
-  moment: PlaybackMoment,
-  playback?: Pick<RunState, 'playing' | 'stepping'>,
-): ExportCaption {
-  const subject = findCaptionSubject(moment, playback)
+/** Returns the caption that the page shows at a moment, without any advice. */
+export function getExportCaption(run: Run, moment: PlaybackMoment): ExportCaption {
+  const subject = findCaptionSubject(moment)
   if (subject === null) {
     const { servers } = moment.frame
     const opening = chooseOpening(servers.length, currentLeader(servers)?.id)

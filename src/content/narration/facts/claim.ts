@@ -37,7 +37,6 @@ import {
 import { describeLinkSettings, describeSettingsChange, formatClockRate } from '../settings.ts'
 import { formatSiteLatency } from '../sites.ts'
 import type { EventClaimId, ReportClaimId } from './claim-ids.ts'
-import { STAGE_MESSAGES, type StageClaimId } from './stage-claims.ts'
 import { STATE_MESSAGES, type StateClaimId } from './state-claims.ts'
 
 /** One sentence about a run, which keeps its ID and its raw values as data until it is translated and shown. */
@@ -50,7 +49,7 @@ export interface Claim {
 }
 
 /** The ID of any claim. The tests have a table of oracles for each of these types, so no ID can go unchecked. */
-export type ClaimId = EventClaimId | ReportClaimId | StageClaimId | StateClaimId | OpeningClaimId
+export type ClaimId = EventClaimId | ReportClaimId | BeatClaimId | StateClaimId | OpeningClaimId
 
 /**
  * Declares a sentence about an event: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.
@@ -80,15 +79,19 @@ export const stateClaim = (id: StateClaimId, values: ClaimValues = {}): Claim =>
   values,
 })
 
-/**
- * Returns a sentence about one stage of replicating a command or repairing a log, such as the deletion of conflicting
- * entries. `values` are as for `stateClaim`.
- */
-export const stageClaim = (id: StageClaimId, values: ClaimValues): Claim => ({
-  id,
-  message: STAGE_MESSAGES[id],
-  values,
-})
+/** The messages about beats lie beside the code that chooses them. `ui/cluster/caption/beats` adds their tables here. */
+// biome-ignore lint/suspicious/noEmptyInterface: other modules extend it
+export interface BeatMessageTables {}
+
+/** The ID of a sentence about a beat, such as the deletion of conflicting entries. */
+export type BeatClaimId = {
+  [Name in keyof BeatMessageTables]: keyof BeatMessageTables[Name]
+}[keyof BeatMessageTables]
+
+/** Returns a function like `stateClaim`, for one of the `BeatMessageTables`. */
+export const createClaimFactory =
+  <Id extends BeatClaimId>(messages: Readonly<Record<Id, string>>) =>
+  (id: Id, values: ClaimValues): Claim => ({ id, message: messages[id], values })
 
 /** Declares a sentence that asserts nothing about the run, such as an invitation or a general truth about Raft. */
 export const remark = (message: string): Claim => ({ id: null, message, values: {} })

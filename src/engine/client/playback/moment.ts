@@ -58,7 +58,7 @@ export interface PlaybackMoment extends ShownRecords {
    * - `new`: it is on screen.
    * - `past`: its time is over, so the cluster's status is shown.
    * - `stuck`: stepping has stopped after it, to say why the cluster is stuck.
-   * - `event`: a jump has landed on an event that it does not tell, and that event is described instead.
+   * - `event`: a jump has landed right on an event, which is described by itself.
    */
   readonly phase: 'new' | 'past' | 'stuck' | 'event'
   /** The last two beats to which the picture has turned, latest first. It turns to one shortly before its caption. */
@@ -120,7 +120,7 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
     viewingMs,
     schedule,
     beat,
-    phase: isAtUntoldEvent(source, position, beatsInView[0]) ? 'event' : findPhase(source, beat),
+    phase: isAtSingleEvent(source, position, beatsInView[0]) ? 'event' : findPhase(source, beat),
     beatsInView,
     stages: listShownStages(source, beatsInView),
     request: findHandledRequest(source, beatsInView[0]),
@@ -167,22 +167,19 @@ function findPhase(
   // While stepping, the user sets the pace, so a caption's time does not run out.
   if (stepping === null && viewingMs >= beat.endMs) return 'past'
   if (previous === undefined || !includesChange(previous.position, beat.position)) return 'new'
-  return previous.phase === 'event' ? 'past' : previous.phase
+  if (previous.phase !== 'event') return previous.phase
+  return beat.position.eventCount === previous.position.eventCount ? 'new' : 'past'
 }
 
-/** Whether a jump has landed right on an event, which is not part of the `latest` beat that the picture has turned to. */
-function isAtUntoldEvent(
+/** Whether a jump has landed right on an event: by single events, or after the `latest` beat that the picture has turned to. */
+function isAtSingleEvent(
   { frame, schedule, stepping = null, isAtRest }: PlaybackMomentSource,
   position: Cursor,
   latest: Beat | undefined,
 ): boolean {
   if (!isAtRest || frame.lastEvent === null || position.at !== frame.lastEventAt) return false
-  if (latest === undefined) return true
-  // Moving by single events describes each event of a beat, and only its last one by the beat's caption.
   const isByEvents = stepping === null && schedule.telling.unit === 'event'
-  return isByEvents
-    ? latest.position.eventCount !== frame.eventCount
-    : compareCursors(position, latest.rest) > 0
+  return isByEvents || latest === undefined || compareCursors(position, latest.rest) > 0
 }
 
 const CAUSED_BY_MESSAGE: readonly (Stage | undefined)[] = ['newTerm', 'compare', 'announce']

@@ -76,10 +76,9 @@ async function open(scene: Scenario): Promise<Stepper> {
 }
 
 /** Returns what a run's caption is about, and how much its picture shows. */
-function look({ player, state }: Run) {
-  const { playing, stepping } = state.getState()
+function look({ player }: Run) {
   const moment = player.getMoment() as PlaybackMoment
-  const subject = findCaptionSubject(moment, { playing, stepping })
+  const subject = findCaptionSubject(moment)
   return {
     ...moment.position,
     innerStage: moment.position.stage,

@@ -125,7 +125,7 @@ async function readUnsettledEnd(run: Run, last: RestSlides | undefined): Promise
 function readRest(run: Run): RestSlides | null {
   const { stepping } = run.state.getState()
   const moment = run.player.getMoment()
-  const subject = moment && findCaptionSubject(moment, { playing: false, stepping })
+  const subject = moment && findCaptionSubject(moment)
   if (moment === null || subject === null) return null
   const beat = moment.frame.violation === null ? moment.beat : null
   const slide = createRestSlide(run, subject, moment)
@@ -146,7 +146,7 @@ function readRest(run: Run): RestSlides | null {
 /** Returns a rest's `slide` for the short version, which lacks the rests before it. `told` is its beat at Auto speed. */
 function createShortSlide(run: Run, told: Beat, moment: PlaybackMoment, slide: RunSlide): RunSlide {
   if (!told.isSummary) return slide
-  const summary = createRestSlide(run, toCaptionSubject(told, moment, 'chosen'), moment)
+  const summary = createRestSlide(run, toCaptionSubject(told, moment), moment)
   // A summary names all the commands that were under way together.
   if (told.facts.length > (moment.beat?.facts.length ?? 0)) return summary
   // An election's own stage says more than its summary, except why the candidate timed out.

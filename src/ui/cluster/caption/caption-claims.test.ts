@@ -26,7 +26,7 @@ function captionAt(scenario: Scenario, ms: number, source?: Parameters<typeof bu
   playback.frameAt({ kind: 'time', at: millis(ms + 100) })
   const { schedule } = playback
   const moment = playback.momentAt(schedule.viewingTimeOf(cursorAt(millis(ms))))
-  const subject = findCaptionSubject(moment, { playing: false }) ?? expect.unreachable()
+  const subject = findCaptionSubject(moment) ?? expect.unreachable()
   return buildCaptionText(subject, moment, source)
 }
 

@@ -28,7 +28,7 @@ function readCaption(acts: Act[], ageMs: number, stepping: 'beat' | 'stuck' | nu
   const viewingMs = (shown.beat?.viewingMs ?? 0) + ageMs
   const { frame, now } = shown
   const moment = createPlaybackMoment({ frame, now, viewingMs, records, schedule, stepping, isAtRest: true })
-  const subject = findCaptionSubject(moment, { playing: false, stepping }) ?? expect.unreachable()
+  const subject = findCaptionSubject(moment) ?? expect.unreachable()
   return chooseCaption(subject, moment, source).claims.map(({ id }) => id)
 }
 

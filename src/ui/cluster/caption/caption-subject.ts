@@ -6,7 +6,6 @@ import { factImportance } from '#core/simulation/history/notable-events.ts'
 import { type FactRecord, isCutOrRestoration } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { combineSimultaneousFacts } from './combine-facts.ts'
 import { canShareSentence } from './similar-facts.ts'
@@ -14,27 +13,22 @@ import { canShareSentence } from './similar-facts.ts'
 /** The event that has just run. */
 export type DisplayedEvent = NonNullable<Frame['lastEvent']>
 
-/** What a caption is about: a beat, or else a single event at which the user has paused. */
-export interface CaptionSubject extends Pick<Beat, 'stage' | 'entries' | 'messages'> {
+/** What a caption is about: a beat, or else a single event to which the user has moved. */
+export interface CaptionSubject
+  extends Partial<Pick<Beat, 'topic' | 'stage' | 'entries' | 'messages' | 'isSummary'>> {
   /** The index of the first of the events that share the caption. */
   readonly firstEvent: number
   /** The fact in the headline, or else an event whose facts are not recorded, such as a heartbeat. */
   readonly record: FactRecord | DisplayedEvent
   /** The facts of all the events that share the caption. */
   readonly neighbors: readonly FactRecord[]
-  /**
-   * Why the caption is on screen.
-   * - `chosen`: the user has paused at these events or stepped to them.
-   * - `new`: playback has just shown them.
-   * - `past`: their time is over, so the caption gives the cluster's status.
-   * - `stuck`: stepping has stopped after them, at a problem that will not go away by itself.
-   */
-  readonly phase: 'chosen' | 'new' | 'past' | 'stuck'
+  readonly phase: PlaybackMoment['phase']
 }
 
-/** While events pass untold, the subject moves on to the latest of them this often, in ms of viewing time. */
-const SAMPLE_INTERVAL_MS = 3000
-const COMMAND_OUTCOMES: readonly FactKind[] = ['Committed', 'CommandDuplicated', 'CommandLost']
+/** A subject whose headline is about a recorded fact, as every beat's is. */
+export interface FactSubject extends CaptionSubject {
+  readonly record: FactRecord
+}
 
 /**
  * The faults that a caption lists server by server if they strike at once. Crashes and restarts are not among
@@ -49,38 +43,14 @@ const SERVER_FAULTS: readonly FactKind[] = [
   'ClockChanged',
 ]
 
-/** Returns the subject at a moment, or `null` if nothing worth a caption has happened yet. By default, playback is on. */
-export function findCaptionSubject(
-  moment: PlaybackMoment,
-  { playing = true, stepping = null }: Partial<Pick<RunState, 'playing' | 'stepping'>> = {},
-): CaptionSubject | null {
-  const { beat, frame, position, transition, viewingMs, phase } = moment
-  if (phase === 'event' && frame.lastEvent !== null) return findSubjectOfEvent(frame.lastEvent, moment)
-  if (beat === null)
-    return findUntoldSubject(moment, moment.beatsInView.length === 0 ? moment.facts.length : 0)
-  if (phase === 'stuck') return toCaptionSubject(beat, moment, 'stuck')
-  const isByEvents = stepping === null && moment.schedule.telling.unit === 'event'
-  const isPausedAtEvent = isByEvents && !playing && transition === 1 && position.at === frame.lastEventAt
-  if (phase === 'new' && (isPausedAtEvent || stepping !== null)) {
-    const subject = toCaptionSubject(beat, moment, 'chosen')
-    // Moving by single events describes each event, also if it ends a beat whose headline is about an earlier one.
-    const isOther =
-      isByEvents &&
-      beat.position.eventCount === frame.eventCount &&
-      subject.record.event < frame.eventCount - 1
-    return isOther && frame.lastEvent !== null ? findSubjectOfEvent(frame.lastEvent, moment) : subject
-  }
-  if (phase === 'new') {
-    const subject = toCaptionSubject(beat, moment, 'new')
-    return { ...subject, neighbors: [...subject.neighbors, ...listInterruptedOutcomes(beat, moment)] }
-  }
-  const sampleAgeMs = (viewingMs - beat.endMs) % SAMPLE_INTERVAL_MS
-  const sampledCount = countLeadingMatches(moment.facts, (record) => moment.ageOf(record) > sampleAgeMs)
-  const sample = findUntoldSubject(moment, sampledCount)
-  // A sample keeps the beat's `firstEvent`, so that screen readers do not announce it.
-  return sample !== null && sample.firstEvent >= beat.position.eventCount
-    ? { ...sample, firstEvent: beat.event }
-    : toCaptionSubject(beat, moment, 'past')
+/** Returns the subject at a moment, or `null` before the first beat. */
+export function findCaptionSubject(moment: PlaybackMoment): CaptionSubject | null {
+  const { beat, frame, phase, now } = moment
+  // The events of one instant, such as the cuts of one stroke, are one action.
+  const isWholeBeat = beat?.at === now && beat.position.eventCount === frame.eventCount
+  if (phase === 'event' && !isWholeBeat && frame.lastEvent !== null)
+    return findSubjectOfEvent(frame.lastEvent, moment)
+  return beat && { ...toCaptionSubject(beat, moment), phase }
 }
 
 /**
@@ -112,57 +82,30 @@ function isCounterpart({ fact, at }: FactRecord, headline: FactRecord): boolean 
   return isSameFault && 'server' in fact && 'server' in main && fact.server !== main.server
 }
 
-/**
- * A request or a fault takes over the caption at once, and can cut short the caption of a command's outcome.
- * For example, "x←3 is committed" is showing when the user crashes S1, or is about to be shown.
- * Given the beat of that request or fault, returns such outcomes, so that the new caption can repeat them.
- */
-function listInterruptedOutcomes(
-  { topic, event, at }: Beat,
-  { facts, frame, schedule }: PlaybackMoment,
-): FactRecord[] {
-  if (topic !== 'request' && !isFaultTopic(topic)) return []
-  const previous = schedule.findBeat({ at, eventCount: event })
-  // The caption of a commit may have been waiting to sum it up with that of the leader's next entry.
-  const { leader = 0, last = 0 } = previous?.entries ?? {}
-  const mayHaveWaited = last < (frame.servers[leader - 1]?.lastIndex ?? 0)
-  const isCutShort =
-    previous?.topic === 'commit' &&
-    at - previous.position.at <= (topic === 'request' || mayHaveWaited ? frame.settings.latencyMin : 0)
-  const first = countLeadingMatches(facts, (record) => record.at < (isCutShort ? previous.at : at))
-  const end = countLeadingMatches(facts, (record) => record.event < event)
-  return facts
-    .slice(first, end)
-    .filter(({ fact }) => COMMAND_OUTCOMES.includes(fact.kind) && isEssentialFact(fact))
-}
-
-/** Returns the latest notable one of the first `count` facts as a subject. */
-function findUntoldSubject({ facts }: PlaybackMoment, count: number): CaptionSubject | null {
-  const record = findCaptionFact(facts, count)
-  // Facts at time 0 only set the scenario up, so they do not replace the sentence that introduces the cluster.
-  if (record === null || record.at === 0) return null
-  return { firstEvent: record.event, record, neighbors: [record], phase: 'past' }
-}
-
 /** Returns the subject that consists of the last event alone. */
 function findSubjectOfEvent(lastEvent: DisplayedEvent, { facts }: PlaybackMoment): CaptionSubject {
   const first = countLeadingMatches(facts, ({ event }) => event < lastEvent.event)
   const eventFacts = facts.slice(first)
   const record = pickHeadlineRecord(eventFacts, facts, facts.length) ?? lastEvent
-  return { firstEvent: lastEvent.event, record, neighbors: eventFacts, phase: 'chosen' }
+  return { firstEvent: lastEvent.event, record, neighbors: eventFacts, phase: 'event' }
 }
 
 /** Returns a beat as a subject, as far as its events have happened. */
-export function toCaptionSubject(
-  beat: Beat,
-  moment: PlaybackMoment,
-  phase: CaptionSubject['phase'],
-): CaptionSubject {
-  const { stage, entries, messages, event: firstEvent } = beat
+export function toCaptionSubject(beat: Beat, moment: PlaybackMoment): FactSubject {
+  const { topic, stage, entries, messages, isSummary, recap = [], event: firstEvent } = beat
   const neighbors = beat.facts.filter(({ event }) => event < moment.frame.eventCount)
+  const fields = {
+    topic,
+    stage,
+    entries,
+    messages,
+    ...(isSummary && { isSummary }),
+    firstEvent,
+    phase: 'new',
+  } as const
   const keyRecords = neighbors.filter(({ fact }) => fact.kind === beat.kind || isCutOrRestoration(fact))
   const [first] = keyRecords as [FactRecord]
-  if (stage !== undefined) return { firstEvent, record: first, neighbors, phase, stage, entries, messages }
+  if (stage !== undefined) return { ...fields, record: first, neighbors }
   // The latest of the similar facts is the one that the picture shows. Among faults, the user has just caused it.
   const keyRecord =
     keyRecords.findLast((record) => isFaultTopic(beat.topic) || canShareSentence(record, first)) ?? first
@@ -173,7 +116,7 @@ export function toCaptionSubject(
   )
   const record =
     pickHeadlineRecord([keyRecord, ...sameEventRecords], moment.facts, moment.facts.length) ?? keyRecord
-  return { firstEvent, record, neighbors, phase }
+  return { ...fields, record, neighbors: [...neighbors, ...recap] }
 }
 
 /**

@@ -17,9 +17,9 @@ import { buildCaptionText, chooseCaption } from './caption-text.ts'
 
 const STEP_MS = 130
 
-function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: boolean) {
+function captionAt(playback: HeadlessPlayback, viewingMs: number) {
   const moment = playback.momentAt(viewingMs)
-  const subject = findCaptionSubject(moment, { playing: !isPaused })
+  const subject = findCaptionSubject(moment)
   return {
     viewingMs,
     frame: moment.frame,
@@ -33,13 +33,13 @@ function captionAt(playback: HeadlessPlayback, viewingMs: number, isPaused: bool
 function play(scenario: Scenario) {
   const playback = new HeadlessPlayback(scenario)
   const until = Math.max(scenario.steps.at(-1)?.at ?? 0, scenario.script.at(-1)?.at ?? 0) + millis(1400)
-  const shown = [captionAt(playback, 0, false)]
+  const shown = [captionAt(playback, 0)]
   for (
     let last = shown[0];
     last && last.frame.lastEventAt < until && last.frame.end === null;
     last = shown.at(-1)
   )
-    shown.push(captionAt(playback, last.viewingMs + STEP_MS, false))
+    shown.push(captionAt(playback, last.viewingMs + STEP_MS))
   return { playback, shown }
 }
 
@@ -81,7 +81,7 @@ test.for(SCENARIO_IDS)(
     for (const [i, { viewingMs }] of changes.slice(1).entries())
       expect(viewingMs - (changes[i]?.viewingMs ?? 0)).toBeGreaterThan(MIN_CAPTION_MS - STEP_MS)
     for (const { viewingMs, text } of shown.filter((_, i) => i % 5 === 1).reverse())
-      expect(captionAt(playback, viewingMs, true).text, `at ${viewingMs} ms`).toEqual(text)
+      expect(captionAt(playback, viewingMs).text, `at ${viewingMs} ms`).toEqual(text)
     for (const { claims, frame } of shown) for (const claim of claims) checkLeadership(claim, frame)
   },
 )
@@ -110,7 +110,7 @@ test.for([
         schedule,
         isAtRest: true,
       })
-      const subject = findCaptionSubject(moment, { playing: false })
+      const subject = findCaptionSubject(moment)
       expect(subject?.record.event).toBe(eventCount - 1)
       const text = subject && buildCaptionText(subject, moment)
       expect(text?.isIdle).toBeUndefined()

@@ -19,18 +19,16 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { type RunCapabilities, SIMULATION } from '#engine/client/run/capabilities.ts'
+import { describeStuckWrite } from './beats/commands.ts'
+import { describeBeat } from './beats/describe-beat.ts'
+import { describeWholeEvents } from './beats/whole-events.ts'
 import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
-import { describeStage, describeStuckWrite } from './describe-stage.ts'
-import { describeSubject } from './describe-subject.ts'
-import { explainByRandomTimeouts } from './random-timeouts.ts'
-import { canShareSentence } from './similar-facts.ts'
 import {
   type Caption,
   describeClusterStatus,
   describeRepeatedElections,
   isAdvice,
 } from './status/cluster-status.ts'
-import { describeObstacle } from './status/election-causes.ts'
 
 /** A translated caption. */
 export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
@@ -81,6 +79,13 @@ const TOPICS_SHOWN_AMID_ELECTIONS: readonly (Topic | undefined)[] = [
   'actionOutcome',
 ]
 
+/** Another implementation may lose committed entries, and may choose its timeouts in any way. */
+const RELIES_ON_RULES: readonly Claim['id'][] = [
+  'neverLost',
+  'randomTimeoutWasFirst',
+  'randomTimeoutsEndedSplit',
+]
+
 /** Returns the caption that `chooseCaption` picks, in the user's language and with its technical line. */
 export function buildCaptionText(
   subject: CaptionSubject,
@@ -109,24 +114,27 @@ export function chooseCaption(
   moment: PlaybackMoment,
   source: RunSource = {},
 ): ChosenCaption {
-  const { record, neighbors } = subject
+  const { record } = subject
   if (!('fact' in record)) {
     const claims = [describeRoutineEvent(record).statement, findNoQuorumWarning(moment.frame)]
     return { claims: claims.filter((claim) => claim !== null) }
   }
+  const told = { ...subject, record }
   const status =
     subject.phase === 'stuck'
       ? describeStuckState(record, subject, moment)
       : chooseStatus(subject, moment, source)
-  if (status)
-    return {
-      ...status,
-      claims: status.claims.filter((claim) => appliesToSource(claim, source)),
-      isStatus: true,
-    }
-  const caption = describeEvents(record, neighbors, moment, source)
-  return subject.stage ? { ...caption, claims: describeStage(subject, moment, caption.claims) } : caption
+  // A stage is told in the present tense, so one that is over is told by its facts, which can be in the past.
+  const claims =
+    status?.claims ?? (subject.phase === 'past' ? describeWholeEvents : describeBeat)(told, moment)
+  return {
+    ...(status ? { ...status, isStatus: true } : findLesson(claims)),
+    claims: claims.filter((claim) => appliesToSource(claim, source)),
+  }
 }
+
+const findLesson = (claims: readonly Claim[]): Pick<Caption, 'lesson'> =>
+  claims.some(({ id }) => id === 'committedAgain') ? { lesson: 'carried-out-twice' } : {}
 
 /**
  * Describes a lasting problem, such as the lack of a majority, at which the ‹ or › button has stopped playback. If a
@@ -157,12 +165,13 @@ function chooseStatus(
   moment: PlaybackMoment,
   source: RunSource,
 ): Caption | undefined {
-  if (source.capabilities?.isStateKnown === false || phase === 'chosen') return undefined
+  if (source.capabilities?.isStateKnown === false || phase === 'event') return undefined
   const repeatedElections = describeRepeatedElections(moment.frame) ?? undefined
-  // At Auto speed, a stage of one more election does not interrupt the caption about all of them.
-  const isOwnRule = stage && (!isElectionStage(stage) || moment.schedule.telling.level === 'detail')
-  if (phase === 'new')
+  if (phase === 'new') {
+    // At Auto speed, one more election does not interrupt the caption about all of them.
+    const isOwnRule = (stage && !isElectionStage(stage)) || moment.schedule.telling.level === 'detail'
     return isOwnRule || neighbors.some(isShownAmidElections) ? undefined : repeatedElections
+  }
   const turns = repeatedElections ? [repeatedElections] : listStatusCaptions(moment, source)
   const statusMs = Math.max(0, moment.viewingMs - (moment.beat?.endMs ?? 0))
   // The story leaves out the repeats of a futile election, so the status that follows one begins by summing them up.
@@ -187,50 +196,11 @@ function listStatusCaptions(moment: PlaybackMoment, source: RunSource): Caption[
     .slice(-MAX_LOOKBACK)
     .findLast(({ fact }) => fact.kind === 'Committed' || fact.kind === 'CommandDuplicated')
   if (latest?.fact.kind !== 'CommandDuplicated' || latest.fact.client !== MANUAL_CLIENT_ID) return statuses
-  return [describeEvents(latest, [latest], moment, source), ...statuses.filter(({ isIdle }) => !isIdle)]
-}
-
-/**
- * Describes what happened in the subject's events, and adds at most one explanation. In order of preference,
- * that is a warning that the majority is lost, the cause of an election, the role of random timeouts, or the
- * main fact's own second sentence.
- */
-function describeEvents(
-  record: FactRecord,
-  neighbors: readonly FactRecord[],
-  moment: PlaybackMoment,
-  source: RunSource,
-): Caption {
-  const { statements, detail } = describeSubject(record, neighbors, moment)
-  // Another implementation may choose its timeouts in any way.
-  const areTimeoutsRandom = source.capabilities?.areRulesKnown !== false
-  // The sentence about random timeouts only ever replaces a second sentence, and is never added to the others.
-  const randomTimeoutsNote =
-    areTimeoutsRandom && detail !== undefined
-      ? explainByRandomTimeouts(
-          neighbors.filter((other) => canShareSentence(other, record)),
-          moment,
-        )
-      : null
-  const explanation =
-    findNoQuorumWarning(moment.frame) ?? findElectionCause(neighbors, moment) ?? randomTimeoutsNote ?? detail
-  return {
-    claims: explanation && appliesToSource(explanation, source) ? [...statements, explanation] : statements,
-    ...(statements.some(({ id }) => id === 'committedAgain') && { lesson: 'carried-out-twice' }),
-  }
-}
-
-/**
- * If a caption has the start of an election, says why the server's timer ran out, such as a cut link. The
- * simulation diagnoses only the first candidate of a term, so this returns `null` if that candidate belongs
- * to another caption.
- */
-function findElectionCause(
-  neighbors: readonly FactRecord[],
-  { frame: { diagnosis } }: PlaybackMoment,
-): Claim | null {
-  const isDiagnosed = neighbors.some(({ event }) => event === diagnosis?.event)
-  return isDiagnosed && diagnosis?.obstacle ? describeObstacle(diagnosis.obstacle) : null
+  const claims = describeWholeEvents(
+    { firstEvent: latest.event, record: latest, neighbors: [latest], phase: 'past' },
+    moment,
+  )
+  return [{ claims, ...findLesson(claims) }, ...statuses.filter(({ isIdle }) => !isIdle)]
 }
 
 /** Whether a sentence may be shown for a run from this source. `RunSource` gives the reasons. */
@@ -240,7 +210,7 @@ function appliesToSource(
 ): boolean {
   if (isAdvice(claim)) return !omitsAdvice
   const { id } = claim
-  if (id === 'neverLost') return capabilities.areRulesKnown
+  if (RELIES_ON_RULES.includes(id)) return capabilities.areRulesKnown
   return !(id === 'wasForcedToTimeOut' && isScripted)
 }
 

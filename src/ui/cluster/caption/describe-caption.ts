@@ -63,16 +63,19 @@ function describeChangeOfSides({ fact, sidesBefore }: FactRecord, frame: Frame):
  * @param detail What `describeReplication` says about the entry.
  */
 function isBeingCopied(id: ServerId, detail: Claim, frame: Frame): boolean {
-  const { entryCanBeLost, entryIsUncommitted, entryIsOnMajority } = CAPTION_UPDATES
   const leader = findServer(frame, id)
-  if (![entryCanBeLost, entryIsUncommitted, entryIsOnMajority].includes(detail)) return false
+  if (!isOrdinaryProgress(detail)) return false
   if (leader === undefined || isBugEffectActive(frame.settings, 'shrinksQuorum')) return false
   const isInJointConsensus = leader.members.next !== null
   return !isInJointConsensus && leader.members.voters.length > 1 && canServerReachQuorum(frame, leader)
 }
 
+/** Whether a sentence about a new entry only says how far its replication has got. */
+export const isOrdinaryProgress = ({ id }: Claim): boolean =>
+  id === 'entryCanBeLost' || id === 'entryIsUncommitted' || id === 'entryIsOnMajority'
+
 /** Returns an updated detail for the caption of a past event, or `null` if the original still fits `frame`. */
-function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
+export function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
   switch (fact.kind) {
     case 'CommandAppended':
     case 'EntryAdded':

@@ -55,7 +55,7 @@ export const getCaptionStore = memoizePerRun((run) => {
       if (!caption.getState().isLoading) caption.setState(LOADING_CAPTION)
       return
     }
-    const subject = findCaptionSubject(moment, run.state.getState())
+    const subject = findCaptionSubject(moment)
     const { record = null, firstEvent = null, stage } = subject ?? {}
     const text =
       subject && wordingModule

@@ -151,11 +151,11 @@ async function openAfter(seed: number, moves: readonly Move[]): Promise<LateRun>
   return late
 }
 
-const findSubject = ({ run, shown }: LateRun) => findCaptionSubject(shown, run.state.getState())
+const findSubject = ({ shown }: LateRun) => findCaptionSubject(shown)
 
 /** Whether a caption tells what has just happened, as opposed to the cluster's status. */
 const isTelling = (subject: CaptionSubject | null): subject is CaptionSubject =>
-  subject?.phase === 'new' || subject?.phase === 'chosen'
+  subject?.phase === 'new' || subject?.phase === 'event'
 
 /** Returns the position to the microsecond, and the event and stage that the caption tells, unless it is a status. */
 function summarize(late: LateRun) {

@@ -72,8 +72,7 @@ async function play(maxMs = 20_000): Promise<number[]> {
 }
 
 function readHeadline() {
-  const { playing, stepping } = run.state.getState()
-  const subject = findCaptionSubject(getMoment(), { playing, stepping })
+  const subject = findCaptionSubject(getMoment())
   return subject && chooseCaption(subject, getMoment()).claims[0]?.id
 }
 

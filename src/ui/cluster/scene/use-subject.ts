@@ -129,10 +129,7 @@ function useRestCaption(): RestCaption | null {
     const moment = state.stepping === null || state.stepping === 'heartbeats' ? null : player.getMoment()
     if (moment === null) return null
     const [beat] = moment.beatsInView
-    const subject =
-      beat && beat !== moment.beat
-        ? toCaptionSubject(beat, moment, 'chosen')
-        : findCaptionSubject(moment, state)
+    const subject = beat && beat !== moment.beat ? toCaptionSubject(beat, moment) : findCaptionSubject(moment)
     const caption = subject && toRestCaption(subject, moment)
     if (!dequal(caption, latest.current)) latest.current = caption
     return latest.current

@@ -89,7 +89,7 @@ export function* stepToRests(scenario: Scenario, count: number) {
       schedule,
       stepping: 'beat',
     })
-    const caption = findCaptionSubject(moment, { playing: false, stepping: 'beat' })
+    const caption = findCaptionSubject(moment)
     if (caption === null) continue
     yield {
       moment,
@@ -109,7 +109,7 @@ function restAtStage(scenario: Scenario, step: LessonStep, stage: Stage) {
   const rest = findStageRest(schedule, { at: step.at, eventCount }, stage)
   if (rest === null) throw new Error(`the step ${step.id} is not at the stage ${stage}`)
   const moment = playback.momentAt(schedule.viewingTimeOf(rest))
-  const caption = findCaptionSubject(moment, { playing: false, stepping: 'beat' })
+  const caption = findCaptionSubject(moment)
   const subject = step.targets.length === 0 ? NO_SUBJECT : getStepSubject(step, step.assertions.happened)
   return {
     moment,

@@ -1,6 +1,5 @@
 import { dequal } from 'dequal'
-import type { ClaimValues } from '#content/narration/facts/claim.ts'
-import type { StageClaimId } from '#content/narration/facts/stage-claims.ts'
+import type { BeatClaimId, ClaimValues } from '#content/narration/facts/claim.ts'
 import { logIndex, serverId } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -150,8 +149,8 @@ const comesFromLeader: StageOracle = ({ server, leader, term }, evidence) => {
 const getHint = ({ leader }: Values, evidence: StageEvidence) =>
   (findTurn(leader, evidence).received as AppendEntriesReply).conflict
 
-/** The oracle of each sentence about a stage, by claim ID. It checks the servers' states and messages. */
-export const STAGE_ORACLES: Readonly<Record<StageClaimId, StageOracle>> = {
+/** The oracle of each sentence about a beat, by claim ID. It checks the servers' states and messages. */
+export const STAGE_ORACLES: Readonly<Record<BeatClaimId, StageOracle>> = {
   ...ELECTION_ORACLES,
   asksAllToStore: (values, evidence) =>
     asksToStore(

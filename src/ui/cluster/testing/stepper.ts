@@ -61,7 +61,7 @@ export class Stepper {
     await player.settled()
     const { stepping } = state.getState()
     const moment = player.getMoment() as PlaybackMoment
-    const caption = findCaptionSubject(moment, { playing: false, stepping })
+    const caption = findCaptionSubject(moment)
     return {
       kind: stepping ?? 'beat',
       moment,

@@ -3,8 +3,8 @@ import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { crash, ELECT_S1, type Step, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
-import { listReadings } from './testing/story/reading-times.ts'
-import { watchRun } from './testing/watch-run.ts'
+import { listReadings } from '../testing/story/reading-times.ts'
+import { watchRun } from '../testing/watch-run.ts'
 
 const [FIRST, SPLIT] = ['randomTimeoutWasFirst', 'randomTimeoutsEndedSplit']
 const splitAt = (ms: number): Step => [ms, timeOut(1), timeOut(2), timeOut(3)]

@@ -1,4 +1,4 @@
-// Chooses the sentences for a caption's subject. A single message can depose a leader, erase its entry and lose a
+// The words for events that are told whole, by their facts. A single message can depose a leader, erase its entry and lose a
 // command, and the caption reports all of that in causal order.
 //
 // 1. Choose the facts that must be described.
@@ -10,21 +10,15 @@ import { CAPTION_UPDATES, describeErasedMajority } from '#content/narration/fact
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { summarizeFactGroup } from '#content/narration/facts/groups.ts'
+import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import { listDescribedFacts } from './caption-subject.ts'
-import { listCurrentClaims } from './describe-caption.ts'
-import { groupSimilarFacts } from './group-facts.ts'
-import { canShareSentence } from './similar-facts.ts'
-
-/** The sentences about the events that share a caption. */
-interface SubjectSentences {
-  /** What must be said, in causal order. Never empty. */
-  readonly statements: readonly Claim[]
-  /** An optional reason or consequence. Only a caption about a single group of facts has space for one. */
-  readonly detail: Claim | undefined
-}
+import { type FactSubject, listDescribedFacts } from '../caption-subject.ts'
+import { listCurrentClaims } from '../describe-caption.ts'
+import { groupSimilarFacts } from '../group-facts.ts'
+import { canShareSentence } from '../similar-facts.ts'
+import { explainByRandomTimeouts, findElectionCause } from './timeouts.ts'
 
 /**
  * Similar facts that share a sentence: all their `records`, the `fact` that represents them, and the `servers`
@@ -32,33 +26,53 @@ interface SubjectSentences {
  */
 type Group = ReturnType<typeof groupSimilarFacts>
 
+/** A group of facts with its sentences. */
+interface DescribedGroup extends Group {
+  readonly headline: Claim
+  /** A reason or a consequence. */
+  readonly detail: Claim | undefined
+  /** Whether the headline would be puzzling without it. Otherwise, only a caption about one group has space for it. */
+  readonly needsDetail: boolean
+}
+
 /** The facts that would be puzzling without their second sentence. `Impossible` reports a violated invariant. */
 const NEEDS_DETAIL: readonly FactKind[] = ['BugTriggered', 'Impossible', 'CommandDuplicated', 'VoteSplit']
 
 /**
- * Describes a caption's main fact and the essential facts that came with it, such as a change of role, as
- * they are true at a moment of playback.
- * @param captionFacts The facts of the events that share the caption, in order.
+ * Describes a subject's main fact and the essential facts that came with it, such as a change of role, and adds at most
+ * one explanation. In order of preference, that is a warning that the majority is lost, the cause of an election, or the
+ * main fact's own second sentence.
  */
-export function describeSubject(
-  record: FactRecord,
-  captionFacts: readonly FactRecord[],
-  moment: PlaybackMoment,
-): SubjectSentences {
-  // A group's members come from `captionFacts`. The whole run's facts are only used to look up commands.
-  const { facts } = moment
-  const groups = chooseFacts(record, captionFacts).map((chosen) =>
-    groupSimilarFacts(chosen, captionFacts, facts),
-  )
-  const descriptions = groups
-    .filter((group) => !isImplied(group, groups))
-    .map((group) => describeGroup(group, moment))
-  const statements = descriptions.flatMap((sentences) => sentences.statements)
-  return {
-    statements: removeEarlierDuplicates(statements),
-    detail: descriptions.length === 1 ? descriptions[0]?.detail : undefined,
-  }
+export function describeWholeEvents(subject: FactSubject, moment: PlaybackMoment): Claim[] {
+  const { record, neighbors } = subject
+  const groups = describeGroups(subject, moment)
+  const [only] = groups.length === 1 ? groups : []
+  const detail = only?.needsDetail === false ? only.detail : undefined
+  const similar = neighbors.filter((other) => canShareSentence(other, record))
+  const explanation =
+    findNoQuorumWarning(moment.frame) ??
+    findElectionCause(neighbors, moment) ??
+    // The sentence about random timeouts only ever replaces a second sentence.
+    (detail && (explainByRandomTimeouts(similar, moment) ?? detail))
+  return [...listStatements(groups), ...(explanation ? [explanation] : [])]
 }
+
+/** Describes each group of a subject's facts that must be told, in causal order, as they are true at a moment. */
+export function describeGroups({ record, neighbors }: FactSubject, moment: PlaybackMoment): DescribedGroup[] {
+  // The whole run's facts are only used to look up commands.
+  const groups = chooseFacts(record, neighbors).map((chosen) =>
+    groupSimilarFacts(chosen, neighbors, moment.facts),
+  )
+  return groups.filter((group) => !isImplied(group, groups)).map((group) => describeGroup(group, moment))
+}
+
+/** Lists what must be said of some groups. */
+export const listStatements = (groups: readonly DescribedGroup[]): Claim[] =>
+  removeEarlierDuplicates(
+    groups.flatMap(({ headline, detail, needsDetail }) =>
+      needsDetail && detail ? [headline, detail] : [headline],
+    ),
+  )
 
 const removeEarlierDuplicates = (claims: readonly Claim[]): Claim[] =>
   claims.filter((claim, i) => i === claims.findLastIndex((other) => dequal(other, claim)))
@@ -106,7 +120,7 @@ function isImplied({ fact, servers, commands }: Group, groups: readonly Group[])
  * is such a sentence. Otherwise, it is about the fact that represents the group: in the present tense while
  * that is still true, and in the past tense after that.
  */
-function describeGroup(group: Group, { frame }: PlaybackMoment): SubjectSentences {
+export function describeGroup(group: Group, { frame }: PlaybackMoment): DescribedGroup {
   const { fact, records } = group
   const [groupHeadline, groupDetail] = summarizeFactGroup(group)
   const [presentTenseHeadline, factDetail] = listCurrentClaims(
@@ -116,11 +130,10 @@ function describeGroup(group: Group, { frame }: PlaybackMoment): SubjectSentence
   const headline = groupHeadline ?? presentTenseHeadline ?? describeInPastTense(fact)
   // If an erased entry was on a majority (Figure 8), the caption must say so.
   const erasedMajority = records.map(describeErasedMajority).find((claim) => claim !== null)
-  if (erasedMajority) return { statements: [headline, erasedMajority], detail: undefined }
+  if (erasedMajority) return { ...group, headline, detail: erasedMajority, needsDetail: true }
   const detail = groupDetail ?? (factDetail && adaptDetail(factDetail, group))
-  return detail !== undefined && (NEEDS_DETAIL.includes(fact.kind) || detail.id === 'discardedLog')
-    ? { statements: [headline, detail], detail: undefined }
-    : { statements: [headline], detail }
+  const needsDetail = NEEDS_DETAIL.includes(fact.kind) || detail?.id === 'discardedLog'
+  return { ...group, headline, detail, needsDetail }
 }
 
 const describeInPastTense = (fact: Fact): Claim => listFactClaims(fact).statement

@@ -18,12 +18,12 @@ import {
 } from '#core/simulation/testing/short-scripts.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { findCaptionSubject } from './caption-subject.ts'
-import { buildCaptionText, chooseCaption } from './caption-text.ts'
-import { RARE_CAPTION_SCENARIOS } from './testing/rare-caption-scenarios.ts'
+import { findCaptionSubject } from '../caption-subject.ts'
+import { buildCaptionText, chooseCaption } from '../caption-text.ts'
+import { RARE_CAPTION_SCENARIOS } from '../testing/rare-caption-scenarios.ts'
 
-function captionAt(setup: SimulationConfig, ms: number) {
-  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { unit: 'event' })
+function captionAt(setup: SimulationConfig, ms: number, unit: 'event' | 'stage' = 'event') {
+  const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }, { unit })
   // As after rewinding, the future is known, and must make no difference.
   playback.frameAt({ kind: 'time', at: millis(ms + 500) })
   const { schedule } = playback
@@ -183,7 +183,7 @@ test('a commit is still told if the user acts at that very moment', () => {
     ...setup,
     script: script.map((item) => (item.act.kind === 'Crash' ? { ...item, skip: 1 } : item)),
   }
-  expect(captionAt(run, 131).detail).toBe(sourceText('commandIsCommitted', { command: 'x←1' }))
+  expect(captionAt(run, 131, 'stage').detail).toBe(sourceText('commandIsCommitted', { command: 'x←1' }))
 })
 
 test('a stray entry is explained at rest', () => {

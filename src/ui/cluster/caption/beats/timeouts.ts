@@ -5,9 +5,27 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import { type Fact, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { describeObstacle } from '../status/election-causes.ts'
 
 /** After this many events, the records may no longer reach back to a run's first election. */
 const MAX_EVENTS_BEFORE_FIRST_ELECTION = 1000
+
+/** Says why the timers of some candidates ran out, if a fault or chance is known to have decided that. */
+export const explainTimeouts = (campaigns: readonly FactRecord[], moment: PlaybackMoment): Claim | null =>
+  findElectionCause(campaigns, moment) ?? explainByRandomTimeouts(campaigns, moment)
+
+/**
+ * If a caption has the start of an election, says why the server's timer ran out, such as a cut link. The
+ * simulation diagnoses only the first candidate of a term, so this returns `null` if that candidate belongs
+ * to another caption.
+ */
+export function findElectionCause(
+  neighbors: readonly FactRecord[],
+  { frame: { diagnosis } }: PlaybackMoment,
+): Claim | null {
+  const isDiagnosed = neighbors.some(({ event }) => event === diagnosis?.event)
+  return isDiagnosed && diagnosis?.obstacle ? describeObstacle(diagnosis.obstacle) : null
+}
 
 /**
  * Returns the sentence that credits random timeouts with a candidacy or a victory (§5.2), or `null`. The captions say

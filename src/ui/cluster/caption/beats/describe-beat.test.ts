@@ -7,9 +7,9 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { type Act, crash, disk, ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { changeSettings, frameOfRun, frameUnderS1, isolate } from '#engine/worker/testing/examples.ts'
-import { findCaptionSubject } from './caption-subject.ts'
-import { chooseCaption } from './caption-text.ts'
-import { describeStuckWrite } from './describe-stage.ts'
+import { findCaptionSubject } from '../caption-subject.ts'
+import { chooseCaption } from '../caption-text.ts'
+import { describeStuckWrite } from './commands.ts'
 
 /** Returns the claims at the rests of the stages up to `ms`, as their IDs and values. */
 function listStageClaims(setup: SimulationConfig, ms: number) {
@@ -21,7 +21,7 @@ function listStageClaims(setup: SimulationConfig, ms: number) {
   )
   return stages.flatMap(({ rest }) => {
     const moment = playback.momentAt(schedule.viewingTimeOf(rest))
-    const subject = findCaptionSubject(moment, { playing: false, stepping: 'beat' })
+    const subject = findCaptionSubject(moment)
     return chooseCaption(subject ?? expect.unreachable(), moment).claims.map(({ id, values }) => ({
       ...values,
       id,

@@ -2,20 +2,59 @@
 // a command that is repeated or comes too late (Thesis §6.3).
 
 import { groups, range } from 'd3-array'
-import { type Claim, stageClaim } from '#content/narration/facts/claim.ts'
+import { type Claim, createClaimFactory } from '#content/narration/facts/claim.ts'
 import type { ServerId } from '#core/base/ids.ts'
+import { msg } from '#core/i18n/translate.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import { listSkips } from '../selectors/skipped-commands.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { listSkips } from '../../selectors/skipped-commands.ts'
+import { MAX_NAMED_COMMANDS, nameEntries } from './name-entries.ts'
 
-/** The most entries that a sentence names by their commands. */
-export const MAX_NAMED_COMMANDS = 3
+/** `count` is a number of servers, and `length` one of entries. */
+export const APPLYING_MESSAGES = {
+  serversApply: msg(
+    '{servers} {count, plural, one {applies} other {apply}} {length, plural, one {it} other {them}}.',
+  ),
+  applyNamedCommands: msg('{servers} {count, plural, one {applies} other {apply}} {commands}.'),
+  applyAllCommands: msg('{servers} {count, plural, one {applies} other {apply}} the commands among them.'),
+  skipRepeated: msg(
+    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {the duplicate} other {# duplicates}}.',
+  ),
+  skipClosed: msg(
+    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {a command} other {# commands}} that no client is waiting for.',
+  ),
+  skipExpired: msg(
+    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {a command} other {# commands}} whose session has expired.',
+  ),
+  valueStays: msg('So {key} stays {value}.'),
+}
+
+const say = createClaimFactory(APPLYING_MESSAGES)
 
 const SKIP_CLAIMS = { Repeated: 'skipRepeated', Closed: 'skipClosed', SessionExpired: 'skipExpired' } as const
 
 type Commit = FactOfKind<'Committed' | 'CommitLearned'>
+
+/** Says that servers apply the entries that they know to be committed now, or some of them. */
+export const describeApplying = (
+  commit: Commit,
+  servers: readonly ServerId[],
+  moment: PlaybackMoment,
+): Claim[] => describePartialApplying(commit, servers, moment) ?? [sayApplied(commit, servers, moment.frame)]
+
+/** Says that servers apply a commit's entries. `length` is the number of commands that the caption has named. */
+export function sayApplied(
+  commit: Commit,
+  servers: readonly ServerId[],
+  frame: Frame,
+  length?: number,
+): Claim {
+  const entries = nameEntries(commit, frame)
+  return say('serversApply', { ...entries, length: length ?? entries.length, servers, count: servers.length })
+}
 
 /**
  * Says what the state machines of `servers` do with newly committed entries, which may be nothing worth a sentence.
@@ -37,8 +76,8 @@ export function describePartialApplying(
   if (commands.length === 0) return skipping
   const values = { servers, count: servers.length }
   const areNamed = entries.length === length && commands.length <= MAX_NAMED_COMMANDS
-  if (areNamed) return [stageClaim('applyNamedCommands', { ...values, commands }), ...skipping]
-  return skips.length > 0 ? skipping : [stageClaim('applyAllCommands', values)]
+  if (areNamed) return [say('applyNamedCommands', { ...values, commands }), ...skipping]
+  return skips.length > 0 ? skipping : [say('applyAllCommands', values)]
 }
 
 /** Says how many of the newly committed commands `servers` skip, and why. Empty if they skip none. */
@@ -48,7 +87,7 @@ export function describeSkipping(
   moment: PlaybackMoment,
 ): Claim[] {
   const claims = groups(listSkipsIn(commit, moment), ({ why }) => why).map(([why, { length }]) =>
-    stageClaim(SKIP_CLAIMS[why], { servers, count: servers.length, length }),
+    say(SKIP_CLAIMS[why], { servers, count: servers.length, length }),
   )
   const skipsOnlyEntry = claims.length > 0 && commit.first === commit.last
   return skipsOnlyEntry ? [...claims, ...describeKeptValue(commit, moment)] : claims
@@ -60,7 +99,7 @@ function describeKeptValue(commit: Commit, moment: PlaybackMoment): Claim[] {
   const server = moment.frame.servers[commit.server - 1]
   if (command === undefined || !isKeyValueWrite(command) || server?.lastApplied !== commit.last) return []
   const value = new Map(server.store).get(command.key)
-  return value ? [stageClaim('valueStays', { server: server.id, key: command.key, value })] : []
+  return value ? [say('valueStays', { server: server.id, key: command.key, value })] : []
 }
 
 function listSkipsIn({ first, last }: Commit, moment: PlaybackMoment): FactOfKind<'CommandSkipped'>[] {

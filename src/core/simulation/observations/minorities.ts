@@ -1,0 +1,24 @@
+import type { ServerId } from '../../base/ids.ts'
+import { hasQuorum } from '../../raft/model/configuration.ts'
+import { currentConfiguration } from '../../raft/model/server.ts'
+import { type Host, isHostRunning } from '../cluster/host.ts'
+import type { World } from '../world.ts'
+
+/**
+ * Returns the servers with which a server can exchange messages, including itself, if they are too few for a majority.
+ * Otherwise, it returns `null`. No server can know this, because silence may only be a delay.
+ */
+export function findMinority(server: ServerId, { hosts, network }: World): ServerId[] | null {
+  const reached = hosts.filter(
+    (host) =>
+      host.id === server ||
+      (isHostRunning(host) && !network.isCut(host.id, server) && !network.isCut(server, host.id)),
+  )
+  const ids = reached.map(({ id }) => id)
+  // A server that has missed a membership change cannot win by its outdated configuration.
+  const bestInformed = reached.reduce(
+    (a, b) => (b.server.log.length > a.server.log.length ? b : a),
+    hosts[server - 1] as Host,
+  )
+  return hasQuorum(currentConfiguration(bestInformed.server), (id) => ids.includes(id)) ? null : ids
+}

@@ -1,0 +1,281 @@
+// The words for each stage of an election (§5.1, §5.2, §5.4.1). Their oracles are in `../../testing/election-oracles.ts`.
+
+import { greatest, groups, sort } from 'd3-array'
+import { canServerReachQuorum, compareLogRecency } from '#analysis/queries/cluster.ts'
+import { findDifferentLogs, isFollowerTimeout } from '#analysis/story/election-stages.ts'
+import { type Claim, createClaimFactory, remark } from '#content/narration/facts/claim.ts'
+import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
+import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { msg } from '#core/i18n/translate.ts'
+import { hasQuorum, listVoters } from '#core/raft/model/configuration.ts'
+import type { MessageKind } from '#core/raft/model/messages.ts'
+import type { FactRecord, RecordOf } from '#core/simulation/history/records.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { FactSubject } from '../caption-subject.ts'
+import { listCurrentClaims } from '../describe-caption.ts'
+import { groupSimilarFacts, listServersWith } from '../group-facts.ts'
+import { doGuaranteesHold } from '../status/cluster-status.ts'
+import { findTermAt } from '../status/unsettled.ts'
+import type { Describers } from './describer.ts'
+import { explainTimeouts } from './timeouts.ts'
+import { describeGroup } from './whole-events.ts'
+
+/** `count` is the number of `servers`. */
+export const ELECTION_MESSAGES = {
+  timesOut: msg('{server} hears from no leader, and times out.'),
+  raisesTerm: msg(
+    '{servers} {count, plural, one {raises its term to {term} and starts an election} other {raise their terms to {term} and compete}}.',
+  ),
+  asksForVotes: msg('{count, plural, one {It} other {Each}} votes for itself and asks the others.'),
+  candidateLacksMajority: msg('But {server} cannot reach a majority.'),
+
+  // A server takes a newer term.
+  learnsTermFromRequest: msg('{server} learns of term {term} from {sender}’s vote request.'),
+  learnsTermFromLeader: msg('{server} learns of term {term} from that term’s leader, {sender}.'),
+  learnsTermFromRejection: msg('{server} learns of term {term} from {sender}’s rejection.'),
+  takesTerm: msg('It takes that term, in which it has not voted yet.'),
+  takesTermAndStepsDown: msg('It takes that term and steps down.'),
+  takesTermAndWithdraws: msg('It takes that term and abandons its own election.'),
+
+  // A voter compares the logs. That of `server` is more up-to-date than that of `other`.
+  lastTermsDiffer: msg('{server}’s last entry is from term {term}, and {other}’s from term {oldTerm}.'),
+  laterTermDecides: msg('The later term is more up-to-date, whichever log is longer.'),
+  lastTermsAreEqual: msg('The logs of {server} and {other} both end in term {term}.'),
+  lengthDecides: msg('Length breaks the tie, so {server}’s is more up-to-date.'),
+  oneLogIsEmpty: msg('{other}’s log is empty, so {server}’s is more up-to-date.'),
+  logRuleApplies: msg('A voter must refuse a log that is behind its own.'),
+  ruleProtectsEntry: msg('This rule protects committed entry {index}, which {candidate} lacks.'),
+
+  laterRequestsAreRefused: msg('A server that has voted refuses later requests.'),
+  refuseSecondVote: msg(
+    '{servers} {count, plural, one {refuses} other {refuse}} to vote again in term {term}.',
+  ),
+
+  // The outcome
+  wonWithVotes: msg('The votes of {voters} make a majority: {votes} of {total}.'),
+  wonJointVotes: msg('The votes of {voters} make a majority of both the old and new members.'),
+  askedAgain: msg('It had to ask {servers} again.'),
+  termIsSplit: msg('Split vote: nobody has the {needed} votes to win term {term}.'),
+  holdsVotes: msg('{candidate} has its own and {count, plural, one {{voters}’s} other {those of {voters}}}.'),
+  holdOwnVotes: msg('{servers} {count, plural, one {has only its own} other {have only their own}}.'),
+  cannotWin: msg('{server} cannot win term {term}.'),
+  lacksVotes: msg('{server} is short of a majority in term {term}.'),
+  wasRefusedBy: msg('{servers} refused.'),
+  hasNoAnswerFrom: msg('It has no answer from {servers}.'),
+
+  announcesItself: msg('{leader}’s heartbeat tells {server} who leads term {term}.'),
+  resetsTimer: msg('{server} resets its election timer.'),
+}
+
+const say = createClaimFactory(ELECTION_MESSAGES)
+
+export const ELECTION_DESCRIBERS: Describers = {
+  timeOut: describeTimeout,
+  campaign: describeCampaign,
+  newTerm: describeNewTerm,
+  compare: describeComparison,
+  vote: describeBallots,
+  outcome: (subject, moment) =>
+    describeVictory(subject, moment) ?? describeSplit(subject, moment) ?? describeDefeat(subject, moment),
+  announce: describeAnnouncement,
+}
+
+type Ballot = RecordOf<'VoteGranted' | 'VoteRefused'>
+
+const ONE_VOTE_RULE = remark('Each server has one vote per term.')
+
+const getServer = ({ servers }: Frame, id: number) => servers[id - 1] as ServerViewModel
+
+function describeTimeout({ record }: FactSubject, moment: PlaybackMoment): Claim[] | null {
+  if (!('server' in record.fact)) return null
+  const cause = findNoQuorumWarning(moment.frame) ?? explainTimeouts([record], moment)
+  return [say('timesOut', { server: record.fact.server }), ...(cause ? [cause] : [])]
+}
+
+function describeCampaign({ record, neighbors }: FactSubject, moment: PlaybackMoment): Claim[] | null {
+  const { fact } = record
+  const { frame } = moment
+  if (fact.kind !== 'BecameCandidate') return null
+  const servers = listServersWith(fact.kind, neighbors)
+  const candidate = getServer(frame, fact.server)
+  const isAnyoneAlone = servers.some((id) => getServer(frame, id).peers.length === 0)
+  if (fact.keepsTerm || candidate.votedFor !== candidate.id || isAnyoneAlone) return null
+  const values = { servers, count: servers.length, server: fact.server, term: fact.term }
+  // A follower's timeout has had its own stage.
+  const needsCause = !isFollowerTimeout(fact) && servers.length === 1
+  const cause = needsCause
+    ? (findNoQuorumWarning(frame) ?? explainTimeouts([record], moment) ?? listFactClaims(fact).summary?.[1])
+    : null
+  const outlook = canServerReachQuorum(frame, candidate) ? [] : [say('candidateLacksMajority', values)]
+  const details = [...(cause ? [cause] : []), say('asksForVotes', values), ...outlook]
+  return [say('raisesTerm', values), ...details.slice(-2)]
+}
+
+const SOURCES_OF_TERM: Partial<Record<MessageKind, keyof typeof ELECTION_MESSAGES>> = {
+  RequestVote: 'learnsTermFromRequest',
+  AppendEntries: 'learnsTermFromLeader',
+  InstallSnapshot: 'learnsTermFromLeader',
+  RequestVoteReply: 'learnsTermFromRejection',
+  AppendEntriesReply: 'learnsTermFromRejection',
+}
+
+function describeNewTerm({ record: { fact } }: FactSubject, { frame }: PlaybackMoment): Claim[] | null {
+  if (fact.kind !== 'TermAdopted') return null
+  const { server, term, from, message, role } = fact
+  const source = SOURCES_OF_TERM[message]
+  // With this bug, a reply from a higher term need not be a rejection.
+  if (source === undefined || (message === 'AppendEntriesReply' && frame.settings.acceptStaleLeader))
+    return null
+  const values = { server, term, sender: from }
+  const headline = say(source, values)
+  if (role === 'leader') return [headline, say('takesTermAndStepsDown', values)]
+  return [headline, say(role === 'candidate' ? 'takesTermAndWithdraws' : 'takesTerm', values)]
+}
+
+function describeComparison({ record: { fact } }: FactSubject): Claim[] | null {
+  const logs = findDifferentLogs(fact)
+  if (logs === undefined || !('candidate' in fact)) return null
+  const voter = { id: fact.server, ...logs.voterLast }
+  const candidate = { id: fact.candidate, ...logs.candidateLast }
+  const [ahead, behind] = fact.kind === 'VoteGranted' ? [candidate, voter] : [voter, candidate]
+  const values = { server: ahead.id, other: behind.id, term: ahead.term, oldTerm: behind.term }
+  if (behind.index === 0)
+    return [
+      say('oneLogIsEmpty', values),
+      ...(fact.kind === 'VoteGranted' ? [] : [say('logRuleApplies', values)]),
+    ]
+  return ahead.term === behind.term
+    ? [say('lastTermsAreEqual', values), say('lengthDecides', values)]
+    : [say('lastTermsDiffer', values), say('laterTermDecides', values)]
+}
+
+/** Says who votes for whom, and why the others refuse. The refusals of a beat all have the same kind of reason. */
+function describeBallots({ neighbors: records }: FactSubject, moment: PlaybackMoment): Claim[] {
+  const grants = records.filter((record): record is Ballot => record.fact.kind === 'VoteGranted')
+  const refusals = records.filter((record): record is Ballot => record.fact.kind === 'VoteRefused')
+  const ballots = grants.length > 0 ? grants : refusals
+  const answers = groups(ballots, ({ fact }) => fact.candidate).map(([, alike]) => {
+    const latest = alike.at(-1) as FactRecord
+    // Unusual votes do not usually share a sentence, but here every vote must be told.
+    const servers = [...new Set(listServersWith(latest.fact.kind, alike))]
+    return describeGroup({ ...groupSimilarFacts(latest, alike, moment.facts), servers }, moment)
+  })
+  const statements = answers.map(({ headline }) => headline)
+  const { fact } = ballots[0] as Ballot
+  const servers = [...new Set(listServersWith('VoteRefused', refusals))]
+  const values = { servers, count: servers.length, term: fact.term }
+  if (grants.length > 0 && refusals.length > 0) return [...statements, say('laterRequestsAreRefused', values)]
+  const refusal = fact.kind === 'VoteRefused' ? fact.why.kind : null
+  if (answers.length > 1 && refusal === 'AlreadyVoted')
+    return [say('refuseSecondVote', values), ONE_VOTE_RULE]
+  const rules: Partial<Record<string, Claim>> = {
+    Granted: ONE_VOTE_RULE,
+    LogBehind: say('logRuleApplies', { server: fact.server, other: fact.candidate }),
+  }
+  const reason = answers.length === 1 ? answers[0]?.detail : rules[refusal ?? 'Granted']
+  const protection = refusal === 'LogBehind' ? describeProtection(fact.candidate, moment.frame) : []
+  return [...statements, ...(reason ? [reason] : []), ...protection]
+}
+
+/** Names the last committed entry if a candidate lacks it. Such a leader would overwrite it (§5.4.1). */
+function describeProtection(candidate: ServerId, frame: Frame): Claim[] {
+  const { highestCommitIndex: index, servers } = frame
+  const { lastIndex, lastTerm } = getServer(frame, candidate)
+  const newest = greatest(servers, compareLogRecency) as ServerViewModel
+  const lacksIt = lastIndex < index || lastTerm < (findTermAt(newest, index) ?? 0)
+  return lacksIt && doGuaranteesHold(frame) ? [say('ruleProtectsEntry', { candidate, index })] : []
+}
+
+function describeVictory({ record }: FactSubject, moment: PlaybackMoment): Claim[] | null {
+  const { fact } = record
+  const { frame } = moment
+  // A bug can make a candidate count votes that were never cast.
+  if (fact.kind !== 'BecameLeader' || !doGuaranteesHold(frame)) return null
+  const { server, term, voters, servers: total } = fact
+  const { members } = getServer(frame, server)
+  const [headline] = listCurrentClaims(record, frame)
+  if (headline === undefined || total === 1 || !hasQuorum(members, (id) => voters.includes(id))) return null
+  const values = { server, voters: sort(voters), votes: voters.length, total }
+  const servers = values.voters.filter((voter) => wasAskedAgain(voter, fact, moment))
+  return [
+    headline,
+    say(members.next === null ? 'wonWithVotes' : 'wonJointVotes', values),
+    ...(servers.length > 0 ? [say('askedAgain', { server, term, servers })] : []),
+  ]
+}
+
+/** Whether a winner repeated its request after a loss. Unless that is told, a lost vote seems to have counted. */
+function wasAskedAgain(
+  voter: ServerId,
+  { server, term }: FactOfKind<'BecameLeader'>,
+  { facts, messages }: PlaybackMoment,
+): boolean {
+  const campaign = facts.findLast(
+    ({ fact }) => fact.kind === 'BecameCandidate' && fact.server === server && fact.term === term,
+  )
+  const exchange = messages.filter(
+    ({ from, to, copy, event }) =>
+      event >= (campaign?.event ?? Infinity) &&
+      copy === 0 &&
+      ((from === server && to === voter) || (from === voter && to === server)),
+  )
+  const requests = exchange.filter(({ kind, from }) => kind === 'RequestVote' && from === server)
+  const firstReply = exchange.find(({ kind, from }) => kind === 'RequestVoteReply' && from === voter)
+  return requests.length > 1 && [requests[0], firstReply].some((message) => message?.lossReason)
+}
+
+function describeSplit({ record: { fact } }: FactSubject, { frame }: PlaybackMoment): Claim[] | null {
+  if (fact.kind !== 'VoteSplit') return null
+  const { term, tallies, needed } = fact
+  const camps = tallies.map(({ candidate, votes }) => {
+    const voters = frame.servers.filter(
+      ({ currentTerm, votedFor }) => currentTerm === term && votedFor === candidate,
+    )
+    return { candidate, votes, voters: voters.map(({ id }) => id) }
+  })
+  if (camps.some(({ votes, voters }) => votes !== voters.length)) return null
+  const alone = camps.filter(({ votes }) => votes === 1).map(({ candidate }) => candidate)
+  return [
+    say('termIsSplit', { term, needed, servers: camps.map(({ candidate }) => candidate) }),
+    ...camps
+      .filter(({ votes }) => votes > 1)
+      .map(({ candidate, voters }) => {
+        const others = voters.filter((id) => id !== candidate)
+        return say('holdsVotes', { candidate, term, voters: others, count: others.length })
+      }),
+    ...(alone.length > 0 ? [say('holdOwnVotes', { servers: alone, count: alone.length, term })] : []),
+  ]
+}
+
+function describeDefeat({ record: { fact } }: FactSubject, { frame }: PlaybackMoment): Claim[] | null {
+  if (fact.kind !== 'VoteCounted' && fact.kind !== 'VoteDenied') return null
+  const { id, currentTerm: term, members, peers } = getServer(frame, fact.server)
+  const voters = peers.filter((peer) => listVoters(members).includes(peer.id))
+  const refusers = voters.filter(({ vote }) => vote === 'refused').map((peer) => peer.id)
+  const silent = voters.filter(({ vote }) => vote !== 'refused' && vote !== 'granted').map((peer) => peer.id)
+  const isHopeless = doGuaranteesHold(frame) && !hasQuorum(members, (voter) => !refusers.includes(voter))
+  const values = { server: id, term }
+  return [
+    say(isHopeless ? 'cannotWin' : 'lacksVotes', values),
+    ...(refusers.length > 0 ? [say('wasRefusedBy', { ...values, servers: refusers })] : []),
+    ...(silent.length > 0 && !isHopeless ? [say('hasNoAnswerFrom', { ...values, servers: silent })] : []),
+  ]
+}
+
+/** A heartbeat records no fact of its own, but the reply in its event shows who has received it. */
+function describeAnnouncement(
+  { record: { fact }, firstEvent: event }: FactSubject,
+  { messages }: PlaybackMoment,
+): Claim[] | null {
+  const reply = messages.findLast(
+    (message) => message.event === event && message.kind === 'AppendEntriesReply',
+  )
+  if (reply === undefined || !('term' in fact)) return null
+  const [leader, server, term] = [reply.to, reply.from, fact.term]
+  const values = { leader, server, term }
+  const concession = fact.kind === 'YieldedToLeader' ? listFactClaims(fact).summary?.[0] : undefined
+  return [say('announcesItself', values), concession ?? say('resetsTimer', values)]
+}
