@@ -314,7 +314,7 @@ type ClientCommandFact =
 
 /**
  * Details that the simulator adds to a server's report because the server cannot know them, such as whether
- * another server has lost data. Imported traces have only `committedBefore`.
+ * another server has lost data. Imported traces have only `committedBefore` and `catchUp`.
  */
 export interface FactAnnotations {
   /** The recipients whose messages are held until the sender's disk write finishes. Never empty. */

@@ -95,7 +95,7 @@ export class TraceTimelineCache extends RunRecords implements RunRecordsSource {
 
   /** Records an event's facts, except the least important ones, and the messages that it puts in flight. */
   private writeEvent(eventIndex: number): void {
-    for (const fact of deriveReplayFacts(this.replay, eventIndex))
+    for (const fact of this.gaps.markCatchUp(eventIndex, deriveReplayFacts(this.replay, eventIndex)))
       if (factImportance(fact) !== 'quiet') this.facts.push(toFactRecord(this.replay, eventIndex, fact))
     while ((this.replay.messages[this.nextSerial]?.departureEvent ?? Infinity) <= eventIndex)
       this.writeMessage(this.nextSerial++)

@@ -1,14 +1,20 @@
 import { findTermAt } from '#core/raft/model/log.ts'
 import { indexOfLastNewEntry } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import { type LogGap, measureLogGap } from '#core/simulation/observations/log-gaps.ts'
 import type { TraceReplay } from '../model/replay/replay.ts'
 
-/** Supplies `MessageRecord.gap` for a trace, as far as it shows the logs. Pass it the messages in sending order. */
+/**
+ * Supplies `MessageRecord.gap` and the annotation `catchUp` for a trace, as far as it shows the logs. Pass it the
+ * messages in sending order.
+ */
 export class RequestGaps {
   private readonly replay: TraceReplay
   /** By link and term, the leader's last index when a request last failed to extend the follower's log. */
   private readonly missedUpTo = new Map<string, number>()
+  /** By the event in which a request with a gap arrives, the last index that its recipient had missed. */
+  private readonly arrivals = new Map<number, number>()
 
   constructor(replay: TraceReplay) {
     this.replay = replay
@@ -33,9 +39,23 @@ export class RequestGaps {
     if (fails) this.missedUpTo.set(link, Math.max(last, leaderLog?.length ?? 0))
     if (!log) return null
     const lastMatch = conflict ? conflict.index - 1 : log.length
-    if (!isSnapshot && lastMatch >= Math.min(last, this.missedUpTo.get(link) ?? 0)) return null
+    const missedUpTo = this.missedUpTo.get(link) ?? 0
+    if (!isSnapshot && lastMatch >= Math.min(last, missedUpTo)) return null
+    this.arrivals.set(traced.arrivalEvent, missedUpTo)
     return leaderLog
       ? measureLogGap(leaderLog, log)
       : { missing: last - lastMatch, conflicting: log.length - lastMatch }
+  }
+
+  /** Returns the facts of an event, marking an append of entries that the follower had missed. Call it once per event. */
+  markCatchUp(event: number, facts: readonly Fact[]): readonly Fact[] {
+    const missedUpTo = this.arrivals.get(event)
+    if (missedUpTo === undefined) return facts
+    this.arrivals.delete(event)
+    return facts.map((fact) =>
+      fact.kind === 'EntriesAppended'
+        ? { ...fact, catchUp: fact.last < missedUpTo ? 'partial' : 'complete' }
+        : fact,
+    )
   }
 }
