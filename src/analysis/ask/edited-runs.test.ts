@@ -7,7 +7,7 @@ import { runRandomEdits } from '#core/check/testing/fuzz-plans.ts'
 import { entriesBetween, lastIndex } from '#core/raft/model/log.ts'
 import { hasUnsafeEdit } from '#core/simulation/interventions/intervention-traits.ts'
 import { findEventCauses } from '../causes/event-causes.ts'
-import { findEpisodes } from '../episodes/find-episodes.ts'
+import { findRecordedEpisodes } from '../episodes/testing/recorded-episodes.ts'
 import { analyzeClusterProgress } from './ask.ts'
 import { forecastElections } from './elections.ts'
 import { SimulationForkPoint } from './forked-simulation.ts'
@@ -21,7 +21,8 @@ it.for(SEEDS)('every question has an answer after random edits with seed %i', { 
   history.goTo({ kind: 'time', at: end.now })
   const { world, recording } = history
   const last = world.event
-  for (const { start } of findEpisodes(recording)) expect(start.event).toBeLessThanOrEqual(last)
+  for (const { start } of findRecordedEpisodes(recording, setup.settings))
+    expect(start.event).toBeLessThanOrEqual(last)
 
   const state = world.snapshot()
   const fork = new SimulationForkPoint(setup, state)

@@ -1,62 +1,104 @@
-import { dequal } from 'dequal'
-import { type ClientId, type LogIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
+import { range } from 'd3-array'
+import { type ClientId, MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { type ClientCommand, isKeyValueCommand } from '#core/raft/model/commands.ts'
-import type { EntryId } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
-import {
-  type CommandEpisodeOutcome,
-  type Episode,
-  type EpisodeBoundary,
-  toEpisodeBoundary,
-} from './episode.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
+import { type CommandEpisodeOutcome, type Episode, toEpisodeBoundary } from './episode.ts'
 
-/** What is known about a command so far. `end` is its latest event. */
-interface FollowedCommand {
+/** A client's request or, in a trace, a leader's entry. */
+interface Command {
   readonly command: ClientCommand | string
-  readonly start: EpisodeBoundary
-  end: EpisodeBoundary
+  readonly client?: ClientId
+  readonly start: FactRecord
+  end: FactRecord
   outcome?: CommandEpisodeOutcome
   otherCommandCount?: number
+  /** The index at which a leader last appended it. */
+  index?: number
 }
 
-const OUTCOME_OF_FACT: Partial<Record<FactKind, CommandEpisodeOutcome>> = {
-  ClientAnswered: 'answered',
-  CommandLost: 'lost',
-  ClientGaveUp: 'abandoned',
-  ClientLostSession: 'abandoned',
-}
+type CommandFact = Extract<Fact, { readonly client: ClientId; readonly command: ClientCommand }>
 
 /**
- * Finds the commands and membership changes of a run or a trace. In a run, an episode lasts from a client's request to
- * its outcome. A trace has no clients, so there it lasts from append to commit.
+ * Lists the commands and membership changes. Under a workload, the story leaves out some requests and replies, so their
+ * commands have no episode, or no outcome.
  */
-export const findCommandEpisodes = (facts: readonly FactRecord[]): Episode[] => [
-  ...followClientRequests(facts),
-  ...followTraceEntries(facts),
-]
-
-/** Follows each request to its reply or, if there is none, to the last thing that happened to its command. */
-function followClientRequests(facts: readonly FactRecord[]): Episode[] {
-  const tracker = new RequestTracker()
-  for (const record of facts) {
-    const { fact } = record
-    if (fact.kind === 'Committed') tracker.onCommit(fact, toEpisodeBoundary(record))
-    else if ('client' in fact && 'command' in fact && fact.command.kind !== 'OpenSession')
-      tracker.onCommandFact(fact, toEpisodeBoundary(record))
-  }
-  return joinOverlapping(tracker.all).map((request) =>
-    toEpisode(request, { isComplete: request.outcome !== undefined }),
+export const listCommands = (told: readonly FactRecord[]): Episode[] =>
+  [...joinOverlapping(followRequests(told)), ...followTraceEntries(told)].map(
+    ({ command, start, end, outcome, otherCommandCount }) => ({
+      kind: typeof command === 'string' || isKeyValueCommand(command) ? 'command' : 'membership',
+      command,
+      start: toEpisodeBoundary(start),
+      end: toEpisodeBoundary(end),
+      isComplete: outcome !== undefined || end.fact.kind === 'Committed',
+      ...(outcome && { outcome }),
+      ...(otherCommandCount && { otherCommandCount }),
+    }),
   )
+
+/** Follows each request to its reply or, if there is none, to the last thing that is told of its command. */
+function followRequests(told: readonly FactRecord[]): Command[] {
+  const all: Command[] = []
+  /** The requests of each client for each command, oldest first. There can be several, as after *Retry*. */
+  const equalRequests = new Map<string, Command[]>()
+  const listOpen = (client: ClientId, command: ClientCommand): Command[] => {
+    const key = `${client} ${JSON.stringify(command)}`
+    const open = (equalRequests.get(key) ?? []).filter(
+      ({ outcome }) => outcome !== 'answered' && outcome !== 'lost',
+    )
+    equalRequests.set(key, open)
+    return open
+  }
+  for (const record of told) {
+    const { fact } = record
+    if (fact.kind === 'Committed') {
+      // The fact does not list the commands of a workload.
+      for (const command of fact.commands ?? []) {
+        const request = listOpen(MANUAL_CLIENT_ID, command).findLast(
+          ({ index = 0, outcome }) => fact.first <= index && index <= fact.last && outcome !== 'committed',
+        )
+        if (request) Object.assign(request, { end: record, outcome: 'committed' })
+      }
+    } else if (fact.kind === 'ClientSent' && fact.attempt === 1 && fact.command.kind !== 'OpenSession') {
+      const request = { client: fact.client, command: fact.command, start: record, end: record }
+      all.push(request)
+      listOpen(fact.client, fact.command).push(request)
+    } else if ('client' in fact && 'command' in fact) {
+      const request = findRequest(fact, record.at, listOpen(fact.client, fact.command))
+      if (request) advance(request, record)
+    }
+  }
+  return all
+}
+
+/** Most facts have no serial number, so equal requests are told apart by when they were sent, or by their entries. */
+function findRequest(fact: CommandFact, at: number, open: readonly Command[]): Command | undefined {
+  if (fact.kind === 'CommandLost') return open.find(({ index }) => index === fact.index) ?? open[0]
+  const waiting = open.filter(({ outcome }) => outcome !== 'abandoned')
+  if (fact.kind === 'ClientAnswered') return waiting.find(({ start }) => start.at >= at - fact.took)
+  if (fact.kind === 'ClientGaveUp') return waiting.find(({ start }) => start.at >= at - fact.waited)
+  if (fact.kind === 'ClientLostSession') return waiting[0]
+  return waiting.findLast(({ index }) => index === undefined) ?? waiting.at(-1)
+}
+
+function advance(request: Command, record: FactRecord): void {
+  const { fact } = record
+  // Giving up comes long after the last event that is worth replaying.
+  if (fact.kind !== 'ClientGaveUp') request.end = record
+  if (fact.kind === 'CommandAppended') request.index = fact.index
+  if (fact.kind === 'ClientAnswered') request.outcome = 'answered'
+  if (fact.kind === 'CommandLost') request.outcome = 'lost'
+  if (fact.kind === 'ClientGaveUp' || fact.kind === 'ClientLostSession') request.outcome ??= 'abandoned'
 }
 
 /** Makes one episode of the user's commands that are under way together. One that goes wrong keeps its own. */
-function joinOverlapping(requests: readonly Request[]): Request[] {
-  let first: Request | undefined
-  const joined: Request[] = []
+function joinOverlapping(requests: readonly Command[]): Command[] {
+  let first: Command | undefined
+  const joined: Command[] = []
   for (const request of requests) {
     const { client, command, outcome, start, end } = request
-    const canJoin = client === MANUAL_CLIENT_ID && outcome === 'answered' && isKeyValueCommand(command)
+    const canJoin =
+      client === MANUAL_CLIENT_ID && outcome === 'answered' && isKeyValueCommand(command as ClientCommand)
     if (canJoin && first !== undefined && start.event < first.end.event) {
       first.otherCommandCount = (first.otherCommandCount ?? 0) + 1
       if (end.event > first.end.event) first.end = end
@@ -68,148 +110,21 @@ function joinOverlapping(requests: readonly Request[]): Request[] {
   return joined
 }
 
-interface Request extends FollowedCommand {
-  readonly client: ClientId
-  readonly command: ClientCommand
-  /** The latest entry that a leader has appended for it. */
-  entry?: EntryId
-}
-
-type CommandFact = Extract<Fact, { readonly client: ClientId; readonly command: ClientCommand }>
-
-/**
- * Assigns facts to requests. A client can have several requests with the same command, as after the user
- * presses *Retry*.
- */
-class RequestTracker {
-  readonly all: Request[] = []
-  /** The requests about which more may be reported, oldest first. */
-  private open: Request[] = []
-
-  onCommandFact(fact: CommandFact, now: EpisodeBoundary): void {
-    if (fact.kind === 'ClientSent' && fact.attempt === 1) {
-      const request = { client: fact.client, command: fact.command, start: now, end: now }
-      this.all.push(request)
-      this.open.push(request)
-      return
-    }
-    const request = this.findRequest(fact, now)
-    if (request === undefined) return
-    // Giving up does not extend the episode, because it comes long after the last event that is worth
-    // replaying.
-    if (fact.kind !== 'ClientGaveUp') request.end = now
-    if (fact.kind === 'CommandAppended') request.entry = { index: fact.index, term: fact.term }
-    const outcome = OUTCOME_OF_FACT[fact.kind]
-    if (outcome !== undefined) this.settle(request, outcome)
-  }
-
-  /**
-   * Marks the user's requests whose entries have just been committed. The other clients, which generate an automatic
-   * workload, are left out, because the fact does not list their commands.
-   */
-  onCommit({ commands = [], first, last }: FactOfKind<'Committed'>, now: EpisodeBoundary): void {
-    for (const command of commands) {
-      const request = this.listOpenRequests(MANUAL_CLIENT_ID, command).findLast(
-        ({ entry, outcome }) =>
-          outcome !== 'committed' && entry !== undefined && first <= entry.index && entry.index <= last,
-      )
-      if (request === undefined) continue
-      request.outcome = 'committed'
-      request.end = now
-    }
-  }
-
-  /** Records an outcome, and closes the request unless more can become of it. */
-  private settle(request: Request, outcome: CommandEpisodeOutcome): void {
-    // Giving up does not replace an outcome that is already known.
-    if (outcome !== 'abandoned' || request.outcome === undefined) request.outcome = outcome
-    // After the client gives up, its entry may still be committed. `onCommit` detects that only for the user.
-    const mayStillCommit =
-      request.outcome === 'abandoned' && request.client === MANUAL_CLIENT_ID && request.entry !== undefined
-    if (!mayStillCommit) this.open = this.open.filter((other) => other !== request)
-  }
-
-  /**
-   * Returns the open request that a fact belongs to. Most facts have no serial number, so requests with the
-   * same command are distinguished by when they were issued, or by their log entries.
-   */
-  private findRequest(fact: CommandFact, now: EpisodeBoundary): Request | undefined {
-    const matching = this.listOpenRequests(fact.client, fact.command)
-    const waiting = matching.filter(({ outcome }) => outcome !== 'abandoned')
-    // The oldest request that is recent enough for the client to have waited only this long.
-    const findIssuedWithin = (waitedMicros: number) =>
-      waiting.find(({ start }) => start.at >= now.at - waitedMicros)
-    switch (fact.kind) {
-      case 'ClientAnswered':
-        return findIssuedWithin(fact.took)
-      case 'ClientGaveUp':
-        return findIssuedWithin(fact.waited)
-      case 'ClientLostSession':
-        // Nothing in the fact identifies the request, so assume the oldest.
-        return waiting[0]
-      case 'CommandLost': {
-        const ownerOfLostEntry = matching.find(
-          ({ entry }) => entry?.index === fact.index && entry.term === fact.term,
-        )
-        return ownerOfLostEntry ?? matching[0]
-      }
-      default: {
-        // The other facts, such as `CommandAppended`, report the progress of a request. Assume the newest request,
-        // and prefer one that no leader has appended yet.
-        const newestWithoutEntry = waiting.findLast(({ entry }) => entry === undefined)
-        return newestWithoutEntry ?? waiting.at(-1)
-      }
-    }
-  }
-
-  private listOpenRequests(client: ClientId, command: ClientCommand): Request[] {
-    return this.open.filter((request) => request.client === client && dequal(request.command, command))
-  }
-}
-
-interface TraceEntry extends FollowedCommand {
-  /** The leader that appended the entry. */
-  readonly server: ServerId
-  readonly index: LogIndex
-}
-
-/** Follows each entry of a trace until its leader commits it. */
-function followTraceEntries(facts: readonly FactRecord[]): Episode[] {
-  const episodes: Episode[] = []
-  let open: TraceEntry[] = []
-  for (const record of facts) {
+/** A trace has no clients, so there each entry is followed until its leader commits it. */
+function followTraceEntries(told: readonly FactRecord[]): Command[] {
+  const all: Command[] = []
+  const byLeaderAndIndex = new Map<string, Command>()
+  for (const record of told) {
     const { fact } = record
     if (fact.kind === 'EntryAdded') {
-      const start = toEpisodeBoundary(record)
-      open.push({ server: fact.server, index: fact.index, command: fact.text, start, end: start })
-    } else if (fact.kind === 'Committed') {
-      const end = toEpisodeBoundary(record)
-      const isCommitted = ({ server, index }: TraceEntry) => server === fact.server && index <= fact.last
-      for (const entry of open.filter(isCommitted))
-        episodes.push(toEpisode({ ...entry, end }, { isComplete: true }))
-      open = open.filter((entry) => !isCommitted(entry))
-    } else if (fact.kind === 'BecameLeader') {
-      // Stop following a leader's entries when it is elected again, since their indexes may now hold others.
-      for (const entry of open.filter(({ server }) => server === fact.server))
-        episodes.push(toEpisode(entry, { isComplete: false }))
-      open = open.filter(({ server }) => server !== fact.server)
-    }
+      const entry = { command: fact.text, start: record, end: record }
+      all.push(entry)
+      byLeaderAndIndex.set(`${fact.server} ${fact.index}`, entry)
+    } else if (fact.kind === 'Committed' && all.length > 0)
+      for (const index of range(fact.first, fact.last + 1)) {
+        const entry = byLeaderAndIndex.get(`${fact.server} ${index}`)
+        if (entry?.end.fact.kind === 'EntryAdded') entry.end = record
+      }
   }
-  return [...episodes, ...open.map((entry) => toEpisode(entry, { isComplete: false }))]
-}
-
-function toEpisode(
-  { command, start, end, outcome, otherCommandCount }: FollowedCommand,
-  { isComplete }: Pick<Episode, 'isComplete'>,
-): Episode {
-  const kind = typeof command === 'string' || isKeyValueCommand(command) ? 'command' : 'membership'
-  return {
-    kind,
-    command,
-    start,
-    end,
-    isComplete,
-    ...(outcome && { outcome }),
-    ...(otherCommandCount && { otherCommandCount }),
-  }
+  return all
 }

@@ -8,8 +8,8 @@ export interface EpisodeBoundary {
 }
 
 /**
- * A stretch of a run with one theme, such as an election, a command or a log repair, from its first event through its
- * last. The seek bar marks episodes and replays them. They can overlap.
+ * A span of a run's beats with one theme, such as an election, a command or a log repair, from its first event through
+ * its last. The seek bar marks episodes and replays them. They can overlap.
  */
 export type Episode = {
   readonly start: EpisodeBoundary
@@ -39,7 +39,7 @@ export type Episode = {
   | {
       /**
        * A leader brings followers up to date: by simply sending what they missed, by backtracking or
-       * overwriting (§5.3), or with a snapshot (§7).
+       * overwriting (§5.3), or with a snapshot (§7). A `snapshot` includes the rejection before and the entries after.
        */
       readonly kind: 'catchUp' | 'repair' | 'snapshot'
       readonly leader: ServerId

@@ -7,7 +7,7 @@ import { sum } from 'd3-array'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { logIndex, millis } from '#core/base/ids.ts'
+import { logIndex, millis, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
@@ -18,7 +18,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Episode } from './episode.ts'
-import { findEpisodes } from './find-episodes.ts'
+import { findRecordedEpisodes } from './testing/recorded-episodes.ts'
 
 const RANDOM_EVENTS = byTestSize({ full: 30_000, long: 800_000 })
 
@@ -27,8 +27,8 @@ interface Observations {
   readonly wins: { winner: number; term: number; event: number; stoodIn: number }[]
   readonly stepDowns: number[]
   /** For each request that its client or the simulator has settled, how and in which event. */
-  readonly outcomes: Map<string, { fate: string; event: number }>
-  readonly mismatches: { follower: number; leader: number; event: number; sentIn: number }[]
+  readonly outcomes: Map<string, { fate: string; event: number; isWorkload: boolean }>
+  readonly mismatches: { follower: number; leader: number; event: number; sentIn: number; erases: boolean }[]
   readonly installations: { follower: number; event: number }[]
   /** For each event, the server that stored or committed something new. */
   readonly refills: Map<number, number>
@@ -79,7 +79,10 @@ function observe(setup: SimulationConfig, limit: { eventCount?: number; ms?: num
     for (const client of after.clients) observeOutcomes(seen, client, event)
     before = after
   }
-  return { seen, episodes: findEpisodes(history.recording), eventCount: world.eventCount }
+  const [episodes, ofWholeEvents] = (['stage', 'event'] as const).map((unit) =>
+    findRecordedEpisodes(history.recording, setup.settings, unit),
+  ) as [Episode[], Episode[]]
+  return { seen, episodes, ofWholeEvents, eventCount: world.eventCount }
 }
 
 function observeOutcomes(
@@ -91,7 +94,8 @@ function observeOutcomes(
     const fate = lostIn === undefined ? state : 'lost'
     const key = `${id} ${serial}`
     const isNew = ['answered', 'lost', 'given up'].includes(fate) && outcomes.get(key)?.fate !== fate
-    if (isNew && command.kind !== 'OpenSession' && attempt > 0) outcomes.set(key, { fate, event })
+    if (isNew && command.kind !== 'OpenSession' && attempt > 0)
+      outcomes.set(key, { fate, event, isWorkload: id === WORKLOAD_CLIENT_ID })
   }
 }
 
@@ -120,7 +124,7 @@ function observeArrival(
     prevLogIndex > was.log.length ||
     (prevLogIndex > was.log.lastCompactedIndex && termAt(was.log, prevLogIndex) !== prevLogTerm)
   if (failsCheck || hasErased(was, is))
-    seen.mismatches.push({ follower, leader: message.from, event, sentIn })
+    seen.mismatches.push({ follower, leader: message.from, event, sentIn, erases: !failsCheck })
 }
 
 function hasErased({ log: old }: Server, { log }: Server): boolean {
@@ -130,7 +134,12 @@ function hasErased({ log: old }: Server, { log }: Server): boolean {
 
 const covers = ({ start, end }: Episode, event: number) => start.event <= event && event <= end.event
 
-function checkAgainstOracle({ seen, episodes }: ReturnType<typeof observe>): void {
+function checkAgainstOracle({ seen, episodes, ofWholeEvents }: ReturnType<typeof observe>): void {
+  checkEpisodes(seen, episodes)
+  checkEpisodes(seen, ofWholeEvents)
+}
+
+function checkEpisodes(seen: Observations, episodes: readonly Episode[]): void {
   for (const { start, end } of episodes) expect(start.event <= end.event && start.at <= end.at).toBe(true)
 
   const won = episodes.flatMap((episode) =>
@@ -144,27 +153,47 @@ function checkAgainstOracle({ seen, episodes }: ReturnType<typeof observe>): voi
 
   const listEnds = (fate: string) =>
     episodes.flatMap((it) => ('outcome' in it && it.outcome === fate ? it.end.event : [])).sort()
-  const listOutcomes = (fate: string) =>
-    [...seen.outcomes.values()].flatMap((it) => (it.fate === fate ? it.event : [])).sort()
-  expect(listEnds('lost')).toEqual(listOutcomes('lost'))
+  const listOutcomes = (fate: string) => [...seen.outcomes.values()].filter((it) => it.fate === fate)
+  const listEvents = (fate: string) => listOutcomes(fate).map(({ event }) => event)
+  // The story may leave out some of a workload's requests and replies, but nobody else's.
+  const listTold = (fate: string) => listOutcomes(fate).flatMap((it) => (it.isWorkload ? [] : it.event))
+  const expectCount = (count: number, fate: string) => {
+    expect(count).toBeGreaterThanOrEqual(listTold(fate).length)
+    expect(count).toBeLessThanOrEqual(listEvents(fate).length)
+  }
+  expect(listEvents('lost')).toEqual(expect.arrayContaining(listEnds('lost')))
+  expect(listEnds('lost')).toEqual(expect.arrayContaining(listTold('lost')))
+  expectCount(listEnds('lost').length, 'lost')
   // Answered commands can share an episode, which ends at the last of their replies.
   const answered = episodes.flatMap((it) => ('outcome' in it && it.outcome === 'answered' ? it : []))
-  const replies = listOutcomes('answered')
-  expect(replies).toEqual(expect.arrayContaining(listEnds('answered')))
-  expect(replies.filter((event) => !answered.some((it) => covers(it, event)))).toEqual([])
-  expect(sum(answered, ({ otherCommandCount = 0 }) => 1 + otherCommandCount)).toBe(replies.length)
+  expect(listEvents('answered')).toEqual(expect.arrayContaining(listEnds('answered')))
+  expect(listTold('answered').filter((event) => !answered.some((it) => covers(it, event)))).toEqual([])
+  expectCount(
+    sum(answered, ({ otherCommandCount = 0 }) => 1 + otherCommandCount),
+    'answered',
+  )
   // Each request that a client has given up is marked as that, unless its command is committed.
-  const unmarkedCount = listOutcomes('given up').length - listEnds('abandoned').length
-  expect(unmarkedCount).toBeGreaterThanOrEqual(0)
-  expect(unmarkedCount).toBeLessThanOrEqual(listEnds('committed').length)
+  const abandonedCount = listEnds('abandoned').length
+  expect(abandonedCount).toBeLessThanOrEqual(listEvents('given up').length)
+  expect(abandonedCount + listEnds('committed').length).toBeGreaterThanOrEqual(listTold('given up').length)
 
   const catchUps = episodes.flatMap((episode) => ('followers' in episode ? episode : []))
   const find = (kind: Episode['kind'], follower: number, event: number) =>
     catchUps.filter(
       (it) => it.kind === kind && it.followers.some((id) => id === follower) && covers(it, event),
     )
-  for (const { follower, leader, event } of seen.mismatches)
-    expect(find('repair', follower, event).map((repair) => repair.leader)).toContain(leader)
+  for (const { follower, leader, event, erases } of seen.mismatches) {
+    // Of a leader's followers, the story tells the rejections of one. The others appear once they delete or catch up.
+    const isSummedUp = catchUps.some(
+      (it) => it.leader === leader && !it.isComplete && it.followers.some((id) => id !== follower),
+    )
+    const repairs = [...find('repair', follower, event), ...find('snapshot', follower, event)]
+    if (erases || !isSummedUp)
+      expect(
+        repairs.map((repair) => repair.leader),
+        `event ${event}`,
+      ).toContain(leader)
+  }
   for (const { follower, event } of seen.installations)
     expect(find('snapshot', follower, event)).not.toEqual([])
   for (const episode of catchUps.filter(({ isComplete }) => isComplete))

@@ -1,97 +1,72 @@
-import { groups, least } from 'd3-array'
+import { greatest, groups, least } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { type FactRecord, groupByEvent, type MessageRecord } from '#core/simulation/history/records.ts'
+import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
+import type { Story } from '../story/story.ts'
 import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
-import { type Repair, RepairTracker } from './repairs.ts'
+import type { Repair } from './repairs.ts'
 
-/** Something that a follower did in a repair, and the sending of the message that led to it. */
-interface Progress {
+/** What has been told of one follower's repair. */
+interface Span {
   readonly repair: Readonly<Repair>
-  readonly record: FactRecord
   readonly start: EpisodeBoundary
+  readonly end: EpisodeBoundary
+  readonly hasSnapshot: boolean
 }
+
+/** After one of these facts, an earlier step-down is no longer the beginning of a repair. */
+const MOVES_ON: readonly FactKind[] = ['ServerCrashed', 'BecameLeader', 'CommandAppended']
 
 /**
- * Returns an episode for each round of repairs (§5.3), and another for the snapshots that it transfers (§7). An episode
- * starts when its first request is sent, or with the message that deposed one of its followers as leader.
+ * Lists an episode for each round of repairs (§5.3), and another for those of its followers that install a snapshot
+ * (§7). An episode starts when its first request is sent, or with the message that deposed one of its followers.
  */
-export function findRepairEpisodes(
-  facts: readonly FactRecord[],
+export function listRepairs(
+  told: readonly FactRecord[],
+  story: Story,
   messages: readonly MessageRecord[],
 ): Episode[] {
-  return groupByRound(listProgress(facts, messages)).flatMap((all) => {
-    const ofKinds = (...kinds: FactKind[]) => all.filter(({ record }) => kinds.includes(record.fact.kind))
-    const hasMismatch = ofKinds('AppendRefused', 'EntriesErased').length > 0
-    const firstCopy = all.findIndex(({ record }) => record.fact.kind === 'EntriesAppended')
-    const copies = firstCopy === -1 ? [] : all.slice(firstCopy)
-    return [
-      ...(hasMismatch ? toEpisode('repair', all) : toEpisode('catchUp', copies)),
-      ...toEpisode('snapshot', ofKinds('ChunkReceived', 'SnapshotInstalled')),
-    ]
-  })
-}
-
-/** A request that is still in flight when a round ends can begin another. Such overlapping rounds count as one. */
-function groupByRound(progress: Iterable<Progress>): Progress[][] {
-  const rounds: Progress[][] = []
-  for (const [{ leader }, round] of groups(progress, ({ repair }) => repair.round)) {
-    const last = rounds.at(-1)?.at(-1)
-    const overlaps =
-      last?.repair.leader === leader && round.some(({ start }) => start.event <= last.record.event)
-    const earlier = overlaps ? (rounds.pop() ?? []) : []
-    rounds.push([...earlier, ...round].sort((a, b) => a.record.event - b.record.event))
-  }
-  return rounds
-}
-
-function* listProgress(
-  facts: readonly FactRecord[],
-  messages: readonly MessageRecord[],
-): Generator<Progress> {
-  const tracker = new RepairTracker()
-  /** The leaders that have stepped down and done nothing since. */
+  const spans = new Map<Repair, Span>()
   const stepDowns = new Map<ServerId, FactRecord>()
-  for (const event of groupByEvent({ facts, messages })) {
-    tracker.readEvent(event.facts, event.sent)
-    for (const record of event.facts) {
-      const { fact } = record
-      if (!('server' in fact)) continue
-      const repair = tracker.findRepairOf(record)
-      if (repair?.follower === fact.server) {
-        const sendings = [record, stepDowns.get(fact.server) ?? record].map((one) =>
-          findSending(one, messages),
-        )
-        yield { repair, record, start: findEarliest(sendings) }
-      }
-      if (fact.kind === 'TermAdopted' && fact.role === 'leader') stepDowns.set(fact.server, record)
-      else if (repair !== undefined || MOVES_ON.includes(fact.kind)) stepDowns.delete(fact.server)
-    }
+  for (const record of told) {
+    const { fact } = record
+    if (fact.kind === 'TermAdopted' && fact.role === 'leader') stepDowns.set(fact.server, record)
+    else if (MOVES_ON.includes(fact.kind)) stepDowns.clear()
+    const repair = story.findRepairOf(record)
+    if (repair === undefined || !('server' in fact) || fact.server !== repair.follower) continue
+    const causes = [repair.first, stepDowns.get(repair.follower) ?? repair.first]
+    const start = spans.get(repair)?.start ?? findFirst(causes.map((cause) => findSending(cause, messages)))
+    const hasSnapshot = spans.get(repair)?.hasSnapshot || fact.kind === 'SnapshotInstalled'
+    spans.set(repair, { repair, start, end: toEpisodeBoundary(record), hasSnapshot })
+    stepDowns.delete(repair.follower)
   }
+  const lastEvent = told.at(-1)?.event ?? 0
+  return groups(
+    spans.values(),
+    ({ repair }) => repair.round,
+    ({ hasSnapshot }) => hasSnapshot,
+  ).flatMap(([{ leader, repairs }, parts]) =>
+    parts.map(([, part]) => ({
+      kind: chooseKind(part),
+      leader,
+      followers: [...new Set(part.map(({ repair }) => repair.follower))].sort((a, b) => a - b),
+      start: findFirst(part.map(({ start }) => start)),
+      end: (greatest(part, ({ end }) => end.event) as Span).end,
+      // The story has read ahead, so it knows of repairs that are not complete by the last of these beats.
+      isComplete: repairs.every(({ completeIn = Infinity }) => completeIn <= lastEvent),
+    })),
+  )
 }
 
-const MOVES_ON: readonly FactKind[] = ['TermAdopted', 'ServerCrashed', 'BecameCandidate', 'EntriesAppended']
-
-function toEpisode(kind: 'catchUp' | 'repair' | 'snapshot', progress: readonly Progress[]): Episode[] {
-  const last = progress.at(-1)
-  if (last === undefined) return []
-  return [
-    {
-      kind,
-      leader: last.repair.leader,
-      followers: [...new Set(progress.map(({ repair }) => repair.follower))].sort((a, b) => a - b),
-      start: findEarliest(progress.map(({ start }) => start)),
-      end: toEpisodeBoundary(last.record),
-      // A repair can finish without the snapshot that it began with.
-      isComplete:
-        last.record.fact.kind !== 'ChunkReceived' &&
-        progress.every(({ repair }) => repair.status === 'complete'),
-    },
-  ]
+function chooseKind(spans: readonly Span[]): 'catchUp' | 'repair' | 'snapshot' {
+  if (spans.some(({ hasSnapshot }) => hasSnapshot)) return 'snapshot'
+  return spans.some(({ repair }) => repair.rejectedIndex > 0 || repair.deletesIn !== undefined)
+    ? 'repair'
+    : 'catchUp'
 }
 
-const findEarliest = (boundaries: readonly EpisodeBoundary[]) =>
+const findFirst = (boundaries: readonly EpisodeBoundary[]) =>
   least(boundaries, ({ event }) => event) as EpisodeBoundary
 
 /** Returns the event that sent the message behind a fact, or the fact's own event if that is not on record. */

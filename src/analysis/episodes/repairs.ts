@@ -12,12 +12,18 @@ export interface Repair {
   readonly leader: ServerId
   readonly follower: ServerId
   readonly round: RepairRound
+  /** The follower's first fact in it. */
+  readonly first: FactRecord
   /** How much there was to do at the start. See `measureRepair`. */
   readonly size: number
+  /** The highest index at which the follower has failed the consistency check, or 0. */
+  rejectedIndex: number
   /** Whether the follower has conflicting entries. This is usually known before it deletes them. */
   deletes: boolean
   /** The event in which it first deletes entries. */
   deletesIn?: number
+  /** The event that completes it, if it is complete. */
+  completeIn?: number | undefined
   /** The last index of the snapshot that the follower has installed, if any. */
   snapshotIndex?: number
   /** A repair is interrupted if its follower stops, loses touch with its leader or moves on to another term. */
@@ -41,8 +47,6 @@ export interface RepairEvent {
 }
 
 interface TrackedRepair extends Repair {
-  /** The highest index at which the follower has failed the consistency check, or 0. */
-  rejectedIndex: number
   /** The last index that the follower has accepted, or 0. */
   copiedUpTo: number
   lastEvent: number
@@ -174,6 +178,7 @@ export class RepairTracker {
     const repair: TrackedRepair = {
       ...servers,
       round,
+      first: record,
       size: measureRepair(need?.gap),
       deletes: need !== undefined && need.gap.conflicting > 0,
       status: 'underWay',
@@ -208,6 +213,7 @@ export class RepairTracker {
     const stages = listStages(facts, repair)
     repair.hasRequestStage ||= stages[0]?.stage === 'request'
     for (const { fact } of facts) noteProgress(repair, fact)
+    repair.completeIn = repair.status === 'complete' ? (repair.completeIn ?? repair.lastEvent) : undefined
     if (facts.some(({ fact }) => fact.kind === 'EntriesAppended' || fact.kind === 'SnapshotInstalled'))
       this.needs = this.needs.filter(({ follower }) => follower !== repair.follower)
     return { repair, stages }

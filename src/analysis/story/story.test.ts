@@ -15,7 +15,7 @@ import {
   type Step,
   shortRun,
 } from '#core/simulation/testing/short-scripts.ts'
-import { findEpisodes } from '../episodes/find-episodes.ts'
+import { findRecordedEpisodes } from '../episodes/testing/recorded-episodes.ts'
 import { type Beat, isToldAt, type Level } from './beat.ts'
 import { Story } from './story.ts'
 
@@ -58,9 +58,12 @@ test('the first command is explained, and a later one only in detail', () => {
 
 test('commands that are under way together are told once, and are one episode', () => {
   expect(tell('main', ...FIVE_COMMANDS)).toBe('request append store commit reply learn')
-  const history = createSafetyCheckedHistory(shortRun({}, ELECT_S1, ...FIVE_COMMANDS, [400, put()]))
+  const setup = shortRun({}, ELECT_S1, ...FIVE_COMMANDS, [400, put()])
+  const history = createSafetyCheckedHistory(setup)
   history.seek(200)
-  const commands = findEpisodes(history.recording).flatMap((episode) => ('command' in episode ? episode : []))
+  const commands = findRecordedEpisodes(history.recording, setup.settings).flatMap((episode) =>
+    'command' in episode ? episode : [],
+  )
   expect(commands.map(({ otherCommandCount = 0 }) => otherCommandCount)).toEqual([4, 0])
 })
 

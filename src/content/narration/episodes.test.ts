@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
+import { findRecordedEpisodes } from '#analysis/episodes/testing/recorded-episodes.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
@@ -36,7 +36,7 @@ function listMarks(...acts: [ms: number, act: Intervention][]) {
     script: [scriptItemAtMs(1, expireElectionTimer(1)), ...acts.map(([ms, act]) => scriptItemAtMs(ms, act))],
   })
   history.seek(300)
-  return findEpisodes(history.recording).map((episode) => [
+  return findRecordedEpisodes(history.recording, history.world.snapshot().settings).map((episode) => [
     describeEpisode(episode, 0),
     episode.end.at / 1000,
   ])

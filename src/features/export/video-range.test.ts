@@ -28,7 +28,7 @@ const film = (range: VideoRange) =>
   )
 
 test('the video of an episode shows all of it, and each erasure in motion', () => {
-  const repair = findEpisodes(records).find(({ kind }) => kind === 'repair')
+  const repair = findEpisodes(schedule.story, records.messages).find(({ kind }) => kind === 'repair')
   if (repair === undefined) throw new Error('Figure 7 has no repair')
   const moments = film({ ...getEpisodeRange(repair, repair.end.at, schedule), ...AUTO })
   expect(moments[0]?.frame.eventCount).toBeLessThanOrEqual(repair.start.event)
@@ -45,7 +45,7 @@ test('the video of an episode shows all of it, and each erasure in motion', () =
 })
 
 test('the video of an episode leaves time to read each caption, including the last', () => {
-  for (const episode of findEpisodes(records)) {
+  for (const episode of findEpisodes(schedule.story, records.messages)) {
     const shown = film({ ...getEpisodeRange(episode, episode.end.at, schedule), ...AUTO }).map(
       ({ position }) => schedule.findBeat(position),
     )

@@ -3,9 +3,13 @@
 
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
+import type { Beat } from '#analysis/story/beat.ts'
+import { compareCursors } from '#analysis/story/cursor.ts'
+import type { Story } from '#analysis/story/story.ts'
+import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
-import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { isPlayingOn, pausePlayback, seekToViewingTime } from './playback.ts'
 
 /** A replay starts this long before its episode, so that the viewer can get oriented. */
@@ -15,24 +19,31 @@ const SETTLE_MS = 5000
 /** A replay that would take longer than this is sped up. */
 const MAX_REPLAY_MS = 90_000
 
-const getEpisodeCache = memoizePerRun(() => ({
-  factCount: 0,
-  rewriteCount: 0,
-  episodes: [] as readonly Episode[],
-}))
+/** The episodes of each story, and the last beat that they cover. An edit replaces the story. */
+const episodesByStory = new WeakMap<Story, { readonly last: Beat; readonly episodes: readonly Episode[] }>()
+const NO_EPISODES: readonly Episode[] = []
 
 /**
- * Lists the episodes of a run as far as it has been simulated. The same array is returned until facts are added or an
- * edit rewrites them.
+ * Lists the episodes of the beats that playback has reached, even if it has been rewound since. The same array is
+ * returned until it reaches another beat, or the run is edited.
  */
-export function listEpisodes(run: Run): readonly Episode[] {
-  const { records } = run
-  const cache = getEpisodeCache(run)
-  const factCount = records.evicted.facts + records.facts.length
-  const { rewriteCount } = records
-  if (cache.factCount !== factCount || cache.rewriteCount !== rewriteCount)
-    Object.assign(cache, { factCount, rewriteCount, episodes: findEpisodes(records) })
-  return cache.episodes
+export function listEpisodes({ player, records }: Run): readonly Episode[] {
+  const { story } = player.schedule
+  const shown = player.getMoment()?.position
+  // The records end with a whole event, whose later stages may be yet to come.
+  const isInLastEvent = shown?.stage !== undefined && shown.eventCount === records.endEvent
+  const count = countLeadingMatches(story.beats, ({ position }) =>
+    isInLastEvent ? compareCursors(position, shown) <= 0 : position.eventCount <= records.endEvent,
+  )
+  const last = story.beats[count - 1]
+  const known = episodesByStory.get(story)
+  if (last === undefined || (known && compareCursors(last.position, known.last.position) <= 0))
+    return known?.episodes ?? NO_EPISODES
+  // The story of a long run keeps beats whose records have been evicted.
+  const beats = story.beats.slice(0, count).filter(({ event }) => event >= records.completeFromEvent)
+  const episodes = findEpisodes(story, records.messages, beats)
+  episodesByStory.set(story, { last, episodes })
+  return episodes
 }
 
 /**

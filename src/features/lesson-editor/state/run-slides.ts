@@ -65,7 +65,10 @@ const START: Cursor = { at: 0, eventCount: 0 }
 export async function makeRunSlides(run: Run, extent: RunExtent): Promise<RunSlides> {
   const { rests, records, isCutShort } = await stepThrough(run, extent)
   const workloadEvents = new Set(records.facts.filter(isWorkloadRequest).map(({ event }) => event))
-  const parts = divideRests(rests, findEpisodes(records), ({ start }) => workloadEvents.has(start.event))
+  const { story } = run.player.steppingSchedule
+  const beats = story.beats.filter(({ event }) => event <= (records.facts.at(-1)?.event ?? -1))
+  const episodes = findEpisodes(story, records.messages, beats)
+  const parts = divideRests(rests, episodes, ({ start }) => workloadEvents.has(start.event))
   const title = suggestTitle(records.facts.map(({ fact }) => fact))
   const openings = new Map<number, RunSlide>()
   for (const index of parts.map(getFirstRest)) {

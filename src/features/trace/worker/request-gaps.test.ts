@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
+import { findRecordedEpisodes } from '#analysis/episodes/testing/recorded-episodes.ts'
 import { millis } from '#core/base/ids.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
@@ -22,7 +22,9 @@ function readAsTrace(setup: SimulationConfig) {
     gaps: records.messages
       .flatMap(({ to, gap }) => (gap ? `S${to} +${gap.missing} -${gap.conflicting}` : []))
       .sort(),
-    repairs: findEpisodes(records).flatMap((episode) => ('followers' in episode ? episode.kind : [])),
+    repairs: findRecordedEpisodes(records, setup.settings, 'event').flatMap((episode) =>
+      'followers' in episode ? episode.kind : [],
+    ),
   }
 }
 

@@ -143,6 +143,16 @@ test('the seek bar names no winner before the step that does', async () => {
   ])
 })
 
+test('the seek bar keeps what playback has reached, and has nothing of the look ahead', async () => {
+  await open()
+  expect(listEpisodes(run)).toEqual([])
+  await press(1, 5)
+  const reached = listEpisodes(run)
+  expect(reached).toMatchObject([{ kind: 'election', isComplete: true }])
+  await press(-1, 4)
+  expect(listEpisodes(run)).toBe(reached)
+})
+
 test.for([true, false])(
   'an action inside an event is shown after its stages (playing: %s)',
   async (playsOn) => {
