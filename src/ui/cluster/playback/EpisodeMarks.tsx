@@ -5,7 +5,7 @@ import { HOLD_MS } from '#engine/client/schedule/schedule.ts'
 import { useThrottledRunState } from '../../hooks/run-context.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { type EpisodeMark, layOutEpisodeMarks } from './seek-bar-layout.ts'
-import { useViewingTimes } from './use-viewing-times.ts'
+import { useViewingTimes } from './seek-bar-state.ts'
 import './seek-bar.css'
 
 /** The smallest click target that WCAG 2.2 allows (2.5.8). */

@@ -1,13 +1,12 @@
 import { memo, type PointerEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
-import type { Episode } from '#analysis/episodes/episode.ts'
 import { cursorAt } from '#analysis/story/cursor.ts'
 import { isSameScene } from '#content/lessons/lesson.ts'
 import { isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
-import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
+import { replayEpisode } from '#services/actions/replay.ts'
 import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { termColor } from '../../components/format.ts'
 import { useElementSize } from '../../hooks/browser.ts'
@@ -16,10 +15,10 @@ import { useLessonPlayback } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { clamp } from '../scene/geometry.ts'
 import { EpisodeMarks } from './EpisodeMarks.tsx'
-import { type EpisodeMark, fitSeekBarSpan, listTermStarts } from './seek-bar-layout.ts'
+import { type EpisodeMark, fitSeekBarSpan } from './seek-bar-layout.ts'
+import { useSeekBarState, useViewingTimes } from './seek-bar-state.ts'
 import { usePrefersSingleEvents } from './step-commands.ts'
 import { handleTimeSliderKey, timeSliderProps, updateSliderAriaTime } from './time-slider.ts'
-import { useViewingTimes } from './use-viewing-times.ts'
 import './seek-bar.css'
 
 /** How far the pointer must move on an episode's mark to scrub instead of replaying it. */
@@ -35,18 +34,12 @@ interface Props {
  * A slider for the position in a run, which shows each term up to the playhead in that term's color. It is linear in
  * viewing time, in which idle simulated time counts for little. Buttons above it replay the run's episodes, such as
  * elections. Scripted interventions, such as crashes, are marked ahead of the playhead.
+ *
+ * It renders whenever its span changes, which is up to ten times per second once the run fills the bar.
  */
-export function SeekBar(props: Props) {
+export function SeekBar({ onSeek, onReplay }: Props) {
   const run = useRun()
-  // `listEpisodes` reads the whole run, and is called on every render of this component. So the span, which changes
-  // often, is the state of a child component: a new span renders only the child.
-  const episodes = useThrottledRunState(() => listEpisodes(run))
-  return <ScaledSeekBar {...props} episodes={episodes} />
-}
-
-/** Renders whenever the span changes, which is up to ten times per second once the run fills the bar. */
-function ScaledSeekBar({ episodes, onSeek, onReplay }: Props & { readonly episodes: readonly Episode[] }) {
-  const run = useRun()
+  const episodes = useSeekBarState((state) => state.episodes)
   const prefersSingleEvents = usePrefersSingleEvents()
   const bar = useRef<HTMLDivElement>(null)
   const slider = useRef<HTMLDivElement>(null)
@@ -197,14 +190,7 @@ const TERM_SLOT_PX = 2
 
 /** Draws each term in its color, from where it starts. */
 const Terms = memo(function Terms({ spanMs, width }: { spanMs: number; width: number }) {
-  const { records } = useRun()
-  // The list of changes is modified in place, so its last item is what signals an update. `useMemo` reads
-  // `lastChange` only to have it as a dependency.
-  const lastChange = useThrottledRunState(() => records.statusChanges.at(-1))
-  const changes = useMemo(
-    () => listTermStarts(lastChange === undefined ? [] : records.statusChanges),
-    [records, lastChange],
-  )
+  const changes = useSeekBarState(({ termStarts }) => termStarts)
   const times = useViewingTimes(changes, (schedule, change) => schedule.viewingTimeOfEvent(change))
   const starts = changes.map(({ term }, i) => ({ term, ms: times[i] as number }))
   const slotOf = (ms: number) => Math.floor((width * ms) / spanMs / TERM_SLOT_PX)

@@ -4,8 +4,9 @@ import { describeIntervention } from '#content/narration/interventions.ts'
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
-import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
+import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { layOutUpcomingMarks } from './seek-bar-layout.ts'
+import { useSeekBarState } from './seek-bar-state.ts'
 import './seek-bar.css'
 
 /** How far ahead of the playhead to simulate. There is a limit because playback has to wait meanwhile. */
@@ -25,15 +26,14 @@ interface Props {
  * Interventions that are close share a mark.
  */
 export function UpcomingInterventions({ items, spanMs, width }: Props) {
-  const { player } = useRun()
   useSimulateAhead()
-  const positions = useThrottledRunState(
-    useShallow(() =>
+  const positions = useSeekBarState(
+    useShallow(({ schedule, viewingMs }) =>
       items.map(({ at }) => {
         // Playback takes a while over an instant with several events, so the start of the intervention's instant may
         // already lie behind the playhead. The mark then stays at the playhead.
-        const startMs = player.schedule.viewingTimeOf({ at, eventCount: 0 })
-        const ms = Math.max(startMs, player.getViewingTime())
+        const startMs = schedule.viewingTimeOf({ at, eventCount: 0 })
+        const ms = Math.max(startMs, viewingMs)
         return Math.round((width * ms) / spanMs)
       }),
     ),
