@@ -13,7 +13,7 @@ import type { Destination } from '../playback/player-state.ts'
 import { toSeekPosition } from '../schedule/frame-position.ts'
 import type { TimedBeat } from '../schedule/schedule.ts'
 import type { Run } from './run.ts'
-import { isStillSettling, listStuckStates } from './stuck-states.ts'
+import { listStuckStates } from './stuck-states.ts'
 
 /**
  * If this many of the longest election timeouts pass without a beat or a scripted action, the run counts
@@ -152,10 +152,12 @@ async function findFirstConfirmed(
 
 /** Whether the cluster is stuck at a quiet position in a way that it was not when it had last settled. */
 async function isNewlyStuck(run: Run, position: Cursor, isCancelled: () => boolean): Promise<boolean> {
+  // The diagnosis is downloaded with the captions' words. If that fails, nothing could explain the rest either.
+  const diagnosing = await import('./cluster-problems.ts').catch(() => null)
+  if (diagnosing === null) return false
   const listStatesAt = async (quiet: Cursor) => {
     const frame = await run.lookAheadTo(toSeekPosition(quiet), isCancelled)
-    if (frame?.end !== null) return []
-    return isStillSettling(frame) ? null : listStuckStates(frame)
+    return frame?.end === null ? listStuckStates(diagnosing.diagnoseCluster(frame)) : []
   }
   const states = await listStatesAt(position)
   if (!states?.length) return false

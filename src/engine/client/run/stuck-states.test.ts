@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   type Act,
+  change,
   crash,
   cut,
   ELECT_S1,
@@ -10,7 +11,8 @@ import {
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
 import { changeSettings, frameOfRun, frameUnderS1, isolate, stall } from '../../worker/testing/examples.ts'
-import { isStillSettling, listStuckStates } from './stuck-states.ts'
+import { diagnoseCluster } from './cluster-problems.ts'
+import { listStuckStates } from './stuck-states.ts'
 
 const PUT_ONCE: Act = {
   kind: 'Command',
@@ -19,30 +21,38 @@ const PUT_ONCE: Act = {
   once: true,
 }
 
-test.for<[string, Act[], string[]]>([
-  ['a write on its way to a majority', [crash(3), PUT_ONCE], []],
-  ['two crashes', [crash(1), crash(2), timeOut(3)], ['no majority']],
+test.for<[string, Act[], string[] | null]>([
+  ['a write on its way to a majority', [crash(3), PUT_ONCE], null],
+  ['two crashes', [crash(1), crash(2), timeOut(3)], ['NoMajority']],
   ['two crashes and a bug', [crash(1), crash(2), changeSettings({ voteTwice: true })], []],
   ['an isolated leader', [isolate(1)], []],
-  ['two writes to it', [isolate(1), put(), put()], ['write 1:2']],
+  ['two writes to it', [isolate(1), put(), put()], ['StuckWrite 1:2']],
+  ['a read from it', [changeSettings({ reads: 'readIndex' }), isolate(1), get()], ['StuckRead']],
+  ['its successor', [isolate(1), timeOut(2)], ['RivalLeaders']],
+  ['stalled disks', [stall(2), stall(3), put()], ['StuckWrite 1:1']],
+  ['cut replies', [cut(2, 1), cut(3, 1)], ['UnheardLeader']],
+  ['an isolated candidate', [isolate(3), timeOut(3)], ['FutileElections']],
   [
-    'a read from it',
-    [changeSettings({ reads: 'readIndex' }), isolate(1), get()],
-    ['read without a majority'],
+    'a candidate that ignores the heartbeats of an older term',
+    [cut(3, 1), cut(3, 2), timeOut(3)],
+    ['FutileElections'],
   ],
-  ['its successor', [isolate(1), timeOut(2)], ['two leaders']],
-  ['stalled disks', [stall(2), stall(3), put()], ['write 1:1']],
-  ['cut replies', [cut(2, 1), cut(3, 1)], ['leader that keeps its followers without hearing them']],
-  ['an isolated candidate', [isolate(3), timeOut(3)], ['elections in a minority']],
-  ['a single attempt to reach a former leader', [crash(1), PUT_ONCE, timeOut(2)], ['unanswered command']],
+  ['a single attempt to reach a former leader', [crash(1), PUT_ONCE, timeOut(2)], ['UnansweredCommand']],
   ['a client that will retry', [crash(1), put(), timeOut(2)], []],
 ])('the ways of being stuck with %s', ([, acts, states]) => {
-  expect(listStuckStates(frameUnderS1(acts, 25))).toEqual(states)
+  expect(listStuckStates(diagnoseCluster(frameUnderS1(acts, 25)))).toEqual(states)
+})
+
+test('a removed server whose elections are ignored does not make the cluster stuck', () => {
+  const run = shortRun({ settings: { checkQuorum: true, noOp: true } }, ELECT_S1, [80, change([], [3])])
+  const diagnosis = diagnoseCluster(frameOfRun(run, 1000))
+  expect(diagnosis.problems).toMatchObject([{ kind: 'FutileElections', servers: [{ id: 3 }] }])
+  expect(listStuckStates(diagnosis)).toEqual([])
 })
 
 test.for([50, 90])('an inherited or committed entry is no stuck write (%i ms)', (ms) => {
   const run = shortRun({ logs: ['1', '1', '1'] }, ELECT_S1, [50, put()], [ms, isolate(1)])
-  expect(listStuckStates(frameOfRun(run, ms))).toEqual([])
+  expect(listStuckStates(diagnoseCluster(frameOfRun(run, ms)))).toEqual([])
 })
 
 test.for<[string, boolean, Act[]]>([
@@ -51,5 +61,5 @@ test.for<[string, boolean, Act[]]>([
   ['an entry on its way', true, [put()]],
   ['an entry that cannot be committed', false, [stall(2), stall(3), put()]],
 ])('with %s, whether the cluster is still settling is %s', ([, isSettling, acts]) => {
-  expect(isStillSettling(frameUnderS1(acts, 15))).toBe(isSettling)
+  expect(listStuckStates(diagnoseCluster(frameUnderS1(acts, 15))) === null).toBe(isSettling)
 })

@@ -1,31 +1,24 @@
 // When nothing new happens in a run, the caption below the ring shows the cluster's status: each problem that is still
 // open, such as a missing majority or a log that differs, and what would fix it. If there is none, it says who leads.
+// `diagnoseCluster` finds the problems, and this folder words them.
 
 import { greatest, range } from 'd3-array'
-import {
-  areConnected,
-  canServerReachQuorum,
-  clusterConfiguration,
-  compareLogRecency,
-  listLeaders,
-  runningLeaders,
-} from '#analysis/queries/cluster.ts'
+import { compareLogRecency, runningLeaders } from '#analysis/queries/cluster.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { ADVICE_MESSAGES } from '#content/narration/facts/state-claims.ts'
-import { listMembers } from '#core/raft/model/configuration.ts'
 import { SIMULATION } from '#engine/client/run/capabilities.ts'
+import { diagnoseCluster, findStandingCause } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { canElectLeader } from '#services/actions/quick-actions.ts'
 import { describeStandingCause } from './election-causes.ts'
 import { describeLackOfLeader, describeLeadership } from './leadership.ts'
 import { addMissingReplies } from './missing-replies.ts'
-import { type Cluster, nameServers, type Problem } from './problem.ts'
+import { type Cluster, type Explanation, nameServers } from './problem.ts'
 import { completeAdvice } from './remedies.ts'
-import { listProblemsUnderLeader } from './replication.ts'
+import { explainProblemsUnderLeader } from './replication.ts'
 import { listToleratedFaults } from './tolerated-faults.ts'
 
 /** The sentences of one caption. */
-export interface Caption extends Pick<Problem, 'isCutOff' | 'lesson'> {
+export interface Caption extends Pick<Explanation, 'isCutOff' | 'lesson'> {
   /** The first is the headline. */
   readonly claims: readonly Claim[]
   /**
@@ -59,48 +52,34 @@ export function describeClusterStatus(
 ): Caption[] {
   const repeatedElections = describeRepeatedElections(frame)
   if (repeatedElections !== null) return [repeatedElections]
-  const { servers } = frame
-  const leader = findUnchallengedLeader(frame)
-  if (isLeadershipInDoubt(frame, leader)) return []
-  const memberIds = listMembers(clusterConfiguration(servers))
+  const diagnosis = diagnoseCluster(frame)
+  const { leader, problems } = diagnosis
+  if (problems.some(({ kind }) => kind === 'LeaderInDoubt')) return []
   const cluster: Cluster = {
+    ...diagnosis,
     frame,
-    members: servers.filter(({ id }) => memberIds.includes(id)),
-    mostUpToDate: leader ?? (greatest(servers, compareLogRecency) as ServerViewModel),
+    mostUpToDate: leader ?? (greatest(frame.servers, compareLogRecency) as ServerViewModel),
     isSound: capabilities.areRulesKnown && doGuaranteesHold(frame),
   }
-  const problems = addMissingReplies(
-    leader ? listProblemsUnderLeader(cluster) : [describeLackOfLeader(cluster)],
+  const explanations = addMissingReplies(
+    leader ? explainProblemsUnderLeader(cluster) : [describeLackOfLeader(cluster)],
     cluster,
   )
-  return problems.length === 0
+  return explanations.length === 0
     ? describeQuietCluster(cluster, suggestsDrag)
-    : problems.flatMap((problem) => splitIntoCaptions(problem, frame))
+    : explanations.flatMap((explanation) => splitIntoCaptions(explanation, frame))
 }
 
 /** Returns the one caption that stays for as long as elections keep repeating, or `null` if they do not. */
 export function describeRepeatedElections(frame: Frame): Caption | null {
-  const cause = frame.diagnosis?.standingCause
-  if (!cause || frame.safety.hasHadUnsafeSetting || frame.safety.hasUnsafeEdit) return null
-  const problem = describeStandingCause(cause, frame)
-  return problem && (splitIntoCaptions(problem, frame)[0] ?? null)
+  const cause = findStandingCause(frame)
+  const explanation = cause && describeStandingCause(cause, frame)
+  return explanation && (splitIntoCaptions(explanation, frame)[0] ?? null)
 }
 
 /** Whether Raft's invariants are sure to hold: there has been no unsafe setting and no broken assumption. */
 export const doGuaranteesHold = ({ safety }: Frame): boolean =>
   !safety.hasHadUnsafeSetting && safety.brokenAssumption === null
-
-/**
- * Whether some leader may be about to be replaced: it is paused and the others can elect a new one, or it reaches
- * a quorum but a later term threatens it. If there is an `unchallenged` leader, only those of later terms count.
- */
-function isLeadershipInDoubt(frame: Frame, unchallenged: ServerViewModel | undefined): boolean {
-  const isUncertain = (leader: ServerViewModel) =>
-    leader.state === 'paused' ? canElectLeader(frame) : canServerReachQuorum(frame, leader)
-  return listLeaders(frame.servers).some(
-    (leader) => isUncertain(leader) && leader.currentTerm > (unchallenged?.currentTerm ?? 0),
-  )
-}
 
 /** Says who leads, and with which faults the cluster is coping. */
 function describeQuietCluster(cluster: Cluster, suggestsDrag: boolean): Caption[] {
@@ -121,39 +100,20 @@ function describeQuietCluster(cluster: Cluster, suggestsDrag: boolean): Caption[
 }
 
 /** Says who leads and who is paused, or else who is down. `null` if every member is running. */
-function describeStoppedMembers({ members, mostUpToDate }: Cluster): Claim | null {
-  const state = members.some((server) => server.state === 'paused') ? 'paused' : 'down'
-  const servers = members.filter((server) => server.state === state)
-  return servers.length === 0
-    ? null
-    : stateClaim('serversStopped', { ...nameServers(servers), leader: mostUpToDate.id, state })
-}
-
-/** Returns the leader that can reach a quorum, unless it is about to be deposed. */
-const findUnchallengedLeader = (frame: Frame): ServerViewModel | undefined =>
-  runningLeaders(frame.servers).find(
-    (leader) =>
-      canServerReachQuorum(frame, leader) &&
-      !frame.servers.some((server) => challengesLeader(server, leader, frame)),
-  )
-
-/**
- * Whether a server shows that a leader's term is over. A member that the leader reaches will depose it with
- * any later term. Any other server counts only if it has an entry from a later term.
- */
-function challengesLeader(server: ServerViewModel, leader: ServerViewModel, frame: Frame): boolean {
-  const isInContact =
-    listMembers(leader.members).includes(server.id) && areConnected(frame, server.id, leader.id)
-  return (isInContact ? server.currentTerm : server.lastTerm) > leader.currentTerm
+function describeStoppedMembers({ problems, mostUpToDate }: Cluster): Claim | null {
+  const stopped = problems.findLast((problem) => problem.kind === 'Stopped')
+  if (stopped === undefined) return null
+  const { servers, state } = stopped
+  return stateClaim('serversStopped', { ...nameServers(servers), leader: mostUpToDate.id, state })
 }
 
 /**
  * Spreads a problem's sentences over as many captions as they need, each with the same headline. The first
  * has the main finding and the remedy. Further findings follow, with the remedy again if there is space.
  */
-function splitIntoCaptions(problem: Problem, frame: Frame): Caption[] {
-  const { headline, findings = [], isCutOff = false, lesson } = problem
-  const remedy = completeAdvice(problem.remedy, frame)
+function splitIntoCaptions(explanation: Explanation, frame: Frame): Caption[] {
+  const { headline, findings = [], isCutOff = false, lesson } = explanation
+  const remedy = completeAdvice(explanation.remedy, frame)
   const advice = remedy === null ? [] : [remedy]
   const details = [...findings.slice(0, 1), ...advice, ...findings.slice(1)]
   // A problem without details still gets one caption, for its headline.

@@ -7,7 +7,7 @@ import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { getLongestLatency } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import type { Problem } from './problem.ts'
+import type { Explanation } from './problem.ts'
 import { areSplitVotesMereChance, chooseTimeouts } from './timing.ts'
 
 /**
@@ -59,12 +59,12 @@ export function describeObstacle({ kind, missed, server, to }: ElectionObstacle)
  * Says that elections keep repeating, why, and what would end them. Returns `null` if the cause has passed or is
  * temporary. The sentences whose IDs end in `ToSettle` are remedies.
  */
-export function describeStandingCause(cause: StandingCause, frame: Frame): Problem | null {
+export function describeStandingCause(cause: StandingCause, frame: Frame): Explanation | null {
   // Messages from `from` to `to` were missed. `server` is the leader or the candidate, or else the server that was
   // removed or whose clock drifts.
   const { server, from, to, linkSettings } = cause
   const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
-  const needsLongerTimeouts = (finding: Claim): Problem => ({
+  const needsLongerTimeouts = (finding: Claim): Explanation => ({
     ...describeRepetition(finding, suggestTimeouts(frame)),
     lesson: 'timeout-too-short',
   })
@@ -119,7 +119,7 @@ export function describeLoss({ settings, linkOverrides }: Frame): Claim[] {
   return [stateClaim('linkLoses', { sender: worst.from, recipient: worst.to, percent })]
 }
 
-const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
+const describeRepetition = (finding: Claim, remedy: Claim | null): Explanation => ({
   headline: stateClaim('electionsRepeat'),
   findings: [finding],
   remedy,
@@ -132,7 +132,7 @@ const describeRepetition = (finding: Claim, remedy: Claim | null): Problem => ({
 function describeCutLink(
   { from, to, recentWinners }: StandingCause,
   { cuts, servers, highestCommitIndex }: Frame,
-): Problem | null {
+): Explanation | null {
   const unheardServers = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
   if (unheardServers.length === 0) return null
   const pair = { servers: [from, to].sort((a, b) => a - b) }
@@ -150,7 +150,7 @@ function describeCutLink(
   const remedy = isOnlyCutLink
     ? stateClaim(endsByItself ? 'thirdServerWillWin' : 'restoreLinkToSettle', pair)
     : stateClaim('healToSettle')
-  const problem =
+  const explanation =
     isCutBothWays && doBothKeepWinning
       ? {
           headline: stateClaim('deposeEachOther', pair),
@@ -161,10 +161,10 @@ function describeCutLink(
           stateClaim('cannotHear', { server: to, servers: unheardServers, count: unheardServers.length }),
           remedy,
         )
-  return { ...problem, lesson: 'partial-connectivity' }
+  return { ...explanation, lesson: 'partial-connectivity' }
 }
 
-function describeSplitVotes(frame: Frame): Problem {
+function describeSplitVotes(frame: Frame): Explanation {
   const remedy = areSplitVotesMereChance(frame) ? stateClaim('tieWillBreak') : suggestTimeouts(frame)
   return { ...describeRepetition(stateClaim('votesKeepSplitting'), remedy), lesson: 'two-ask-at-once' }
 }

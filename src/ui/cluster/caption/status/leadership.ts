@@ -1,4 +1,3 @@
-import { listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
   canServerReachQuorum,
   findRunningVoterShortage,
@@ -13,8 +12,14 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { canElectLeader } from '#services/actions/quick-actions.ts'
 import { describeLoss } from './election-causes.ts'
 import { describeLogs } from './log-differences.ts'
-import { type Cluster, listCommands, nameServers, type Problem } from './problem.ts'
-import { listVotersWithoutLeader } from './unsettled.ts'
+import {
+  type Cluster,
+  type Explanation,
+  listCommands,
+  listServersWith,
+  listUnanswered,
+  nameServers,
+} from './problem.ts'
 
 /** Says in one sentence who leads, and whether with a majority. */
 export function describeLeadership(frame: Frame): Claim {
@@ -36,7 +41,7 @@ export function describeLeadership(frame: Frame): Claim {
 }
 
 /** Explains a cluster in which no leader can commit, so that every unanswered command has to wait. */
-export function describeLackOfLeader(cluster: Cluster): Problem {
+export function describeLackOfLeader(cluster: Cluster): Explanation {
   const { frame, members, mostUpToDate } = cluster
   // Say which members lack committed entries, and which have entries beyond them.
   const committedLength = Math.min(frame.highestCommitIndex, mostUpToDate.lastIndex)
@@ -50,8 +55,8 @@ export function describeLackOfLeader(cluster: Cluster): Problem {
       ...describeFutileElections(cluster),
       ...logs.findings,
     ],
-    commands: listCommands(listUnansweredCommands(frame.clients)),
-    remedy: suggestRestoringMajority(frame),
+    commands: listCommands(listUnanswered(cluster)),
+    remedy: suggestRestoringMajority(cluster),
     isCutOff: listOneWayLinks(frame).length > 0 || listLeadersWithoutQuorum(frame).length > 0,
   }
 }
@@ -79,12 +84,13 @@ export const describeOneWayLinks = ({ server, ...peers }: OneWayLinks): Claim[] 
     )
 
 /** Suggests what would let a leader commit again. If there is no fault to repair, states the general rule. */
-function suggestRestoringMajority(frame: Frame): Claim | null {
+function suggestRestoringMajority(cluster: Cluster): Claim | null {
+  const { frame } = cluster
   const shortage = findRunningVoterShortage(frame)
   if (shortage !== null) return suggestRestarting(shortage.needed - shortage.count, frame)
   // If healing every cut link would not give anyone a quorum, message loss must be the cause.
   if (listServersWithQuorum({ ...frame, cuts: [] }).length === 0) return stateClaim('stopLossToSettle')
-  if (frame.cuts.length > 0 && listServersWithQuorum(frame).length === 0) return suggestHealing(frame)
+  if (frame.cuts.length > 0 && listServersWith('NoMajority', cluster).length > 0) return suggestHealing(frame)
   const cutOffLeaders = listLeadersWithoutQuorum(frame)
   if (frame.cuts.length > 0 && cutOffLeaders.length > 0)
     return stateClaim('healToRejoin', nameServers(cutOffLeaders))
@@ -107,20 +113,8 @@ export function suggestHealing({ servers }: Frame): Claim {
   return down.length === 0 ? stateClaim('healForMajority') : stateClaim('healAndRestart', nameServers(down))
 }
 
-/**
- * Names the voters that keep timing out because they hear from no leader and cannot elect one. Empty until
- * one of them has started an election.
- */
-export function describeFutileElections({ frame }: Cluster): Claim[] {
-  // With CheckQuorum or PreVote, the followers of a working leader refuse every candidate.
-  const { checkQuorum, preVote } = frame.settings
-  const areCandidatesRefused =
-    (checkQuorum || preVote) &&
-    runningLeaders(frame.servers).some((leader) => canServerReachQuorum(frame, leader))
-  const votersTimingOut = listVotersWithoutLeader(frame).filter(
-    (server) => areCandidatesRefused || !canServerReachQuorum(frame, server),
-  )
-  return votersTimingOut.every(({ role }) => role === 'follower')
-    ? []
-    : [stateClaim('keepTimingOut', nameServers(votersTimingOut))]
+/** Names the voters that keep timing out, if there are any. */
+export function describeFutileElections(cluster: Cluster): Claim[] {
+  const servers = listServersWith('FutileElections', cluster)
+  return servers.length === 0 ? [] : [stateClaim('keepTimingOut', nameServers(servers))]
 }

@@ -1,35 +1,33 @@
 import { groups, least } from 'd3-array'
 import { dequal } from 'dequal'
-import { isInFlight, listUnansweredCommands } from '#analysis/queries/clients.ts'
+import { isInFlight } from '#analysis/queries/clients.ts'
 import { stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { findOfferedRetry } from '#services/actions/suggestions.ts'
-import { type Cluster, listCommands, nameCommands, type Problem } from './problem.ts'
+import { type Cluster, type Explanation, listCommands, listUnanswered, nameCommands } from './problem.ts'
 import { type CommandOutcome, getCommandOutcome } from './unsettled.ts'
 
 /**
- * Returns `problems` with the user's unanswered commands added. If a problem blocks a command, the command is mentioned
- * there. If several do, the problem with the fewest findings gets it. The other commands become new problems, one for
+ * Returns `explanations` with the user's unanswered commands added. If a problem blocks a command, the command is mentioned
+ * there. If several do, the problem with the fewest findings gets it. The other commands get new explanations, one for
  * each outcome, such as "lost". Outcomes are read from the log of `mostUpToDate`, a server that has all committed
  * entries.
  */
-export function addMissingReplies(
-  problems: readonly Problem[],
-  { frame, mostUpToDate, isSound }: Cluster,
-): Problem[] {
-  const unanswered = listUnansweredCommands(frame.clients)
+export function addMissingReplies(explanations: readonly Explanation[], cluster: Cluster): Explanation[] {
+  const { frame, mostUpToDate, isSound } = cluster
+  const unanswered = listUnanswered(cluster)
   const findBlockingProblem = (command: ClientCommand) =>
     least(
-      problems.filter(({ commands = [] }) => commands.some((other) => dequal(other, command))),
+      explanations.filter(({ commands = [] }) => commands.some((other) => dequal(other, command))),
       ({ findings = [] }) => findings.length,
     )
-  const extendedProblems = problems.map((problem) =>
+  const extended = explanations.map((explanation) =>
     addWaitingClient(
-      problem,
-      listCommands(unanswered).filter((command) => findBlockingProblem(command) === problem),
+      explanation,
+      listCommands(unanswered).filter((command) => findBlockingProblem(command) === explanation),
       frame,
     ),
   )
@@ -46,17 +44,21 @@ export function addMissingReplies(
     },
   )
   return [
-    ...extendedProblems,
+    ...extended,
     ...byOutcome.map(([outcome, operations]) => describeOutcome(outcome, listCommands(operations))),
   ]
 }
 
 /** Adds the finding that the client has no reply for `commands`, unless there are none. */
-function addWaitingClient(problem: Problem, commands: readonly ClientCommand[], frame: Frame): Problem {
-  if (commands.length === 0) return problem
+function addWaitingClient(
+  explanation: Explanation,
+  commands: readonly ClientCommand[],
+  frame: Frame,
+): Explanation {
+  if (commands.length === 0) return explanation
   const isRetryOffered = findOfferedRetry(frame) !== null
   const finding = stateClaim(isRetryOffered ? 'noReplyMayRetry' : 'noReply', nameCommands(commands))
-  return { ...problem, findings: [...(problem.findings ?? []), finding] }
+  return { ...explanation, findings: [...(explanation.findings ?? []), finding] }
 }
 
 /** The IDs of the two sentences about an unanswered command, by what became of it. */
@@ -68,7 +70,7 @@ const OUTCOME_CLAIMS: Readonly<Record<CommandOutcome, { headline: StateClaimId; 
   unknown: { headline: 'noReply', remedy: 'mayWaitOrRetry' },
 }
 
-function describeOutcome(outcome: CommandOutcome, commands: readonly ClientCommand[]): Problem {
+function describeOutcome(outcome: CommandOutcome, commands: readonly ClientCommand[]): Explanation {
   const { headline, remedy } = OUTCOME_CLAIMS[outcome]
   const values = nameCommands(commands)
   return { headline: stateClaim(headline, values), remedy: stateClaim(remedy, values) }

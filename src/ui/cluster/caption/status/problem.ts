@@ -5,11 +5,13 @@ import type { LoggedCommand } from '#content/narration/command-list.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { ClusterDiagnosis, Problem } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { EntrySet } from './unsettled.ts'
 
-/** Something that is wrong with the cluster, its consequences, and what would fix it. */
-export interface Problem {
+/** The sentences about a problem: what is wrong, its consequences, and what would fix it. */
+export interface Explanation {
   readonly headline: Claim
   /**
    * Whether a leader or a candidate is cut off from its quorum. The caption's "Why?" button then explains the
@@ -30,11 +32,10 @@ export interface Problem {
 export type CaptionLessonId =
   'carried-out-twice' | 'partial-connectivity' | 'timeout-too-short' | 'two-ask-at-once'
 
-/** The members of a cluster, and the one against whose log the others are compared. */
-export interface Cluster {
+/** A cluster's diagnosis, and the server against whose log the others are compared. */
+export interface Cluster extends ClusterDiagnosis {
   /** The state of the whole simulation at the instant being described. */
   readonly frame: Frame
-  readonly members: readonly ServerViewModel[]
   /**
    * The leader that has a quorum, or else the server with the most up-to-date log. It has all the committed
    * entries.
@@ -43,6 +44,14 @@ export interface Cluster {
   /** False if a bug, an edit, a lost disk or the user's own program may have broken Raft's invariants. */
   readonly isSound: boolean
 }
+
+/** Lists the servers that have a kind of problem. */
+export const listServersWith = (kind: Problem['kind'], { problems }: Cluster): ServerViewModel[] =>
+  problems.flatMap((problem) => (problem.kind === kind ? problem.servers : []))
+
+/** Lists the user's commands that have no reply, oldest first. */
+export const listUnanswered = ({ problems }: Cluster): ClientOperation[] =>
+  problems.flatMap((problem) => (problem.kind === 'UnansweredCommand' ? problem.operation : []))
 
 // Each `name…` function returns placeholder values, to be spread into the values of a claim.
 

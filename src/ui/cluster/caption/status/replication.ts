@@ -7,7 +7,7 @@ import {
 } from '#analysis/queries/cluster.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
-import { hasStuckWrite } from '#engine/client/run/stuck-states.ts'
+import type { Problem } from '#engine/client/run/cluster-problems.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
 import {
@@ -17,84 +17,81 @@ import {
   suggestHealing,
 } from './leadership.ts'
 import { describeLogs } from './log-differences.ts'
-import { type Cluster, listCommands, nameEntrySet, nameServers, type Problem } from './problem.ts'
+import {
+  type Cluster,
+  type Explanation,
+  listCommands,
+  listServersWith,
+  nameEntrySet,
+  nameServers,
+} from './problem.ts'
 import { describeStalledDisks } from './tolerated-faults.ts'
 import { type EntrySet, listEntriesToName, listExtraEntries, listMissingEntries } from './unsettled.ts'
 
 /**
- * Lists the problems that remain although a leader has a quorum, most important first: entries that are not yet copied
- * or committed, and servers that are cut off, down or paused. `cluster.mostUpToDate` must be the leader. Unless the
- * cluster `isSound`, nothing is predicted about the logs.
+ * Explains the problems that remain although a leader has a quorum, most important first: entries that are not yet
+ * copied or committed, and servers that are cut off, down or paused. `cluster.mostUpToDate` must be the leader.
  */
-export function listProblemsUnderLeader(cluster: Cluster): Problem[] {
-  const { frame, members, mostUpToDate: leader } = cluster
+export const explainProblemsUnderLeader = (cluster: Cluster): Explanation[] => [
+  ...explainReplication(cluster),
+  ...cluster.problems.flatMap((problem) => explainMemberProblem(problem, cluster)),
+]
+
+/** Explains the problems among the leader and the followers that it reaches. */
+function explainReplication(cluster: Cluster): Explanation[] {
+  const { frame, members, mostUpToDate: leader, isSound } = cluster
+  const hasProblem = (kind: Problem['kind']) => listServersWith(kind, cluster).includes(leader)
+  // Under a steady workload, some entry is always being replicated, so describe the workload instead.
+  if (frame.settings.clientRate > 0 && !hasProblem('StuckWrite')) return [describeWorkload(cluster)]
   const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))
-  const cutOff = members.filter((server) => server.state === 'up' && !connected.includes(server))
-  return [
-    // Under a steady workload, some entry is always being replicated, so describe the workload instead.
-    ...(frame.settings.clientRate > 0 && !hasStuckWrite(frame, leader)
-      ? [describeWorkload(cluster)]
-      : listReplicationProblems(connected, cluster)),
-    ...describePendingChange(cluster),
-    ...describeCutOffServers(cutOff, cluster),
-    ...describeStoppedServers('down', cluster),
-    ...describeStoppedServers('paused', cluster),
-  ]
-}
-
-/** Says that a membership change waits for its new servers (Thesis §4.2.1), if one does. */
-function describePendingChange({ mostUpToDate: { id, leaderState } }: Cluster): Problem[] {
-  const servers = leaderState?.change?.learners ?? []
-  if (servers.length === 0) return []
-  return [
-    {
-      headline: stateClaim('awaitsNewServers', { leader: id, servers }),
-      remedy: remark('A new server votes only after that.'),
-    },
-  ]
-}
-
-const describeWorkload = ({ mostUpToDate, isSound }: Cluster): Problem => ({
-  headline: stateClaim('workload', { leader: mostUpToDate.id, client: WORKLOAD_CLIENT_ID }),
-  remedy: isSound ? remark('Each write is appended, copied to a majority, and only then committed.') : null,
-})
-
-/** Lists the problems among the leader and the followers that it reaches. */
-function listReplicationProblems(connected: readonly ServerViewModel[], cluster: Cluster): Problem[] {
-  const { frame, mostUpToDate: leader, isSound } = cluster
-  const hasUncommittedOwnEntry =
-    leader.lastTerm === leader.currentTerm && leader.commitIndex < leader.lastIndex
-  const isReplicating = listMissingEntries(connected, leader).length > 0 || hasUncommittedOwnEntry
-  if (isSound && !isReplicating)
-    return [
-      ...listExtraEntries(connected, leader).map((strays) => describeStrayEntries(strays, cluster)),
-      ...describeEntriesOfEarlierTerm(cluster),
-    ]
   const headline = describeLeadership(frame)
-  // Replication is under way, so compare the logs only with the committed part of the leader's.
+  // Replication may be under way, so compare the logs only with the committed part of the leader's.
   const { findings, commands } = describeLogs(connected, cluster, frame.highestCommitIndex)
   if (!isSound) return findings.length === 0 ? [] : [{ headline, findings, remedy: null }]
   const stalls = describeStalledDisks(connected)
-  if (hasStuckWrite(frame, leader))
-    return [
-      {
-        headline: stateClaim('commitAwaitsDisks', { leader: leader.id }),
-        findings: stalls,
-        commands,
-        remedy: null,
-      },
-    ]
-  // During normal replication, the findings would change too fast to be read, so say only that the leader is
-  // still copying, and what holds it up.
-  const remedy = connected.length > 1 ? stateClaim('stillCopying', { leader: leader.id }) : null
-  return [{ headline, findings: [...stalls, ...describeLoss(frame)], commands, remedy }]
+  if (hasProblem('StuckWrite')) {
+    const awaitsDisks = stateClaim('commitAwaitsDisks', { leader: leader.id })
+    return [{ headline: awaitsDisks, findings: stalls, commands, remedy: null }]
+  }
+  if (hasProblem('Copying')) {
+    // The findings would change too fast to be read, so say only that the leader is copying, and what holds it up.
+    const remedy = connected.length > 1 ? stateClaim('stillCopying', { leader: leader.id }) : null
+    return [{ headline, findings: [...stalls, ...describeLoss(frame)], commands, remedy }]
+  }
+  const strays = listExtraEntries(listServersWith('StrayEntries', cluster), leader)
+  return [
+    ...strays.map((entries) => describeStrayEntries(entries, cluster)),
+    ...(hasProblem('OlderEntries') ? [describeOlderEntries(cluster)] : []),
+  ]
 }
+
+/** Explains a problem of servers that are new or absent. Empty for any other. */
+function explainMemberProblem(problem: Problem, cluster: Cluster): Explanation[] {
+  switch (problem.kind) {
+    case 'NewServers': {
+      const values = { leader: cluster.mostUpToDate.id, servers: problem.servers.map(({ id }) => id) }
+      const remedy = remark('A new server votes only after that.')
+      return [{ headline: stateClaim('awaitsNewServers', values), remedy }]
+    }
+    case 'CutOff':
+      return [describeCutOffServers(problem.servers, cluster)]
+    case 'Stopped':
+      return describeStoppedServers(problem, cluster)
+    default:
+      return []
+  }
+}
+
+const describeWorkload = ({ mostUpToDate, isSound }: Cluster): Explanation => ({
+  headline: stateClaim('workload', { leader: mostUpToDate.id, client: WORKLOAD_CLIENT_ID }),
+  remedy: isSound ? remark('Each write is appended, copied to a majority, and only then committed.') : null,
+})
 
 /**
  * Explains *stray* entries, which followers have beyond the end of the leader's log. They stay because a
  * follower deletes an entry only when it conflicts with one of the leader's (§5.3).
  */
-function describeStrayEntries(strays: EntrySet, { frame, mostUpToDate: { id } }: Cluster): Problem {
+function describeStrayEntries(strays: EntrySet, { frame, mostUpToDate: { id } }: Cluster): Explanation {
   const values = { ...nameEntrySet(strays, frame), leader: id }
   const canListCommands = strays.entries.length > 0
   return {
@@ -107,72 +104,66 @@ function describeStrayEntries(strays: EntrySet, { frame, mostUpToDate: { id } }:
 
 /**
  * Explains entries from an earlier term at the end of the leader's log, which it can commit only along with
- * an entry of its own (§5.4.2). Empty if the leader knows its whole log to be committed.
+ * an entry of its own (§5.4.2).
  */
-function describeEntriesOfEarlierTerm({ frame, mostUpToDate: leader }: Cluster): Problem[] {
+function describeOlderEntries({ frame, mostUpToDate: leader }: Cluster): Explanation {
   // Entries up to `frame.highestCommitIndex` are committed, even if this leader does not know it.
   const isWholeLogCommitted = leader.lastIndex <= frame.highestCommitIndex
   const afterIndex = isWholeLogCommitted ? leader.commitIndex : frame.highestCommitIndex
-  const entries = listEntriesToName(leader, afterIndex, leader.lastIndex)
-  // `null` means that the leader has no entry after that index.
-  if (entries === null) return []
+  const entries = listEntriesToName(leader, afterIndex, leader.lastIndex) ?? []
   // These sentences name no server but the leader.
   const values = { ...nameEntrySet({ servers: [], entries }, frame), leader: leader.id }
   const findings = [stateClaim('needsOwnEntry', values)]
   if (isWholeLogCommitted)
-    return [
-      {
-        headline: stateClaim('commitIsUnknown', values),
-        findings,
-        remedy: stateClaim('nextCommandRevealsCommit', values),
-      },
-    ]
+    return {
+      headline: stateClaim('commitIsUnknown', values),
+      findings,
+      remedy: stateClaim('nextCommandRevealsCommit', values),
+    }
   const headline = stateClaim('cannotCommitYet', values)
   const remedy = stateClaim('nextCommandCommits', values)
-  return [{ headline, findings, commands: listCommands(entries), remedy }]
+  return { headline, findings, commands: listCommands(entries), remedy }
 }
 
-/** Describes the running members that cannot exchange messages with the leader, as one problem or none. */
-function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Cluster): Problem[] {
+/** Describes the running members that cannot exchange messages with the leader. */
+function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Cluster): Explanation {
   const { frame, mostUpToDate: leader } = cluster
-  if (servers.length === 0) return []
   const values = { ...nameServers(servers), leader: leader.id }
   const oneWay = findOneWayLinksTo(frame, leader.id, values.servers)
-  const hasRival = servers.some((server) => server.role === 'leader' && !canServerReachQuorum(frame, server))
+  const hasRival = listServersWith('RivalLeaders', cluster).some((rival) => servers.includes(rival))
   // Compare their logs with the whole of the leader's.
   const logs = describeLogs(servers, cluster, leader.lastIndex)
   // If no link is cut, the servers are unreachable because of a loss rate of 100%.
   const isDueToLoss = frame.cuts.length === 0
   const isLeaderOrCandidateWithoutQuorum = (server: ServerViewModel) =>
     server.role !== 'follower' && !canServerReachQuorum(frame, server)
-  return [
-    {
-      headline: hasRival
-        ? stateClaim('rivalsWithOneMajority', { ...values, ...nameServers(runningLeaders(frame.servers)) })
-        : stateClaim('serversCutOff', values),
-      findings: [
-        ...describeOneWayLinks(oneWay),
-        ...(isDueToLoss ? describeLoss(frame) : []),
-        ...describeFutileElections(cluster),
-        ...logs.findings,
-      ],
-      commands: logs.commands,
-      remedy: isDueToLoss ? stateClaim('stopLossToSettle') : stateClaim('healToRejoin', values),
-      isCutOff: servers.some(isLeaderOrCandidateWithoutQuorum),
-    },
-  ]
+  return {
+    headline: hasRival
+      ? stateClaim('rivalsWithOneMajority', { ...values, ...nameServers(runningLeaders(frame.servers)) })
+      : stateClaim('serversCutOff', values),
+    findings: [
+      ...describeOneWayLinks(oneWay),
+      ...(isDueToLoss ? describeLoss(frame) : []),
+      ...describeFutileElections(cluster),
+      ...logs.findings,
+    ],
+    commands: logs.commands,
+    remedy: isDueToLoss ? stateClaim('stopLossToSettle') : stateClaim('healToRejoin', values),
+    isCutOff: servers.some(isLeaderOrCandidateWithoutQuorum),
+  }
 }
 
 /**
- * Describes the members that are down, or those that are paused. Such a server is a problem only if its log
+ * Describes the members that are down, or those that are paused. Such a server is worth a caption only if its log
  * differs from the leader's, or if it still considers itself the leader.
  */
-function describeStoppedServers(state: 'down' | 'paused', cluster: Cluster): Problem[] {
-  const { members, mostUpToDate: leader, isSound } = cluster
+function describeStoppedServers(
+  { state, servers: stopped }: Problem & { kind: 'Stopped' },
+  cluster: Cluster,
+): Explanation[] {
+  const { mostUpToDate: leader, isSound } = cluster
   const hasOtherLog = (server: ServerViewModel) => compareLogRecency(server, leader) !== 0
-  const servers = members.filter(
-    (server) => server.state === state && (hasOtherLog(server) || server.role === 'leader'),
-  )
+  const servers = stopped.filter((server) => hasOtherLog(server) || server.role === 'leader')
   if (servers.length === 0) return []
   const values = { ...nameServers(servers), leader: leader.id, state }
   return [

@@ -1,15 +1,13 @@
-// Queries for the caption that explains a cluster's open problems: where the logs differ, who is about to time out, and
-// what became of commands without a reply. They read a frame, which has only part of each log: a window of entries, and
-// the terms of the last few.
+// Queries for the caption that explains a cluster's open problems: where the logs differ, and what became of commands
+// without a reply. They read a frame, which has only part of each log: a window of entries, and the terms of the last few.
 
 import { dequal } from 'dequal'
 import { listUserOperations } from '#analysis/queries/clients.ts'
-import { canSendMessage, runningLeaders } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
-import { isVoter } from '#core/raft/model/configuration.ts'
 import type { EntryId } from '#core/raft/model/log.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import { findTermAt } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /** Entries that some servers have, or lack. */
@@ -96,21 +94,6 @@ function countMatchingEntries(a: ServerViewModel, b: ServerViewModel): number {
 
 const isKnownConflict = (term: number | undefined, otherTerm: number | undefined): boolean =>
   term !== undefined && otherTerm !== undefined && term !== otherTerm
-
-/** Returns the term of an entry, or `undefined` if it is not among the log's last few. */
-export function findTermAt({ tailTerms, lastIndex }: ServerViewModel, index: number): number | undefined {
-  const firstTailIndex = lastIndex - tailTerms.length + 1
-  return tailTerms[index - firstTailIndex]
-}
-
-/** Lists the running voters that no leader's heartbeats reach, and whose timers will therefore run out. */
-export const listVotersWithoutLeader = (frame: Frame): ServerViewModel[] =>
-  frame.servers.filter(
-    ({ id, state, members }) =>
-      state === 'up' &&
-      isVoter(members, id) &&
-      !runningLeaders(frame.servers).some((leader) => canSendMessage(frame, leader.id, id)),
-  )
 
 /** What the simulator knows about a command that has no reply. */
 export type CommandOutcome = 'committed' | 'lost' | 'undelivered' | 'retrying' | 'unknown'

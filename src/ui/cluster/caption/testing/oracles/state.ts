@@ -60,7 +60,9 @@ const LEADERSHIP_ORACLES = {
       (id) =>
         run.listIn('up').includes(id) &&
         (!run.hasMajority(id) || run.world.settings.checkQuorum || run.world.settings.preVote) &&
-        !run.leaders.some((leader) => run.canSend(leader, id)),
+        !run.leaders.some(
+          (leader) => run.canSend(leader, id) && run.server(leader).currentTerm >= run.server(id).currentTerm,
+        ),
     ),
   onlyReaches: ({ server, peers }, run) =>
     each(peers, (id) => run.canSend(server, id) && !run.canSend(id, server)),
