@@ -51,6 +51,7 @@ export class Story {
   private nextEvent = -Infinity
   private settings: Settings
   private readonly repairs = new RepairTracker()
+  private readonly repairEvents = new WeakMap<FactRecord, RepairEvent>()
   /** The events whose stages have yet to be found. */
   private readonly events: TrackedEvent[] = []
   private messages: readonly MessageRecord[] = []
@@ -78,6 +79,11 @@ export class Story {
     return this.repairs.findRepairOf(record)
   }
 
+  /** Returns what an event contributes to a repair, if anything, given the event's first fact. */
+  findRepairEvent(first: FactRecord): RepairEvent | undefined {
+    return this.repairEvents.get(first)
+  }
+
   /** Reads the records that are new since the last call. */
   extend(source: StorySource): void {
     if (source.knownEventCount - 3 * HORIZON_EVENTS === this.finalEventCount) return
@@ -85,7 +91,9 @@ export class Story {
     this.messages = source.messages
     for (const event of groupByEvent(source, this.nextEvent)) {
       this.findStagesBefore(event.event - HORIZON_EVENTS)
-      this.events.push({ ...event, repair: this.repairs.readEvent(event.facts, event.sent) })
+      const repair = this.repairs.readEvent(event.facts, event.sent)
+      if (repair !== null) this.repairEvents.set(event.facts[0] as FactRecord, repair)
+      this.events.push({ ...event, repair })
       this.nextEvent = event.event + 1
     }
     this.findStagesBefore(source.knownEventCount - HORIZON_EVENTS)
