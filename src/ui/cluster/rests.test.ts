@@ -153,7 +153,10 @@ test('a caption about something else shows neither the votes that won nor an ear
   }).servers
   expect(leader?.status?.label.rows.flat()).toMatchObject([{ text: 'Leader' }])
   const { moment, subject } = findRest('Committed')
-  expect(buildRunScene(run, moment, { subject, isAtRest: true })).toMatchObject({ erasures: [], check: null })
+  expect(buildRunScene(run, moment, { subject, isAtRest: true })).toMatchObject({
+    losses: [],
+    stageMarks: [],
+  })
 })
 
 /** Every card is of a decision that is told, and a headline about a decision has a card. */

@@ -74,7 +74,7 @@ const DECORATION_ATTRIBUTES = { className: 'logs-layer', 'aria-hidden': true } a
 
 /** Whether a shape is background: shading, a guide line, or the dotted outline of an empty place in a log. */
 function isBehindRows(shape: Shape): boolean {
-  if (shape.kind === 'rect') return ['column', 'card', 'prefix'].includes(shape.style)
+  if (shape.kind === 'rect') return ['column', 'card'].includes(shape.style)
   if (shape.kind === 'path') return shape.style === 'guide'
   return shape.kind === 'entry' && shape.look === 'expected'
 }

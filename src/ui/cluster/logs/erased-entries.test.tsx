@@ -1,10 +1,11 @@
 // @module-tag long/logs
 
-// Plays repairs in clusters and panes of every size, and checks that what they erase can be read.
+// Plays repairs and disk failures in clusters and panes of every size, and checks that what they erase can be read.
 
 import { pairs, range } from 'd3-array'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
 import {
@@ -17,7 +18,7 @@ import { EntryGlyph } from '../scene/EntryGlyph.tsx'
 import { stepToRests } from '../testing/resting-pictures.ts'
 import { type LogsScene, listShapeGroups } from './scene/logs-scene.ts'
 import { type EntryShape, formatEntryLabel, type Shape } from './scene/shapes.ts'
-import { buildRunScene, type NamedRun, playRun, watchScenes } from './testing/logs-runs.ts'
+import { buildRunScene, listStageNotes, type NamedRun, playRun, watchScenes } from './testing/logs-runs.ts'
 import { findClipped, findOverlaps } from './testing/scene-problems.ts'
 
 const PANES = {
@@ -40,6 +41,15 @@ function createRepairRun(servers: number): NamedRun {
   return { name: '', scenario: buildScenario({ name: '', seed: 1, servers, initial, script }) }
 }
 
+/** Every second server loses its disk, and with it two entries. */
+function createLossRun(servers: number): NamedRun {
+  const { scenario } = createRepairRun(servers)
+  const script = range(2, servers + 1, 2).map((id) =>
+    scriptItemAtMs(id, { kind: 'RestartWithout', server: serverId(id), loses: 'disk' }),
+  )
+  return { name: '', scenario: { ...scenario, script } }
+}
+
 /** Counts the texts that are drawn in an entry: 1 for its term, and 2 with its command. */
 function countTexts({ box, term, label }: Pick<EntryShape, 'box' | 'term' | 'label'>, minFontSize: number) {
   const glyph = <EntryGlyph look="stored" {...{ ...box, term, label, minFontSize }} />
@@ -54,7 +64,7 @@ const listErased = (scene: LogsScene) =>
   )
 
 function* findUnreadable(scene: LogsScene): Generator<string> {
-  const { rows, minFontSize, erasures } = scene
+  const { rows, minFontSize, losses } = scene
   const erased = listErased(scene)
   for (const [upper, lower] of pairs(rows, (a, b) => [a.nameBox, b.nameBox] as const))
     if (upper.y + upper.height >= lower.y) yield 'two rows touch'
@@ -68,23 +78,27 @@ function* findUnreadable(scene: LogsScene): Generator<string> {
   )
   if (erased.some((entry) => countTexts(entry, minFontSize) < Math.max(1, ...inLogs)))
     yield 'an erased entry shows less than one in a log'
-  for (const { server, shapes } of erasures) {
-    if (!shapes.some((shape) => shape.kind === 'text' && /conflict|S\d has term/.test(shape.text)))
+  for (const { server, shapes } of losses) {
+    if (!shapes.some((shape) => shape.kind === 'text' && /lost/.test(shape.text)))
       yield `S${server} gives no reason`
-    if (rows.some((row) => (row.isLeader || row.server.id === server) && !row.hasText))
-      yield `S${server} or its leader has no name`
+    if (rows.some((row) => row.server.id === server && !row.hasText)) yield `S${server} has no name`
   }
 }
 
-const CASES = byTestSize({ full: [2, 3, 5, 9], long: range(2, 10) }).flatMap((servers) =>
-  (['event', 'stage'] as const).map((unit) => ({ servers, unit })),
+const CASES = byTestSize({ full: [2, 3, 5, 9], long: range(2, 10) }).flatMap(
+  (servers) =>
+    [
+      { servers, cause: 'a repair', unit: 'event', createRun: createRepairRun },
+      { servers, cause: 'a repair', unit: 'stage', createRun: createRepairRun },
+      { servers, cause: 'a lost disk', unit: 'event', createRun: createLossRun },
+    ] as const,
 )
 
 test.for(CASES)(
-  'what $servers servers erase can be read, paced by $unit',
+  'what $cause erases on $servers servers can be read, paced by $unit',
   { tags: 'slow' },
-  ({ servers, unit }) => {
-    const run = createRepairRun(servers)
+  ({ servers, unit, createRun }) => {
+    const run = createRun(servers)
     const problems = new Set<string>()
     const panesWithErased = new Set<string>()
     for (const moment of playRun(run, 700, unit))
@@ -104,11 +118,11 @@ test.for([
   { height: 240, shown: 2 },
   { height: 130, shown: 1 },
 ])(
-  'a phone’s pane of $height px shows $shown of two erasures at once',
+  'a phone’s pane of $height px shows $shown of two losses at once',
   { tags: 'slow' },
   ({ height, shown }) => {
     const options = { width: 390, height, isAtRest: true }
-    const counts = watchScenes(createRepairRun(5), ({ erasures }) => erasures.length, options)
+    const counts = watchScenes(createLossRun(5), ({ losses }) => losses.length, options)
     expect(Math.max(...counts)).toBe(shown)
   },
 )
@@ -116,17 +130,22 @@ test.for([
 const listTexts = (shapes: readonly Shape[]) => shapes.flatMap((shape) => ('text' in shape ? shape.text : []))
 
 test.for([
-  { servers: 5, texts: ['erased: conflicts with S3', 'also from S4'] },
-  { servers: 9, texts: ['erased: conflicts with S5', '+S2, S4, S8'] },
+  { servers: 5, texts: ['lost by S4', 'also from S2'] },
+  { servers: 9, texts: ['lost by S8', '+S2, S4, S6'] },
 ])(
-  'a low pane names those of $servers servers whose erased entries have no room',
+  'a low pane names those of $servers servers whose lost entries have no room',
   { tags: 'slow' },
   ({ servers, texts }) => {
-    const read = ({ erasures }: LogsScene) => erasures.flatMap(({ shapes }) => listTexts(shapes))
-    const seen = watchScenes(createRepairRun(servers), read, { width: 390, height: 130, isAtRest: true })
+    const read = ({ losses }: LogsScene) => losses.flatMap(({ shapes }) => listTexts(shapes))
+    const seen = watchScenes(createLossRun(servers), read, { width: 390, height: 130, isAtRest: true })
     expect(seen).toContainEqual(texts)
   },
 )
+
+test('on a phone, one note below the rows names all the servers whose entries were replaced', () => {
+  const notes = watchScenes(createRepairRun(5), listStageNotes, { ...PANES.phone, isAtRest: true })
+  expect(notes).toContainEqual(['S2, S4: x←1 and x←1 replaced by S3’s'])
+})
 
 test.for([
   { pane: 'laptop', text: 'x←1 and x←1 replaced by S3’s' },

@@ -72,11 +72,7 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
     plannedLength: estimateLogLength(scenario, step),
     omitted: step.omits ?? [],
   })
-  return [
-    ...problems,
-    ...findProblemsAtRest(logs, subject),
-    ...findEmptyBands(logs, { isStage: step.stage !== undefined }),
-  ]
+  return [...problems, ...findProblemsAtRest(logs, subject), ...findEmptyBands(logs)]
 }
 
 function* findMissingOnRing(

@@ -14,10 +14,10 @@ import { isLeaderAppend } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { clamp, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
-import { ERASED_LIFETIME_MS, findRemoval } from './erasures.ts'
-import type { RepairLane } from './lanes.ts'
+import { ERASED_LIFETIME_MS, findRemoval } from './losses.ts'
 import { isSlide, type LogsSceneOptions, omits } from './options.ts'
 import { EASE_MS, type SceneTiming } from './timing.ts'
+import type { Transfer } from './transfers.ts'
 
 /** The pitch of the columns, in ems. */
 const PITCH_EM = {
@@ -102,8 +102,8 @@ export interface LogColumns {
 interface Inputs {
   readonly frame: Frame
   readonly timing: SceneTiming
-  /** The log repairs in progress, which the columns scroll to. */
-  readonly repairs: readonly RepairLane[]
+  /** The snapshots that are being sent, which the columns scroll to. */
+  readonly transfers: readonly Transfer[]
   readonly options: LogsSceneOptions
   readonly fontSize: number
   readonly minFontSize: number
@@ -335,19 +335,20 @@ function measureErasedOpenFraction(timing: SceneTiming, record: FactRecord): num
  * highlighted entries, the place of a repair or the newest entries, in that order of preference.
  */
 function chooseOffset(
-  { repairs, options, timing }: Inputs,
+  { transfers, options, timing }: Inputs,
   { maxScrollOffset, visible }: Record<'maxScrollOffset' | 'visible', number>,
 ): number {
   const { scrollOffset = null } = options
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const repairColumn = visible >= MANY_COLUMNS ? REPAIR_COLUMN.wide : REPAIR_COLUMN.narrow
-  // A visible stage is treated like a repair.
   const stages = timing.logStages.map(({ opacity, index }) => ({ focus: opacity, index }))
   let offset = maxScrollOffset
-  // Each repair pulls the view from the end of the logs toward its index, by its share of the focus (0 to 1).
-  for (const { focus, index } of [...repairs, ...stages]) {
-    const repairOffset = clamp(index - repairColumn, 0, maxScrollOffset)
-    offset -= focus * (maxScrollOffset - repairOffset)
+  let freeFocus = 1
+  // Each transfer or stage pulls the view from the end of the logs toward its index, by its share of the focus (0 to 1).
+  for (const { focus, index } of [...transfers, ...stages]) {
+    const share = Math.min(focus, freeFocus)
+    freeFocus -= share
+    offset -= share * (maxScrollOffset - clamp(index - repairColumn, 0, maxScrollOffset))
   }
   const highlighted = timing.subject.entries.map(({ index }) => index)
   if (highlighted.length === 0) return offset

@@ -14,9 +14,9 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import { isLeaderAppend } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
-import { sumFocus } from './lanes.ts'
 import type { LogsLayout } from './layout.ts'
 import type { LogStageInView } from './stages.ts'
+import { sumFocus } from './transfers.ts'
 
 /** How long a count stays after its entry is committed, in milliseconds of playback. */
 const COMMITTED_LIFETIME_MS = 3000
@@ -38,23 +38,31 @@ export interface CopyCount {
 
 /** Lists the counts that are visible, the latest leader's first. */
 export function listCopyCounts(layout: LogsLayout): CopyCount[] {
-  // An imported trace does not record what a leader knows about its followers.
-  const leaders = listLeaders(layout.frame.servers).filter(({ leaderState }) => leaderState !== null)
   const noteOpacity = sum(layout.timing.logStages, (stage) =>
     addsAwaitedCopy(layout, stage) ? 0 : stage.opacity,
   )
-  return leaders.flatMap((leader) => {
+  return listCountingLeaders(layout).flatMap((leader) => {
     // A lesson may be asking what an entry still needs, and the usual count would give the answer away.
     const isWithheld = layout.options.hasOpenQuestion === true && layout.timing.subject.isChosenByLesson
+    const subjectCount = countSubjectCopies(layout, leader)
     const count =
-      countSubjectCopies(layout, leader) ??
+      subjectCount ??
       (isWithheld ? undefined : followCaption(layout, leader, chooseCopyCount(layout, leader)))
     if (count === undefined || isLeftOut(layout, count)) return []
+    if (count === subjectCount) return [count]
     // The notes that explain a log repair may take the count's place, so the count fades out before they appear.
     const opacity = count.opacity * fadeOutInFirstHalf(noteOpacity)
     return opacity === 0 ? [] : [{ ...count, opacity }]
   })
 }
+
+/** Whether the copies of an entry that a lesson's step is about are counted. That count never gives way to a note. */
+export const hasSubjectCount = (layout: LogsLayout): boolean =>
+  listCountingLeaders(layout).some((leader) => countSubjectCopies(layout, leader) !== undefined)
+
+/** An imported trace does not record what a leader knows about its followers. */
+const listCountingLeaders = ({ frame }: LogsLayout): ServerViewModel[] =>
+  listLeaders(frame.servers).filter(({ leaderState }) => leaderState !== null)
 
 /**
  * Whether a catch-up's stage brings a follower an entry whose copies the leader is still counting. The count then stays
@@ -239,7 +247,8 @@ function chooseCopyCount(layout: LogsLayout, leader: ServerViewModel): CopyCount
   }
   const opacity = fadeInInSecondHalf(handover)
   const waiting = opacity > 0 ? chooseWaitingCount(layout, leader) : undefined
-  return waiting && recedeDuringRepair(layout, { ...waiting, opacity })
+  // The count recedes while the picture shows a snapshot's transfer.
+  return waiting && { ...waiting, opacity: opacity * (1 - sumFocus(layout.transfers)) }
 }
 
 /** Returns 0 if a leader has no uncommitted entry, and rises to 1 after it appends the first. */
@@ -270,24 +279,6 @@ function chooseWaitingCount(layout: LogsLayout, leader: ServerViewModel): CopyCo
     .map(({ index }) => countCopies(layout, leader, index))
     .findLast(hasMajority)
   return held === undefined ? current : { ...held, status: 'held' }
-}
-
-/**
- * Fades out the count of a waiting entry while the picture shows a follower's log being repaired. The count
- * returns once the leader has learned that this follower has the entry.
- */
-function recedeDuringRepair(layout: LogsLayout, count: CopyCount): CopyCount {
-  const { frame, repairs, timing } = layout
-  const [mainRepair] = repairs
-  // `from` is the follower's old matchIndex, so this is the last advance that started short of the counted entry.
-  const matchAdvance = mainRepair?.facts.findLast(
-    ({ fact }) => fact.kind === 'MatchAdvanced' && fact.from < count.index,
-  )
-  const peer = frame.servers[count.leader - 1]?.peers.find(({ id }) => id === mainRepair?.server)
-  const isCounted = matchAdvance !== undefined && peer !== undefined && peer.matchIndex >= count.index
-  const returnProgress = isCounted ? timing.easeAfter(matchAdvance) : 0
-  const hiddenFraction = sumFocus(repairs) * (1 - returnProgress)
-  return { ...count, opacity: count.opacity * (1 - hiddenFraction) }
 }
 
 /** Returns the entry at an index if some running server knows it to be committed, and the frame includes it. */

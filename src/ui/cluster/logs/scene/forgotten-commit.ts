@@ -6,11 +6,11 @@ import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { columnX, isInView } from './columns.ts'
-import { sumFocus } from './lanes.ts'
 import type { LogsLayout } from './layout.ts'
 import { omits } from './options.ts'
 import { EDGE_MARGIN_PX, keepInside, type Shape, textShape } from './shapes.ts'
 import { buildColumnBand, nameByIndex, nameEntry } from './tallies.ts'
+import { sumFocus } from './transfers.ts'
 
 /** The last committed entry, while no running server knows that it is committed. */
 export interface ForgottenCommit {
@@ -38,9 +38,8 @@ export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null
   if (isLessonAboutSomethingElse || !isForgotten(frame, index)) return null
 
   const entry = findUndisputedEntry(frame, index)
-  // The note fades out as the picture turns to the repair of a follower's log.
-  const repairVisibility = sumFocus(layout.repairs)
-  const opacity = 1 - repairVisibility
+  // The note fades out as the picture turns to a snapshot's transfer.
+  const opacity = 1 - sumFocus(layout.transfers)
   const anchor = { x: columnX(columns, index), y: tallyY, align: 'left' } as const
   // The note uses the first of these names with which it fits.
   const entryNames = [nameEntry(layout, index, entry?.command), nameByIndex(index)]

@@ -67,7 +67,7 @@ describe('between two frames, no entry jumps or vanishes', () => {
 })
 
 /** Finds each server's entries, whether they are in its log or have been erased from it. */
-function locateEntries({ rows, erasures, stageMarks }: LogsScene) {
+function locateEntries({ rows, losses, stageMarks }: LogsScene) {
   const struckInPlace = rows.flatMap(({ server, nameBox }) =>
     stageMarks.flatMap((shape) =>
       shape.kind === 'entry' && shape.look !== 'expected' && shape.box.y === nameBox.y
@@ -77,7 +77,7 @@ function locateEntries({ rows, erasures, stageMarks }: LogsScene) {
   )
   const all = [
     ...struckInPlace,
-    ...erasures.flatMap(({ server, shapes }) =>
+    ...losses.flatMap(({ server, shapes }) =>
       shapes.flatMap((shape) =>
         shape.kind === 'entry' && shape.look === 'erased' ? [{ ...shape, server }] : [],
       ),

@@ -4,7 +4,7 @@
 //   Logs  ▢ stored  ■ known committed      the title line
 //   index   1    2    3                    the heading line
 //   S1     [ ]  [ ]  [ ]                   a row
-//                    [ ]                   a gutter: space that opens for a leader's request or erased entries
+//                    [ ]                   a gutter: space that opens for a snapshot or lost entries
 //   S2     [ ]  [ ]
 //          ● ● | ○                         the tally line
 
@@ -12,7 +12,7 @@ import { sum } from 'd3-array'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Band, Box } from '../../scene/geometry.ts'
-import { clamp, lerp } from '../../scene/geometry.ts'
+import { clamp, enclose, inflate, lerp } from '../../scene/geometry.ts'
 import {
   columnX,
   type LogColumns,
@@ -21,22 +21,22 @@ import {
   measureSlideWidthEm,
   ONE_LINE_PITCH_EM,
 } from './columns.ts'
-import { type Erasure, listErasures } from './erasures.ts'
 import { measureGutters } from './gutters.ts'
-import { listRepairLanes, type RepairLane } from './lanes.ts'
+import { type Loss, listLosses } from './losses.ts'
 import { hasNumbers, isSlide, type LogsSceneOptions, omits } from './options.ts'
-import { countErasuresThatFit, MIN_GAP, type RowHeights, type RowLayout, stackRows } from './row-heights.ts'
+import { countLossesThatFit, MIN_GAP, type RowHeights, type RowLayout, stackRows } from './row-heights.ts'
 import type { SceneTiming } from './timing.ts'
+import { listTransfers, type Transfer } from './transfers.ts'
 
 /** The layout of the logs and the state that it was derived from, which every part of the scene builds on. */
 export interface LogsLayout {
   readonly frame: Frame
   readonly timing: SceneTiming
   readonly options: LogsSceneOptions
-  /** The followers' logs that are being repaired (§5.3). Only the first has its requests drawn. */
-  readonly repairs: readonly RepairLane[]
-  /** The entries that were recently erased from the logs, and are still drawn beside their rows. */
-  readonly erasures: readonly Erasure[]
+  /** The snapshots that are being sent (§7). Only the first gets a lane. */
+  readonly transfers: readonly Transfer[]
+  /** The entries that were recently lost from the logs, and are still drawn beside their rows. */
+  readonly losses: readonly Loss[]
   /** The leader whose nextIndex and matchIndex are marked in every row, if any. */
   readonly markedLeader: ServerViewModel | undefined
   /** The sizes of ordinary and of small text. `options.minFontSize` is the caller's lower limit for both. */
@@ -92,14 +92,16 @@ const SLIDE = {
 const TWO_LINE_PADDING_PX = { comfortable: 11, min: 8 } as const
 /** The most that the gaps between rows take, each and in total, in row heights. Gutters use this space first. */
 const GAPS = { each: 0.7, total: 2.2 } as const
-/** The fraction of a gutter's height that a leader's request fills. See `laneOf`. */
-export const LANE_FILL = 0.72
+/** The fraction of a gutter's height that a lane fills. */
+const LANE_FILL = 0.72
+/** The distance between an outline and the cells inside it: as a fraction of a column, and its limits. */
+const OUTLINE_MARGIN = { ratio: 0.06, minPx: 1.5, maxPx: 4.5 } as const
 /** `prefixBox` leaves out anything narrower than this. */
 const MIN_PREFIX_WIDTH_PX = 2
 
 /** Lays out the logs for one state of the cluster. The result changes continuously as playback advances. */
 export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsSceneOptions): LogsLayout {
-  const repairs = listRepairLanes(frame, timing, options.selected ?? null)
+  const transfers = listTransfers(frame, timing, options.selected ?? null)
   // This is fractional while a new server's row grows.
   const rowCount = sum(frame.servers, ({ id }) => measureRowScale(timing, id))
   const { fontSize, minFontSize } = chooseFontSizes(options, rowCount)
@@ -117,13 +119,13 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
   const tallyTop = top + height - lines.tally * fontSize
   const area = { y: rowsTop, height: Math.max(0, tallyTop - rowsTop) }
   const hasTwoLines = area.height >= rowCount * measureTwoLineHeight(minFontSize)
-  const columns = layOutColumns({ frame, timing, repairs, options, fontSize, minFontSize, hasTwoLines })
+  const columns = layOutColumns({ frame, timing, transfers, options, fontSize, minFontSize, hasTwoLines })
   const rowHeights = chooseRowHeights(
     { options, columns, fontSize, minFontSize },
     { height: area.height, rowCount, totalGapRatio, hasTwoLines },
   )
-  const erasures = listErasures(timing, countErasuresThatFit(area.height, rowCount, rowHeights))
-  const rowNeeds = measureGutters(frame, timing, repairs, erasures).map((gutters, i) => ({
+  const losses = listLosses(timing, countLossesThatFit(area.height, rowCount, rowHeights))
+  const rowNeeds = measureGutters(frame, timing, transfers, losses).map((gutters, i) => ({
     ...gutters,
     scale: measureRowScale(timing, i + 1),
   }))
@@ -131,8 +133,8 @@ export function layOutLogs(frame: Frame, timing: SceneTiming, options: LogsScene
     frame,
     timing,
     options,
-    repairs,
-    erasures,
+    transfers,
+    losses,
     fontSize,
     minFontSize,
     columns,
@@ -204,8 +206,14 @@ export function prefixBox({ columns }: LogsLayout, { y, height }: Band, last: nu
   return right - x < MIN_PREFIX_WIDTH_PX ? null : { x, y, width: right - x, height }
 }
 
-/** Returns the lane, where requests are drawn: the middle of the follower's gutter that faces the leader. */
-export function laneOf(layout: LogsLayout, { server, leader }: Pick<RepairLane, 'server' | 'leader'>): Band {
+/** Returns the box of an outline around some cells. */
+export function outlineOf({ columns }: LogsLayout, ...cells: readonly Box[]): Box {
+  const { ratio, minPx, maxPx } = OUTLINE_MARGIN
+  return inflate(enclose(cells), clamp(ratio * columns.pitch, minPx, maxPx))
+}
+
+/** Returns the lane, where a snapshot arrives: the middle of the follower's gutter that faces the leader. */
+export function laneOf(layout: LogsLayout, { server, leader }: Pick<Transfer, 'server' | 'leader'>): Band {
   const row = rowOf(layout, server)
   const space = leader < server ? row.above : row.below
   const height = Math.min(row.height, LANE_FILL * space.height)

@@ -18,8 +18,8 @@ import {
 } from '#core/simulation/testing/short-scripts.ts'
 import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import { getStepSubject } from '../../scene/subject.ts'
-import { describeErasure } from './erased-entries.ts'
 import { buildLogsScene } from './logs-scene.ts'
+import { describeErasure } from './lost-entries.ts'
 import { estimateLogLength, type LogsSceneOptions } from './options.ts'
 import { type Shape, textBeside } from './shapes.ts'
 
@@ -104,18 +104,28 @@ test('a crashed server’s entry is not called committed too early, or in a run 
 })
 
 test('an unwritten entry is shown as lost in a crash', () => {
-  const { erasures } = draw(76, write([51, disk(3, 100)], [75, crash(3)]))
-  expect(erasures.map(({ shapes }) => readText(shapes))).toEqual([expect.stringMatching(/^lost.*S3’s disk/)])
+  const { losses } = draw(76, write([51, disk(3, 100)], [75, crash(3)]))
+  expect(losses.map(({ shapes }) => readText(shapes))).toEqual([expect.stringMatching(/^lost.*S3’s disk/)])
 })
 
 test('a conflict is found, dooms the entries from there on, and erases them (§5.3)', () => {
   const setup = shortRun({ logs: ['13', '13', '122'] }, ELECT_S1)
-  expect(draw(32, setup)).toMatchObject({ followed: 3, check: { server: 3, index: 2 } })
+  expect(draw(32, setup).followed).toBe(3)
+  expect(readText(draw(32, setup).stageMarks)).toBe('S1 has term 3 at index 2, not 2')
   expect(draw(45, setup).rows[2]?.cells.map(({ status }) => status)).toEqual(['open', 'doomed', 'doomed'])
-  const erased = draw(52, setup).erasures.flatMap(({ shapes }) => shapes)
-  expect(erased.flatMap((shape) => (shape.kind === 'entry' ? shape.index : []))).toEqual([2, 3])
+  // The new entry covers the first of the two that are erased.
+  const { stageMarks, losses } = draw(52, setup)
+  expect(stageMarks.filter(({ kind }) => kind === 'entry')).toMatchObject([{ index: 3, look: 'erased' }])
+  expect(readText(stageMarks)).toMatch(/ and .* replaced by S1’s$/)
+  expect(losses).toEqual([])
   expect(draw(32, setup, aboutEntry(2, 1)).followed).toBeNull()
   expect(draw(32, setup, aboutEntry(3, 2)).followed).toBe(3)
+})
+
+test('backing up is shown only once a lesson has introduced nextIndex', () => {
+  const setup = shortRun({ logs: ['13', '13', '122'] }, ELECT_S1)
+  expect(readText(draw(45, setup).stageMarks)).toMatch(/^nextIndex back/)
+  expect(readText(draw(45, setup, { omitted: ['names'] }).stageMarks)).not.toMatch(/nextIndex/)
 })
 
 test.for<[number | null, RegExp]>([

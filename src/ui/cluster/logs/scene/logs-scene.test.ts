@@ -11,6 +11,7 @@ import { REPLICATION_BUG_TEXT } from '#core/scenario/bugs/replication.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { entriesOf } from '../../ring/testing/oracle-run.ts'
+import { type Box, centerOf } from '../../scene/geometry.ts'
 import { NO_SUBJECT } from '../../scene/subject.ts'
 import { LogOracle } from '../testing/log-oracle.ts'
 import {
@@ -31,7 +32,7 @@ import {
 } from '../testing/scene-problems.ts'
 import type { LogsScene } from './logs-scene.ts'
 import { estimateLogLength } from './options.ts'
-import { type EntryShape, formatEntryLabel, type Shape } from './shapes.ts'
+import type { EntryShape, Shape } from './shapes.ts'
 import { layOutSnapshotFace } from './snapshot-face.ts'
 
 const SEEDS = range(byTestSize({ full: 30, long: 150 })).map((i) => 1000 * FUZZ_SEED + i)
@@ -95,9 +96,8 @@ function checkRun(run: NamedRun, onStep?: (moment: PlaybackMoment, step: number)
     checkSnapshots(scene, oracle)
     checkTallies(scene, oracle)
     checkForgottenCommit(scene, oracle)
-    checkRequest(scene, oracle)
     checkMarks(scene, oracle)
-    checkConsistencyCheck(scene, oracle)
+    checkRejections(scene, oracle)
     checkErasures(scene, oracle, moment)
   }
   expect(checked).toBeGreaterThan(0)
@@ -149,7 +149,7 @@ function checkRows(scene: LogsScene, oracle: LogOracle): void {
 }
 
 /** The state in a snapshot, whether in a log or on its way, is the one that the simulation holds. */
-function checkSnapshots({ rows, request, minFontSize }: LogsScene, oracle: LogOracle): void {
+function checkSnapshots({ rows, snapshotCopy, minFontSize }: LogsScene, oracle: LogOracle): void {
   for (const { server, snapshot: cell } of rows) {
     const text = cell && layOutSnapshotFace(cell.snapshot, cell.box, minFontSize).state?.text.text
     const pairs = text ? text.split(', ').filter((pair) => pair !== '…') : []
@@ -157,7 +157,7 @@ function checkSnapshots({ rows, request, minFontSize }: LogsScene, oracle: LogOr
       expect(hostOf(oracle, server.id).server.snapshot?.store.get(key)).toBe(value)
   }
   const flights = oracle.world.network.inFlight.all()
-  for (const { flight, shapes } of request === null ? [] : [request])
+  for (const { flight, shapes } of snapshotCopy === null ? [] : [snapshotCopy])
     for (const { store } of shapes.filter((shape) => shape.kind === 'snapshot'))
       expect(flights.find(({ serial }) => serial === flight.serial)?.message).toMatchObject({
         done: true,
@@ -200,19 +200,6 @@ function checkForgottenCommit({ forgottenCommit }: LogsScene, { world }: LogOrac
   if (entry !== undefined) expect(entry.term).toBe(world.committedTerms.at(-1)?.term)
 }
 
-function checkRequest({ request, followed, columns }: LogsScene, { world }: LogOracle): void {
-  if (request === null) return
-  const message = world.network.inFlight.all().find(({ serial }) => serial === request.flight.serial)?.message
-  expect(message?.to).toBe(followed)
-  if (message?.kind !== 'AppendEntries') return
-  for (const { index, term, label } of entryShapes(request.shapes, 'stored')) {
-    const entry = message.entries[index - message.prevLogIndex - 1]
-    expect([term, label]).toEqual([entry?.term, entry && formatEntryLabel(entry.command, columns.hasLabels)])
-  }
-  for (const { index, term } of entryShapes(request.shapes, 'probe'))
-    expect([index, term]).toEqual([message.prevLogIndex, message.prevLogTerm])
-}
-
 /** An outlined place is empty, and a message is bringing its entry. An apply arrow starts at a write that was applied. */
 function checkMarks({ rows, marks }: LogsScene, oracle: LogOracle): void {
   const findRow = (y: number) => rows.find(({ nameBox }) => y >= nameBox.y && y < nameBox.y + nameBox.height)
@@ -238,27 +225,39 @@ function checkMarks({ rows, marks }: LogsScene, oracle: LogOracle): void {
   }
 }
 
-function checkConsistencyCheck({ check }: LogsScene, oracle: LogOracle): void {
-  if (check === null) return
-  const { server, index, leaderTerm, followerTerm, matches } = check
-  expect(matches).toBe(leaderTerm !== null && leaderTerm === followerTerm)
-  const isReceived = oracle.received
-    .get(server)
-    ?.some(
-      ({ prevLogIndex, prevLogTerm, ownTerm }) =>
-        prevLogIndex === index && prevLogTerm === (leaderTerm ?? prevLogTerm) && ownTerm === followerTerm,
-    )
-  expect(isReceived, `a request checked entry ${index} of S${server}`).toBe(true)
+/** Returns the server in whose row a box lies. */
+const findServerAt = ({ rows }: LogsScene, box: Box): number =>
+  rows.find(({ nameBox }) => Math.abs(centerOf(nameBox).y - centerOf(box).y) < 1)?.server.id ?? 0
+
+/** One of the two outlined servers has received a request that fails as the note says. */
+function checkRejections(scene: LogsScene, oracle: LogOracle): void {
+  const received = scene.stageMarks.flatMap((shape) =>
+    shape.kind === 'rect' && shape.style === 'mismatch'
+      ? (oracle.received.get(findServerAt(scene, shape.box)) ?? [])
+      : [],
+  )
+  const wordings = received.flatMap(({ prevLogIndex: index, prevLogTerm: term, ownTerm }) => {
+    if (ownTerm === null) return [`no entry ${index}`]
+    if (ownTerm === term) return []
+    return [`has term ${term} at index ${index}, not ${ownTerm}`, `entry ${index}: term ${term} ≠ ${ownTerm}`]
+  })
+  for (const { text } of scene.stageMarks.filter((shape) => shape.kind === 'label'))
+    expect(
+      wordings.some((wording) => text.endsWith(wording)),
+      text,
+    ).toBe(true)
 }
 
 function checkErasures(scene: LogsScene, oracle: LogOracle, { frame }: PlaybackMoment): void {
-  for (const { server, shapes } of scene.erasures) {
-    const erased = (oracle.erased.get(server) ?? []).filter(({ index }) => isShown(scene, index))
-    expect(entryShapes(shapes, 'erased').map(({ index, term }) => [index, term])).toEqual(
-      erased.map(({ index, term }) => [index, term]),
-    )
-  }
+  const listErased = (server: number) =>
+    (oracle.erased.get(server) ?? []).filter(({ index }) => isShown(scene, index))
+  const toIds = (entries: readonly Pick<EntryShape, 'index' | 'term'>[]) =>
+    entries.map(({ index, term }) => [index, term])
+  for (const { server, shapes } of scene.losses)
+    expect(toIds(entryShapes(shapes, 'erased'))).toEqual(toIds(listErased(server)))
+  for (const { index, term, box, opacity } of entryShapes(scene.stageMarks, 'erased'))
+    if (opacity === 1) expect(toIds(listErased(findServerAt(scene, box)))).toContainEqual([index, term])
   const { lastErasure } = oracle
   if (lastErasure?.eventCount === frame.eventCount)
-    expect(scene.erasures.map(({ server }) => server)).toContain(lastErasure.server)
+    expect([scene.followed, ...scene.losses.map(({ server }) => server)]).toContain(lastErasure.server)
 }

@@ -4,13 +4,11 @@ import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Size } from '../../scene/geometry.ts'
 import type { LogColumns } from './columns.ts'
-import { buildConsistencyCheck, type ConsistencyCheck } from './consistency-check.ts'
-import { buildErasedEntries } from './erased-entries.ts'
 import { buildForgottenCommit, type ForgottenCommit } from './forgotten-commit.ts'
 import { buildIndexes, buildTitles, type IndexHeading } from './header.ts'
 import { type LogsLayout, layOutLogs } from './layout.ts'
+import { buildLostEntries } from './lost-entries.ts'
 import { hasNumbers, type LogsSceneOptions } from './options.ts'
-import { buildRepairRequest, type PlacedRequest } from './requests.ts'
 import {
   buildExpectedEntries,
   buildIndexMarkers,
@@ -21,7 +19,7 @@ import {
 } from './row-marks.ts'
 import { buildRows, type LogRow } from './rows.ts'
 import { fitTextIn, type Shape } from './shapes.ts'
-import { buildCompaction, buildSnapshotTransfer } from './snapshots.ts'
+import { buildCompaction, buildSnapshotCopy, buildSnapshotTransfer, type SnapshotCopy } from './snapshots.ts'
 import { buildStageMarks } from './stage-marks.ts'
 import { buildApplyArrow } from './state-machines.ts'
 import { buildTallies, type PlacedCopyCount } from './tallies.ts'
@@ -36,17 +34,15 @@ export interface LogsScene extends Size {
   readonly rows: readonly LogRow[]
   /** The ID of the follower whose log repair the picture is showing, or `null`. */
   readonly followed: number | null
-  /** The request in flight to that follower. Other messages appear only on the ring of servers. */
-  readonly request: PlacedRequest | null
+  /** The snapshot, or its chunk, that is in flight to that follower. Other messages appear only on the ring. */
+  readonly snapshotCopy: SnapshotCopy | null
   /** For each leader, the count of copies of the entry that it is committing. */
   readonly tallies: readonly PlacedCopyCount[]
   /** The note about a committed entry that no running server knows to be committed. */
   readonly forgottenCommit: ForgottenCommit | null
-  /** The latest consistency check (§5.3) of the repair that is shown. */
-  readonly check: ConsistencyCheck | null
-  /** The entries that were recently erased from each log. */
-  readonly erasures: readonly { readonly server: number; readonly shapes: readonly Shape[] }[]
-  /** The outlines and notes of a repair that playback shows in stages. */
+  /** The entries that were recently lost from each log, outside the stages of a repair. */
+  readonly losses: readonly { readonly server: number; readonly shapes: readonly Shape[] }[]
+  /** The outlines and notes of a repair's stages. */
   readonly stageMarks: readonly Shape[]
   /** The title, the legend and the headings other than the indexes. */
   readonly titles: readonly Shape[]
@@ -67,7 +63,6 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
   const { columns, fontSize, minFontSize } = layout
   const rows = buildRows(layout)
   const tallies = buildTallies(layout)
-  const check = buildConsistencyCheck(layout)
   // The note about a forgotten commit shares its line with the tallies and the notes of a repair's stages.
   const isTallyLineFree = tallies.length === 0 && timing.logStages.length === 0
   const scene = {
@@ -79,14 +74,13 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
     indexes: buildIndexes(layout),
     rows,
     stageMarks: buildStageMarks(layout),
-    followed: timing.logStages[0]?.follower ?? layout.repairs[0]?.server ?? null,
-    request: buildRepairRequest(layout),
+    followed: timing.logStages[0]?.follower ?? layout.transfers[0]?.server ?? null,
+    snapshotCopy: buildSnapshotCopy(layout),
     tallies,
     forgottenCommit: isTallyLineFree ? buildForgottenCommit(layout) : null,
-    check,
-    erasures: layout.erasures.map((erasure) => ({
-      server: erasure.server,
-      shapes: buildErasedEntries(layout, erasure),
+    losses: layout.losses.map((loss) => ({
+      server: loss.server,
+      shapes: buildLostEntries(layout, loss),
     })),
     titles: buildTitles(layout, rows),
     marks: [
@@ -96,11 +90,11 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
         // The background of a log without numbered columns.
         ...buildLogTray(layout, server.id),
         ...buildExpectedEntries(layout, server),
-        ...buildRowNote(layout, server, check),
+        ...buildRowNote(layout, server),
         ...buildSurvivalNote(layout, server),
         ...buildApplyArrow(layout, server),
         ...buildCompaction(layout, server),
-        ...buildSnapshotTransfer(layout, server, check?.shapes ?? []),
+        ...buildSnapshotTransfer(layout, server),
       ]),
       ...buildIndexMarkers(layout),
     ],
@@ -155,10 +149,9 @@ export function listShapeGroups(scene: LogsScene): { key: string; shapes: readon
     { key: 'marks', shapes: scene.marks },
     ...scene.tallies.map(({ shapes }, i) => ({ key: `tally ${i}`, shapes })),
     { key: 'forgotten commit', shapes: scene.forgottenCommit?.shapes ?? [] },
-    ...scene.erasures.map(({ server, shapes }) => ({ key: `erasure ${server}`, shapes })),
+    ...scene.losses.map(({ server, shapes }) => ({ key: `loss ${server}`, shapes })),
     { key: 'stage', shapes: scene.stageMarks },
-    { key: 'check', shapes: scene.check?.shapes ?? [] },
-    { key: 'request', shapes: scene.request?.shapes ?? [] },
+    { key: 'snapshot', shapes: scene.snapshotCopy?.shapes ?? [] },
   ]
 }
 

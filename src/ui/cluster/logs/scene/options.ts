@@ -52,8 +52,10 @@ export interface LogsSceneOptions {
 }
 
 /** Whether the picture leaves out a detail. */
-export const omits = ({ omitted = [] }: LogsSceneOptions, detail: OmittableDetail): boolean =>
-  omitted.includes(detail)
+export const omits = (
+  { omitted = [] }: Pick<LogsSceneOptions, 'omitted'>,
+  detail: OmittableDetail,
+): boolean => omitted.includes(detail)
 
 /** Whether terms and indexes are shown. Until a lesson needs them, a log is just a list of commands. */
 export const hasNumbers = (options: LogsSceneOptions): boolean => !omits(options, 'terms')

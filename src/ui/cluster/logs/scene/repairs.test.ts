@@ -1,39 +1,29 @@
 import { expect, test } from 'vitest'
 
-import { buildScenario } from '#core/scenario/build-scenario.ts'
-import {
-  expireElectionTimer,
-  initialDiskState,
-  scriptItemAtMs,
-} from '#core/simulation/model/script-builders.ts'
-import { boxesOverlap } from '../../scene/geometry.ts'
-import { buildRunScene, libraryRun, playRun, watchScenes } from '../testing/logs-runs.ts'
+import { buildRunScene, libraryRun, listStageNotes, playRun, watchScenes } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'
 
-const readCheck = ({ check }: LogsScene) =>
-  check && [check.server, check.index, check.leaderTerm, check.followerTerm]
-
-const readErased = ({ erasures }: LogsScene, id: number) =>
-  erasures
-    .find(({ server }) => server === id)
-    ?.shapes.flatMap((shape) => (shape.kind === 'entry' && shape.look === 'erased' ? [shape] : [])) ?? null
+/** Reads the note of the follower that is followed, once no other is in view. */
+function readNote(scene: LogsScene): string | null {
+  const [note, ...others] = listStageNotes(scene)
+  return note === undefined || others.length > 0 ? null : `S${scene.followed}: ${note.replace(/^S\d: /, '')}`
+}
 
 test('Figure 7 follows the follower with the most to repair back to the last shared entry (§5.3)', () => {
-  const run = libraryRun('figure-7')
-  expect(watchScenes(run, readCheck).slice(0, 3)).toEqual([
-    [7, 10, 6, 3],
-    [7, 6, 5, 2],
-    [7, 3, 1, 1],
-  ])
-  expect(watchScenes(run, (scene) => readErased(scene, 7)?.map(({ term }) => term) ?? null)).toEqual([
-    [2, 2, 2, 3, 3, 3, 3, 3],
+  expect(watchScenes(libraryRun('figure-7'), readNote).slice(0, 5)).toEqual([
+    'S7: S1 has term 6 at index 10, not 3',
+    'S7: nextIndex back from 11 to 7',
+    'S7: S1 has term 5 at index 6, not 2',
+    'S7: nextIndex back from 7 to 4',
+    expect.stringMatching(/^S7: .*replaced by S1’s$/),
   ])
 })
 
 test('the selected server is followed instead, here one whose log is merely short', () => {
-  expect(watchScenes(libraryRun('figure-7'), readCheck, { selected: 3 }).slice(0, 2)).toEqual([
-    [3, 10, 6, null],
-    [3, 4, 4, 4],
+  expect(watchScenes(libraryRun('figure-7'), readNote, { selected: 3 }).slice(0, 3)).toEqual([
+    'S3: no entry 10',
+    'S3: nextIndex back from 11 to 5',
+    'S3: copied from S1',
   ])
 })
 
@@ -94,7 +84,7 @@ test('the key explains an entry that is not on disk only while there is one', { 
   expect(states.filter(([isDrawn, isExplained]) => isDrawn !== isExplained)).toEqual([])
 })
 
-test('a write to the minority never crosses the line, and stays visible in both logs that lose it', () => {
+test('a write to the minority never crosses the line, and is named at both logs that lose it', () => {
   const run = libraryRun('minority-leader')
   const counts = watchScenes(
     run,
@@ -102,37 +92,18 @@ test('a write to the minority never crosses the line, and stays visible in both 
       tallies.find(({ leader, index }) => leader === 1 && index > 1)?.tallies[0]?.granted ?? null,
   )
   expect(counts).toEqual([1, 2])
-  const labels = watchScenes(run, (scene) => [1, 2].map((id) => readErased(scene, id)?.[0]?.label))
-  expect(labels).toContainEqual(['x←2', 'x←2'])
-})
-
-test('a follower above its leader gets the request from below, and its erased entries leave upward', () => {
-  const initial = ['12', '13', '13'].map((terms) => initialDiskState(3, null, terms))
-  const script = [scriptItemAtMs(1, expireElectionTimer(3))]
-  const run = {
-    name: '',
-    scenario: buildScenario({
-      name: '',
-      seed: 1,
-      servers: 3,
-      initial,
-      script,
-    }),
-  }
-  const sides = watchScenes(run, (scene) => {
-    const probe = scene.check?.shapes.find((shape) => shape.kind === 'entry' && shape.look === 'probe')
-    const erased = readErased(scene, 1)?.[0]
-    const { y = 0 } = scene.rows[0]?.nameBox ?? {}
-    return probe?.kind === 'entry' && erased ? [probe.box.y > y, erased.box.y <= y] : null
-  })
-  expect(sides).toEqual([[true, true]])
+  const notes = watchScenes(run, listStageNotes, { width: 1400 })
+  expect(notes).toContainEqual([
+    expect.stringMatching(/^x←2 .*replaced/),
+    expect.stringMatching(/^x←2 .*replaced/),
+  ])
 })
 
 test('with reduced motion, the picture changes only at events and when marks expire', {
   tags: 'slow',
 }, () => {
   const run = libraryRun('figure-7')
-  const read = ({ rows, request }: LogsScene) => [rows.map(({ nameBox }) => nameBox), request?.shapes]
+  const read = ({ rows, stageMarks }: LogsScene) => [rows.map(({ nameBox }) => nameBox), stageMarks]
   const countChangesBetweenEvents = (reducedMotion: boolean) => {
     const pictures = new Map<number, Set<string>>()
     for (const moment of playRun(run, 50)) {
@@ -148,7 +119,7 @@ test('with reduced motion, the picture changes only at events and when marks exp
   expect(countChangesBetweenEvents(false)).toBeGreaterThan(5)
 })
 
-test('a repair keeps every row readable, with its commands', () => {
+test('a repair keeps every row at its height, with its commands', () => {
   const rows = watchScenes(libraryRun('minority-leader'), (scene) =>
     scene.rows.map(({ nameBox, opacity, cells }) => ({
       height: nameBox.height,
@@ -156,26 +127,11 @@ test('a repair keeps every row readable, with its commands', () => {
     })),
   ).flat()
   const heights = rows.map(({ height }) => height)
-  expect(Math.min(...heights)).toBeGreaterThan(0.9 * Math.max(...heights))
+  expect(Math.min(...heights)).toBeCloseTo(Math.max(...heights))
   expect(rows.filter(({ isPlain }) => !isPlain)).toEqual([])
 })
 
-test('a repair that ended while another had the focus is not shown afterwards', () => {
-  const servers = watchScenes(libraryRun('figure-7'), ({ check }) => check?.server ?? null)
-  expect(servers).toEqual([7, 5])
-})
-
-test('the two terms that conflict are compared before the entries go, and explain why they went (§5.3)', () => {
-  const read = ({ request, erasures }: LogsScene) => {
-    const shapes = request?.shapes ?? erasures.find(({ server }) => server === 7)?.shapes ?? []
-    const label = shapes.find((shape) => shape.kind === 'text' && ['warning', 'loss'].includes(shape.style))
-    const outline = shapes.find((shape) => shape.kind === 'rect' && shape.style !== 'envelope')
-    const entry = shapes.find((shape) => shape.kind === 'entry' && shape.index === 4)
-    if (label?.kind !== 'text' || entry?.kind !== 'entry') return null
-    return { text: label.text, isOutlined: outline?.kind === 'rect' && boxesOverlap(entry.box, outline.box) }
-  }
-  expect(watchScenes(libraryRun('figure-7'), read, { width: 1400 }).slice(0, 2)).toEqual([
-    { text: 'S1 has term 4 at index 4, not 2', isOutlined: true },
-    { text: 'erased from S7: S1 has term 4 at index 4, not 2', isOutlined: false },
-  ])
+test('the rejections of the followers that are not followed are never shown', () => {
+  const read = (scene: LogsScene) => readNote(scene)?.match(/^(S\d): .*(has term|no entry)/)?.[1] ?? null
+  expect(watchScenes(libraryRun('figure-7'), read)).toEqual(['S7'])
 })

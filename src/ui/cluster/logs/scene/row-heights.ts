@@ -28,7 +28,7 @@ export interface RowHeights {
   readonly oneLine: number
 }
 
-/** A candidate set of heights: for the rows involved in a repair, for the others, and for the gap after each. */
+/** A candidate set of heights: for the rows involved in a transfer or a loss, for the others, and for the gap after each. */
 interface Plan {
   readonly involved: number
   readonly uninvolved: number
@@ -39,31 +39,31 @@ interface Plan {
 const ROW_PADDING = { ratio: 0.09, minPx: 2, maxPx: 8 } as const
 /** The gap that rows of the preferred height keep besides their padding, in row heights. */
 export const MIN_GAP = 0.12
-/** The height of a fully open gutter, in heights of its row, by its content. A `marker` shows a nextIndex. */
-const GUTTER_HEIGHTS = { request: 1.2, erased: 1, marker: 0.45 } as const
+/** The height of a fully open gutter, in heights of its row, by its content. */
+const GUTTER_HEIGHTS = { snapshot: 1.2, lost: 1 } as const
 /**
- * The heights of a row that is squeezed to make space for a repair, as fractions of `oneLine`. The row first
+ * The heights of a row that is squeezed to make space for a gutter, as fractions of `oneLine`. The row first
  * shows only the terms of its entries, and finally only their colors.
  */
 const SQUEEZED_ROW = { terms: 0.75, colors: 0.3 } as const
 
 /** Returns how many rows can show their erased entries at once while every row stays readable: at least 1. */
-export function countErasuresThatFit(
+export function countLossesThatFit(
   height: number,
   rowCount: number,
   { withCommands, oneLine }: RowHeights,
 ): number {
   // The leader's row shows its commands, and the other rows need one line each.
-  const heightWithoutErasures = withCommands + (rowCount - 1) * oneLine
+  const heightWithoutLosses = withCommands + (rowCount - 1) * oneLine
   // A row with erased entries needs that height twice, for itself and its gutter, instead of one line.
-  const rowWithErasure = 2 * withCommands
-  const heightPerErasure = rowWithErasure - oneLine
-  return Math.max(1, Math.floor((height - heightWithoutErasures) / heightPerErasure))
+  const rowWithLoss = 2 * withCommands
+  const heightPerLoss = rowWithLoss - oneLine
+  return Math.max(1, Math.floor((height - heightWithoutLosses) / heightPerLoss))
 }
 
 /**
  * Fills an area with the `rows`, from the top. Gutters take their space from the gaps
- * first, then from all rows alike, and then from the rows that have no part in a repair. Erased entries are
+ * first, then from all rows alike, and then from the rows that are not involved. Erased entries are
  * always as high as the row that they left.
  */
 export function stackRows(
@@ -106,7 +106,7 @@ export function stackRows(
   })
 }
 
-/** Returns a row's height with its padding. `involvement` rises from 0 to 1 as the row joins a repair. */
+/** Returns a row's height with its padding. `involvement` rises from 0 to 1 as the row's gutter opens. */
 const measurePitch = ({ involved, uninvolved }: Plan, { involvement }: Gutters): number =>
   lerp(uninvolved, involved, involvement)
 

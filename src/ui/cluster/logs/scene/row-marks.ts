@@ -1,9 +1,6 @@
 // What the logs picture draws in and around a server's row, apart from its entries: shading, outlines of
 // entries in flight, the leader's nextIndex and matchIndex markers, and short notes. A note or outline is
 // left out (`timing.isLeftOut`) if a lesson step is about something else.
-//
-// Playback shows the repair of a log (§5.3) in one of two ways. Either a gutter opens for the leader's request, or the
-// repair is shown within the rows in stages.
 
 import { sum } from 'd3-array'
 import { dequal } from 'dequal'
@@ -12,23 +9,11 @@ import { t } from '#core/i18n/translate.ts'
 import type { Frame, PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { centerOf, clamp, inflate, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
-import { columnOpacity, columnX, isInView } from './columns.ts'
-import type { ConsistencyCheck } from './consistency-check.ts'
+import { columnOpacity, isInView } from './columns.ts'
 import { findCommittedEntry } from './copy-counts.ts'
-import type { RepairLane } from './lanes.ts'
-import { cellBox, type LogsLayout, prefixBox, rowOf } from './layout.ts'
+import { cellBox, type LogsLayout, outlineOf, prefixBox, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
-import { outlineOf } from './requests.ts'
-import {
-  anchorsBeside,
-  boxAt,
-  expectedShape,
-  pathShape,
-  rectShape,
-  type Shape,
-  textBeside,
-  textShape,
-} from './shapes.ts'
+import { anchorsBeside, expectedShape, pathShape, rectShape, type Shape, textShape } from './shapes.ts'
 import { buildSnapshotGap } from './snapshots.ts'
 import { nameEntry } from './tallies.ts'
 
@@ -44,8 +29,8 @@ const SHADING_INSET_PX = 1
 const TRAY_GAP_PX = 4
 
 /**
- * Builds the shading behind a row whose log is being repaired or has lost entries. It also covers the request
- * and the erased entries beside the row, to show whose they are.
+ * Builds the shading behind a row whose log is being repaired or has lost entries. It also covers the lane
+ * and the lost entries beside the row, to show whose they are.
  */
 export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   const { columns, options } = layout
@@ -76,14 +61,14 @@ export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
 }
 
 /**
- * Outlines the empty places at the end of a log that entries in flight will fill. The follower whose repair
- * is being shown gets none, because the request itself is drawn beside its row.
+ * Outlines the empty places at the end of a log that entries in flight will fill. A follower that is
+ * receiving a snapshot gets none, because what it lacks is outlined as a whole.
  */
 export function buildExpectedEntries(layout: LogsLayout, server: ServerViewModel): Shape[] {
-  const { frame, columns, timing, repairs } = layout
+  const { frame, columns, timing, transfers } = layout
   const { id, state, currentTerm, lastIndex, lastTerm, unrecorded } = server
-  const [shownRepair] = repairs
-  if (state !== 'up' || unrecorded?.includes('log') || shownRepair?.server === id) return []
+  const [shownTransfer] = transfers
+  if (state !== 'up' || unrecorded?.includes('log') || shownTransfer?.server === id) return []
   const outlines = new Map<number, Shape>()
   for (const { message, lossReason, sentIn, sentAt } of frame.inFlightMessages) {
     if (message.kind !== 'AppendEntries' || message.to !== id || lossReason !== null) continue
@@ -144,19 +129,11 @@ function mayLoseCommittedEntries({ safety, program }: Frame): boolean {
   return hasHadUnsafeSetting || hasUnsafeEdit || brokenAssumption !== null || program !== undefined
 }
 
-/**
- * Marks the nextIndex and matchIndex that `layout.markedLeader` has for each follower, in that follower's
- * row. If there is no such leader but a lesson step is about a repair, only that follower's nextIndex is marked.
- */
+/** Marks the nextIndex and matchIndex that `layout.markedLeader` has for each follower, in that follower's row. */
 export function buildIndexMarkers(layout: LogsLayout): Shape[] {
-  const { markedLeader, repairs, options, timing } = layout
-  // Repairs are ranked, and the picture shows the first.
-  const [shownRepair] = repairs
   // A lesson may not have introduced the variable names of Figure 2 yet.
-  if (omits(options, 'names')) return []
-  if (markedLeader !== undefined) return markedLeader.peers.flatMap((peer) => buildPeerMarkers(layout, peer))
-  const hasLessonSubject = timing.subject.isChosenByLesson
-  return shownRepair !== undefined && hasLessonSubject ? buildLabeledNextIndex(layout, shownRepair) : []
+  if (omits(layout.options, 'names')) return []
+  return layout.markedLeader?.peers.flatMap((peer) => buildPeerMarkers(layout, peer)) ?? []
 }
 
 /** Returns the path of a triangle whose tip is at (x, y). It points up if `size` is positive. */
@@ -170,28 +147,6 @@ export const nextIndexMarker = ({ x, y }: Point, height: number, style: 'next' |
 /** Builds the dot that marks a matchIndex, as two half circles. SVG scales their radius up to fit `height`. */
 export const matchIndexMarker = ({ x, y }: Point, height: number): Shape =>
   pathShape('matched', `M${x} ${y - height / 2}a1 1 0 0 0 0 ${height}a1 1 0 0 0 0 ${-height}`)
-
-/**
- * Builds a repair's nextIndex marker with its name, on the side of the row away from the leader. Erased
- * entries use that side too, so the marker is left out while there are any.
- */
-function buildLabeledNextIndex(layout: LogsLayout, { server, leader }: RepairLane): Shape[] {
-  const { frame, columns, erasures, options, minFontSize: fontSize } = layout
-  const peer = frame.servers[leader - 1]?.peers.find(({ id }) => id === server)
-  if (peer === undefined || erasures.some((erasure) => erasure.server === server)) return []
-  const row = rowOf(layout, server)
-  const isAbove = leader > server
-  const space = isAbove ? row.above : row.below
-  const index = findNextIndexPosition(layout, peer)
-  const center = centerOf(cellBox(layout, space, index))
-  const opacity = row.emphasis * columnOpacity(columns, index)
-  const height = Math.min(MARKER_EM.max * fontSize, space.height)
-  const place = boxAt(center, { width: 0, height: space.height })
-  return [
-    { ...nextIndexMarker(center, isAbove ? -height : height), opacity },
-    ...textBeside(['nextIndex'], place, options, { fontSize, style: 'note', opacity }),
-  ]
-}
 
 /** Builds one follower's nextIndex and matchIndex markers, below its row. */
 function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
@@ -221,14 +176,9 @@ function buildPeerMarkers(layout: LogsLayout, peer: PeerViewModel): Shape[] {
 
 /**
  * Builds the outline of the entries that a snapshot will supply, or else a note for a row that looks empty
- * because its log is unknown or scrolled out of view. The note is left out if the consistency `check` would
- * cover it.
+ * because its log is unknown or scrolled out of view.
  */
-export function buildRowNote(
-  layout: LogsLayout,
-  server: ServerViewModel,
-  check: ConsistencyCheck | null,
-): Shape[] {
+export function buildRowNote(layout: LogsLayout, server: ServerViewModel): Shape[] {
   const { columns, minFontSize: fontSize } = layout
   const { id, lastIndex, unrecorded } = server
   const gap = buildSnapshotGap(layout, server)
@@ -240,9 +190,7 @@ export function buildRowNote(
     : t('← ends with entry {index}', { index: displayIndex(lastIndex) })
   const { y } = centerOf(cellBox(layout, rowOf(layout, id), 1))
   const fitted = truncateLabel(text, fontSize, columns.right - columns.left)
-  const note = textShape(fitted, { x: columns.left, y, align: 'left' }, { fontSize, style: 'note' })
-  const isCovered = check?.server === id && columnX(columns, check.index) < rightOf(note.box)
-  return isCovered ? [] : [note]
+  return [textShape(fitted, { x: columns.left, y, align: 'left' }, { fontSize, style: 'note' })]
 }
 
 /** Returns where a follower's nextIndex marker is, as a log index. It glides when a reply moves it. */

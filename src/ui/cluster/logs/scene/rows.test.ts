@@ -45,7 +45,7 @@ test('a leader that lacks a committed entry is marked with its gap, and no other
 
 test('an entry that a follower discards beyond a snapshot stays in the picture as erased (§7)', () => {
   const scene = listScenes('install-snapshot').find(({ name }) => name === 'step 6')
-  const erased = scene?.erasures.flatMap(({ server, shapes }) =>
+  const erased = scene?.losses.flatMap(({ server, shapes }) =>
     shapes.flatMap((shape) => (shape.kind === 'entry' ? [[server, shape.label]] : [])),
   )
   expect(erased).toEqual([[3, 'y←1']])

@@ -14,8 +14,8 @@ import { getMembershipStatus, type MembershipStatus } from '../../selectors/memb
 import { getLastIndexOnDisk, isCoveredBySnapshot } from '../../selectors/storage.ts'
 import { logIndexesToMark, serversInViolation } from '../../selectors/violations.ts'
 import { columnOpacity, isInView } from './columns.ts'
-import { PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
+import { PUSH_PHASE } from './losses.ts'
 import { hasNumbers, omits } from './options.ts'
 import { FOLD_PHASE, findSnapshotChange, measureSnapshotState } from './snapshots.ts'
 import { addsEntry } from './stages.ts'
@@ -95,7 +95,7 @@ export interface LogRow {
   /** Set if a lesson hides the ring of servers. The name is then a disc, which can show the role and term. */
   readonly disc: { readonly hasRole: boolean; readonly hasTerm: boolean } | null
   readonly opacity: number
-  /** False if a repair has squeezed the row so much that only the colors of its entries are drawn. */
+  /** False if a gutter has squeezed the row so much that only the colors of its entries are drawn. */
   readonly hasText: boolean
   /** How far an outline can be from its entries without touching one in the next row, in CSS pixels. */
   readonly maxOutlineGap: number
@@ -209,34 +209,24 @@ function getStatus({ commitIndex, pendingTruncationIndex, unrecorded }: ServerVi
 
 /**
  * Returns the strip in which to draw the entries or snapshot that `record` adds to a log, and their opacity. If the
- * picture is showing this log's repair, they slide into the row from the lane. Otherwise, they fade in. Without a
- * `record`, they are simply in the row.
+ * picture is showing this snapshot's transfer, it slides into the row from the lane. Anything else fades in.
+ * Without a `record`, it is simply in the row.
  */
 function placeArrival(
   layout: LogsLayout,
   server: number,
   record: FactRecord | undefined,
 ): { band: Band; opacity: number } {
-  const { timing, repairs } = layout
-  // Repairs are ranked, and the picture shows the first.
-  const [shownRepair] = repairs
+  const { timing, transfers } = layout
+  // Transfers are ranked, and the picture shows the first.
+  const [shownTransfer] = transfers
   const row = rowOf(layout, server)
   if (record === undefined) return { band: row, opacity: 1 }
   // From 0 to 1 as the new entries move into the row and push out any that they replace.
   const pushProgress = timing.transitionOf(record, PUSH_PHASE)
-  const isReplacing = layout.erasures.some((erasure) => erasure.record.event === record.event)
-  if (shownRepair?.server === server && shownRepair.facts.includes(record)) {
-    const lane = laneOf(layout, shownRepair)
-    // If the entries replace others, the lane closes while they leave it, but they should not shrink with it.
-    // Halfway through, for example, the lane has half its height, so the entries get twice the lane's.
-    const laneOpenFraction = 1 - pushProgress
-    const isLaneClosing = isReplacing && pushProgress < 1
-    const height = isLaneClosing ? Math.min(row.height, lane.height / laneOpenFraction) : lane.height
-    return {
-      band: lerpBand({ y: lane.y + (lane.height - height) / 2, height }, row, pushProgress),
-      opacity: 1,
-    }
-  }
+  const isReplacing = layout.losses.some((loss) => loss.record.event === record.event)
+  if (shownTransfer?.server === server && shownTransfer.facts.includes(record))
+    return { band: lerpBand(laneOf(layout, shownTransfer), row, pushProgress), opacity: 1 }
   return { band: row, opacity: isReplacing ? pushProgress : timing.transitionOf(record, PHASES.appear) }
 }
 

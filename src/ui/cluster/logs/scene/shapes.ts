@@ -89,10 +89,8 @@ interface RectShape extends Placed {
   readonly style:
     | 'column'
     | 'card'
-    | 'prefix'
     | 'match'
     | 'mismatch'
-    | 'conflict'
     | 'envelope'
     | 'sent'
     | 'halo'
@@ -302,7 +300,7 @@ export function textBeside(
 }
 
 /** Puts the shapes on the right of a box before those on its left, and otherwise keeps their order. */
-export const sortRightFirst = <S extends Placed>(shapes: readonly S[], { x }: Box): S[] =>
+const sortRightFirst = <S extends Placed>(shapes: readonly S[], { x }: Box): S[] =>
   shapes.toSorted((a, b) => Number(a.box.x < x) - Number(b.box.x < x))
 
 /** The space that `keepInside` leaves at each edge of the picture. */

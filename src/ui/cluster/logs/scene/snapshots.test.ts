@@ -12,7 +12,7 @@ const readNumbers = ({ marks }: LogsScene) =>
 test('a snapshot travels with the state that the follower then loads (§7)', () => {
   const stages = watchScenes(libraryRun('long-absent-snapshot'), (scene) => {
     const { snapshot, machine, server } = scene.rows[2] ?? {}
-    const copy = scene.request?.shapes.find((shape) => shape.kind === 'snapshot')
+    const copy = scene.snapshotCopy?.shapes.find((shape) => shape.kind === 'snapshot')
     if (copy !== undefined) return { at: 'message', store: copy.store, notes: readNumbers(scene) }
     return snapshot && server?.lastIndex === 10 && machine?.highlight === 1
       ? { at: 'state machine', store: machine.store, notes: readNumbers(scene) }

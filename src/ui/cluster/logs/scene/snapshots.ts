@@ -1,6 +1,6 @@
 // Animates snapshots (§7) in the logs picture. A server folds the start of its log into one block, which shows the
 // state that those entries produced. A follower that needs entries which the leader has discarded receives a copy of
-// that block instead. The copy moves into the lane. Only the transfer of the first of `layout.repairs`, the follower in
+// that block instead. The copy moves into the lane. Only the transfer of the first of `layout.transfers`, the follower in
 // focus, is drawn there.
 
 import { displayIndex } from '#core/base/numbering.ts'
@@ -20,9 +20,8 @@ import {
   rightOf,
 } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
-import { PUSH_PHASE } from './erasures.ts'
-import type { RepairLane } from './lanes.ts'
 import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
+import { PUSH_PHASE } from './losses.ts'
 import {
   anchorsBeside,
   entryShape,
@@ -35,6 +34,7 @@ import {
 import { layOutSnapshotFace } from './snapshot-face.ts'
 import { CHANGE_LIFETIME_MS, machineBox } from './state-machines.ts'
 import type { Phase } from './timing.ts'
+import type { Transfer } from './transfers.ts'
 
 /** The part of an event's animation in which a new snapshot grows over the entries that it replaces. */
 export const FOLD_PHASE: Phase = [0, 0.7]
@@ -117,14 +117,27 @@ function buildSavedState(
   return [rectShape('changed', box, { opacity }), ...(label.box.width <= box.width ? [label] : [])]
 }
 
-/** Builds a copy of the leader's snapshot, or one chunk of it, as it moves from the leader's row to the lane. */
-export function buildSnapshotCopy(
+/** A snapshot or one chunk of it in flight, and the shapes that show it. */
+export interface SnapshotCopy {
+  readonly flight: InFlightMessage
+  readonly shapes: readonly Shape[]
+}
+
+/** Builds the next request of the transfer in focus, as it moves from the leader's row to the lane. */
+export function buildSnapshotCopy(layout: LogsLayout): SnapshotCopy | null {
+  const [transfer] = layout.transfers
+  const flight = transfer?.requests[0]
+  if (transfer === undefined || flight?.message.kind !== 'InstallSnapshot') return null
+  return { flight, shapes: buildMovingBlock(layout, transfer, flight, flight.message) }
+}
+
+function buildMovingBlock(
   layout: LogsLayout,
-  repair: RepairLane,
+  transfer: Transfer,
   flight: InFlightMessage,
   { lastIncludedIndex, lastIncludedTerm: term, offset, bytes, done, snapshot }: InstallSnapshot,
 ): Shape[] {
-  const [from, to] = [rowOf(layout, repair.leader), laneOf(layout, repair)].map((band) =>
+  const [from, to] = [rowOf(layout, transfer.leader), laneOf(layout, transfer)].map((band) =>
     prefixBox(layout, band, lastIncludedIndex),
   )
   if (!from || !to) return []
@@ -146,8 +159,8 @@ const sliceBox = (box: Box, from: number, to: number): Box => ({
   width: (to - from) * box.width,
 })
 
-/** A snapshot that a follower is receiving, or that is on its way to it. */
-interface Transfer {
+/** How far a snapshot has got that a follower is receiving, or that is on its way to it. */
+interface Progress {
   readonly lastIncludedIndex: number
   /** How much of it has arrived, and its size, in bytes. */
   readonly received: number
@@ -157,38 +170,30 @@ interface Transfer {
   readonly opacity: number
 }
 
-/** Returns the transfer that a server is receiving in chunks, or else the one whose first message is in flight. */
-function findTransfer(
+/** Looks at the snapshot that a server is receiving in chunks, or else the one whose first message is in flight. */
+function findProgress(
   { timing }: LogsLayout,
   { incomingSnapshot }: ServerViewModel,
-  repair: RepairLane | undefined,
-): Transfer | null {
+  transfer: Transfer | undefined,
+): Progress | null {
   if (incomingSnapshot !== null) return { ...incomingSnapshot, isChunked: true, opacity: 1 }
-  const flight = repair?.requests[0]
+  const flight = transfer?.requests[0]
   if (flight?.message.kind !== 'InstallSnapshot') return null
   const { lastIncludedIndex, snapshot, done } = flight.message
   const opacity = timing.easeDuring(flight)
   return { lastIncludedIndex, received: 0, bytes: snapshot.bytes, isChunked: !done, opacity }
 }
 
-/**
- * Builds a progress bar for a transfer in chunks and, for the follower in focus, notes that explain the
- * transfer. The notes take the place of the consistency check that failed, which is drawn as `checkShapes`.
- * They fade in while that check's label fades out.
- */
-export function buildSnapshotTransfer(
-  layout: LogsLayout,
-  server: ServerViewModel,
-  checkShapes: readonly Shape[],
-): Shape[] {
-  const { frame, columns, repairs } = layout
-  const repair = repairs[0]?.server === server.id ? repairs[0] : undefined
-  const transfer = findTransfer(layout, server, repair)
-  if (transfer === null) return []
-  const { lastIncludedIndex, received, bytes, isChunked, opacity } = transfer
+/** Builds a progress bar for a transfer in chunks and, for the follower in focus, notes that explain the transfer. */
+export function buildSnapshotTransfer(layout: LogsLayout, server: ServerViewModel): Shape[] {
+  const { frame, columns, transfers } = layout
+  const transfer = transfers[0]?.server === server.id ? transfers[0] : undefined
+  const progress = findProgress(layout, server, transfer)
+  if (progress === null) return []
+  const { lastIncludedIndex, received, bytes, isChunked, opacity } = progress
   const row = rowOf(layout, server.id)
   const band =
-    repair === undefined ? { y: row.y + row.height + 1, height: THIN_BAR_PX } : laneOf(layout, repair)
+    transfer === undefined ? { y: row.y + row.height + 1, height: THIN_BAR_PX } : laneOf(layout, transfer)
   // If the snapshot's entries are all scrolled out of view, the bar is one cell wide, at the left edge.
   const box = prefixBox(layout, band, lastIncludedIndex) ?? { ...cellBox(layout, band, 1), x: columns.left }
   const source = frame.servers.find(({ snapshot }) => snapshot?.lastIncludedIndex === lastIncludedIndex)
@@ -198,26 +203,22 @@ export function buildSnapshotTransfer(
     rectShape('stored', box, paint),
     rectShape('committed', sliceBox(box, 0, received / Math.max(1, bytes)), paint),
   ]
-  const checkLabelOpacity = checkShapes.find(({ kind }) => kind === 'label')?.opacity ?? 0
-  const notes =
-    repair === undefined
-      ? []
-      : buildTransferNotes(layout, repair, { ...transfer, opacity: opacity * (1 - checkLabelOpacity) }, box)
+  const notes = transfer === undefined ? [] : buildTransferNotes(layout, transfer, progress, box)
   return [...(isChunked ? chunks : []), ...notes]
 }
 
 /** Builds notes that say why the leader sends a snapshot and how much has arrived, as far as there is space. */
 function buildTransferNotes(
   layout: LogsLayout,
-  repair: RepairLane,
-  { received, bytes, isChunked, opacity }: Transfer,
+  transfer: Transfer,
+  { received, bytes, isChunked, opacity }: Progress,
   box: Box,
 ): Shape[] {
   const { fontSize, options } = layout
   const [, rightOfBox] = anchorsBeside(box, fontSize)
   const { x } = rightOfBox
   const fits = (text: string) => x + estimateLabelWidth(text, fontSize) < options.width
-  const reason = listReasons(layout, repair).find(fits)
+  const reason = listReasons(layout, transfer).find(fits)
   const byteCount = t('{received} of {bytes} bytes', { received, bytes })
   const progress = isChunked && fits(byteCount) ? byteCount : undefined
   const lines = [reason, progress]
@@ -232,12 +233,12 @@ function buildTransferNotes(
 }
 
 /** Returns wordings for which entries the follower lacks and the leader has discarded, longest first. */
-function listReasons({ frame }: LogsLayout, repair: RepairLane): string[] {
-  const first = (frame.servers[repair.server - 1]?.lastIndex ?? 0) + 1
-  const last = frame.servers[repair.leader - 1]?.snapshot?.lastCompactedIndex ?? 0
+function listReasons({ frame }: LogsLayout, transfer: Transfer): string[] {
+  const first = (frame.servers[transfer.server - 1]?.lastIndex ?? 0) + 1
+  const last = frame.servers[transfer.leader - 1]?.snapshot?.lastCompactedIndex ?? 0
   if (first > last) return []
   const values = {
-    leader: formatServerName(repair.leader),
+    leader: formatServerName(transfer.leader),
     first: displayIndex(first),
     last: displayIndex(last),
     count: last - first + 1,
@@ -253,16 +254,16 @@ function listReasons({ frame }: LogsLayout, repair: RepairLane): string[] {
 
 /** Outlines the entries that the follower in focus lacks, and that the snapshot being sent to it covers. */
 export function buildSnapshotGap(layout: LogsLayout, server: ServerViewModel): Shape[] {
-  const { columns, repairs, fontSize, minFontSize } = layout
-  const [repair] = repairs
-  const transfer = repair?.server === server.id ? findTransfer(layout, server, repair) : null
-  const prefix = transfer && prefixBox(layout, rowOf(layout, server.id), transfer.lastIncludedIndex)
-  if (transfer === null || prefix === null || server.lastIndex >= transfer.lastIncludedIndex) return []
+  const { columns, transfers, fontSize, minFontSize } = layout
+  const [transfer] = transfers
+  const progress = transfer?.server === server.id ? findProgress(layout, server, transfer) : null
+  const prefix = progress && prefixBox(layout, rowOf(layout, server.id), progress.lastIncludedIndex)
+  if (progress === null || prefix === null || server.lastIndex >= progress.lastIncludedIndex) return []
   const x = Math.max(prefix.x, columnX(columns, server.lastIndex + 1))
   const box = { ...prefix, x, width: rightOf(prefix) - x }
   if (box.width <= 0) return []
-  const { opacity } = transfer
-  const [first, last] = [server.lastIndex + 1, transfer.lastIncludedIndex]
+  const { opacity } = progress
+  const [first, last] = [server.lastIndex + 1, progress.lastIncludedIndex]
   const values = { first: displayIndex(first), last: displayIndex(last), count: last - first + 1 }
   const text = t('needs {count, plural, one {entry {first}} other {entries {first}–{last}}}', values)
   const label = fitTextIn([text], inflate(box, -GAP_PADDING_PX), {

@@ -1,10 +1,11 @@
-// Draws a log repair (§5.3) that playback shows in stages. For example: S2 rejects a request, the leader backs up
-// nextIndex, the logs match, and S2 deletes, copies and applies entries.
+// Draws a log repair (§5.3) by its stages. For example: S2 rejects a request, the leader backs up nextIndex,
+// the logs match, and S2 deletes, copies and applies entries.
 //
 // A voter's comparison of two logs is drawn in the same way.
 //
 // Each stage gets a short note, and most get some shapes. These are drawn on and between the rows, which do not move.
 
+import { greatest } from 'd3-array'
 import { findDifferentLogs } from '#analysis/story/election-stages.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'
@@ -14,16 +15,14 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { type Box, centerOf, clamp, lerp, rightOf } from '../../scene/geometry.ts'
+import { centerOf, clamp, lerp, rightOf } from '../../scene/geometry.ts'
 import type { LabelTone } from '../../scene/LabelGlyph.tsx'
-import { readCheck } from './arrivals.ts'
+import { formatServerIdRanges } from '../../selectors/members.ts'
 import { columnOpacity, isInView } from './columns.ts'
-import { describeCheck } from './consistency-check.ts'
-import { addsAwaitedCopy } from './copy-counts.ts'
-import { describeErasure } from './erased-entries.ts'
-import { findRemoval } from './erasures.ts'
-import { cellBox, type LogsLayout, prefixBox, rowOf } from './layout.ts'
-import { outlineOf } from './requests.ts'
+import { addsAwaitedCopy, hasSubjectCount } from './copy-counts.ts'
+import { cellBox, type LogsLayout, outlineOf, prefixBox, rowOf } from './layout.ts'
+import { findRemoval } from './losses.ts'
+import { describeErasure } from './lost-entries.ts'
 import { nextIndexMarker } from './row-marks.ts'
 import {
   type Anchor,
@@ -55,19 +54,26 @@ interface StageMark {
   readonly tone?: LabelTone
 }
 
-/** Builds the shapes and note of the current stage, and the shapes of the previous stage while they fade. */
+/** A stage's note, before it has a place. */
+interface Note extends Pick<StageMark, 'texts' | 'tone'> {
+  readonly stage: LogStageInView
+}
+
+/** Builds the shapes of the visible stages, and the note of each follower's latest. */
 export function buildStageMarks(layout: LogsLayout): Shape[] {
-  return layout.timing.logStages.flatMap((stage, i) => {
-    const { shapes, texts, tone } = buildMark(layout, stage)
-    const { opacity } = stage
-    // The previous stage gets no note, which would lie where the current stage changes the log.
-    const isCurrent = i === 0
-    if (!isCurrent || addsAwaitedCopy(layout, stage)) return shapes
-    // The note may go below the rows, where the picture otherwise counts an entry's copies. That count fades
-    // out while the stage's opacity rises to 1/2, and the note fades in only after that.
-    const noteOpacity = Math.max(0, 2 * opacity - 1)
-    return [...shapes, ...placeNote(layout, stage, texts, { tone, opacity: noteOpacity })]
+  const stages = layout.timing.logStages
+  const crowdedOut: Note[] = []
+  const inRows = stages.flatMap((stage) => {
+    const { shapes, ...wording } = buildMark(layout, stage)
+    // An earlier stage gets no note, which would lie where the latest changes the log.
+    const isLatest = stage === stages.find(({ follower }) => follower === stage.follower)
+    if (!isLatest || addsAwaitedCopy(layout, stage)) return shapes
+    const note = { ...wording, stage }
+    const placed = placeInRow(layout, note)
+    if (placed.length === 0) crowdedOut.push(note)
+    return [...shapes, ...placed]
   })
+  return [...inRows, ...placeBelowRows(layout, crowdedOut)]
 }
 
 function buildMark(layout: LogsLayout, stage: LogStageInView): StageMark {
@@ -79,7 +85,7 @@ function buildMark(layout: LogsLayout, stage: LogStageInView): StageMark {
   if (kind === 'stepDown') return { shapes: [], texts: [t('steps down')] }
   switch (fact.kind) {
     case 'AppendRefused':
-      return buildMismatch(layout, stage)
+      return buildMismatch(layout, stage, fact)
     case 'NextBackedUp':
       return buildBackingUp(layout, stage, fact)
     case 'EntriesErased':
@@ -154,19 +160,35 @@ function buildRequest(layout: LogsLayout, stage: LogStageInView): StageMark {
 }
 
 /** Outlines the leader's entry at prevLogIndex and the follower's, or the empty place where that would be. */
-function buildMismatch(layout: LogsLayout, stage: LogStageInView): StageMark {
-  const { record, leader, follower, index, opacity } = stage
-  const check = readCheck(layout.frame, record)
-  if (check === null || !isInView(layout.columns, index)) return { shapes: [], texts: [] }
+function buildMismatch(
+  layout: LogsLayout,
+  stage: LogStageInView,
+  { why }: FactOfKind<'AppendRefused'>,
+): StageMark {
+  const { leader, follower, index, opacity } = stage
+  if (!isInView(layout.columns, index)) return { shapes: [], texts: [] }
   const cellOf = (server: number) => cellBox(layout, rowOf(layout, server), index)
   const shapes = [
     buildConnector(layout, stage),
-    ...(check.followerTerm === null ? [expectedShape(cellOf(follower), index, opacity)] : []),
+    ...(why.kind === 'LogTooShort' ? [expectedShape(cellOf(follower), index, opacity)] : []),
     ...[leader, follower].map((server) =>
       rectShape('mismatch', outlineOf(layout, cellOf(server)), { opacity }),
     ),
   ]
-  return { shapes, texts: describeCheck(check), tone: 'refused' }
+  if (why.kind !== 'TermDiffers')
+    return { shapes, texts: [t('no entry {index}', { index: displayIndex(index) })], tone: 'refused' }
+  const values = {
+    leader: formatServerName(leader),
+    index: displayIndex(index),
+    leaderTerm: displayTerm(why.leaderTerm),
+    followerTerm: displayTerm(why.ownTerm),
+  }
+  // Each wording names the index, because other entries can lie between the note and the conflict.
+  const texts = [
+    t('{leader} has term {leaderTerm} at index {index}, not {followerTerm}', values),
+    t('entry {index}: term {leaderTerm} ≠ {followerTerm}', values),
+  ]
+  return { shapes, texts, tone: 'refused' }
 }
 
 /** Outlines both logs up to the entry that matched. By the Log Matching Property, they are identical so far. */
@@ -243,8 +265,8 @@ function buildStruckEntries(layout: LogsLayout, record: FactRecord, opacity: num
 }
 
 /**
- * Of several repairs at once, only one is shown in detail. This builds the stage that sums up the others, in
- * which the new entries replace the deleted ones in a single animation.
+ * Builds a deletion and the copying together: the new entries replace the deleted ones in a single animation. That
+ * shows a whole event, or sums up a repair while another is shown in detail.
  */
 function buildOtherRepair(layout: LogsLayout, { facts, leader, record, opacity }: LogStageInView): StageMark {
   const shapes = facts.flatMap((change) => {
@@ -271,52 +293,59 @@ function buildOtherRepair(layout: LogsLayout, { facts, leader, record, opacity }
   return { shapes, texts: [...(hasAll ? named : []), t('replaced by {leader}’s', values)] }
 }
 
-/**
- * Places the longest of a stage's `texts` that fits after the follower's entries, or else on the line below
- * the rows. Returns an empty list if none fits in either place.
- */
-function placeNote(
-  layout: LogsLayout,
-  { kind, follower, index, record }: LogStageInView,
-  texts: readonly string[],
-  { tone, opacity }: { readonly tone: LabelTone | undefined; readonly opacity: number },
-): Shape[] {
-  const { frame, columns, options, fontSize, tallyY } = layout
-  const build = (text: string, anchor: Anchor) =>
-    tone === undefined
-      ? textShape(text, anchor, { fontSize, style: kind === 'delete' ? 'loss' : 'strong', opacity })
-      : labelShape(text, anchor, { fontSize, tone, opacity })
-  const row = rowOf(layout, follower)
+function buildNote({ fontSize }: LogsLayout, { stage, tone }: Note, text: string, anchor: Anchor) {
+  // The note may go below the rows, where the picture otherwise counts an entry's copies. That count fades
+  // out while the stage's opacity rises to 1/2, and the note fades in only after that.
+  const opacity = Math.max(0, 2 * stage.opacity - 1)
+  return tone === undefined
+    ? textShape(text, anchor, { fontSize, style: stage.kind === 'delete' ? 'loss' : 'strong', opacity })
+    : labelShape(text, anchor, { fontSize, tone, opacity })
+}
 
-  // First choice: in the follower's row, between its entries and its state machine.
+/** Places the longest wording that fits between the follower's entries and its state machine, if any does. */
+function placeInRow(layout: LogsLayout, note: Note): Shape[] {
+  const { frame, columns, options, fontSize } = layout
+  const { kind, follower, index, record } = note.stage
+  const row = rowOf(layout, follower)
   const { lastIndex } = frame.servers[follower - 1] as ServerViewModel
+  const isLogScrolledOut = lastIndex !== 0 && lastIndex < columns.firstVisibleIndex
+  // The arrow to the state machine, or the note about a log that has scrolled out, takes the rest of the row.
+  if (kind === 'apply' || isLogScrolledOut) return []
   const lastDeletedIndex = findRemoval(record)?.entries.at(-1)?.index ?? 0
   const lastDrawnIndex = Math.max(lastIndex, index, lastDeletedIndex)
   const [, afterEntries] = anchorsBeside(cellBox(layout, row, lastDrawnIndex), fontSize)
-  const isLogScrolledOut = lastIndex !== 0 && lastIndex < columns.firstVisibleIndex
-  // The arrow to the state machine, or the note about a log that has scrolled out, takes the rest of the row.
-  const isRowFree = kind !== 'apply' && !isLogScrolledOut
   const maxX = columns.stateMachines?.x ?? options.width
   const maxHeight = row.height + row.above.height + row.below.height
-  const fitsInRow = ({ box }: { box: Box }) =>
-    box.x >= columns.left && rightOf(box) <= maxX && box.height <= maxHeight
-  const inRow = isRowFree ? texts.map((text) => build(text, afterEntries)).filter(fitsInRow) : []
+  const fitting = note.texts
+    .map((text) => buildNote(layout, note, text, afterEntries))
+    .filter(({ box }) => box.x >= columns.left && rightOf(box) <= maxX && box.height <= maxHeight)
+  // A deletion's shortest wording, “erased”, gives no reason, so a longer one below the rows is better.
+  if (kind === 'delete' && fitting.length === 1 && placeBelowRows(layout, [note]).length > 0) return []
+  return fitting.slice(0, 1).map((shape) => keepInside(shape, options))
+}
 
-  // Second choice: on the line below the rows, if the pane has one. There, a note should name its server. The
-  // longer wordings for a deletion already do.
-  const x = centerOf(cellBox(layout, row, index)).x
-  const textsWithServer =
-    kind === 'delete'
-      ? texts
-      : texts.map((text) => t('{server}: {text}', { server: formatServerName(follower), text }))
-  const belowRows = (
-    tallyY === null ? [] : textsWithServer.map((text) => build(text, { x, y: tallyY }))
-  ).filter(({ box }) => box.width < options.width)
-
-  // A deletion's shortest wording, “erased”, gives no reason. If only that fits in the row, the order is reversed.
-  const fitsOnlyShortest = inRow.length === 1
-  const prefersBelowRows = kind === 'delete' && fitsOnlyShortest
-  return (prefersBelowRows ? [...belowRows, ...inRow] : [...inRow, ...belowRows])
-    .slice(0, 1)
-    .map((shape) => keepInside(shape, options))
+/**
+ * Places the most visible of some notes on the line below the rows, if that is free. There it names its server, and
+ * those of the other notes that have a wording in common with it.
+ */
+function placeBelowRows(layout: LogsLayout, notes: readonly Note[]): Shape[] {
+  const { options, tallyY } = layout
+  const note = greatest(notes, ({ stage }) => stage.opacity)
+  if (note === undefined || tallyY === null || hasSubjectCount(layout)) return []
+  const { kind, follower, index } = note.stage
+  const alike = notes.filter(
+    (other) => other === note || (other.stage.opacity > 1 / 2 && other.texts.at(-1) === note.texts.at(-1)),
+  )
+  const server = formatServerIdRanges(alike.map(({ stage }) => stage.follower).sort((a, b) => a - b))
+  const x = centerOf(cellBox(layout, rowOf(layout, follower), index)).x
+  return (
+    note.texts
+      .filter((text) => alike.every(({ texts }) => texts.includes(text)))
+      // The longer wordings for a deletion already name the server.
+      .map((text) => (kind === 'delete' ? text : t('{server}: {text}', { server, text })))
+      .map((text) => buildNote(layout, note, text, { x, y: tallyY }))
+      .filter(({ box }) => box.width < options.width)
+      .slice(0, 1)
+      .map((shape) => keepInside(shape, options))
+  )
 }

@@ -75,7 +75,7 @@ export function buildApplyArrow(layout: LogsLayout, server: ServerViewModel): Sh
   if (columns.stateMachines === null || change === undefined || server.state === 'down') return []
   const { record, index } = change
   // If the same event also erases entries, the user should look at those instead.
-  if (layout.erasures.some((erasure) => erasure.record.event === record.event)) return []
+  if (layout.losses.some((loss) => loss.record.event === record.event)) return []
   const opacity = getArrowOpacity(layout, server, change)
 
   const cell = cellBox(layout, rowOf(layout, server.id), index)

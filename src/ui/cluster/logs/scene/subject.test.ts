@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { type HighlightTarget, highlightEntry, highlightServers } from '#core/scenario/step.ts'
 import { getStepSubject } from '../../scene/subject.ts'
-import { buildRunScene, libraryRun, listMoments, watchScenes } from '../testing/logs-runs.ts'
+import { buildRunScene, libraryRun, listMoments, listStageNotes, watchScenes } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'
 
 const about = (targets: readonly HighlightTarget[]) => ({
@@ -18,9 +18,14 @@ test.for([
 
 test('only the erased entries of the subject are shown, and they do not time out', () => {
   const run = libraryRun('figure-7')
-  const read = ({ erasures }: LogsScene) => erasures.map(({ server }) => server)
-  expect(watchScenes(run, read).at(-1)).not.toContain(7)
-  expect(watchScenes(run, read, about(highlightServers(7)))).toEqual([[], [7]])
+  const read = (scene: LogsScene) =>
+    listStageNotes(scene).join().includes('replaced') ? scene.followed : null
+  expect(watchScenes(run, read, about(highlightServers(7)))).toEqual([7])
+  const end = listMoments(run).at(-1) ?? expect.unreachable()
+  const isStruck = (options = {}) =>
+    buildRunScene(run, end, options).stageMarks.some((shape) => shape.kind === 'entry' && shape.term === 7)
+  expect(isStruck()).toBe(false)
+  expect(isStruck(about(highlightServers(5)))).toBe(true)
 })
 
 test('a step about an entry counts only its copies, and keeps the count that committed it', () => {
@@ -37,16 +42,15 @@ test('a step about an entry counts only its copies, and keeps the count that com
 test('a refusal stays in a step about its follower, however long the leader takes to try again', () => {
   const run = libraryRun('figure-7')
   for (const moment of listMoments(run)) {
-    if (buildRunScene(run, moment).check?.matches !== false) continue
+    if (!listStageNotes(buildRunScene(run, moment)).join().includes('has term')) continue
     const later = {
       ...moment,
       ageOf: (record: { event: number; at: number }) => moment.ageOf(record) + 60_000,
     }
-    expect(buildRunScene(run, later).check).toBeNull()
-    expect(buildRunScene(run, later, about(highlightServers(7))).check).toMatchObject({
-      server: 7,
-      matches: false,
-    })
+    expect(listStageNotes(buildRunScene(run, later))).toEqual([])
+    expect(listStageNotes(buildRunScene(run, later, about(highlightServers(7))))).toEqual([
+      'S7: S1 has term 6 at index 10, not 3',
+    ])
     return
   }
   expect.fail('no request is refused')

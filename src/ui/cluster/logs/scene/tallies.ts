@@ -17,10 +17,10 @@ import { formatCompactConfiguration } from '../../selectors/members.ts'
 import { getLastIndexOnDisk } from '../../selectors/storage.ts'
 import { columnOpacity } from './columns.ts'
 import { type CopyCount, findCommittedEntry, listCopyCounts } from './copy-counts.ts'
-import { sumFocus } from './lanes.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'
 import { type Anchor, formatEntryLabel, rectShape, type Shape, tallyShape, textShape } from './shapes.ts'
+import { sumFocus } from './transfers.ts'
 
 /** The space after a label and after each tally, in ems. */
 const GAP_EM = 0.6
@@ -268,20 +268,20 @@ function buildGroup(
   return [textShape(label, anchor, { fontSize, style, opacity }), ...tallies]
 }
 
-/** Shades the column that a tally counts. The shading is invisible during a log repair or without indexes. */
+/** Shades the column that a tally counts. The shading is invisible during a snapshot's transfer or without indexes. */
 export function buildColumnBand(
   layout: LogsLayout,
   { index, opacity }: Pick<CopyCount, 'index' | 'opacity'>,
 ): Shape {
-  const { columns, rows, repairs, headingY, fontSize } = layout
+  const { columns, rows, transfers, headingY, fontSize } = layout
   const baseOpacity = hasNumbers(layout.options) ? opacity : 0
   const y = headingY - BAND_HEADROOM_EM * fontSize
   const bottom = Math.max(...rows.map(({ below }) => below.y + below.height))
   const cell = cellBox(layout, { y, height: bottom - y }, index)
   const margin = (columns.pitch - columns.cellWidth) / 2
   const box = { ...cell, x: cell.x - margin, width: columns.pitch }
-  const fadeForRepairs = 1 - sumFocus(repairs)
+  const fadeForTransfers = 1 - sumFocus(transfers)
   return rectShape('column', box, {
-    opacity: baseOpacity * fadeForRepairs * columnOpacity(columns, index),
+    opacity: baseOpacity * fadeForTransfers * columnOpacity(columns, index),
   })
 }

@@ -9,13 +9,13 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { getTransitionOf, isStageCurrent, type ShownStage } from '#engine/client/playback/moment.ts'
-import type { Telling } from '#engine/client/schedule/schedule.ts'
 import { smoothstep } from '../../scene/geometry.ts'
 import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { messageProgressFraction } from '../../selectors/messages.ts'
 import { createSkipTest, type SkipTest } from '../../selectors/skipped-commands.ts'
 import type { LogsSceneOptions } from './options.ts'
 import { type LogStageInView, type StageInView, toLogStage } from './stages.ts'
+import { listWholeEventStages } from './whole-events.ts'
 
 /** How long rows and columns take to move, and marks to fade, in milliseconds of viewing time. */
 export const EASE_MS = 450
@@ -47,7 +47,7 @@ export class SceneTiming {
   readonly isSkipped: SkipTest
   /** The servers, entries and messages that the picture emphasizes. */
   readonly subject: PictureSubject
-  /** The stage that the caption describes, followed by the previous stage while that fades out. */
+  /** Latest first: the stage that the caption describes and the one that is fading, or those of whole events. */
   readonly stages: readonly StageInView[]
   /** The `stages` that set two logs side by side. */
   readonly logStages: readonly LogStageInView[]
@@ -57,7 +57,6 @@ export class SceneTiming {
    * So read it only after the whole picture has been built.
    */
   steadyMs = Infinity
-  readonly unit: Telling['unit']
   readonly request: PlaybackMoment['request']
   readonly findRepairOf: PlaybackMoment['findRepairOf']
   private readonly moment: PlaybackMoment
@@ -66,11 +65,10 @@ export class SceneTiming {
 
   constructor(
     moment: PlaybackMoment,
-    options: Pick<LogsSceneOptions, 'reducedMotion' | 'isAtRest' | 'subject'>,
+    options: Pick<LogsSceneOptions, 'reducedMotion' | 'isAtRest' | 'subject' | 'selected' | 'omitted'>,
   ) {
     const { reducedMotion = false, isAtRest = false, subject = NO_SUBJECT } = options
     this.moment = moment
-    this.unit = moment.schedule.telling.unit
     this.request = moment.request
     this.findRepairOf = moment.findRepairOf
     this.subject = subject
@@ -78,7 +76,7 @@ export class SceneTiming {
     this.isAtRest = isAtRest
     this.skipsAnimations = reducedMotion || isAtRest
     this.facts = moment.facts.slice(-MAX_RECENT_FACTS)
-    this.stages = moment.stages
+    const told = moment.stages
       .map(({ kind, facts, ageMs, lifetimeMs }) => {
         const fadedIn = this.rise(ageMs)
         // Fading out follows the same curve, and begins when the stage's lifetime ends.
@@ -87,6 +85,15 @@ export class SceneTiming {
       })
       // A stage that begins at this very moment is kept, although it has not faded in yet.
       .filter(({ opacity }, i) => opacity > 0 || moment.stages[i]?.ageMs === 0)
+    const { telling, story } = moment.schedule
+    // Right after a switch to whole events, the last stages that were told are still in view.
+    const lastToldEvent = moment.stages[0]?.event ?? -Infinity
+    const ofWholeEvents = (telling.unit === 'event' ? listWholeEventStages(this, story, options) : []).filter(
+      ({ facts, opacity }) =>
+        facts.every(({ event }) => event > lastToldEvent) &&
+        (opacity > 0 || facts.some((record) => moment.ageOf(record) === 0 && !this.skipsAnimations)),
+    )
+    this.stages = [...ofWholeEvents, ...told]
     this.logStages = this.stages.flatMap((stage) => toLogStage(stage, moment) ?? [])
   }
 
@@ -185,6 +192,17 @@ export class SceneTiming {
     const { isChosenByLesson, servers, entries } = this.subject
     const isEntry = entries.some((entry) => (entry.server ?? server) === server && entry.index === index)
     return isChosenByLesson && (isEntry || servers.some((id) => id === server))
+  }
+
+  /** Whether a lesson's step names a server, one of its entries, or a link or message to it. True if it names nothing. */
+  isAboutLogOf(server: number): boolean {
+    const { entries, links, messages } = this.subject
+    return (
+      !this.isLeftOut({ server }) ||
+      entries.some((entry) => entry.server === server) ||
+      links.some(({ from, to }) => from === server || to === server) ||
+      messages.some(({ to }) => to === server)
+    )
   }
 
   /** Whether to hide the marks on a server or entry, because a lesson's author chose to emphasize others. */

@@ -132,3 +132,7 @@ export function watchScenes<T>(
   }
   return seen
 }
+
+/** Lists the visible notes of a repair's stages. */
+export const listStageNotes = ({ stageMarks }: LogsScene): string[] =>
+  stageMarks.flatMap((shape) => ('text' in shape && shape.opacity > 0 ? shape.text : []))

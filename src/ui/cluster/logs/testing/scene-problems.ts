@@ -95,11 +95,8 @@ export function findDroppedValues({ rows }: LogsScene): string[] {
   })
 }
 
-/**
- * Finds the shaded bands that hold nothing but their row. A stage shades just its follower's row, so there a band
- * is empty only if it extends to a lane beside the row.
- */
-export function findEmptyBands(scene: LogsScene, { isStage }: { readonly isStage: boolean }): string[] {
+/** Finds the shaded bands that extend to an empty gutter beside their row. A stage shades just its follower's row. */
+export function findEmptyBands(scene: LogsScene): string[] {
   const contents = listShapes(scene).flatMap((shape) =>
     shape.kind === 'path' || shape.opacity === 0 || nameOf(shape) === 'card' || nameOf(shape) === 'column'
       ? []
@@ -111,7 +108,7 @@ export function findEmptyBands(scene: LogsScene, { isStage }: { readonly isStage
     )
     if (band?.kind !== 'rect' || band.opacity < 1) return []
     const isCenteredOnRow = Math.abs(band.box.y + band.box.height / 2 - (nameBox.y + nameBox.height / 2)) < 1
-    if (isStage && isCenteredOnRow) return []
+    if (isCenteredOnRow) return []
     const row = { ...nameBox, width: scene.width }
     const isUsed = contents.some((box) => boxesOverlap(box, band.box) && !boxesOverlap(inflate(box, -1), row))
     return isUsed ? [] : [`the band of S${server.id} is empty`]

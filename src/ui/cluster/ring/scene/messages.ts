@@ -10,8 +10,9 @@ import { isServer } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import { listRepairLanes } from '../../logs/scene/lanes.ts'
+import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
+import { listTransfers } from '../../logs/scene/transfers.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
   type Box,
@@ -121,7 +122,7 @@ const DOT_SIZE_EM = 0.6
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
   const ranked = rankMessages(moment, options.subject)
   const labeled = labelMessages(ranked, moment)
-  const focused = focusOnRepair(labeled, moment, options)
+  const focused = focusOnTransfer(labeled, moment, options)
   const placed = placeInOrder(focused, moment, options)
   return fadeCoveredShapes(placed, options.space)
 }
@@ -172,24 +173,24 @@ const getLabels = memoizeByObject<InFlightMessage, Label[], MessageContext & { e
 )
 
 /**
- * While the picture of the logs shows the repair of one follower's log, shrinks the messages that are not to
+ * While the picture of the logs shows a snapshot on its way to a follower, shrinks the messages that are not to
  * or from that follower to plain shapes. Client messages and more important ones, such as votes, keep their words.
  */
-function focusOnRepair(
+function focusOnTransfer(
   messages: readonly LabeledMessage[],
   moment: PlaybackMoment,
   { reducedMotion, selected, subject: { caption } }: Options,
 ): readonly LabeledMessage[] {
   // A greater rank means a less important message.
   const canShrink = ({ rank, labels }: LabeledMessage) => rank > MESSAGE_RANK.client && labels.length > 1
-  // Searching for repairs is skipped if nothing could shrink, as in most animation frames.
+  // Searching for transfers is skipped if nothing could shrink, as in most animation frames.
   if (!messages.some(canShrink)) return messages
   const timing = new SceneTiming(moment, { reducedMotion, subject: { ...NO_SUBJECT, caption } })
-  const [repair] = listRepairLanes(moment.frame, timing, selected)
-  if (repair === undefined) return messages
+  const [transfer] = listTransfers(moment.frame, timing, selected)
+  if (transfer === undefined) return messages
   return messages.map((message) => {
     const { from, to } = message.flight.message
-    const isElsewhere = from !== repair.server && to !== repair.server
+    const isElsewhere = from !== transfer.server && to !== transfer.server
     return isElsewhere && canShrink(message)
       ? { ...message, labels: onlyPlainShape(message.labels) }
       : message

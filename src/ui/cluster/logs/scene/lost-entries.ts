@@ -1,5 +1,5 @@
-// Draws the entries that were erased from a server's log. They slide out of the row into the space beside it,
-// struck through, with a note that says why they went. `erasures.ts` decides which of them are shown.
+// Draws the entries that a server has lost. They slide out of the row into the space beside it, struck through, with a
+// note that says why they went. `losses.ts` decides which of them are shown.
 
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -8,25 +8,25 @@ import { formatServerName } from '../../../components/format.ts'
 import { type Box, enclose } from '../../scene/geometry.ts'
 import { formatServerIdRanges } from '../../selectors/members.ts'
 import { columnOpacity, isInView } from './columns.ts'
-import { type Erasure, leavesUpward, PUSH_PHASE } from './erasures.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { type Loss, leavesUpward, PUSH_PHASE } from './losses.ts'
 import { entryShape, type Shape, textBeside } from './shapes.ts'
 import type { Phase } from './timing.ts'
 
-/** The part of the erasure's animation in which the notes appear. */
+/** The part of the loss's animation in which the notes appear. */
 const LABEL_PHASE: Phase = [0.7, 1]
 
-/** Builds the shapes of one erasure: its entries at their full size, and the notes that fit beside them. */
-export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[] {
+/** Builds the shapes of one loss: its entries at their full size, and the notes that fit beside them. */
+export function buildLostEntries(layout: LogsLayout, loss: Loss): Shape[] {
   const { columns, timing, options, fontSize } = layout
-  const { server, leader, record } = erasure
+  const { server, leader, record } = loss
   // From 0 to 1 as the entries slide out of the row.
   const pushProgress = timing.transitionOf(record, PUSH_PHASE)
   const { y, height, pitch } = rowOf(layout, server)
-  const band = { y: y + (leavesUpward(erasure) ? -pushProgress : pushProgress) * pitch, height }
-  // Later, `erasure.opacity` falls from 1 to 0. The entries are gone by 1/2, and `gutters.ts` then closes their space.
-  const entriesOpacity = Math.max(0, 2 * erasure.opacity - 1)
-  const visible = erasure.entries.filter(({ index }) => isInView(columns, index))
+  const band = { y: y + (leavesUpward(loss) ? -pushProgress : pushProgress) * pitch, height }
+  // Later, `loss.opacity` falls from 1 to 0. The entries are gone by 1/2, and `gutters.ts` then closes their space.
+  const entriesOpacity = Math.max(0, 2 * loss.opacity - 1)
+  const visible = loss.entries.filter(({ index }) => isInView(columns, index))
   if (visible.length === 0) return []
   const entries = visible.flatMap((entry) => {
     const placement = { box: cellBox(layout, band, entry.index), hasLabel: columns.hasLabels }
@@ -42,11 +42,11 @@ export function buildErasedEntries(layout: LogsLayout, erasure: Erasure): Shape[
   const placeBeside = (texts: readonly string[], shapes: readonly { box: Box }[]) =>
     textBeside(texts, enclose(shapes.map(({ box }) => box)), options, { fontSize, style: 'loss', opacity })
   const withReason = [...entries, ...placeBeside(describeErasure(server, record), entries)]
-  return [...withReason, ...placeBeside(describeCrowdedOut(erasure), withReason)]
+  return [...withReason, ...placeBeside(describeCrowdedOut(loss), withReason)]
 }
 
 /** Returns wordings that name the other servers whose erased entries do not fit, longest first. */
-function describeCrowdedOut({ crowdedOut }: Erasure): string[] {
+function describeCrowdedOut({ crowdedOut }: Loss): string[] {
   const servers = formatServerIdRanges(crowdedOut.toSorted((a, b) => a - b))
   return crowdedOut.length === 0 ? [] : [t('also from {servers}', { servers }), `+${servers}`]
 }
