@@ -5,7 +5,7 @@ import { t } from '#core/i18n/translate.ts'
 import { formatNodeList } from './sentence.ts'
 
 /** Directed links without repeats, each as `[from, to]`. */
-type Links = readonly (readonly [ServerId, ServerId])[]
+export type Links = readonly (readonly [ServerId, ServerId])[]
 
 /** The most links that a caption names. A longer list is replaced by a count. */
 const MAX_LISTED_LINKS = 6
@@ -27,6 +27,25 @@ export function formatLinkList(links: Links): string {
         count: names.length,
         servers: formatNodeList(sort(new Set(links.flat()))),
       })
+}
+
+/**
+ * Names some links in a noun phrase, such as `the link from S1 to S2`, `S3’s links with S1 and S2`, or else
+ * `several links (S1 ↔ S2 and S3 → S4)`. There must be at least one.
+ */
+export function describeLinks(links: Links): string {
+  const groups = findLinkedGroups(links)
+  const [few = [], many = []] = sort([groups?.servers ?? [], groups?.peers ?? []], (ids) => ids.length)
+  if (groups === null || few.length > 1) return t('several links ({links})', { links: formatLinkList(links) })
+  const ends = { senders: formatNodeList(groups.servers), recipients: formatNodeList(groups.peers) }
+  if (!groups.isTwoWay)
+    return t('the {count, plural, one {link} other {links}} from {senders} to {recipients}', {
+      ...ends,
+      count: many.length,
+    })
+  return many.length === 1
+    ? t('the link between {servers}', { servers: formatNodeList(sort([...few, ...many])) })
+    : t('{server}’s links with {peers}', { server: formatNodeList(few), peers: formatNodeList(many) })
 }
 
 /** Two groups of servers, with a link from each of `servers` to each of `peers`. */

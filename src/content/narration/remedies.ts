@@ -9,6 +9,8 @@ const MICROS_PER_MS = 1000
 export type Remedy =
   | { readonly kind: 'restart' | 'resume' | 'resetClocks'; readonly servers: readonly ServerId[] }
   | { readonly kind: 'heal' | 'stopLoss' | 'usePreVote' }
+  /** Heartbeats should be `interval` µs apart. */
+  | { readonly kind: 'shortenHeartbeats'; readonly interval: number }
   /** Election timeouts should range from `timeout` to `longestTimeout`, in µs. */
   | { readonly kind: 'raiseTimeouts'; readonly timeout: number; readonly longestTimeout: number }
 
@@ -37,6 +39,10 @@ function formatRemedy(remedy: Remedy): string {
       return t('setting the loss to 0%')
     case 'usePreVote':
       return t('turning on PreVote')
+    case 'shortenHeartbeats':
+      return t('sending heartbeats every {interval} ms', {
+        interval: String(remedy.interval / MICROS_PER_MS),
+      })
     case 'raiseTimeouts':
       return t('using election timeouts of {min} to {max} ms', {
         min: String(remedy.timeout / MICROS_PER_MS),

@@ -486,6 +486,7 @@ export type EventClaimId =
   | 'linksAreCutBothWays'
   | 'linksCarryMessages'
   | 'linksCarryMessagesBothWays'
+  | 'linksChanged'
   | 'linksWereSet'
   | 'linkWasRestoredBothWays'
   | 'serversCrashed'

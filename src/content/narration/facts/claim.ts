@@ -19,7 +19,7 @@ import type { MissingCommittedEntries } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { formatCommandList } from '../command-list.ts'
 import { describeLostWrite } from '../forced-configuration.ts'
-import { formatLinkList } from '../link-list.ts'
+import { describeLinks, formatLinkList } from '../link-list.ts'
 import { describeMessageKind } from '../messages.ts'
 import type { OpeningClaimId } from '../opening.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
@@ -182,6 +182,7 @@ const VALUE_FORMATS = {
 
   // The network and the state of the cluster
   groups: formatPartitionGroups,
+  links: describeLinks,
   cutLinks: formatLinkList,
   restoredLinks: formatLinkList,
   remedies: formatRemedies,
@@ -197,7 +198,6 @@ const VALUE_FORMATS = {
   timeLeft: (micros: number) => formatDurationSetting(100 * Math.round(micros / 100)),
   delay: formatDurationSetting,
   timeout: formatDurationSetting,
-  longestTimeout: formatDurationSetting,
   latency: (latency: number) => formatSiteLatency(latency as Micros),
   reverseLatency: (latency: number) => formatSiteLatency(latency as Micros),
   rate: formatClockRate,

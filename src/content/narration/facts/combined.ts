@@ -35,6 +35,7 @@ export const COMBINED_FACT_FORMATTERS: FactFormatters<CombinedFact['kind']> = {
     const statement = listLinks(fact)
     return headline === null ? { statement } : { summary: [headline], statement }
   },
+  LinksChanged: (fact) => ({ statement: describeChangedLinks(fact) }),
   LinkChangedBothWays: describeLinkSettingsChange,
 }
 
@@ -130,6 +131,17 @@ function listLinks({ cut: cutLinks, restored: restoredLinks }: FactOfKind<'Links
     cutLinks,
     restoredLinks,
   })
+}
+
+function describeChangedLinks({ links, settings }: FactOfKind<'LinksChanged'>): Claim {
+  if (settings === undefined)
+    return claim('linksChanged', 'The <b>settings of {links}</b> were changed.', { links })
+  return isOnlyFixedLatency(settings)
+    ? claim('linksChanged', 'The <b>latency of {links}</b> was set to {latency}.', {
+        links,
+        latency: settings.latencyMin,
+      })
+    : claim('linksChanged', 'The <b>settings of {links}</b> were changed: {settings}.', { links, settings })
 }
 
 /**

@@ -205,8 +205,8 @@ function summarizeRefusals(
 ): readonly Claim[] {
   const values = { servers, candidate }
   const reasons = {
-    LogBehind: claim('wasMoreUpToDate', 'Their logs are more up-to-date.', values),
-    LogShorter: claim('hasLongerLog', 'Their logs are longer.', values),
+    LogBehind: claim('wasMoreUpToDate', 'Their logs are more up-to-date than {candidate}’s.', values),
+    LogShorter: claim('hasLongerLog', 'Their logs are longer than {candidate}’s.', values),
     AlreadyVoted: claim('groupHadVoted', 'They already voted.', values),
     StaleTerm: claim('groupHadLaterTerm', 'They are in a later term.', values),
     HearsLeader: claim('groupHeardLeader', 'They believe that there is still a leader.', values),

@@ -3,7 +3,7 @@ import { type Configuration, isLearner, listLearners } from '#core/raft/model/co
 import type { MembershipFact } from '#core/raft/model/membership-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { type Claim, claim, remark } from './claim.ts'
-import type { FactDescription, FactFormatters, Reason } from './fact-description.ts'
+import { type FactDescription, type FactFormatters, type Reason, simpleReason } from './fact-description.ts'
 
 /** Formatters for cluster membership changes (Raft §6, Thesis ch. 4). */
 export const MEMBERSHIP_FACT_FORMATTERS: FactFormatters<MembershipFact['kind']> = {
@@ -177,10 +177,7 @@ const POSTPONED_CHANGE_REASONS: Readonly<Record<FactOfKind<'ChangeHeld'>['why'],
     claim('changeAwaitsCatchUp', 'It is waiting for new servers to catch up.'),
     claim('changeAwaitsCatchUp', 'The previous change is waiting for new servers to catch up.'),
   ],
-  AnotherChange: [
-    claim('changeIsUnderWay', 'Changes are made one at a time.'),
-    claim('changeIsUnderWay', 'The previous change is not committed yet.'),
-  ],
+  AnotherChange: simpleReason(claim('changeIsUnderWay', 'The previous change is not committed yet.')),
   NoOwnEntry: [
     claim('hasNoOwnCommit', 'It must commit an entry first.'),
     claim('hasNoOwnCommit', 'It has not yet committed an entry from its own term.'),

@@ -33,7 +33,6 @@ export const ADVICE_MESSAGES = {
   stopLossToSettle: msg('Set the loss to 0% to end this.'),
   usePreVoteToSettle: msg('Turn on PreVote to end this.'),
   resetClockToSettle: msg('Set its speed to 100% to end this.'),
-  raiseTimeoutsToSettle: msg('Try election timeouts of {timeout} to {longestTimeout}.'),
   remediesToSettle: msg('Try {remedies}.'),
 }
 
@@ -71,7 +70,7 @@ export const STATE_MESSAGES = {
   majorityRemains: msg('A majority is still running.'),
   networkIsSlow: msg('The network’s latency is up to {delay}.'),
   networkReorders: msg('The network delays some messages, so others can overtake them.'),
-  linkIsSlow: msg('The latency from {sender} to {recipient} is up to {delay}.'),
+  linksAreSlow: msg('The latency of {links} is up to {delay}.'),
   linkStaysCut: msg('The link between {servers} is cut.'),
   disksAreSlow: msg('A disk write takes {delay}.'),
   diskIsSlow: msg('A disk write on {server} takes {delay}.'),
@@ -82,6 +81,7 @@ export const STATE_MESSAGES = {
   // How the logs differ
   stillCopying: msg('{leader} is still copying entries to its followers.'),
   awaitsNewServers: msg('{leader} is waiting for {servers} to catch up.'),
+  mustPostponeChange: msg('{server} must postpone {command}, because its previous change is not committed.'),
   logsDiffer: msg('The log on {servers} differs from {server}’s.'),
   lackEntries: msg('{servers} {count, plural, one {is} other {are}} missing entries.'),
   lackCommands: msg('{servers} {count, plural, one {lacks} other {lack}} {commands}.'),
@@ -141,7 +141,7 @@ export const STATE_MESSAGES = {
     '{server} cannot hear {servers}, because {count, plural, one {the link is} other {those links are}} cut.',
   ),
   networkLoses: msg('The network loses {percent}% of messages.'),
-  linkLoses: msg('The link from {sender} to {recipient} loses {percent}% of messages.'),
+  linksLose: msg('Message loss is {percent}% on {links}.'),
   latencyNearTimeout: msg('A message can take {delay}, and a timer can run out in {timeout}.'),
   diskNearTimeout: msg('A disk write on {server} takes {delay}, and a timer can run out in {timeout}.'),
   intervalNearTimeout: msg('Heartbeats are {delay} apart, and a timer can run out in {timeout}.'),

@@ -114,13 +114,16 @@ export function explainVoteRefusal({
     }
     case 'LogBehind':
       return [
-        claim('wasMoreUpToDate', 'Its log is more up-to-date.'),
+        claim('wasMoreUpToDate', '{server}’s log is more up-to-date than {candidate}’s.', {
+          server,
+          candidate,
+        }),
         explainLogBehind(why, server, candidate),
       ]
     // Only the bug that compares logs by length alone refuses a vote for this reason.
     case 'LogShorter':
       return [
-        claim('hasLongerLog', 'Its log is longer.'),
+        claim('hasLongerLog', '{server}’s log is longer than {candidate}’s.', { server, candidate }),
         claim('hasLongerLog', '{server}’s log is longer ({length} entries vs. {candidateLength}).', {
           server,
           length: why.voterLast.index,

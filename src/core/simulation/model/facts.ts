@@ -144,6 +144,13 @@ export type CombinedFact =
       readonly cut: readonly (readonly [ServerId, ServerId])[]
       readonly restored: readonly (readonly [ServerId, ServerId])[]
     }
+  /** The links of more than one pair of servers were given settings. Each is `[from, to]`, in ID order. */
+  | {
+      readonly kind: 'LinksChanged'
+      readonly links: readonly (readonly [ServerId, ServerId])[]
+      /** Absent if they are not the same for all. */
+      readonly settings?: NetworkLinkSettings | null
+    }
   /** Both directions of a link were given settings. */
   | {
       readonly kind: 'LinkChangedBothWays'

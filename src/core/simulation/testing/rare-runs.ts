@@ -113,9 +113,12 @@ export const RARE_RUNS = {
     {},
     ELECT_S1,
     [100, slowLink(1, 2, 25), slowLink(2, 1, 25), slowLink(1, 3, 5), slowLink(3, 1, 5)],
+    [105, slowLink(1, 3, 5), slowLink(3, 1, 5)],
     [110, slowLink(1, 2, 20), slowLink(2, 1, 30)],
     [120, resetLink(1, 2), resetLink(2, 1)],
     [130, slowLink(1, 3, 20), resetLink(3, 1)],
+    [140, slowLink(1, 3, 20), slowLink(3, 1, 20), slowLink(2, 3, 20), slowLink(3, 2, 20)],
+    [150, resetLink(1, 3), resetLink(2, 3)],
   ),
   powerCut: shortRun(
     { settings: { diskLatency: millis(5) } },

@@ -14,6 +14,7 @@ import {
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { isServer, type LogIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
+import type { ChangeMembersCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
@@ -38,6 +39,8 @@ type ProblemDetails =
   | { readonly kind: 'StuckRead' }
   /** This leader cannot get its last entry, at `index`, onto the disks of a majority (§5.3). */
   | { readonly kind: 'StuckWrite'; readonly index: LogIndex }
+  /** This leader cannot commit its configuration, and so cannot start the next change, `command` (Thesis §4.1). */
+  | { readonly kind: 'PostponedChange'; readonly command: ChangeMembersCommand }
   /** This leader is still copying entries to the followers that it reaches, or waiting for their replies (§5.3). */
   | { readonly kind: 'Copying' }
   /** These followers keep entries beyond the leader's last, because none of its entries conflicts with them (§5.3). */
@@ -128,6 +131,7 @@ function listLeaderProblems(frame: Frame): Problem[] {
     { kind: 'RivalLeaders', servers: leaders.length > 1 ? cutOff : [], isLasting: true },
     { kind: 'UnheardLeader', servers: cutOff.filter(reachesEveryone), isLasting: true },
     { kind: 'StuckRead', servers: cutOff.filter(hasPendingReads), isLasting: true },
+    ...cutOff.flatMap((leader) => findPostponedChange(leader, frame) ?? []),
     ...leaders
       .filter((leader) => hasStuckWrite(frame, leader))
       .map(
@@ -139,6 +143,19 @@ function listLeaderProblems(frame: Frame): Problem[] {
         }),
       ),
   ]
+}
+
+/** Finds a change that the user asks for beyond a leader's uncommitted configuration. */
+function findPostponedChange(leader: ServerViewModel, { clients: [client] }: Frame): Problem | null {
+  const { voters, next, index } = leader.members
+  const willVote = (id: ServerId) => (next ?? voters).includes(id)
+  const command = client?.pending
+    .map((operation) => operation.command)
+    .filter((other) => other.kind === 'ChangeMembers')
+    .find(({ add, remove }) => !add.every(willVote) || remove.some(willVote))
+  return command && index > leader.commitIndex
+    ? { kind: 'PostponedChange', servers: [leader], command, isLasting: true }
+    : null
 }
 
 /** Lists what remains although a leader reaches a majority. */

@@ -27,6 +27,9 @@ function deservesRest(problem: Problem, { leader, members }: ClusterDiagnosis): 
     case 'StrayEntries':
     case 'OlderEntries':
       return false
+    // Each postponement has a beat.
+    case 'PostponedChange':
+      return false
     // Without a leader, these two go without saying. A removed server is no loss, and giving up has a beat.
     case 'FutileElections':
       return hasLeader && problem.servers.some((server) => members.includes(server))

@@ -23,7 +23,25 @@ test.each([
   ['linkIsSetBothWays', 100, { kind: 'LinkSetBothWays', from: 1, to: 2, cut: 'both' }],
   ['linkIsSetBothWays', 110, { kind: 'LinkSetBothWays', from: 1, to: 2, cut: 'none' }],
   ['linkIsSetBothWays', 120, { kind: 'LinkSetBothWays', from: 2, to: 1, cut: 'forward' }],
-  ['linkLatencyIsSetBothWays', 100, { kind: 'LinkChangedBothWays', to: 3, settings: { latencyMin: 5000 } }],
+  [
+    'linkLatencyIsSetBothWays',
+    100,
+    {
+      kind: 'LinksChanged',
+      links: [
+        [1, 2],
+        [1, 3],
+        [2, 1],
+        [3, 1],
+      ],
+    },
+  ],
+  [
+    'linkLatencyIsSetBothWays',
+    140,
+    { kind: 'LinksChanged', links: { length: 4 }, settings: { latencyMin: 20_000 } },
+  ],
+  ['linkLatencyIsSetBothWays', 105, { kind: 'LinkChangedBothWays', to: 3, settings: { latencyMin: 5000 } }],
   [
     'linkLatencyIsSetBothWays',
     110,

@@ -3,6 +3,7 @@ import { type FactRecord, isCutOrRestoration } from '#core/simulation/history/re
 import type { CombinedFact, Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 
 type CutOrRestoration = FactOfKind<'LinkCut' | 'LinkRestored'>
+type Link = Pick<CutOrRestoration, 'from' | 'to'>
 
 /** The facts that change many links at once, and so may undo earlier cuts and restorations. */
 const SETS_MANY_LINKS: readonly FactKind[] = [
@@ -46,7 +47,8 @@ function listParts(fact: Fact, records: readonly FactRecord[]): readonly FactRec
   if (isCrashOrRestart(fact))
     return listLastPerServer(records).filter((other) => other.fact.kind === fact.kind)
   if (isCutOrRestoration(fact)) return listLastPerLink(records)
-  if (fact.kind === 'LinkChanged') return listLastPerDirection(fact, records)
+  if (fact.kind === 'LinkChanged')
+    return keepLast(records, (other) => (other.kind === 'LinkChanged' ? toLinkKey(other) : null))
   if (fact.kind === 'TimerEdited') return listEqualTimers(fact, records)
   return []
 }
@@ -67,19 +69,17 @@ const listLastPerServer = (records: readonly FactRecord[]): FactRecord[] =>
 /** Lists the last cut or restoration of each directed link, since the last change to many links at once. */
 function listLastPerLink(records: readonly FactRecord[]): FactRecord[] {
   const lastReset = records.findLastIndex(({ fact }) => SETS_MANY_LINKS.includes(fact.kind))
-  return keepLast(records.slice(lastReset + 1), (fact) =>
-    isCutOrRestoration(fact) && fact.from !== fact.to ? `${fact.from} ${fact.to}` : null,
-  )
+  return keepLast(records.slice(lastReset + 1), (fact) => (isCutOrRestoration(fact) ? toLinkKey(fact) : null))
 }
 
-/** Lists the last change of settings in each direction of one link. */
-function listLastPerDirection(link: FactOfKind<'LinkChanged'>, records: readonly FactRecord[]): FactRecord[] {
-  const ends = [link.from, link.to]
-  return keepLast(records, (fact) => {
-    if (fact.kind !== 'LinkChanged' || fact.from === fact.to) return null
-    return ends.includes(fact.from) && ends.includes(fact.to) ? fact.from : null
-  })
-}
+/** Identifies a directed link. A server has none to itself. */
+const toLinkKey = ({ from, to }: Link): string | null => (from === to ? null : `${from} ${to}`)
+
+const sortLinks = (links: readonly Link[]) =>
+  links.toSorted((a, b) => a.from - b.from || a.to - b.to).map(({ from, to }) => [from, to] as const)
+
+const spansSeveralPairs = (links: readonly Link[]): boolean =>
+  new Set(links.flatMap(({ from, to }) => [from, to])).size > 2
 
 const isCrashOrRestart = (fact: Fact) => fact.kind === 'ServerCrashed' || fact.kind === 'ServerRestarted'
 
@@ -117,12 +117,11 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
     case 'LinkCut':
     case 'LinkRestored':
       return combineCuts(first, facts.filter(isCutOrRestoration))
-    case 'LinkChanged': {
-      const [, opposite] = facts
-      if (opposite?.kind !== 'LinkChanged' || opposite.from !== first.to) return null
-      const reverse = dequal(opposite.settings, first.settings) ? {} : { reverse: opposite.settings }
-      return { ...first, kind: 'LinkChangedBothWays', ...reverse }
-    }
+    case 'LinkChanged':
+      return combineSettings(
+        first,
+        facts.filter((fact) => fact.kind === 'LinkChanged'),
+      )
     default:
       return null
   }
@@ -130,16 +129,23 @@ function combine(facts: readonly Fact[]): CombinedFact | null {
 
 /** Sums up cuts and restorations: as the state of one link if only two servers are involved, or else as lists. */
 function combineCuts(first: CutOrRestoration, facts: readonly CutOrRestoration[]): CombinedFact {
-  const listLinks = (kind: FactKind) =>
-    facts
-      .filter((fact) => fact.kind === kind)
-      .sort((a, b) => a.from - b.from || a.to - b.to)
-      .map(({ from, to }) => [from, to] as const)
-  const ends = new Set(facts.flatMap(({ from, to }) => [from, to]))
-  if (ends.size > 2)
+  const listLinks = (kind: FactKind) => sortLinks(facts.filter((fact) => fact.kind === kind))
+  if (spansSeveralPairs(facts))
     return { kind: 'LinksSet', cut: listLinks('LinkCut'), restored: listLinks('LinkRestored') }
   const cuts = facts.filter((fact) => fact.kind === 'LinkCut')
   const { from, to } = cuts[0] ?? first
   if (cuts.length === 0) return { kind: 'LinkSetBothWays', from, to, cut: 'none' }
   return { kind: 'LinkSetBothWays', from, to, cut: cuts.length === 1 ? 'forward' : 'both' }
+}
+
+/** Sums up new settings: as both directions of one link if only two servers are involved, or else as a list. */
+function combineSettings(
+  first: FactOfKind<'LinkChanged'>,
+  facts: readonly FactOfKind<'LinkChanged'>[],
+): CombinedFact {
+  const { settings } = first
+  const unlike = facts.find((fact) => !dequal(fact.settings, settings))
+  return spansSeveralPairs(facts)
+    ? { kind: 'LinksChanged', links: sortLinks(facts), ...(!unlike && { settings }) }
+    : { ...first, kind: 'LinkChangedBothWays', ...(unlike && { reverse: unlike.settings }) }
 }

@@ -76,6 +76,14 @@ export const WORLD_FACT_SAMPLES = {
     { cut: [[1, 2]], restored: linksOfS3 },
     { cut: [1, 2, 3, 4, 5, 6, 7].map((id) => [id, id + 1] as const), restored: [] },
   ],
+  LinksChanged: [
+    {
+      links: linksOfS3,
+      settings: { latencyMin: 25_000, latencyMax: 25_000, loss: 0, duplicate: 0, reorder: 0 },
+    },
+    { links: linksToS3, settings: null },
+    { links: [[1, 2], ...linksOfS3] },
+  ],
   LinkChangedBothWays: [
     { from: 1, to: 2, settings: null },
     { from: 1, to: 2, settings: slow },

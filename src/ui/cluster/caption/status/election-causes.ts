@@ -1,14 +1,14 @@
 // Words the captions that say why elections happen. The simulation has already diagnosed them.
 
-import { greatest } from 'd3-array'
 import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-obstacles.ts'
 import { compareLogRecency } from '#analysis/queries/cluster.ts'
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { getLongestLatency } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import type { Explanation } from './problem.ts'
-import { areSplitVotesMereChance, chooseTimeouts } from './timing.ts'
+import { type Explanation, nameLinks } from './problem.ts'
+import { suggestTiming } from './remedies.ts'
+import { areSplitVotesMereChance } from './timing.ts'
 
 /**
  * The sentence for each obstacle, by the kind of message that was missed. `Paused` is about the sender, and
@@ -60,12 +60,12 @@ export function describeObstacle({ kind, missed, server, to }: ElectionObstacle)
  * temporary. The sentences whose IDs end in `ToSettle` are remedies.
  */
 export function describeStandingCause(cause: StandingCause, frame: Frame): Explanation | null {
-  // Messages from `from` to `to` were missed. `server` is the leader or the candidate, or else the server that was
+  // Messages from `from` were missed. `server` is the leader or the candidate, or else the server that was
   // removed or whose clock drifts.
-  const { server, from, to, linkSettings } = cause
-  const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency, loss } = frame.settings
-  const needsLongerTimeouts = (finding: Claim): Explanation => ({
-    ...describeRepetition(finding, suggestTimeouts(frame)),
+  const { server, from, linkSettings } = cause
+  const { electionTimeoutMin: timeout, heartbeatInterval, diskLatency } = frame.settings
+  const needsOtherTiming = (finding: Claim): Explanation => ({
+    ...describeRepetition(finding, suggestTiming(frame)),
     lesson: 'timeout-too-short',
   })
   // If timers can run out between two heartbeats, no other remedy would work. That overrides the diagnosed cause.
@@ -74,23 +74,21 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Expla
     case 'Cut':
       return describeCutLink(cause, frame)
     case 'Loss': {
-      const values = { sender: from, recipient: to, percent: linkSettings.loss / PPM_PER_PERCENT }
-      const finding = stateClaim(linkSettings.loss === loss ? 'networkLoses' : 'linkLoses', values)
-      const hasLossStopped = linkSettings.loss === 0
-      return hasLossStopped ? null : describeRepetition(finding, stateClaim('stopLossToSettle'))
+      if (linkSettings.loss === 0) return null
+      return describeRepetition(describeLossRate(linkSettings.loss, frame), stateClaim('stopLossToSettle'))
     }
     case 'InFlight':
-      return needsLongerTimeouts(
+      return needsOtherTiming(
         stateClaim('latencyNearTimeout', { delay: getLongestLatency(linkSettings), timeout }),
       )
     case 'RareHeartbeats':
-      return needsLongerTimeouts(stateClaim('intervalNearTimeout', { delay: heartbeatInterval, timeout }))
+      return needsOtherTiming(stateClaim('intervalNearTimeout', { delay: heartbeatInterval, timeout }))
     case 'Disk': {
       const delay = frame.servers[from - 1]?.diskLatency ?? diskLatency
       const isStalled = frame.servers.some(({ stalledUntil }) => stalledUntil !== null)
       // A stall is temporary, and a disk without latency is no longer the cause.
       if (isStalled || delay === 0) return null
-      return needsLongerTimeouts(stateClaim('diskNearTimeout', { server: from, delay, timeout }))
+      return needsOtherTiming(stateClaim('diskNearTimeout', { server: from, delay, timeout }))
     }
     case 'SplitVote':
       return describeSplitVotes(frame)
@@ -110,13 +108,18 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Expla
   }
 }
 
-/** Says that the network loses messages, or else that its worst link does. Empty if there is no loss. */
-export function describeLoss({ settings, linkOverrides }: Frame): Claim[] {
-  if (settings.loss > 0) return [stateClaim('networkLoses', { percent: settings.loss / PPM_PER_PERCENT })]
-  const worst = greatest(linkOverrides, (link) => link.settings.loss)
-  if (worst === undefined || worst.settings.loss === 0) return []
-  const percent = worst.settings.loss / PPM_PER_PERCENT
-  return [stateClaim('linkLoses', { sender: worst.from, recipient: worst.to, percent })]
+/** Says that the network loses messages, or else that its worst links do. Empty if there is no loss. */
+export function describeLoss(frame: Frame): Claim[] {
+  const loss = frame.settings.loss || Math.max(0, ...frame.linkOverrides.map((link) => link.settings.loss))
+  return loss === 0 ? [] : [describeLossRate(loss, frame)]
+}
+
+/** Says where a loss rate applies, which must be that of the network or of some link. */
+function describeLossRate(loss: number, frame: Frame): Claim {
+  const percent = loss / PPM_PER_PERCENT
+  return loss === frame.settings.loss
+    ? stateClaim('networkLoses', { percent })
+    : stateClaim('linksLose', { ...nameLinks(frame, (link) => link.loss === loss), percent })
 }
 
 const describeRepetition = (finding: Claim, remedy: Claim | null): Explanation => ({
@@ -165,11 +168,6 @@ function describeCutLink(
 }
 
 function describeSplitVotes(frame: Frame): Explanation {
-  const remedy = areSplitVotesMereChance(frame) ? stateClaim('tieWillBreak') : suggestTimeouts(frame)
+  const remedy = areSplitVotesMereChance(frame) ? stateClaim('tieWillBreak') : suggestTiming(frame)
   return { ...describeRepetition(stateClaim('votesKeepSplitting'), remedy), lesson: 'two-ask-at-once' }
-}
-
-function suggestTimeouts(frame: Frame): Claim | null {
-  const timeouts = chooseTimeouts(frame)
-  return timeouts && stateClaim('raiseTimeoutsToSettle', timeouts)
 }

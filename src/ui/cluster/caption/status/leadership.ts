@@ -52,6 +52,7 @@ export function describeLackOfLeader(cluster: Cluster): Explanation {
     findings: [
       ...(paused.length > 0 ? [stateClaim('serversArePaused', nameServers(paused))] : []),
       ...explainLackOfMajority(frame),
+      ...describePostponedChanges(cluster),
       ...describeFutileElections(cluster),
       ...logs.findings,
     ],
@@ -118,3 +119,13 @@ export function describeFutileElections(cluster: Cluster): Claim[] {
   const servers = listServersWith('FutileElections', cluster)
   return servers.length === 0 ? [] : [stateClaim('keepTimingOut', nameServers(servers))]
 }
+
+/** Names the membership changes that a leader without a majority keeps postponing. */
+export const describePostponedChanges = ({ problems, isSound }: Cluster): Claim[] =>
+  problems.flatMap((problem) =>
+    problem.kind === 'PostponedChange' && isSound
+      ? problem.servers.map(({ id }) =>
+          stateClaim('mustPostponeChange', { server: id, command: problem.command }),
+        )
+      : [],
+  )

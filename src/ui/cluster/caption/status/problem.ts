@@ -6,6 +6,7 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { ClusterDiagnosis, Problem } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { EntrySet } from './unsettled.ts'
@@ -83,6 +84,14 @@ export function nameEntrySet({ servers, entries }: EntrySet, frame: Frame) {
   }))
   return { servers, ...nameCommands(commands) }
 }
+
+/** Returns the value of the placeholder `links`, for the links whose own settings meet a condition. */
+export const nameLinks = ({ linkOverrides }: Frame, matches: (settings: NetworkLinkSettings) => boolean) => ({
+  links: linkOverrides
+    .filter(({ settings }) => matches(settings))
+    .sort((a, b) => a.from - b.from || a.to - b.to)
+    .map(({ from, to }) => [from, to] as const),
+})
 
 /** Lists the commands of log entries or of client operations. */
 export const listCommands = (holders: readonly { readonly command: ClientCommand }[]): ClientCommand[] =>

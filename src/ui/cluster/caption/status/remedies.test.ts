@@ -17,6 +17,7 @@ import { completeAdvice } from './remedies.ts'
 
 const fastClock = (server: number): Act => ({ kind: 'SetClock', server, rate: 2000 })
 const loss = (percent: number) => changeSettings({ loss: 10_000 * percent })
+const heartbeats = (ms: number) => changeSettings({ heartbeatInterval: millis(ms) })
 const timeouts = (min: number, max: number) =>
   changeSettings({ electionTimeoutMin: millis(min), electionTimeoutMax: millis(max) })
 
@@ -37,8 +38,11 @@ test.for<[StateClaimId, RegExp, Act[]]>([
   ['stopLossToSettle', /^heal.*loss/, [cut(2, 3)]],
   ['resetClockToSettle', /clock.*S2 and S3/, [fastClock(2), fastClock(3)]],
   ['nextCommandCommits', /loss/, [loss(6)]],
+  // A third of the shortest timeout, rounded down, if that is enough.
+  ['healToRejoin', /heartbeats every 150 ms$/, [timeouts(500, 800), heartbeats(1000)]],
+  ['healToRejoin', /heartbeats every 20 ms$/, [timeouts(60, 90)]],
   // Three heartbeat intervals, the longest timeout so far, and three round trips, each rounded up to 50 ms.
-  ['healToRejoin', /150 to 300/, [timeouts(60, 90)]],
+  ['healToRejoin', /150 to 300/, [timeouts(20, 90)]],
   ['healToRejoin', /450 to 900/, [timeouts(400, 409)]],
   ['healToRejoin', /500 to 1000/, [slowLink(2, 3, 50), disk(3, 30)]],
 ])('%s gives way to the remedies %s', ([id, expected, acts]) => {

@@ -3,10 +3,11 @@ import { type Claim, type ClaimId, stateClaim } from '#content/narration/facts/c
 import type { Remedy } from '#content/narration/remedies.ts'
 import { isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { areTimeoutsTooTight, chooseTimeouts } from './timing.ts'
+import { areTimeoutsTooTight, chooseTimingRemedy } from './timing.ts'
 import { NORMAL_CLOCK_RATE } from './tolerated-faults.ts'
 
-type RemedyKind = Remedy['kind']
+/** `fixTiming` stands for whichever remedy `chooseTimingRemedy` picks. */
+type RemedyKind = Exclude<Remedy['kind'], 'shortenHeartbeats' | 'raiseTimeouts'> | 'fixTiming'
 
 /** The remedies that each piece of advice asks for, by the ID of its sentence. */
 const REMEDIES_BY_ADVICE: Partial<Record<ClaimId, readonly RemedyKind[]>> = {
@@ -21,7 +22,6 @@ const REMEDIES_BY_ADVICE: Partial<Record<ClaimId, readonly RemedyKind[]>> = {
   stopLossToSettle: ['stopLoss'],
   usePreVoteToSettle: ['usePreVote'],
   resetClockToSettle: ['resetClocks'],
-  raiseTimeoutsToSettle: ['raiseTimeouts'],
 }
 
 /** These sentences make predictions that come true only if a leader stays in office. */
@@ -53,6 +53,10 @@ export function completeAdvice(advice: Claim | null, frame: Frame): Claim | null
   const isEnough = needed.every((kind) => asked.includes(kind)) && !mustNameServers(asked, frame)
   return isEnough ? advice : suggestRemedies([...asked, ...needed], frame)
 }
+
+/** Suggests heartbeats or timeouts that suit the network, along with the remedies for any other faults. */
+export const suggestTiming = (frame: Frame): Claim | null =>
+  suggestRemedies(['fixTiming', ...listNeededRemedies(frame)], frame)
 
 /** Keeps advice that depends on a lasting leader, or replaces it with the needed remedies if the leader is at risk. */
 function completePrediction(advice: Claim, frame: Frame): Claim | null {
@@ -99,7 +103,7 @@ function listRemediesForLeader(frame: Frame): RemedyKind[] {
   if (!areCandidatesIgnored && (hasRemovedCandidate(frame) || isRemovalPending(frame)))
     kinds.push('usePreVote')
   if (listWrongClocks(frame).length > 0) kinds.push('resetClocks')
-  if (areTimeoutsTooTight(frame)) kinds.push('raiseTimeouts')
+  if (areTimeoutsTooTight(frame)) kinds.push('fixTiming')
   return kinds
 }
 
@@ -124,8 +128,8 @@ function mustNameServers(asked: readonly RemedyKind[], frame: Frame): boolean {
  * raised enough.
  */
 function suggestRemedies(kinds: readonly RemedyKind[], frame: Frame): Claim | null {
-  const timeouts = chooseTimeouts(frame)
-  if (timeouts === null && kinds.includes('raiseTimeouts')) return null
+  const timing = kinds.includes('fixTiming') ? chooseTimingRemedy(frame) : undefined
+  if (timing === null) return null
   const mostUrgentFirst: Remedy[] = [
     { kind: 'restart', servers: listMembersIn('down', frame) },
     { kind: 'resume', servers: listMembersIn('paused', frame) },
@@ -133,11 +137,11 @@ function suggestRemedies(kinds: readonly RemedyKind[], frame: Frame): Claim | nu
     { kind: 'stopLoss' },
     { kind: 'usePreVote' },
     { kind: 'resetClocks', servers: listWrongClocks(frame) },
-    ...(timeouts ? [{ kind: 'raiseTimeouts', ...timeouts } as const] : []),
   ]
   const remedies = mostUrgentFirst
-    .filter(({ kind }) => kinds.includes(kind))
+    .filter(({ kind }) => kinds.some((asked) => asked === kind))
     .filter((remedy) => !('servers' in remedy) || remedy.servers.length > 0)
+  if (timing) remedies.push(timing)
   return remedies.length === 0 ? null : stateClaim('remediesToSettle', { remedies })
 }
 

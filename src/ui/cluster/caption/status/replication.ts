@@ -14,6 +14,7 @@ import {
   describeFutileElections,
   describeLeadership,
   describeOneWayLinks,
+  describePostponedChanges,
   suggestHealing,
 } from './leadership.ts'
 import { describeLogs } from './log-differences.ts'
@@ -144,6 +145,7 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
     findings: [
       ...describeOneWayLinks(oneWay),
       ...(isDueToLoss ? describeLoss(frame) : []),
+      ...describePostponedChanges(cluster),
       ...describeFutileElections(cluster),
       ...logs.findings,
     ],

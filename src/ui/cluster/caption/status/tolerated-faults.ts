@@ -7,7 +7,7 @@ import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.t
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
-import { type Cluster, nameServers } from './problem.ts'
+import { type Cluster, nameLinks, nameServers } from './problem.ts'
 
 /** The shortest delay of the network, or of all disks, that is worth mentioning, in µs. */
 const NOTABLE_DELAY = 3 * DEFAULT_SETTINGS.latencyMax
@@ -49,13 +49,17 @@ function describeCutLinks({ frame, members }: Cluster): Claim[] {
   ]
 }
 
-function describeLatency({ settings, linkOverrides }: Frame): Claim[] {
-  const slowest = greatest(linkOverrides, (link) => link.settings.latencyMax)
-  const delay = Math.max(settings.latencyMax, slowest?.settings.latencyMax ?? 0)
+/** Names all the links that are notably slow and slower than the network. Otherwise, says so if the network is slow. */
+function describeLatency(frame: Frame): Claim[] {
+  const { settings, linkOverrides } = frame
+  const delay = Math.max(settings.latencyMax, ...linkOverrides.map((link) => link.settings.latencyMax))
   if (delay < NOTABLE_DELAY) return []
-  return slowest === undefined || delay === settings.latencyMax
-    ? [stateClaim('networkIsSlow', { delay })]
-    : [stateClaim('linkIsSlow', { sender: slowest.from, recipient: slowest.to, delay })]
+  if (delay === settings.latencyMax) return [stateClaim('networkIsSlow', { delay })]
+  const links = nameLinks(
+    frame,
+    ({ latencyMax }) => latencyMax >= NOTABLE_DELAY && latencyMax > settings.latencyMax,
+  )
+  return [stateClaim('linksAreSlow', { ...links, delay })]
 }
 
 function describeClock({ members }: Cluster): Claim[] {

@@ -133,6 +133,17 @@ export const SCRIPTED_RUNS = {
   'a slow network': run(3, [50, setLatency(300, 400)]),
   'slow disks': run(3, [50, set({ diskLatency: millis(300) }), crash(1)]),
   'rare heartbeats': run(3, [50, set({ heartbeatInterval: millis(400) })]),
+  'heartbeats every second': run(3, [50, setTimeouts(500, 800), set({ heartbeatInterval: millis(1000) })]),
+  'a leader with slow links': run(3, [
+    50,
+    ...[2, 3].flatMap((id) => [slowLink(1, id, 70), slowLink(id, 1, 70)]),
+  ]),
+  'a second change while the first cannot be committed': run(
+    3,
+    [50, send(1)],
+    [150, crash(2), crash(3), change([], [3])],
+    [200, change([], [2])],
+  ),
   'equal timeouts': run(3, [50, setTimeouts(150, 150)], [200, crash(1)]),
   'a fast clock': run(3, [50, setClock(2, 20_000)]),
   'a slow clock': run(3, [100, setClock(1, 10)]),

@@ -1,6 +1,6 @@
 // What the oracles of state claims see: the simulator's raw state and messages, but neither facts nor frames.
 
-import { greatest } from 'd3-array'
+import { cross, greatest } from 'd3-array'
 import type { ClaimValues } from '#content/narration/facts/claim.ts'
 import { micros, type ServerId } from '#core/base/ids.ts'
 import { type Configuration, listMembers } from '#core/raft/model/configuration.ts'
@@ -9,6 +9,7 @@ import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
+import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { Act } from '#core/simulation/testing/short-scripts.ts'
 import { World } from '#core/simulation/world.ts'
 import { TimerLog } from './timer-log.ts'
@@ -108,6 +109,12 @@ export class StateEvidence {
 
   link(from: ServerId, to: ServerId) {
     return this.world.network.effectiveSettings(from, to, this.world.settings)
+  }
+
+  /** Lists the directed links whose settings meet a condition, in ID order. */
+  listLinks(matches: (settings: NetworkLinkSettings) => boolean): [ServerId, ServerId][] {
+    const ids = this.world.ids()
+    return cross(ids, ids).filter(([from, to]) => from !== to && matches(this.link(from, to)))
   }
 
   canSend(from: ServerId, to: ServerId): boolean {

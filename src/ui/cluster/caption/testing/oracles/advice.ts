@@ -45,8 +45,6 @@ export const ADVICE_ORACLES = {
   stopLossToSettle: (_, run) => settlesAfter(run, { kind: 'stopLoss' }),
   usePreVoteToSettle: (_, run) => settlesAfter(run, { kind: 'usePreVote' }),
   resetClockToSettle: ({ server }, run) => settlesAfter(run, { kind: 'resetClocks', servers: [server] }),
-  raiseTimeoutsToSettle: ({ timeout, longestTimeout }, run) =>
-    settlesAfter(run, { kind: 'raiseTimeouts', timeout, longestTimeout }),
   remediesToSettle: ({ remedies }, run) => settlesAfter(run, ...remedies),
 } satisfies Record<string, StateOracle>
 
@@ -113,6 +111,10 @@ function listActs(remedy: Remedy, run: StateEvidence): Act[] {
     case 'usePreVote':
       return run.acts.some(({ kind }) => kind === 'ChangeMembers') && !run.world.settings.preVote
         ? [USE_PRE_VOTE]
+        : []
+    case 'shortenHeartbeats':
+      return remedy.interval < run.world.settings.heartbeatInterval
+        ? [{ kind: 'Change', settings: { heartbeatInterval: remedy.interval } }]
         : []
     case 'raiseTimeouts': {
       const settings = { electionTimeoutMin: remedy.timeout, electionTimeoutMax: remedy.longestTimeout }

@@ -40,6 +40,18 @@ export const COMBINED_ORACLES = {
   linksAreCutBothWays: findGroups({ isCut: true, isTwoWay: true }),
   linksCarryMessages: findGroups({ isCut: false, isTwoWay: false }),
   linksCarryMessagesBothWays: findGroups({ isCut: false, isTwoWay: true }),
+  linksChanged({ event: { instantActs }, now }) {
+    const ids = now.hosts.map(({ id }) => id)
+    const links = cross(ids, ids).filter(
+      ([from, to]) =>
+        from !== to &&
+        instantActs.some((act) => act.kind === 'SetLink' && act.from === from && act.to === to),
+    )
+    const [settings, ...others] = links.map(([from, to]) => now.network.settingsOf(from, to))
+    if (settings === undefined || !others.every((other) => dequal(other, settings))) return { links }
+    const isFixed = settings !== null && settings.latencyMin === settings.latencyMax
+    return { links, settings, ...(isFixed && { latency: settings.latencyMin }) }
+  },
   linkChangedBothWays: findSymmetricLink,
   linkDirectionsDiffer: listUnequalDirections,
   linkLatenciesDiffer(e) {

@@ -158,8 +158,10 @@ export const VOTER_ORACLES = {
     return { term: lastTerm(log), length: log.length, candidateLength: request.lastLogIndex }
   },
   hasLongerLog(e) {
-    const candidateLength = e.got('RequestVote', 'PreVote')?.lastLogIndex ?? Infinity
-    return e.current.log.length > candidateLength && { length: e.was.log.length, candidateLength }
+    const request = e.got('RequestVote', 'PreVote')
+    if (request === undefined) return false
+    const { from: candidate, lastLogIndex: candidateLength } = request
+    return e.current.log.length > candidateLength && { candidate, length: e.was.log.length, candidateLength }
   },
   candidateLogEndsEarlier(e) {
     const request = e.got('RequestVote', 'PreVote')

@@ -16,7 +16,10 @@ export const GROUP_ORACLES = {
   groupRefusedVote: (e) => listVoteReplies(e, false),
   wasMoreUpToDate(e) {
     const request = e.got('RequestVote', 'PreVote')
-    return request && !isUpToDate(request.lastLogTerm, request.lastLogIndex, e.was.log)
+    return (
+      request &&
+      !isUpToDate(request.lastLogTerm, request.lastLogIndex, e.was.log) && { candidate: request.from }
+    )
   },
   groupHadVoted: (e) =>
     e.was.votedFor !== null && e.was.currentTerm === e.got('RequestVote', 'PreVote')?.term,

@@ -74,7 +74,12 @@ const TOLERATED_FAULT_ORACLES = {
   majorityRemains: ({ leader }, run) => isWorking(leader, run),
   networkIsSlow: ({ delay }, { world }) => delay === world.settings.latencyMax,
   networkReorders: (_, { world }) => world.settings.reorder > 0,
-  linkIsSlow: ({ sender, recipient, delay }, run) => delay === run.link(sender, recipient).latencyMax,
+  linksAreSlow({ links, delay }, run) {
+    const latencies = links.map(([from, to]) => run.link(from, to).latencyMax)
+    // No link is left out that is as slow as one that is named.
+    const slowLinks = run.listLinks(({ latencyMax }) => latencyMax >= Math.min(...latencies))
+    return delay === Math.max(...latencies) && dequal(links, slowLinks)
+  },
   linkStaysCut: isCutBothWays,
   disksAreSlow: ({ delay }, { world }) => delay === world.settings.diskLatency,
   disksHaveStalled: ({ servers }, run) => each(servers, (id) => run.host(id).writing.stall !== null),
@@ -86,6 +91,13 @@ const LOG_ORACLES = {
     isWorking(leader, run) &&
     run.server(leader).peers.some(({ matchIndex }) => matchIndex < run.server(leader).log.length),
   awaitsNewServers: ({ leader, servers }, run) => dequal(servers, run.server(leader).change?.learners),
+  mustPostponeChange({ server, command }, run) {
+    const { configurations, commitIndex } = run.server(server)
+    const isAskedFor = run.world.clients[0]?.pending.some((operation) => dequal(operation.command, command))
+    return (
+      run.leaders.includes(server) && (configurations.at(-1)?.index ?? 0) > commitIndex && isAskedFor === true
+    )
+  },
   logsDiffer: ({ server, servers }, run) =>
     each(servers, (id) => !dequal(run.entries(id), run.entries(server))),
   lackEntries: ({ servers }, run) =>
@@ -186,8 +198,13 @@ const CAUSE_ORACLES = {
   neitherHears: isCutBothWays,
   cannotHear: ({ server, servers }, { world }) => each(servers, (id) => world.network.isCut(id, server)),
   networkLoses: ({ percent }, run) => percent > 0 && percent / 100 === run.world.settings.loss / 1e6,
-  linkLoses: ({ sender, recipient, percent }, run) =>
-    percent > 0 && percent / 100 === run.link(sender, recipient).loss / 1e6,
+  linksLose: ({ links, percent }, run) =>
+    percent > 0 &&
+    links.length > 0 &&
+    dequal(
+      links,
+      run.listLinks(({ loss }) => percent / 100 === loss / 1e6),
+    ),
   latencyNearTimeout: (values, run) =>
     isNearTimeout(values, run) &&
     run.sent.some(
