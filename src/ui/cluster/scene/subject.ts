@@ -52,13 +52,9 @@ export function toRestCaption(
   subject: CaptionSubject,
   { schedule, frame }: PlaybackMoment,
 ): RestCaption | null {
-  const described = listDescribedFacts(subject)
-  // Refusals that share a stage with the votes recede behind them.
-  const hasVotes = subject.stage === 'vote' && described.some(({ fact }) => fact.kind === 'VoteGranted')
-  const facts = described.filter(({ fact }) => !hasVotes || fact.kind !== 'VoteRefused')
+  const facts = listDescribedFacts(subject)
   if (facts.length === 0) return null
-  const { neighbors, messages } = subject
-  const event = hasVotes ? (facts[0] as FactRecord).event : subject.firstEvent
+  const { neighbors, messages, firstEvent: event } = subject
   const start = [...facts, ...neighbors].find((record) => record.event === event) ?? {
     event,
     at: messages?.[0]?.sentAt ?? frame.lastEventAt,

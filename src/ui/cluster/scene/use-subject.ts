@@ -13,6 +13,7 @@ import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { findCaptionFact, findCaptionSubject, toCaptionSubject } from '../caption/caption-subject.ts'
+import { findBeatInView, listNamedBallots } from '../ring/scene/ballots.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import {
   getOutcomeSubject,
@@ -89,7 +90,7 @@ function useQuestionPhase(): 'unanswered' | 'pursuing-goal' | 'answered' {
   })
 }
 
-/** Whether playback is paused at a stage. Highlighting the whole event would then show more than that stage. */
+/** Whether playback is paused at a stage or a vote. Highlighting the last event would then show something else. */
 function useIsPausedAtStage(): boolean {
   const { player } = useRun()
   return useRunState(({ playing, stage }) => {
@@ -97,7 +98,11 @@ function useIsPausedAtStage(): boolean {
     const isEventPartlyShown = stage !== undefined
     if (isEventPartlyShown) return true
     // Even if the event has been shown in full, the caption of one of its stages may still be on screen.
-    return player.getMoment()?.stages.some(isStageCurrent) === true
+    const moment = player.getMoment()
+    if (moment === null) return false
+    const isAtVote =
+      moment.schedule.telling.unit === 'stage' && listNamedBallots(findBeatInView(moment)).length > 0
+    return isAtVote || moment.stages.some(isStageCurrent)
   })
 }
 

@@ -2,14 +2,17 @@ import { dequal } from 'dequal'
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { ServerFact } from '#core/bugs/bugs.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { isStageCurrent, type PlaybackMoment } from '#engine/client/playback/moment.ts'
+import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { boxAround } from '../../scene/geometry.ts'
+import { boxAround, lerp } from '../../scene/geometry.ts'
 import { measureLabel } from '../../scene/LabelGlyph.tsx'
-import type { PictureSubject, RestCaption } from '../../scene/subject.ts'
+import type { PictureSubject } from '../../scene/subject.ts'
 import { getTrack, pointOnPath } from '../layout/message-paths.ts'
 import { isRoomy } from '../layout/ring-layout.ts'
+import { isGrant, isRefusal, listNamedBallots } from './ballots.ts'
 import { isBehind, listCards, listFollowingCards, listStageCards } from './decision-cards.ts'
 import type { Label } from './label.ts'
 import type { LabelSpace, PlacedLabel } from './label-space.ts'
@@ -32,6 +35,8 @@ const MAX_CARDS = { roomy: 3, cramped: 2 } as const
 
 interface CardOptions {
   readonly subject: PictureSubject
+  /** The beat that the picture is about, if any. */
+  readonly beat: TimedBeat | null
   /** Whether playback has stopped at a lesson's step, or at a rest. */
   readonly isAtRest: boolean
   /**
@@ -63,9 +68,11 @@ export function placeDecisions(
   space: LabelSpace,
   options: CardOptions,
 ): SceneDecision[] {
-  const { subject, spaceOverStatuses } = options
+  const { subject, beat } = options
+  const ballots = listNamedBallots(beat).map(({ fact }) => fact)
+  const spaceOverStatuses = keepRepliesClear(options.spaceOverStatuses, ballots, 'track')
   const maxCards = isRoomy(space.layout) ? MAX_CARDS.roomy : MAX_CARDS.cramped
-  const spaceWithoutCards = space.copy()
+  const spaceWithoutCards = keepRepliesClear(space, ballots, 'track')
   const placed: SceneDecision[] = []
   // Granted votes look alike, so one card is enough for all of them. Where there are stages, that goes for refusals too.
   const isAlike = (fact: Fact) =>
@@ -80,7 +87,7 @@ export function placeDecisions(
     if (placed.length === maxCards) break
     if (placed.some((other) => other.server === server)) continue
     if (hasBallot && isAlike(fact)) continue
-    const searchSpace = keepReplyClear(spaceWithoutCards, fact)
+    const searchSpace = keepRepliesClear(spaceWithoutCards, [fact], 'start')
     const placements = searchSpace.find([server], longestFirst, 'note')
     // A subject that a lesson's author chose gets the longest card, even in a worse spot.
     if (subject.isChosenByLesson)
@@ -111,11 +118,11 @@ type CardPurpose =
   | { readonly kind: 'request' }
   /** A lesson's step asserts that, say, a vote was refused. */
   | { readonly kind: 'evidence'; readonly facts: readonly ServerFact[] }
-  /** The user is stepping. */
-  | { readonly kind: 'caption'; readonly caption: RestCaption }
+  /** The caption names some ballots, or the user is stepping. */
+  | { readonly kind: 'caption'; readonly facts: readonly FactRecord[] }
   | { readonly kind: 'overview' }
 
-function choosePurpose(moment: PlaybackMoment, subject: PictureSubject): CardPurpose {
+function choosePurpose(moment: PlaybackMoment, subject: PictureSubject, beat: TimedBeat | null): CardPurpose {
   const { exchange, caption } = subject
   if (exchange !== null) return { kind: 'answer', server: exchange.server }
   if (moment.request !== null) return { kind: 'request' }
@@ -129,16 +136,18 @@ function choosePurpose(moment: PlaybackMoment, subject: PictureSubject): CardPur
   if (decisions.length > 0 || isAboutTallies) return { kind: 'stage', decisions }
   const facts = findEvidence(moment, subject)
   if (facts.length > 0) return { kind: 'evidence', facts }
-  return caption === null ? { kind: 'overview' } : { kind: 'caption', caption }
+  const ballots = listNamedBallots(beat)
+  if (ballots.length > 0) return { kind: 'caption', facts: ballots }
+  return caption === null ? { kind: 'overview' } : { kind: 'caption', facts: caption.facts }
 }
 
 /** Lists the decisions to draw, the most important first. A decision may be listed more than once. */
 function chooseDecisions(
   moment: PlaybackMoment,
   recent: readonly RecentFact[],
-  { subject, isAtRest }: CardOptions,
+  { subject, beat, isAtRest }: CardOptions,
 ): ShownDecision[] {
-  const purpose = choosePurpose(moment, subject)
+  const purpose = choosePurpose(moment, subject, beat)
   const ofLastEvent = recent.filter(({ event }) => event === moment.frame.eventCount - 1)
   const latest = listLatestDecisions(moment.frame, recent, subject)
   const bySubjectServers = latest.filter(({ fact }) => subject.servers.includes(fact.server))
@@ -165,11 +174,12 @@ function chooseDecisions(
         ...latest.filter(({ fact }) => subject.evidence.some((occurrence) => isOccurrence(fact, occurrence))),
       ]
     case 'caption':
-      return [...bySubjectServers, ...listCaptionDecisions(recent, purpose.caption)]
+      return [...bySubjectServers, ...listCaptionDecisions(recent, purpose.facts)]
     case 'overview': {
       const showsWrongGrantsFirst = isAtRest && subject.messages.length === 0
       const wrongGrants = showsWrongGrantsFirst ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
-      return [...wrongGrants, ...bySubjectServers, ...(subject.isChosenByLesson ? [] : latest)]
+      const others = latest.filter(({ fact }) => !(beat?.topic === 'newLeader' && isRefusal(fact)))
+      return [...wrongGrants, ...bySubjectServers, ...(subject.isChosenByLesson ? [] : others)]
     }
   }
 }
@@ -186,8 +196,10 @@ function isAboutTerm({ position, stages }: PlaybackMoment, { caption }: PictureS
  * Lists the decisions that a caption describes. A vote that broke a rule comes first. The others go from
  * oldest to newest, so that a new card does not displace one that is already shown.
  */
-function listCaptionDecisions(recent: readonly RecentFact[], caption: RestCaption): ShownDecision[] {
-  const captionFacts = caption.facts
+function listCaptionDecisions(
+  recent: readonly RecentFact[],
+  captionFacts: readonly FactRecord[],
+): ShownDecision[] {
   // A caption may describe a bug instead of the wrong vote that it caused, so for such a vote it is enough
   // that the caption describes the same event.
   const isDescribed = ({ event, fact }: RecentFact) =>
@@ -279,8 +291,6 @@ const clearsEarlierCards = (fact: Fact): boolean =>
   fact.kind === 'Partitioned' ||
   fact.kind === 'Healed'
 
-const isGrant = ({ kind }: Fact): boolean => kind === 'VoteGranted' || kind === 'PreVoteGranted'
-
 /**
  * Two decisions are not worth a card. One is a read while clients send commands in the background, since
  * such cards would flicker. The other is a correct answer to a vote request by a leader that steps down at
@@ -335,19 +345,39 @@ function isRepeat(item: RecentFact, recent: readonly RecentFact[]): boolean {
 
 const getServer = (fact: Fact) => ('rule' in fact ? fact.server : null)
 
+/** A track is kept clear by this many boxes in a row. */
+const BOXES_PER_TRACK = 10
+
 /**
- * If a decision answers a request, returns a copy of `space` in which the reply's starting point is taken, so
- * that the card does not cover the reply. Otherwise, returns `space` itself.
+ * Returns a copy of `space` in which no card can cover the replies of the decisions that answer a request, either at
+ * their start or anywhere on their tracks.
  */
-function keepReplyClear(space: LabelSpace, fact: ServerFact): LabelSpace {
-  const to = getRequester(fact)
-  if (to === null) return space
-  // Reserve the size of the smallest reply, a check mark or cross without words.
-  const size = measureLabel({ text: '', tone: 'granted', fontSize: space.layout.fontSize })
-  // Leaders' crowns are ignored here, so none are listed in `crowned`.
-  const { path, startFraction } = getTrack(space.layout, { from: fact.server, to, crowned: [] }, size)
-  const replyStart = pointOnPath(path, startFraction)
+function keepRepliesClear(
+  space: LabelSpace,
+  facts: readonly ServerFact[],
+  extent: 'start' | 'track',
+): LabelSpace {
   const copy = space.copy()
-  copy.take(boxAround(replyStart, size))
+  for (const fact of facts) {
+    const to = getRequester(fact)
+    if (to === null) continue
+    // Reserve the size of the smallest reply, a check mark or cross without words.
+    const size = measureLabel({ text: '', tone: 'granted', fontSize: space.layout.fontSize })
+    // Leaders' crowns are ignored here, so none are listed in `crowned`.
+    const { path, startFraction, endFraction } = getTrack(
+      space.layout,
+      { from: fact.server, to, crowned: [] },
+      size,
+    )
+    const pointAt = (i: number) => pointOnPath(path, lerp(startFraction, endFraction, i / BOXES_PER_TRACK))
+    copy.take(boxAround(pointAt(0), size))
+    if (extent === 'start') continue
+    for (let i = 0; i < BOXES_PER_TRACK; i++) {
+      const [from, next] = [pointAt(i), pointAt(i + 1)]
+      const width = size.width + Math.abs(next.x - from.x)
+      const height = size.height + Math.abs(next.y - from.y)
+      copy.take(boxAround(pointAt(i + 0.5), { width, height }))
+    }
+  }
   return copy
 }

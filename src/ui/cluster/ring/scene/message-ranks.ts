@@ -1,29 +1,33 @@
 // Chooses which messages on the ring may have a label, and which of them get space first. That depends on a message's
-// kind, the subject, and the stage that the caption describes.
+// kind, the subject, and the beat that the caption describes.
 
 import { isRepairStage } from '#core/scenario/stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
 import { isStageCurrent, type PlaybackMoment } from '#engine/client/playback/moment.ts'
+import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { PictureSubject } from '../../scene/subject.ts'
 import { listUndelivered } from '../../selectors/messages.ts'
+import { listNamedBallots, pickCarriers } from './ballots.ts'
 import { isMessageHeld } from './recent-facts.ts'
 
 /** The order in which messages get space for their labels, the lowest first. */
 export const MESSAGE_RANK = {
   subject: 0,
-  /** An answer to a vote request, or the TimeoutNow of a leadership transfer. */
-  voteOrTransfer: 1,
-  voteRequest: 2,
-  held: 3,
-  client: 4,
-  ordinary: 5,
-  appendReply: 6,
+  /** A ballot that the caption names. */
+  namedBallot: 1,
+  /** Any other answer to a vote request, or the TimeoutNow of a leadership transfer. */
+  voteOrTransfer: 2,
+  voteRequest: 3,
+  held: 4,
+  client: 5,
+  ordinary: 6,
+  appendReply: 7,
   /** On a cut link, or on the way to a crashed server. */
-  undeliverable: 7,
+  undeliverable: 8,
   /** A heartbeat or its acceptance, or any message that would distract from a lesson's subject. */
-  routine: 8,
+  routine: 9,
 } as const
 
 /** A message with its priority for a label. */
@@ -43,7 +47,11 @@ const HEAVY_LOAD_MESSAGES = 32
  * steps through the run, the messages sent by the events that the caption describes come right after the subject's,
  * unless they are routine or undeliverable.
  */
-export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): RankedMessage[] {
+export function rankMessages(
+  moment: PlaybackMoment,
+  subject: PictureSubject,
+  beat: TimedBeat | null,
+): RankedMessage[] {
   const { frame } = moment
   // An acceptance would cover the tip of the request that it answers, so it appears once it leaves.
   const flights = listUndelivered(frame).filter(
@@ -56,11 +64,13 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
       ),
   )
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
+  const named = pickCarriers(flights, listNamedBallots(beat))
   const captionEvents = new Set(subject.caption?.facts.map(({ event }) => event)).add(
     subject.caption?.start.event ?? -1,
   )
   const comesFirst = ({ flight, rank }: RankedMessage) =>
-    rank === MESSAGE_RANK.subject || (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.sentIn))
+    rank <= MESSAGE_RANK.namedBallot ||
+    (rank < MESSAGE_RANK.undeliverable && captionEvents.has(flight.sentIn))
   return flights
     .map((flight) => {
       if (isSubjectMessage(subject, flight, frame))
@@ -68,13 +78,28 @@ export function rankMessages(moment: PlaybackMoment, subject: PictureSubject): R
       if (distractsFromSubject(subject, flight, frame))
         return { flight, rank: MESSAGE_RANK.routine, mayHaveLabel: false }
       const rank = isMessageHeld(flight, moment) ? MESSAGE_RANK.held : rankMessage(flight, frame)
-      if (distractsFromCaption(flight, moment, subject)) return { flight, rank, mayHaveLabel: false }
+      if (named.includes(flight)) return { flight, rank: MESSAGE_RANK.namedBallot, mayHaveLabel: true }
+      if (distractsFromElection(flight, moment, beat) || distractsFromCaption(flight, moment, subject))
+        return { flight, rank, mayHaveLabel: false }
       return { flight, rank, mayHaveLabel: !isHeavyLoad || rank <= MESSAGE_RANK.voteRequest }
     })
     .sort(
       (a, b) =>
         Number(comesFirst(b)) - Number(comesFirst(a)) || a.rank - b.rank || a.flight.serial - b.flight.serial,
     )
+}
+
+/** Whether a message, which is none of the named ballots, would draw the eye away from a vote or a victory. */
+function distractsFromElection(
+  { message }: InFlightMessage,
+  moment: PlaybackMoment,
+  beat: TimedBeat | null,
+): boolean {
+  const isAnswer = 'voteGranted' in message
+  if (beat?.topic === 'newLeader') return isAnswer && !message.voteGranted
+  if (listNamedBallots(beat).length === 0) return false
+  // Unless the election has stages, the votes' caption follows the campaign's, which the requests are part of.
+  return isAnswer || beat === moment.beat || beat?.stage === 'vote'
 }
 
 /** Whether a message's label would draw the eye away from what the caption describes. */
@@ -100,8 +125,8 @@ function distractsFromCaption(
   if (captionFacts === undefined) return false
   const wasSentByCaptionEvent = captionFacts.some(({ event }) => event === sentIn)
   if (wasSentByCaptionEvent) return false
-  // The other ballots would cover the ring, and a late vote would look like the deciding one.
-  if (stage?.kind === 'vote' || stage?.kind === 'outcome') return true
+  // A late vote would look like the deciding one.
+  if (stage?.kind === 'outcome') return true
 
   // The message comes from some other event. Outside a log repair, it keeps its label unless it is a refusal of
   // an AppendEntries.

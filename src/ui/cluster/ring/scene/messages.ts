@@ -11,6 +11,7 @@ import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
+import { listRepairLanes } from '../../logs/scene/lanes.ts'
 import { SceneTiming } from '../../logs/scene/timing.ts'
 import { listTransfers } from '../../logs/scene/transfers.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
@@ -60,6 +61,8 @@ export interface SceneMessage {
   readonly mayBeCovered: boolean
   /** Whether it is the plain shape of an answer to a vote request, which is drawn over other messages' words. */
   readonly isRaised: boolean
+  /** Whether it is a ballot that the caption names. It then fades under nothing. */
+  readonly isNamed: boolean
   /** Whether it is drawn faintly, because it changes nothing or would distract from the subject. */
   readonly isRoutine: boolean
   /** Whether it wears the badge of a message that the user or a script has delayed. */
@@ -77,6 +80,8 @@ interface Options {
   /** The servers that wear a crown, which a message must not cover. */
   readonly crowned: readonly number[]
   readonly subject: PictureSubject
+  /** The beat that the picture is about, if any. */
+  readonly beat: TimedBeat | null
   /** Whether playback has stopped at a lesson's step, or at a rest. */
   readonly isAtRest: boolean
   /** The selected server. */
@@ -120,7 +125,7 @@ const DOT_SIZE_EM = 0.6
 
 /** Places the messages in flight and those queued at paused servers, the most important first. */
 export function placeMessages(moment: PlaybackMoment, options: Options): SceneMessage[] {
-  const ranked = rankMessages(moment, options.subject)
+  const ranked = rankMessages(moment, options.subject, options.beat)
   const labeled = labelMessages(ranked, moment)
   const focused = focusOnTransfer(labeled, moment, options)
   const placed = placeInOrder(focused, moment, options)
@@ -136,11 +141,20 @@ export function placeHandledRequest(moment: PlaybackMoment, options: Options): S
   if (flight === null) return null
   const placer = new MessagePlacer(moment, options)
   // A rejection stands at the recipient too, and the request gives way to it.
-  for (const reply of labelMessages(rankMessages(moment, options.subject), moment))
-    if (reply.labels.length > 0) placer.addAtRest(reply.flight, reply.labels, false)
+  for (const reply of labelMessages(rankMessages(moment, options.subject, options.beat), moment))
+    if (reply.labels.length > 0) placer.addAtRest(reply.flight, reply.labels, MESSAGE_RANK.ordinary)
   const placement = placer.addAtRecipient(flight, listHandledRequestLabels(flight.message))
   if (!placement.mayBeCovered) options.space.take(placement.box)
-  return { ...placement, flight, isRaised: false, isRoutine: false, isHeld: false, opacity: 1, prominence: 1 }
+  return {
+    ...placement,
+    flight,
+    isRaised: false,
+    isNamed: false,
+    isRoutine: false,
+    isHeld: false,
+    opacity: 1,
+    prominence: 1,
+  }
 }
 
 interface LabeledMessage extends Pick<RankedMessage, 'flight' | 'rank'> {
@@ -205,10 +219,12 @@ function placeInOrder(
 ): SceneMessage[] {
   const placer = new MessagePlacer(moment, options)
   const newOpacity = Math.min(1, FADE_IN.from + FADE_IN.speed * moment.transition)
+  for (const { flight, rank, labels } of messages)
+    if (rank === MESSAGE_RANK.namedBallot) placer.expect(flight, labels)
   return messages.map(({ flight, rank, labels, isRoutine }) => {
     const { box, label, mayBeCovered, trail } =
       options.isAtRest || moment.request !== null
-        ? placer.addAtRest(flight, labels, rank === MESSAGE_RANK.subject)
+        ? placer.addAtRest(flight, labels, rank)
         : placer.add(flight, labels)
     const isRaised = mayBeCovered && label !== null && VOTE_KINDS.has(flight.message.kind)
     const opacity = wasJustSent(flight, moment.frame) ? newOpacity : 1
@@ -218,6 +234,7 @@ function placeInOrder(
       label,
       mayBeCovered,
       isRaised,
+      isNamed: rank === MESSAGE_RANK.namedBallot,
       isRoutine,
       isHeld: !isRoutine && isMessageHeld(flight, moment),
       opacity,
@@ -230,7 +247,7 @@ function placeInOrder(
 /** Fades each plain shape that lies under another message, or under a box taken in `space`, such as a status. */
 function fadeCoveredShapes(messages: readonly SceneMessage[], space: LabelSpace): SceneMessage[] {
   return messages.map((message, index) => {
-    if (!message.mayBeCovered || message.label === null) return message
+    if (!message.mayBeCovered || message.label === null || message.isNamed) return message
     const covering = messages
       .filter((other, otherIndex) => {
         if (other.label === null) return false
@@ -277,10 +294,17 @@ class MessagePlacer {
   private readonly moment: PlaybackMoment
   private readonly options: Options
   private readonly labeled: Sprite[] = []
+  /** The plain shapes that `expect` has announced, for as long as they have no space of their own. */
+  private expected: Sprite[] = []
 
   constructor(moment: PlaybackMoment, options: Options) {
     this.moment = moment
     this.options = options
+  }
+
+  /** Keeps other labels off a message's plain shape, in whatever order they are added. */
+  expect(flight: InFlightMessage, labels: readonly Label[]): void {
+    this.expected.push(this.createSprite(flight, labels.at(-1) ?? null))
   }
 
   /**
@@ -301,18 +325,20 @@ class MessagePlacer {
   }
 
   /**
-   * Adds a message to a picture at rest. If none of its labels fits, not even the plain shape, it gets a dot.
-   * @param mayShift Whether it may be moved along its path to get a longer label.
+   * Adds a message to a picture at rest. If none of its labels fits, not even the plain shape, it gets a dot. The subject
+   * may move along its path to get a longer label. A named ballot moves only if it must, and is never just a dot.
    */
-  addAtRest(flight: InFlightMessage, labels: readonly Label[], mayShift: boolean): Placement {
-    const shifts = mayShift ? SHIFTS : [0]
+  addAtRest(flight: InFlightMessage, labels: readonly Label[], rank: number): Placement {
     const allowedLabels = this.isFull() ? onlyPlainShape(labels) : labels
-    for (const label of allowedLabels)
-      for (const shift of shifts) {
-        const sprite = { ...this.createSprite(flight, label), shift }
-        if (this.fits(sprite, this.moment.now)) return this.placeLabel(sprite)
-      }
-    return this.place(this.createSprite(flight, null), MAY_BE_COVERED)
+    const findSprite = (shifts: readonly number[]) =>
+      allowedLabels
+        .flatMap((label) => shifts.map((shift) => ({ ...this.createSprite(flight, label), shift })))
+        .find((sprite) => this.fits(sprite, this.moment.now))
+    const isNamed = rank === MESSAGE_RANK.namedBallot
+    const sprite =
+      findSprite(rank === MESSAGE_RANK.subject ? SHIFTS : [0]) ?? (isNamed ? findSprite(SHIFTS) : undefined)
+    if (sprite !== undefined) return this.placeLabel(sprite)
+    return this.add(flight, isNamed ? onlyPlainShape(labels) : [])
   }
 
   /** Adds a message that has arrived. It is always drawn, and leaves room for the head of its arrow. */
@@ -337,6 +363,7 @@ class MessagePlacer {
 
   private placeLabel(sprite: Sprite): Placement {
     this.labeled.push(sprite)
+    this.expected = this.expected.filter(({ flight }) => flight !== sprite.flight)
     return this.place(sprite, STAYS_UNCOVERED)
   }
 
@@ -358,7 +385,8 @@ class MessagePlacer {
     }
     const { space } = this.options
     const coversWall = this.isOnCutLink(sprite.flight) && countCrossings(space.layout.walls, box) > 0
-    return space.isFree(box) && !coversWall && !this.labeled.some(isInTheWay)
+    const others = [...this.labeled, ...this.expected.filter(({ flight }) => flight !== sprite.flight)]
+    return space.isFree(box) && !coversWall && !others.some(isInTheWay)
   }
 
   private createSprite(flight: InFlightMessage, label: Label | null): Sprite {

@@ -18,6 +18,7 @@ import {
   type RingLayout,
 } from '../layout/ring-layout.ts'
 import { layOutRing, type RingContents } from '../layout/topology-layout.ts'
+import { findBeatInView } from './ballots.ts'
 import { getClientOpacity, listClients } from './clients.ts'
 import type { ServerCount } from './counts.ts'
 import { findEvidence, placeDecisions } from './decisions.ts'
@@ -104,6 +105,9 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
   // decisions and messages that are unrelated to it are left out.
   const hasAssertedDecision = findEvidence(moment, subject).length > 0
   const labelSubject = hasAssertedDecision ? { ...subject, isChosenByLesson: true } : subject
+  // Unless the user is stepping, a lesson's step and a telling of whole events show each event's own decision.
+  const showsEvents = isAtRest || labelSubject.isChosenByLesson || moment.schedule.telling.unit === 'event'
+  const beat = showsEvents && subject.caption === null ? null : findBeatInView(moment)
 
   // Work out what each server shows. The arrays are indexed by server ID − 1.
   const { frame, now } = moment
@@ -127,13 +131,14 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     facts: moment.facts,
   })
   const space = stationary.space.copy()
-  const messageOptions = { space, crowned, subject: labelSubject, isAtRest, selected, reducedMotion }
+  const messageOptions = { space, crowned, subject: labelSubject, beat, isAtRest, selected, reducedMotion }
   const request = placeHandledRequest(moment, messageOptions)
   const spaceOverStatuses =
     request === null ? stationary.spaceOverStatuses : stationary.spaceOverStatuses.copy()
   if (request !== null) spaceOverStatuses.take(request.box)
   const decisions = placeDecisions(moment, recent, space, {
     subject: labelSubject,
+    beat,
     isAtRest,
     spaceOverStatuses,
   })
