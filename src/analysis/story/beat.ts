@@ -33,6 +33,8 @@ export interface BeatContent extends Category {
   readonly entries?: EntryRange | undefined
   /** The repair that a repair's stage belongs to. */
   readonly repair?: Readonly<Repair>
+  /** Set if it is how an episode ends, although beats of its topic usually are not. */
+  readonly isOutcome?: true
   /** Set if more of the event follows. */
   readonly endsAfter?: InnerStage | undefined
 }
@@ -97,6 +99,7 @@ export const toStage = (stage: Stage, record: FactRecord, content: Partial<BeatC
 export const joinBeats = (earlier: Beat, later: Beat): Beat => ({
   ...earlier,
   ...(later.reason === undefined && { topic: later.topic, kind: later.kind, reason: undefined }),
+  ...(later.isOutcome && { isOutcome: true }),
   facts: [...earlier.facts, ...later.facts],
   changes: [...earlier.changes, ...later.changes],
   position: later.position,

@@ -20,6 +20,8 @@ type Append = RecordOf<'CommandAppended'>
 interface PendingCommand {
   readonly append: Append
   isSent: boolean
+  /** Whether a beat has said that it cannot be committed. */
+  isStuck: boolean
   resendCount: number
 }
 
@@ -40,11 +42,33 @@ export class CommandStages {
   read(event: RecordedEvent): BeatContent[] {
     for (const { fact } of event.facts) this.readLeadership(fact)
     return [
-      ...this.listAppend(event.facts),
+      ...this.listAppend(event),
       ...this.listCommit(event.facts),
       ...this.listSending(event),
       ...event.facts.flatMap((record) => this.listFollowerStage(record)),
     ]
+  }
+
+  /** Returns the stage in which a leader that has lost its majority still tries to replicate the user's writes. */
+  listStuckWrite(
+    { at, sent }: RecordedEvent,
+    ahead: readonly RecordedEvent[],
+    roundMicros: number,
+  ): BeatContent[] {
+    const leader = sent.find(({ lacksMajority }) => lacksMajority)?.from
+    const stuck = this.pending.filter(
+      ({ append: { fact }, isStuck }) => fact.server === leader && !isStuck && isUserCommandMilestone(fact),
+    )
+    const facts = stuck.map(({ append }) => append)
+    const [first, last] = [facts[0], facts.at(-1)]
+    if (leader === undefined || first === undefined || last === undefined) return []
+    // The replies that are still in flight may be enough.
+    const commitsSoon = (next: RecordedEvent) =>
+      next.at - at <= roundMicros && findRecord(next.facts, 'Committed')?.fact.server === leader
+    if (ahead.some(commitsSoon)) return []
+    for (const command of stuck) command.isStuck = true
+    const entries = { leader, first: first.fact.index, last: last.fact.index }
+    return [toStage('stuck', first, { topic: 'stuckWrite', entries, facts })]
   }
 
   /** Returns the stage in which an event makes up for lost messages, if it does. `messages` are the run's. */
@@ -74,14 +98,17 @@ export class CommandStages {
       this.pending = this.pending.filter(({ append }) => append.fact.server !== fact.server)
   }
 
-  private listAppend(facts: readonly FactRecord[]): BeatContent[] {
+  private listAppend({ facts, sent }: RecordedEvent): BeatContent[] {
     const append = findRecord(facts, 'CommandAppended')
     if (append === undefined) return []
     if (this.appends.push(append) > MAX_TRACKED_COMMANDS) this.appends.shift()
-    if (this.pending.push({ append, isSent: false, resendCount: 0 }) > MAX_TRACKED_COMMANDS)
+    const isStuck = sent.some(({ lacksMajority }) => lacksMajority)
+    if (this.pending.push({ append, isSent: false, isStuck, resendCount: 0 }) > MAX_TRACKED_COMMANDS)
       this.pending.shift()
     const { server: leader, index } = append.fact
-    return [toStage('append', append, { topic: 'append', entries: { leader, first: index, last: index } })]
+    const entries = { leader, first: index, last: index }
+    const reason = isStuck && isUserCommandMilestone(append.fact) ? 'NoMajority' : undefined
+    return [toStage('append', append, { topic: 'append', entries, reason })]
   }
 
   private listCommit(eventFacts: readonly FactRecord[]): BeatContent[] {
@@ -214,7 +241,7 @@ export class CommandPicker {
     // The caption of the commit that follows gives the same rule.
     if (beat.topic === 'commitHeld')
       return !hindsight.listAhead(COMMAND_ROUNDS).some((next) => isUsers(next, 'commit'))
-    if (isUsers(beat, 'append')) return this.readAppend(beat, hindsight)
+    if (isUsers(beat, 'append')) return this.readAppend(beat, hindsight) || beat.reason === 'NoMajority'
     const episode = beat.entries && this.episodes.get(beat.entries.leader)
     if (isUsers(beat, 'commit')) {
       this.hasToldCommit = true

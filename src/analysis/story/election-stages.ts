@@ -10,11 +10,12 @@ import {
   type RecordedEvent,
   type RecordOf,
 } from '#core/simulation/history/records.ts'
-import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
+import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { BeatContent } from './beat.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
 import { findCategory } from './topics.ts'
 
+type Candidacy = RecordOf<'BecameCandidate'>
 type Ballot = RecordOf<'VoteGranted' | 'VoteRefused' | 'PreVoteRefused'>
 
 /** Finds the stages of elections. It must be given the events in order. */
@@ -27,8 +28,11 @@ export class ElectionStages {
   private decidedTerm = 0
   /** When the latest campaign began, in µs. */
   private campaignAt = -Infinity
-  /** By server, the event of its latest campaign. */
-  private readonly campaigns = new Map<number, number>()
+  /** By server, its latest campaign, and its candidacy if that has yet to get an outcome. */
+  private readonly campaigns = new Map<number, FactRecord>()
+  private readonly undecided = new Map<number, Candidacy>()
+  /** By candidate, the latest term in which a voter has found its log to be behind. */
+  private readonly refusedTerms = new Map<number, number>()
   /** The victory whose first heartbeat has yet to arrive. */
   private unannounced: RecordOf<'BecameLeader'> | undefined
 
@@ -44,27 +48,42 @@ export class ElectionStages {
     const { facts } = event
     const [victory, split] = [findRecord(facts, 'BecameLeader'), findRecord(facts, 'VoteSplit')]
     this.decidedTerm = Math.max(this.decidedTerm, (victory ?? split)?.fact.term ?? 0)
+    const hasRunOutOfTime = this.undecided.has(findRecord(facts, 'BecameCandidate')?.fact.server ?? 0)
+    for (const { fact } of facts) if (endsCandidacy(fact)) this.undecided.delete(fact.server)
     if (victory !== undefined) {
       // A rival that gives way shows better what the heartbeat does.
       this.unannounced = isComing(ahead, victory.fact.term, 'YieldedToLeader') ? undefined : victory
-      return [toStage('outcome', victory)]
+      const wasRefused = this.refusedTerms.get(victory.fact.server) === victory.fact.term
+      return [{ ...toStage('outcome', victory), reason: wasRefused ? 'DespiteRefusal' : undefined }]
     }
-    const stages = [...this.listCampaign(event, roundMicros), ...this.listVote(event, ahead)]
+    const stages = [...this.listCampaign(event, roundMicros, hasRunOutOfTime), ...this.listVote(event, ahead)]
+    for (const { candidate } of split?.fact.tallies ?? []) this.undecided.delete(candidate)
     // The outcome of a split vote names every vote, including the last.
     if (split) return [...stages.filter(({ stage }) => stage !== 'vote'), toStage('outcome', split)]
     return [...stages, ...this.listDefeat(event, ahead), ...this.listAnnouncement(event)]
   }
 
-  private listCampaign({ facts, at }: RecordedEvent, roundMicros: number): BeatContent[] {
+  /** @param hasRunOutOfTime Whether the candidate's last election has had no other outcome than this new one. */
+  private listCampaign(
+    { facts, at }: RecordedEvent,
+    roundMicros: number,
+    hasRunOutOfTime: boolean,
+  ): BeatContent[] {
     const record = findRecord(facts, 'BecameCandidate') ?? findRecord(facts, 'PreVoteStarted')
     if (record === undefined) return []
     const { fact } = record
     const isFirstOfRound = at - this.campaignAt > roundMicros
     // A candidate that falls back on a pre-vote does not report that as a repeat.
-    const isRetry = record.cause === this.campaigns.get(fact.server)
-    this.campaigns.set(fact.server, record.event)
+    const previous = this.campaigns.get(fact.server)
+    const isRetry = record.cause === previous?.event
+    // The campaign of a candidate that is still in the same minority says all that there is to say.
+    const isFutileAgain = record.minority !== undefined && dequal(record.minority, previous?.minority)
+    if (fact.kind === 'BecameCandidate' && !isFutileAgain)
+      this.undecided.set(fact.server, record as Candidacy)
+    this.campaigns.set(fact.server, record)
     this.campaignAt = at
-    const campaign = toStage(fact.kind === 'BecameCandidate' ? 'campaign' : undefined, record)
+    const stage = fact.kind === 'BecameCandidate' ? 'campaign' : undefined
+    const campaign = { ...toStage(stage, record), ...(hasRunOutOfTime && { isOutcome: true as const }) }
     return isFirstOfRound && !isRetry && isFollowerTimeout(fact)
       ? [toRule('timeOut', record), campaign]
       : [campaign]
@@ -74,6 +93,8 @@ export class ElectionStages {
     const ballot = findBallot(event)
     if (ballot === undefined) return []
     const { server, term, kind } = ballot.fact
+    if (kind === 'VoteRefused' && findDifferentLogs(ballot.fact))
+      this.refusedTerms.set(ballot.fact.candidate, term)
     const isFollowed = ballot.fact === this.chooseAnswer(ballot, [event, ...ahead])
     const adoption = findRecord(event.facts, 'TermAdopted')
     const stages: BeatContent[] = []
@@ -111,17 +132,26 @@ export class ElectionStages {
     return this.followed.get(candidate)
   }
 
-  /** An election that is neither won nor split has its outcome when the candidate gets its last answer. */
-  private listDefeat({ facts }: RecordedEvent, ahead: readonly RecordedEvent[]): BeatContent[] {
+  /**
+   * A candidate that neither wins, splits the vote nor gives way to the winner is short of votes. That is told when it
+   * gets its last answer, or if it gets none, when it asks again in vain.
+   */
+  private listDefeat({ event, facts, sent }: RecordedEvent, ahead: readonly RecordedEvent[]): BeatContent[] {
     const answer = findAnswer(facts)
-    if (answer === undefined) return []
-    const { server, term } = answer.fact
-    if (term === this.decidedTerm || isComing(ahead, term, 'BecameLeader', 'VoteSplit')) return []
-    const isLast = ahead.every((event) => {
-      const next = findAnswer(event.facts)?.fact
-      return next?.server !== server || next.term !== term
-    })
-    return isLast ? [toRule('outcome', answer)] : []
+    const requests = sent.filter(({ kind }) => kind === 'RequestVote')
+    const isInVain = requests.every(({ lossReason }) => lossReason !== null)
+    const server = answer?.fact.server ?? (isInVain ? requests[0]?.from : undefined)
+    const candidacy = this.undecided.get(server ?? 0)
+    if (candidacy === undefined || candidacy.event === event) return []
+    const { term } = candidacy.fact
+    const later = ahead.flatMap((next) => next.facts.map(({ fact }) => fact))
+    const own = later.filter((fact) => 'server' in fact && fact.server === server)
+    const next = own.find((fact) => endsCandidacy(fact) || ANSWERS.includes(fact.kind))
+    const hasOtherOutcome =
+      next?.kind === 'BecameLeader' || next?.kind === 'YieldedToLeader' || isComing(ahead, term, 'VoteSplit')
+    if (hasOtherOutcome || (next !== undefined && ANSWERS.includes(next.kind))) return []
+    this.undecided.delete(candidacy.fact.server)
+    return [{ ...toRule('outcome', answer ?? candidacy), topic: 'defeat', term }]
   }
 
   /** A heartbeat records no fact, but its reply shows that it has arrived. */
@@ -173,6 +203,19 @@ function findBallot({ facts }: RecordedEvent): Ballot | undefined {
   if (grant?.fact.isRepeat === false) return grant
   return findRecord(facts, 'VoteRefused') ?? findRecord(facts, 'PreVoteRefused')
 }
+
+const ANSWERS: readonly FactKind[] = ['VoteCounted', 'VoteDenied']
+const ENDS_OF_CANDIDACY = [
+  'BecameLeader',
+  'YieldedToLeader',
+  'TermAdopted',
+  'ServerCrashed',
+  'BecameCandidate',
+  'PreVoteStarted',
+] as const
+
+const endsCandidacy = (fact: Fact): fact is FactOfKind<(typeof ENDS_OF_CANDIDACY)[number]> =>
+  ENDS_OF_CANDIDACY.some((kind) => kind === fact.kind)
 
 const findAnswer = (facts: readonly FactRecord[]) =>
   findRecord(facts, 'VoteDenied') ?? findRecord(facts, 'VoteCounted')

@@ -3,7 +3,14 @@
 import { isElectionStage } from '#core/scenario/stages.ts'
 import { findRecord } from '#core/simulation/history/records.ts'
 import type { Beat, Hindsight } from './beat.ts'
-import { type Category, ELECTION_TOPICS, isEssentialFact, isFaultTopic, needsCaption } from './topics.ts'
+import {
+  type Category,
+  ELECTION_TOPICS,
+  findCategory,
+  isEssentialFact,
+  isFaultTopic,
+  needsCaption,
+} from './topics.ts'
 
 /** Whether a beat is a server's answer to a request for its vote. */
 export const isBallot = ({ topic }: Category): boolean => topic === 'voteGranted' || topic === 'voteRefused'
@@ -15,6 +22,8 @@ export const isCampaign = ({ topic }: Category): boolean => topic === 'timeout' 
 export class ElectionPicker {
   /** The servers whose side of the network has been seen to campaign without a majority. */
   private readonly inMinority = new Set<number>()
+  /** The candidates whose campaign has been told, but not its outcome. */
+  private readonly toldCampaigns = new Set<number>()
   private decidedTerm = 0
   /** By kind of ballot, the latest term in which one was told. */
   private readonly toldBallots = new Map<string, number>()
@@ -24,9 +33,12 @@ export class ElectionPicker {
 
   /** Returns the beat, a summary in fewer words, or `null` to leave it out. */
   pick(beat: Beat, hindsight: Hindsight): Beat | null {
+    if (beat.topic === 'defeat') return this.toldCampaigns.delete(listServers(beat)[0] ?? 0) ? beat : null
     const turn = nameTurn(beat, hindsight)
     const isFirst = turn !== null && !this.explained.has(turn)
     const isWorthTelling = beat.topic === 'electionRule' ? isFirst : this.isWorthTelling(beat, hindsight)
+    if (beat.topic === 'timeout')
+      for (const id of listServers(beat)) this.toldCampaigns[isWorthTelling ? 'add' : 'delete'](id)
     if (!isWorthTelling) return null
     if (isFirst) this.explained.add(turn)
     return isFirst || !isElectionStage(beat.stage) ? beat : { ...beat, stage: undefined, isSummary: true }
@@ -39,8 +51,16 @@ export class ElectionPicker {
     }
     this.decidedTerm = findDecidedTerm(beat) ?? this.decidedTerm
     if (!ELECTION_TOPICS.includes(beat.topic) && beat.kind !== 'VoteRefused') return true
-    const servers = beat.facts.flatMap(({ fact }) => ('server' in fact ? (fact.server as number) : []))
-    const isFutile = beat.topic !== 'splitVote' && servers.every((id) => this.inMinority.has(id))
+    const withdrawals =
+      beat.topic === 'electionRule'
+        ? []
+        : beat.facts.filter((record) => findCategory([record])?.topic === 'concession')
+    const losers =
+      findRecord(beat.facts, 'VoteSplit')?.fact.tallies.map(({ candidate }) => candidate) ??
+      listServers({ facts: withdrawals })
+    const isOutcome = losers.filter((id) => this.toldCampaigns.delete(id)).length > 0
+    const isFutile =
+      !isOutcome && beat.topic !== 'splitVote' && listServers(beat).every((id) => this.inMinority.has(id))
     for (const { minority = [] } of beat.facts) for (const id of minority) this.inMinority.add(id)
     if (isFutile && !(isCampaign(beat) && beat.facts.every(({ minority }) => !minority))) return false
     return !isBallot(beat) || this.isNews(beat, hindsight)
@@ -66,6 +86,11 @@ function nameTurn(beat: Beat, { listAhead }: Hindsight): string | null {
   const { stage, topic, kind, reason, position } = beat
   if (!isElectionStage(stage)) return null
   if (topic === 'splitVote' || topic === 'stepDown') return topic
+  // A refusal that does not stop the candidate is not worth the time.
+  const candidate = findRecord(beat.facts, 'VoteRefused')?.fact.candidate
+  const wins = (next: Beat) =>
+    candidate !== undefined && findRecord(next.facts, 'BecameLeader')?.fact.server === candidate
+  if (listAhead(2).some(wins)) return null
   // The stages of a refusal do not say that the voter has withdrawn its own candidacy, but a summary does.
   const ofEvent = [beat, ...listAhead(0)].filter((other) => other.position.eventCount === position.eventCount)
   if (ofEvent.some(needsCaption)) return null
@@ -75,3 +100,6 @@ function nameTurn(beat: Beat, { listAhead }: Hindsight): string | null {
 
 const findDecidedTerm = ({ facts }: Beat): number | undefined =>
   (findRecord(facts, 'BecameLeader') ?? findRecord(facts, 'VoteSplit'))?.fact.term
+
+const listServers = ({ facts }: Pick<Beat, 'facts'>): number[] =>
+  facts.flatMap(({ fact }) => ('server' in fact ? fact.server : []))

@@ -27,8 +27,9 @@ const OTHER_OUTCOMES: readonly Topic[] = [
 const OUTLINE_TOPICS = [...ACTIONS, ...ELECTION_OUTCOMES, ...WRITE_OUTCOMES, ...OTHER_OUTCOMES]
 
 /** Whether a beat belongs to the outline, by its own topic or by that of a fact which it tells along the way. */
-export function isInOutline({ topic, reason, facts }: Beat): boolean {
-  if (isFaultTopic(topic) || OUTLINE_TOPICS.includes(topic) || reason === 'NoMajority') return true
+export function isInOutline({ topic, reason, isOutcome, facts }: Beat): boolean {
+  if (isOutcome || isFaultTopic(topic) || OUTLINE_TOPICS.includes(topic) || reason === 'NoMajority')
+    return true
   const outcomes: readonly unknown[] = ['concession', 'commit', 'duplicate', 'lostWrite']
   return facts.some((record) => outcomes.includes(findCategory([record])?.topic))
 }

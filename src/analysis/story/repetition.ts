@@ -1,3 +1,4 @@
+import { isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { Beat, Hindsight } from './beat.ts'
 import { isCampaign } from './elections.ts'
 import { getTraits, isFaultTopic, isUserCommandMilestone, type Topic } from './topics.ts'
@@ -9,6 +10,7 @@ const ELECTION_ENDINGS: readonly Topic[] = ['newLeader', 'splitVote', 'concessio
 export class RepetitionLimit {
   /** How many beats each topic has had. The beats of one term count once, as do the catch-ups of one round. */
   private readonly counts = new Map<Topic, { readonly count: number; readonly term: number }>()
+  private heldReason: string | undefined
 
   /** Makes topics worth telling again after nothing has happened for a number of election timeouts. */
   noteSilence(timeouts: number): void {
@@ -18,9 +20,14 @@ export class RepetitionLimit {
 
   /** Counts a beat, and returns it, or `null` if its topic has worn off. */
   pick(beat: Beat, { listAhead, previous, roundMicros }: Hindsight): Beat | null {
-    const { topic, term, facts } = beat
+    const { topic, term, reason, facts } = beat
     // After a crash, partition or other fault, everything is worth watching again.
     if (isFaultTopic(topic)) this.counts.clear()
+    // So is the outcome of an election that the user has started.
+    if (facts.some(({ fact }) => isForcedTimeout(fact)) && topic === 'timeout') this.counts.delete('defeat')
+    // So is a membership change that is postponed for another reason.
+    if (topic === 'changeHeld' && reason !== this.heldReason) this.counts.delete(topic)
+    if (topic === 'changeHeld') this.heldReason = reason
     const before = this.counts.get(topic) ?? { count: 0, term: 0 }
     const isSameTerm = term !== undefined && term <= before.term && !beat.kind.startsWith('PreVote')
     const sharesCaption =

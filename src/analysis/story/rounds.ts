@@ -151,6 +151,7 @@ export class RoundBuilder {
 /** Whether a beat's sentence has no plural: a rule as one server applies it, or a vote that breaks one. */
 const isAboutOneServer = ({ topic, stage, facts }: Beat): boolean =>
   topic === 'electionRule' ||
+  topic === 'defeat' ||
   stage === 'newTerm' ||
   stage === 'announce' ||
   (topic === 'voteGranted' && findRecord(facts, 'BugTriggered') !== undefined)

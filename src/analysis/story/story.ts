@@ -24,10 +24,11 @@ import { CommandPicker, CommandStages, isUsers } from './commands.ts'
 import { ElectionStages, listRoleChange } from './election-stages.ts'
 import { ElectionPicker } from './elections.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
+import { isInOutline } from './outline.ts'
 import { chooseFollower, listRepairStages, RepairPicker, summarizeRepair } from './repairs.ts'
 import { RepetitionLimit } from './repetition.ts'
 import { isSameRound, RoundBuilder } from './rounds.ts'
-import { findCategory, isDivisibleEvent, isOutlineTopic } from './topics.ts'
+import { findCategory, isDivisibleEvent } from './topics.ts'
 
 /** A run's records, as far as they are known. */
 export interface StorySource extends Pick<RunRecords, 'facts' | 'messages'> {
@@ -124,7 +125,11 @@ export class Story {
     const whole = category === null ? [] : [{ ...category, facts }]
     if (this.options.unit === 'event') return whole
     const stages = this.listStages(event)
-    if (stages.length === 0) return category ? whole : this.commands.listResending(event, this.messages)
+    if (stages.length === 0 && category !== null) return whole
+    if (stages.length === 0) {
+      const stuck = this.commands.listStuckWrite(event, this.events, measureRound(this.settings))
+      return stuck.length > 0 ? stuck : this.commands.listResending(event, this.messages)
+    }
     // The rest of this event is the sending, which must not appear to have happened.
     if (stages[0]?.stage === 'append' && crashesBeforeSending(event, this.events)) return stages.slice(0, 1)
     return coverWholeEvent(stages, facts)
@@ -180,7 +185,7 @@ export class Story {
     }
     if (told !== beat) beats.push(beat)
     if (told === null) return
-    this.latestMain = { ...told, level: isOutlineTopic(told.topic) ? 'outline' : 'main' }
+    this.latestMain = { ...told, level: isInOutline(told) ? 'outline' : 'main' }
     beats.push(this.latestMain)
   }
 
@@ -194,7 +199,7 @@ export class Story {
 export const isFollowed = ({ round, follower }: Repair): boolean => round.followed === follower
 
 function canSumUp(earlier: Beat, later: Beat, roundMicros: number): boolean {
-  if (later.messages || (later.repair && !later.isSummary)) return false
+  if (later.messages || later.topic === 'defeat' || (later.repair && !later.isSummary)) return false
   // The commits of one round of requests spread over that round and the round of replies.
   if (!isSameRound(earlier, later, (later.stage === 'commit' ? 2 : 1) * roundMicros)) return false
   const areUsersCommands = [earlier, later].every((beat) => isUsers(beat, 'append', 'commit'))

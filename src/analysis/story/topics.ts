@@ -91,6 +91,10 @@ const TOPICS = {
   followers: ALWAYS,
   // A stage that explains a rule of elections, such as why a voter takes a term.
   electionRule: ALWAYS,
+  // A candidate has had all its answers, and has not won. The first term of a series stands for the rest.
+  defeat: { ...REPEATABLE, repetitionLimit: 1 },
+  // A leader has lost its majority while it replicates one of the user's writes.
+  stuckWrite: ALWAYS,
   // Any other stage, such as the comparison of two logs.
   stage: ALWAYS,
 } as const satisfies Record<string, Traits>
@@ -110,41 +114,19 @@ export const ELECTION_TOPICS: readonly Topic[] = [
   'concession',
   'preVoteAbandoned',
   'splitVote',
+  'defeat',
   'electionRule',
 ]
 
 /** Whether the events of a topic are done to the cluster from outside, such as a crash, a partition or its healing. */
 export const isFaultTopic = (topic: Topic): boolean => topic === 'serverFault' || topic === 'environment'
 
-const OUTLINE_TOPICS: readonly Topic[] = [
-  'request',
-  'messageFault',
-  'lostRequest',
-  'actionOutcome',
-  'violation',
-  'newLeader',
-  'splitVote',
-  'commit',
-  'duplicate',
-  'lostWrite',
-  'gaveUp',
-  'readAnswered',
-  'erasure',
-  'catchUp',
-  'snapshotInstalled',
-  'configuration',
-  'transfer',
-]
-
-/** Whether the events of a topic are done to the cluster, or are how an episode ends. */
-export const isOutlineTopic = (topic: Topic): boolean => isFaultTopic(topic) || OUTLINE_TOPICS.includes(topic)
-
 /** How an event is classified. Events of the same category and round share a beat. */
 export interface Category {
   readonly topic: Topic
   /** The kind of fact that makes it worth a beat. */
   readonly kind: Fact['kind']
-  /** What else the events of a beat have in common: why a server refused. */
+  /** What else the events of a beat have in common, such as why a server refused. */
   readonly reason?: string | undefined
   /** The term of an election. */
   readonly term?: number
@@ -193,7 +175,6 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], Topic>> = {
   ConfigurationAppended: 'configuration',
   CatchUpStarted: 'configuration',
   CatchUpGivenUp: 'configuration',
-  ChangeHeld: 'changeHeld',
   ChangeRefused: 'configuration',
   TransferStarted: 'transfer',
   TransferRefused: 'transfer',
@@ -240,6 +221,8 @@ function findCategoryOfFact(fact: Fact): Category | null {
     case 'PreVoteRefused':
       if (fact.why.kind === 'StaleTerm') return { topic: 'staleTerm', kind, reason: 'StaleTerm' }
       return { topic: 'voteRefused', kind, term: fact.term, reason: fact.why.kind }
+    case 'ChangeHeld':
+      return { topic: 'changeHeld', kind, reason: fact.why }
     case 'AppendRefused':
       if (fact.why.kind === 'StaleTerm') return { topic: 'staleTerm', kind, reason: 'StaleTerm' }
       return { topic: 'appendRefused', kind }

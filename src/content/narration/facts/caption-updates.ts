@@ -49,9 +49,6 @@ export const CAPTION_UPDATES = {
   // After the user sets a timer that a leader can reach.
   heartbeatsStillReset: remark('Heartbeats still reset timers.'),
 
-  // After "Entry 3 is committed", when the leader cannot tell that it is (§5.4.2).
-  nobodyKnowsCommit: claim('nobodyKnowsCommit', 'No running server knows that the entry is committed.'),
-
   // After a commit: Raft's guarantee, or the reason why it does not apply to this run.
   entryIsNeverLost: claim('neverLost', 'Raft guarantees it will never be lost.'),
   entriesAreNeverLost: claim('neverLost', 'Raft guarantees they will never be lost.'),

@@ -207,7 +207,6 @@ export type EventClaimId =
   | 'majorityHasOldEntry'
   | 'minorityHadOldEntry'
   | 'neverLost'
-  | 'nobodyKnowsCommit'
   | 'noOpCommitsOlderEntries'
   | 'noOpRevealsCommits'
   | 'oldEntryIsUncommitted'

@@ -219,8 +219,10 @@ function describeUncommittableOldEntry(fact: FactOfKind<'CommitHeld'>, server: S
   if (alreadyCommitted)
     return {
       summary: [
-        claim('isCommitted', 'Entry {index} is committed.', { index }),
-        claim('doesNotKnowCommit', '{server} does not know that yet.', { server }),
+        claim('doesNotKnowCommit', '{server} does not know that entry {index} is committed.', {
+          server,
+          index,
+        }),
       ],
       statement: claim(
         'couldNotTellCommit',

@@ -150,7 +150,7 @@ function describeYieldToLeader(
   return {
     summary: [
       claim('abandonsElection', '{server} abandons its election.', values),
-      claim('heardFromLeader', '{leader} has won term {term}.', values),
+      claim('heardFromLeader', 'It hears from the winner, {leader}.', values),
     ],
     statement: claim('abandonedElection', '{server} <b>became a follower again</b>.', values),
     explanation: [

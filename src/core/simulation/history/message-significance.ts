@@ -4,6 +4,7 @@ import { isInFirstReadRound } from '../../raft/model/read-round.ts'
 import type { Server } from '../../raft/model/server.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { findGapOf } from '../observations/log-gaps.ts'
+import { findMinority } from '../observations/minorities.ts'
 import type { World } from '../world.ts'
 import { type MessageRecord, toMessageRecord } from './records.ts'
 
@@ -20,7 +21,14 @@ export function recordMessage(flight: InFlightMessage, world: World): MessageRec
     Object.assign(record, {
       entries: { first: message.prevLogIndex + 1, last: indexOfLastNewEntry(message) },
     })
+  if (message.kind === 'AppendEntries' && isStuck(message, world))
+    Object.assign(record, { lacksMajority: true })
   return record
+}
+
+function isStuck({ from, leaderCommit }: AppendEntries, world: World): boolean {
+  const log = world.hosts[from - 1]?.server.log
+  return log !== undefined && leaderCommit < lastIndex(log) && findMinority(from, world) !== null
 }
 
 /**

@@ -1,12 +1,11 @@
 import { dequal } from 'dequal'
 import { countLeadingMatches } from '../../base/count-while.ts'
 import { NEVER } from '../../base/ids.ts'
-import { hasQuorum } from '../../raft/model/configuration.ts'
-import { currentConfiguration } from '../../raft/model/server.ts'
 import type { Host } from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { findSides, type Sides } from '../cluster/partition.ts'
 import type { Fact, MessageLossReason, OutcomeFact } from '../model/facts.ts'
+import { findMinority } from '../observations/minorities.ts'
 import type { World } from '../world.ts'
 import { noteErasedMajority } from './erasures.ts'
 import { recordMessage } from './message-significance.ts'
@@ -176,22 +175,11 @@ const isTimerEditInEffect = ({ fact, event }: FactRecord, world: World): boolean
   fact.kind === 'TimerEdited' && world.hostOf(fact.server)?.electionSetIn === event
 
 /** Adds `minority` to the record of a campaign that too few servers can hear. */
-function noteMinority(record: FactRecord, { hosts, network }: World): FactRecord {
+function noteMinority(record: FactRecord, world: World): FactRecord {
   const { fact } = record
   if (fact.kind !== 'BecameCandidate' && fact.kind !== 'PreVoteStarted') return record
-  const reached = hosts.filter(
-    ({ id, up, paused }) =>
-      id === fact.server ||
-      (up && !paused && !network.isCut(id, fact.server) && !network.isCut(fact.server, id)),
-  )
-  const minority = reached.map(({ id }) => id)
-  // A server that has missed a membership change cannot win by its outdated configuration.
-  const bestInformed = reached.reduce(
-    (a, b) => (b.server.log.length > a.server.log.length ? b : a),
-    hosts[fact.server - 1] as Host,
-  )
-  const configuration = currentConfiguration(bestInformed.server)
-  return hasQuorum(configuration, (id) => minority.includes(id)) ? record : { ...record, minority }
+  const minority = findMinority(fact.server, world)
+  return minority === null ? record : { ...record, minority }
 }
 
 function getProcessState({ up, paused }: Host): ServerStatusChange['state'] {

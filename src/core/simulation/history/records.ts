@@ -115,6 +115,8 @@ export interface MessageRecord extends MessageOutcome {
   readonly gap?: LogGap
   /** The indexes of the entries that a simulated AppendEntries was sent with, if any. */
   readonly entries?: { readonly first: number; readonly last: number }
+  /** Set for an AppendEntries whose sender has uncommitted entries, and no majority in reach to commit them. */
+  readonly lacksMajority?: true
   readonly sentAt: Micros
   /** `endsAt` as of when the message was sent. */
   readonly plannedEndsAt: Micros

@@ -72,6 +72,7 @@ const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   delete: 4500,
   copy: 2600,
   apply: 3700,
+  stuck: 5600,
 }
 
 /** What one more name adds to a sentence. */
@@ -112,13 +113,17 @@ function estimateUsualMs({ topic, stage, reason, facts }: Beat): number {
   if (byKind.has('EntriesErased')) byKind.delete('EntriesAppended')
   const sentencesMs = SENTENCE_MS * sum(byKind.values(), countSentences)
   const usualMs = READING_MS[topic] ?? MIN_CAPTION_MS
-  return Math.max(usualMs, sentencesMs)
+  // These add to the usual caption, or make its second sentence longer.
+  const arrivalMs = topic !== 'actionOutcome' && byKind.has('MessageArrived') ? SENTENCE_MS : 0
+  const refusalMs = reason === 'DespiteRefusal' ? SENTENCE_MS / 4 : 0
+  return Math.max(usualMs + arrivalMs + refusalMs, sentencesMs)
 }
 
 /** Estimates how many short sentences a fact adds to its caption, whatever else happens in the same event. */
 function countSentences(fact: Fact): number {
   if (fact.kind === 'SettingsChanged') return 1 + Object.keys(fact.settings).length
   if (fact.kind === 'LinkChanged') return 4
+  if (fact.kind === 'CommitHeld' && fact.alreadyCommitted) return 2.5
   if (fact.kind === 'VoteSplit') return 2
   if (erasesMajorityEntry(fact)) return 3
   return isEssentialFact(fact) ? 1 : 0

@@ -1,6 +1,7 @@
 // Puts what stepping shows on a slide: the caption's headline becomes the title, and its other sentences the text.
 
 import { clusterConfiguration, runningLeaders } from '#analysis/queries/cluster.ts'
+import type { Beat } from '#analysis/story/beat.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { type Claim, claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
@@ -49,14 +50,13 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
   return { step, claims }
 }
 
-/** Returns the last of several commits' slides, with a title that names the commands of all. */
-export function joinCommitSlides(slides: readonly RunSlide[]): RunSlide {
-  const commands = slides.flatMap(
-    ({ claims }) => claims[0]?.values.commands ?? claims[0]?.values.command ?? [],
+/** Returns one slide for several commits, at the `step` of the last. */
+export function createCommitsSlide(commits: readonly Beat[], step: LessonStep): RunSlide {
+  const commands = commits.flatMap(({ facts }) =>
+    facts.flatMap(({ fact }) => (fact.kind === 'Committed' ? (fact.commands ?? []) : [])),
   )
   const headline = claim('commandsAreCommitted', '{commands} are committed.', { commands })
   const text = t('A majority has stored each of them.')
-  const { step } = slides.at(-1) as RunSlide
   return { step: { ...step, title: toTitle(formatClaim(headline)), text }, claims: [headline] }
 }
 

@@ -123,7 +123,7 @@ test('the short slides tell a partition from the stuck writes to their loss', as
       "appendedCommand",
       "isPartitioned",
       "committedByCount",
-      "writeIsStuck",
+      "appendsWithoutMajority",
       "isLeader",
       "commandIsCommitted",
       "isConnected",

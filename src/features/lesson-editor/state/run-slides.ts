@@ -6,6 +6,7 @@ import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { type Cursor, cursorAt } from '#analysis/story/cursor.ts'
 import { isCampaign } from '#analysis/story/elections.ts'
+import { isKeyBeat } from '#analysis/story/short-outline.ts'
 import { suggestTitle } from '#content/narration/run-title.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { micros, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
@@ -20,7 +21,7 @@ import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { findCaptionSubject, toCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
 import { divideRests, getFirstRest, getLastRest, type RestOutline, type RunPart } from './episode-rests.ts'
 import { createClosingSlide, createOpeningSlide, createRestSlide, type RunSlide } from './rest-slides.ts'
-import { isKeyBeat, pickShortSlides, type RestSlides } from './short-slides.ts'
+import { pickShortSlides, type RestSlides } from './short-slides.ts'
 
 /** All the slides that a run can give. */
 export interface RunSlides {
@@ -121,7 +122,7 @@ async function readUnsettledEnd(run: Run, last: RestSlides | undefined): Promise
   const { latencyMax } = (await fetchFrame(run, cursorAt(last.step.at))).settings
   const at = micros(last.step.at + 2 * latencyMax)
   const slide = createClosingSlide(last.step, await fetchFrame(run, cursorAt(at)), at)
-  return slide && { ...last, ...slide, short: undefined, isKey: false, isStuck: true }
+  return slide && { ...last, ...slide, told: undefined, short: undefined, isStuck: true }
 }
 
 /** Returns the rest at which a run is paused, or `null` if it has no caption. */
@@ -138,7 +139,7 @@ function readRest(run: Run): RestSlides | null {
   return {
     ...slide,
     short: told && createShortSlide(run, told, moment, slide),
-    isKey: told !== undefined && isKeyBeat(told),
+    told,
     firstEvent: subject.firstEvent,
     lastEvent: Math.max(subject.firstEvent, ...subject.neighbors.map(({ event }) => event)),
     topic: beat?.topic ?? 'violation',
@@ -148,16 +149,12 @@ function readRest(run: Run): RestSlides | null {
 
 /** Returns a rest's `slide` for the short version, which lacks the rests before it. `told` is its beat at Auto speed. */
 function createShortSlide(run: Run, told: Beat, moment: PlaybackMoment, slide: RunSlide): RunSlide {
-  if (!told.isSummary) return slide
-  const summary = createRestSlide(run, toCaptionSubject(told, moment), moment)
-  // A summary names all the commands that were under way together.
-  if (told.facts.length > (moment.beat?.facts.length ?? 0)) return summary
-  // An election's own stage says more than its summary, except why the candidate timed out.
-  if (!isCampaign(told)) return slide
-  return {
-    step: { ...slide.step, text: summary.step.text },
-    claims: [...slide.claims.slice(0, 1), ...summary.claims.slice(1)],
-  }
+  // A summary names all the commands that were under way together. An election's own stages say more than its
+  // summaries, but a campaign must also say why the candidate timed out.
+  const namesMore = told.facts.length > (moment.beat?.facts.length ?? 0)
+  if (!told.isSummary || !(namesMore || isCampaign(told))) return slide
+  const stage = namesMore ? told.stage : moment.beat?.stage
+  return createRestSlide(run, toCaptionSubject({ ...told, stage }, moment), moment)
 }
 
 async function fetchFrame(run: Run, position: Cursor): Promise<Frame> {
@@ -193,7 +190,10 @@ export function suggestParts({ rests, parts, shortSlides }: RunSlides): readonly
 /** Lists the rests of a part's short version. If none matters to the run, that is the part's outcome. */
 export function listShortRests({ rests, shortSlides }: RunSlides, part: RunPart): number[] {
   const own = part.rests.filter((index) => shortSlides.has(index))
-  return own.length > 0 ? own : [part.rests.findLast((index) => rests[index]?.isKey) ?? getLastRest(part)]
+  const isKey = (told: Beat | undefined) => told !== undefined && isKeyBeat(told)
+  return own.length > 0
+    ? own
+    : [part.rests.findLast((index) => isKey(rests[index]?.told)) ?? getLastRest(part)]
 }
 
 /**

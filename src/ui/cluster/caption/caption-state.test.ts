@@ -62,7 +62,7 @@ test.for([
   ['a paused leader', 15, 'wasPaused'],
   ['two leaders without a majority', 30, 'rivalsWithoutMajority healAndRestart'],
   ['a leader that hears nobody', 20, 'leadsOneWay onlyReaches healToRejoin'],
-  ['a candidate that reaches nobody', 35, 'noLeaderAndNoMajority onlyHears healAndRestart'],
+  ['a candidate that reaches nobody', 45, 'noLeaderAndNoMajority onlyHears healAndRestart'],
   ['every server down', 20, 'everyServerDown noLeader tooFewUp restartForMajority'],
   ['too few servers and a cut', 40, 'noLeader tooFewUp restartAndHeal'],
   ['an even split', 25, 'leadsWithoutMajority keepTimingOut healForMajority'],
@@ -106,7 +106,7 @@ test.for([
   ],
   ['a cut between followers, and slow disks', 30, 'leads linkStaysCut disksAreSlow'],
   ['rare heartbeats and some loss', 20, 'heartbeatsLost'],
-  ['total loss', 30, 'leadsWithoutMajority networkLoses stopLossToSettle'],
+  ['total loss', 40, 'leadsWithoutMajority networkLoses stopLossToSettle'],
   ['too few servers and heavy loss', 45, 'noLeader tooFewUp remediesToSettle'],
   ['too few servers, of which one is paused and isolated', 15, 'noMajorityUp'],
 ] as const)('with %s, the first %i seconds truly say: %s', ([name, seconds, ids]) => {

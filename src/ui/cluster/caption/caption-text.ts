@@ -139,7 +139,7 @@ const findLesson = (claims: readonly Claim[]): Pick<Caption, 'lesson'> =>
 /**
  * Describes a lasting problem, such as the lack of a majority, at which the ‹ or › button has stopped playback. If a
  * command is being shown in stages and cannot be committed, says why. Otherwise, returns the first status caption other
- * than `workload`.
+ * than `workload`, and prefers one about a missing majority.
  */
 function describeStuckState(
   { fact }: FactRecord,
@@ -150,7 +150,8 @@ function describeStuckState(
   const claims =
     stage !== undefined && possibleLeader !== null ? describeStuckWrite(possibleLeader, frame) : null
   if (claims !== null) return { claims, isCutOff: true }
-  return describeClusterStatus(frame).find((status) => status.claims[0]?.id !== 'workload')
+  const statuses = describeClusterStatus(frame).filter((status) => status.claims[0]?.id !== 'workload')
+  return statuses.find(({ isCutOff }) => isCutOff) ?? statuses[0]
 }
 
 /** Returns the sender of appended entries, or else the fact's own server, if it has one. */

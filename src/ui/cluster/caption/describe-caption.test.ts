@@ -126,7 +126,7 @@ test('the headline of a past event leaves its reason to the technical line', () 
 
 test('an entry stays committed when the only server that knew it crashes', () => {
   const { caption, events } = play(1000, 5, scriptItemAt(135, { kind: 'Crash', server: 1 }))
-  expect(caption).toBe(`${sourceText('isCommitted', { index: 1 })} ${sourceText('nobodyKnowsCommit')}`)
+  expect(caption).toBe(`${sourceText('doesNotKnowCommit', { server: 'S4', index: 1 })} `)
   expect(events).not.toMatch(sourcePattern('cannotCommitYet'))
 })
 

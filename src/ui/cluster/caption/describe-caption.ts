@@ -6,7 +6,6 @@ import {
   canServerReachQuorum,
   compareLogRecency,
   findHeartbeatSender,
-  getCommitStateAtIndex,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { getSides } from '#analysis/queries/partition.ts'
@@ -83,13 +82,6 @@ export function findUpdatedDetail(fact: Fact, frame: Frame): Claim | null {
       // state.
       if (frame.safety.hasUnsafeEdit) return CAPTION_UPDATES.guaranteeExcludesEdits
       return describeReplication(fact, frame)
-    case 'CommitHeld': {
-      // The leader cannot commit an entry from an earlier term yet (§5.4.2). The entry may in fact be committed
-      // already, although no running server's commitIndex has reached it.
-      const isCommittedUnnoticed =
-        fact.alreadyCommitted && getCommitStateAtIndex(frame, fact.index).knownBy.length === 0
-      return isCommittedUnnoticed ? CAPTION_UPDATES.nobodyKnowsCommit : null
-    }
     case 'Committed':
       // If the summary already has a detail, it says what was wrong with the commit, and must stay.
       return listFactClaims(fact).summary?.length === 1 ? describeGuarantee(fact, frame) : null

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import {
   type Act,
   crash,
@@ -44,7 +45,8 @@ test.for<[fact: FactSketch, holdsAfter: Act[], endsWith: Act]>([
   [{ kind: 'DiskRecovered', server: 2 }, [], stall(2)],
   [{ kind: 'BecameCandidate', server: 2, term: 2 }, [timeOut(2)], timeOut(2)],
   [{ kind: 'VoteGranted', server: 2, term: 1 }, [], timeOut(2)],
-  [{ kind: 'YieldedToLeader', server: 2, leader: 1 }, [], crash(1)],
+  [{ kind: 'YieldedToLeader', server: 2, leader: 1, term: 1 }, [], timeOut(2)],
+  [{ kind: 'YieldedToLeader', server: 2, leader: 1, rule: PRE_VOTE_RULE }, [], crash(1)],
   [{ kind: 'CommandRedirected', server: 2, leader: 1 }, [], timeOut(2)],
   [{ ...S2_REFUSES, why: { kind: 'StaleTerm', ownTerm: 1, leaderTerm: 0 } }, [], timeOut(2)],
   [{ ...S2_REFUSES, why: { kind: 'AlreadyVoted', votedFor: 1 } }, [], timeOut(2)],

@@ -9,6 +9,7 @@ import {
 } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
+import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -185,7 +186,11 @@ function holdsForServer(fact: Fact, server: ServerViewModel, frame: Frame): Verd
     case 'SteppedDown':
       return role === 'follower' && isSameTerm
     case 'YieldedToLeader':
-      return role === 'follower' && isCurrentLeader(frame, fact.leader)
+      // Only the summary of a pre-vote says who leads now.
+      return (
+        role === 'follower' &&
+        (fact.rule === PRE_VOTE_RULE ? isCurrentLeader(frame, fact.leader) : isSameTerm)
+      )
 
     // Replication and reads
     case 'CommandAppended':

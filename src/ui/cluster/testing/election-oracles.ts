@@ -62,6 +62,11 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
     index > run.server(serverId(candidate)).log.lastCompactedIndex &&
     !run.entries(serverId(candidate)).some((entry) => entry.index === index && run.isCommitted(entry)),
 
+  hasNewVote: ({ servers, term }, { past }) =>
+    servers.every((id) => {
+      const votes = past.flatMap(({ after }) => after.filter((it) => it.id === id && it.votedFor !== null))
+      return votes.some((it) => it.currentTerm < term) && votes.some((it) => it.currentTerm === term)
+    }),
   laterRequestsAreRefused: refuseSecondVote,
   refuseSecondVote,
 
@@ -77,6 +82,19 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
       .filter((it) => it.kind === 'RequestVote' && it.from === server && it.term === term)
     return servers.every((id) => requests.filter(({ to }) => to === id).length > 1)
   },
+  wonDespiteRefusal: ({ server, term, servers }, { past }) =>
+    servers.every((id) =>
+      past.some(({ received, after }) => {
+        const isRequest =
+          received?.kind === 'RequestVote' && received.from === server && received.term === term
+        return isRequest && received.to === id && after[id - 1]?.votedFor !== server
+      }),
+    ),
+  rivalStillLeads: ({ servers, term }, evidence) =>
+    servers.every((id) => {
+      const { role, currentTerm } = getLastTurn(id, evidence).now
+      return role === 'leader' && currentTerm < term && evidence.run.host(serverId(id)).up
+    }),
   termIsSplit({ term, needed }, evidence) {
     const counts = evidence.run.ids.map((id) => listSupporters(id, term, evidence).length).filter(Boolean)
     return needed === evidence.run.majority && counts.length > 1 && counts.every((count) => count < needed)
@@ -89,10 +107,17 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
     const refusers = listAnswers(server, term, false, evidence)
     return !isMajority(getLastTurn(server, evidence).now, (id) => !refusers.includes(id))
   },
-  lacksVotes({ server, term }, evidence) {
+  lacksVotes({ server, term, votes, needed }, evidence) {
     const { now } = getLastTurn(server, evidence)
-    return now.role === 'candidate' && now.currentTerm === term
+    const { voters, next } = currentConfiguration(now)
+    const supporters = [server, ...listAnswers(server, term, true, evidence)]
+    const isCount = (set: readonly number[]) =>
+      votes === set.filter((id) => supporters.includes(id)).length &&
+      needed === Math.floor(set.length / 2) + 1
+    return now.role === 'candidate' && now.currentTerm === term && [voters, next ?? voters].some(isCount)
   },
+  cannotAnswer: ({ server, servers }, { run }) =>
+    servers.every((id) => !run.areConnected(serverId(server), serverId(id))),
   wasRefusedBy: ({ server, term, servers }, evidence) =>
     servers.every((id) => listAnswers(server, term, false, evidence).includes(id)),
   hasNoAnswerFrom: ({ server, term, servers }, evidence) =>

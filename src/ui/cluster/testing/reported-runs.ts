@@ -55,8 +55,6 @@ export const REPORTED_LINKS = {
     '#w1.ZvZUNzRjZGNiY2BgYGZm4c_PSUkt0s1JLC7RLUktymXnucDvsuESJycTIyMTE_MEv0ImRsZERkMYw-jASnbXBb1sCgt62QqZGRmTGI0fnNXXXDCH0eXASnbFCX68E_xcOOZxMzAwcDIAAQA',
   'paused-follower':
     '#w0.OaR8AUkBBgIfAAAAAwIEDkEgY2x1c3RlciBvZiAyBwOW8iYyAQFxAwEBeAExAQIZoQIIl_knAAAACQAAAAA',
-  'refused-but-wins':
-    '#w0.XWFa3_oBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwqA6jBxBAEBeAExAQEZogIBAhYkDgEDFiEOAQQWIA4BBRYjDgEGIvSUHnEFAQF5ATIBASOpthQBKwizrb0EAAAACccuvxg',
   'rival-yields': '#w0.IzRB3C0BBgICAAAABAxyaXZhbC15aWVsZHMHAqCcAUXwLkgJAAAAAA',
   'pre-vote':
     '#w0.UzNGyY4BBgIGAAAABA1GcmVzaCBjbHVzdGVyBQMQAREBEgEHBbjVOQkCAgMEAwECBZI4cQQBAXgBMfKKGXEEAQF5ATLuyggggKsJDQi3k3sCAAAJA5rnZQ',
@@ -64,6 +62,16 @@ export const REPORTED_LINKS = {
     '#w1.hQF5pevUY2RjkmdgYGDmZOF1K0otzlBIziktLkktYud7sNCOk4mFmYWVjZWRiZ2D89IhnUIWRsYKRsPmuUyMIGYlo1FfF1MhE0jQ-PNKRkYxFj5GJjFmPkZmMVY-RhYxJjlGVjF2PkY2MTY-RnYxRj5GDjEOPkZOhR2L2Hg5Vm-4zwi0mvPIa-s5AA',
   'click-during-stages':
     '#w0.T_IDFFMBBgIfAAAAAwMEG0Egc2VydmVymUBzIGNyYXNoIGFuZCByZXR1cm4HBOaLFyCEJ3EEAQF4ATGDnQIBRbusAgEpCM-V-QIAAQEBAAkpDAPL',
+  'stuck-candidate':
+    '#w1.TIdb_6ljZGOSZ2BgYOF1K0otzlBIziktLkktYmfdtVuJk4mZkYmZiYWVkbGQhZGxgtGQkUlyEdPOXRyMICkWViaQAiWO55digCZwbig5yQsA',
+  'refused-but-wins':
+    '#w0.XWFa3_oBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwqA6jBxBAEBeAExAQEZogIBAhYkDgEDFiEOAQQWIA4BBRYjDgEGIvSUHnEFAQF5ATIBASOpthQBKwizrb0EAAAACccuvxg',
+  'minority-while-playing':
+    '#w1.ZrI3IjhjZGOSZ2BgYFEOL8osSS1WyM9TSMovyVAozkwB8dIUEhUKEotKMksy8_PYWbddkyhkYWSsYDSc8CSek4mJmYWZkYl17yQRRpBwJaNR32WWQiaQAuN7O9l5OWbff80INJ0z4HpuEAA',
+  'voter-times-out':
+    '#w0.Qt9rE4cBBgIfAAAAAwMEJEEgdm90ZXIgdGltZXMgb3V0IHJpZ2h0IGFmdGVyIHZvdGluZwcBo-8UAUUIo-8UAwAACYxW9gI',
+  'committed-unknown':
+    '#w1.RaWVXVNjZGOSZ2BgYFHwyS_OzEtXKMlIVchJTUxJLVJIKS0CiSQqlBdllqSyM63bIVHIwshYwWi4ZzqbEkfz-clMQJ2c7Z2qzwE',
 }
 
 /** Decodes one of `REPORTED_LINKS`. Its `view` is where the link opens. */

@@ -239,6 +239,19 @@ export const STAGE_ORACLES: Readonly<Record<BeatClaimId, StageOracle>> = {
         received.from === leader &&
         received.leaderCommit >= contents.last,
     ),
+  appendsWithoutMajority(values, evidence) {
+    const leader = getLatest(values.leader, evidence)
+    const isNew = evidence.told.some(
+      ({ before }) => !findEntry(before[values.leader - 1] as WatchedServer, values.contents.first),
+    )
+    const isUncommitted = leader.commitIndex < values.contents.first
+    return (
+      isNew &&
+      isUncommitted &&
+      hasContents(leader.entries, values) &&
+      !evidence.run.hasMajority(serverId(values.leader))
+    )
+  },
   writeIsStuck: (values, evidence) => {
     const leader = getLatest(values.leader, evidence)
     const { run } = evidence

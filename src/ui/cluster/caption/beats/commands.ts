@@ -19,13 +19,14 @@ import { msg } from '#core/i18n/translate.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import { hasStuckWrite } from '#engine/client/run/cluster-problems.ts'
+import { diagnoseCluster, hasStuckWrite } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { FactSubject } from '../caption-subject.ts'
 import { findUpdatedDetail, isOrdinaryProgress } from '../describe-caption.ts'
 import { groupSimilarFacts, listServersWith } from '../group-facts.ts'
 import { doGuaranteesHold } from '../status/cluster-status.ts'
 import { nameServers } from '../status/problem.ts'
+import { describeOlderEntries } from '../status/replication.ts'
 import { describeStalledDisks } from '../status/tolerated-faults.ts'
 import { isSummaryStillTrue } from '../still-true.ts'
 import { describeApplying, describeSkipping, sayApplied } from './applying.ts'
@@ -68,6 +69,9 @@ export const COMMAND_MESSAGES = {
   ),
 
   // A command cannot be committed.
+  appendsWithoutMajority: msg(
+    '{leader} appends {contents} but cannot commit {length, plural, one {it} other {them}} without a majority.',
+  ),
   writeIsStuck: msg('{leader} cannot commit {contents} without a majority.'),
   tooFewCopies: msg('It has counted {copyCount, plural, one {# copy} other {# copies}} and needs {needed}.'),
   votersAreCutOff: msg('{servers} {count, plural, one {is} other {are}} cut off from {leader}.'),
@@ -79,12 +83,19 @@ export const COMMAND_MESSAGES = {
 const say = createClaimFactory(COMMAND_MESSAGES)
 
 export const COMMAND_DESCRIBERS: Describers = {
-  append: describeAppend,
-  send: describeSending,
-  resend: describeResending,
-  store: describeStoring,
-  commit: describeCommit,
-  learn: describeLearning,
+  stages: {
+    append: describeAppend,
+    send: describeSending,
+    resend: describeResending,
+    store: describeStoring,
+    commit: describeCommit,
+    learn: describeLearning,
+    stuck: ({ record: { fact }, entries }, { frame }) =>
+      fact.kind === 'CommandAppended' && doGuaranteesHold(frame)
+        ? describeStuckWrite(fact.server, frame, entries?.first)
+        : null,
+  },
+  topics: { commitHeld: describeUnknownCommit },
 }
 
 /** Says that the leader appends a command, and what keeps it from going on, if anything. */
@@ -97,6 +108,17 @@ function describeAppend(
   const [appended, uncommitted] = listFactClaims(fact).summary as [Claim, Claim]
   const [together] = summarizeFactGroup(groupSimilarFacts(record, neighbors, facts))
   const isCutOff = !canServerReachQuorum(frame, frame.servers[fact.server - 1] as ServerViewModel)
+  if (isCutOff && doGuaranteesHold(frame)) {
+    const indexes = neighbors.flatMap(({ fact }) => (fact.kind === 'CommandAppended' ? fact.index : []))
+    const range = { server: fact.server, first: Math.min(...indexes), last: Math.max(...indexes) }
+    return [
+      say('appendsWithoutMajority', {
+        leader: fact.server,
+        server: fact.server,
+        ...nameEntries(range, frame),
+      }),
+    ]
+  }
   const outlook = isCutOff ? CAPTION_UPDATES.leaderLacksMajority(fact.server) : findUpdatedDetail(fact, frame)
   const warning =
     findNoQuorumWarning(frame) ?? (outlook === null || isOrdinaryProgress(outlook) ? null : outlook)
@@ -209,6 +231,16 @@ function countCopies(fact: FactOfKind<'Committed'>, commands: FactGroup['command
   }
 }
 
+/** Says that a new leader cannot tell that its log is committed, in the words of the status that will follow. */
+function describeUnknownCommit({ record: { fact } }: FactSubject, { frame }: PlaybackMoment): Claim[] | null {
+  if (fact.kind !== 'CommitHeld' || !fact.alreadyCommitted || !doGuaranteesHold(frame)) return null
+  const { leader, problems } = diagnoseCluster(frame)
+  const isSettled = leader?.id === fact.server && problems.some(({ kind }) => kind === 'OlderEntries')
+  if (!isSettled || leader.lastIndex > frame.highestCommitIndex) return null
+  const { headline, findings = [] } = describeOlderEntries({ frame, mostUpToDate: leader })
+  return [headline, ...findings]
+}
+
 /** Says that followers learn of a commit and apply the entries. */
 function describeLearning(
   { record: { fact }, neighbors }: FactSubject,
@@ -225,8 +257,9 @@ function describeLearning(
 /**
  * Says that a leader's last entry stays uncommitted, because too few servers with working disks are within
  * its reach. Returns `null` if that is not true of the server with this `id`.
+ * @param first The first entry to name. By default, only the last is named.
  */
-export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
+export function describeStuckWrite(id: ServerId, frame: Frame, first?: number): Claim[] | null {
   const leader = runningLeaders(frame.servers).find((server) => server.id === id)
   if (leader === undefined || !hasStuckWrite(frame, leader)) return null
   const { lastIndex: last, members, peers } = leader
@@ -235,7 +268,12 @@ export function describeStuckWrite(id: ServerId, frame: Frame): Claim[] | null {
     voter === id ? isOnLeadersDisk : peers.some((peer) => peer.id === voter && peer.matchIndex >= last)
   const { count: copyCount, needed } = countVotersTowardQuorum(members, frame.settings, hasCopy)
   if (copyCount >= needed) return null
-  const values = { leader: id, ...nameEntries({ server: id, first: last, last }, frame), copyCount, needed }
+  const values = {
+    leader: id,
+    ...nameEntries({ server: id, first: first ?? last, last }, frame),
+    copyCount,
+    needed,
+  }
   const headline = say('writeIsStuck', values)
   const count = isInJointConsensus(members) ? [] : [say('tooFewCopies', values)]
   const awaited = frame.servers.filter(

@@ -1,8 +1,15 @@
 // The words for each stage of an election (§5.1, §5.2, §5.4.1). Their oracles are in `../../testing/election-oracles.ts`.
 
 import { greatest, groups, sort } from 'd3-array'
-import { canServerReachQuorum, compareLogRecency } from '#analysis/queries/cluster.ts'
+import {
+  areConnected,
+  canServerReachQuorum,
+  compareLogRecency,
+  countVotersTowardQuorum,
+  runningLeaders,
+} from '#analysis/queries/cluster.ts'
 import { findDifferentLogs, isFollowerTimeout } from '#analysis/story/election-stages.ts'
+import { isEssentialFact } from '#analysis/story/topics.ts'
 import { type Claim, createClaimFactory, remark } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
@@ -13,15 +20,15 @@ import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { FactRecord, RecordOf } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { findTermAt } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { FactSubject } from '../caption-subject.ts'
 import { listCurrentClaims } from '../describe-caption.ts'
 import { groupSimilarFacts, listServersWith } from '../group-facts.ts'
 import { doGuaranteesHold } from '../status/cluster-status.ts'
-import { findTermAt } from '#engine/client/run/cluster-problems.ts'
 import type { Describers } from './describer.ts'
 import { explainTimeouts } from './timeouts.ts'
-import { describeGroup } from './whole-events.ts'
+import { describeGroup, describeGroups, listStatements } from './whole-events.ts'
 
 /** `count` is the number of `servers`. */
 export const ELECTION_MESSAGES = {
@@ -49,6 +56,7 @@ export const ELECTION_MESSAGES = {
   logRuleApplies: msg('A voter must refuse a log that is behind its own.'),
   ruleProtectsEntry: msg('This rule protects committed entry {index}, which {candidate} lacks.'),
 
+  hasNewVote: msg('{count, plural, one {It has} other {They have}} a new vote in term {term}.'),
   laterRequestsAreRefused: msg('A server that has voted refuses later requests.'),
   refuseSecondVote: msg(
     '{servers} {count, plural, one {refuses} other {refuse}} to vote again in term {term}.',
@@ -58,12 +66,17 @@ export const ELECTION_MESSAGES = {
   wonWithVotes: msg('The votes of {voters} make a majority: {votes} of {total}.'),
   wonJointVotes: msg('The votes of {voters} make a majority of both the old and new members.'),
   askedAgain: msg('It had to ask {servers} again.'),
+  wonDespiteRefusal: msg(
+    '{count, plural, one {One refusal does} other {# refusals do}} not stop a majority.',
+  ),
+  rivalStillLeads: msg('But {servers} still {count, plural, one {acts} other {act}} as leader.'),
   termIsSplit: msg('Split vote: nobody has the {needed} votes to win term {term}.'),
   holdsVotes: msg('{candidate} has its own and {count, plural, one {{voters}’s} other {those of {voters}}}.'),
   holdOwnVotes: msg('{servers} {count, plural, one {has only its own} other {have only their own}}.'),
   cannotWin: msg('{server} cannot win term {term}.'),
-  lacksVotes: msg('{server} is short of a majority in term {term}.'),
+  lacksVotes: msg('{server} has {votes} of the {needed} votes that it needs.'),
   wasRefusedBy: msg('{servers} refused.'),
+  cannotAnswer: msg('{servers} cannot answer.'),
   hasNoAnswerFrom: msg('It has no answer from {servers}.'),
 
   announcesItself: msg('{leader}’s heartbeat tells {server} who leads term {term}.'),
@@ -73,17 +86,23 @@ export const ELECTION_MESSAGES = {
 const say = createClaimFactory(ELECTION_MESSAGES)
 
 export const ELECTION_DESCRIBERS: Describers = {
-  timeOut: describeTimeout,
-  campaign: describeCampaign,
-  newTerm: describeNewTerm,
-  compare: describeComparison,
-  vote: describeBallots,
-  outcome: (subject, moment) =>
-    describeVictory(subject, moment) ?? describeSplit(subject, moment) ?? describeDefeat(subject, moment),
-  announce: describeAnnouncement,
+  stages: {
+    timeOut: describeTimeout,
+    campaign: describeCampaign,
+    newTerm: describeNewTerm,
+    compare: describeComparison,
+    vote: describeBallots,
+    outcome: (subject, moment) =>
+      describeVictory(subject, moment) ?? describeSplit(subject, moment) ?? describeDefeat(subject, moment),
+    announce: describeAnnouncement,
+  },
+  topics: { voteGranted: summarizeVotes, newLeader: summarizeVictory },
 }
 
 type Ballot = RecordOf<'VoteGranted' | 'VoteRefused'>
+
+/** How many facts back to look for the earlier votes of an election. */
+const MAX_LOOKBACK = 200
 
 const ONE_VOTE_RULE = remark('Each server has one vote per term.')
 
@@ -95,7 +114,8 @@ function describeTimeout({ record }: FactSubject, moment: PlaybackMoment): Claim
   return [say('timesOut', { server: record.fact.server }), ...(cause ? [cause] : [])]
 }
 
-function describeCampaign({ record, neighbors }: FactSubject, moment: PlaybackMoment): Claim[] | null {
+function describeCampaign(subject: FactSubject, moment: PlaybackMoment): Claim[] | null {
+  const { record, neighbors, isSummary } = subject
   const { fact } = record
   const { frame } = moment
   if (fact.kind !== 'BecameCandidate') return null
@@ -104,14 +124,18 @@ function describeCampaign({ record, neighbors }: FactSubject, moment: PlaybackMo
   const isAnyoneAlone = servers.some((id) => getServer(frame, id).peers.length === 0)
   if (fact.keepsTerm || candidate.votedFor !== candidate.id || isAnyoneAlone) return null
   const values = { servers, count: servers.length, server: fact.server, term: fact.term }
-  // A follower's timeout has had its own stage.
-  const needsCause = !isFollowerTimeout(fact) && servers.length === 1
-  const cause = needsCause
-    ? (findNoQuorumWarning(frame) ?? explainTimeouts([record], moment) ?? listFactClaims(fact).summary?.[1])
-    : null
+  const headline = say('raisesTerm', values)
+  // A follower's timeout has had its own stage, unless this one stands in for both.
+  const needsCause = isSummary || (!isFollowerTimeout(fact) && servers.length === 1)
+  const cause =
+    needsCause &&
+    (findNoQuorumWarning(frame) ??
+      explainTimeouts(neighbors, moment) ??
+      describeGroups(subject, moment)[0]?.detail)
+  if (isSummary) return cause ? [headline, cause] : [headline]
   const outlook = canServerReachQuorum(frame, candidate) ? [] : [say('candidateLacksMajority', values)]
   const details = [...(cause ? [cause] : []), say('asksForVotes', values), ...outlook]
-  return [say('raisesTerm', values), ...details.slice(-2)]
+  return [headline, ...details.slice(-2)]
 }
 
 const SOURCES_OF_TERM: Partial<Record<MessageKind, keyof typeof ELECTION_MESSAGES>> = {
@@ -175,9 +199,39 @@ function describeBallots({ neighbors: records }: FactSubject, moment: PlaybackMo
     Granted: ONE_VOTE_RULE,
     LogBehind: say('logRuleApplies', { server: fact.server, other: fact.candidate }),
   }
-  const reason = answers.length === 1 ? answers[0]?.detail : rules[refusal ?? 'Granted']
+  const reason =
+    explainNewVote(grants, moment) ??
+    (answers.length === 1 ? answers[0]?.detail : rules[refusal ?? 'Granted'])
   const protection = refusal === 'LogBehind' ? describeProtection(fact.candidate, moment.frame) : []
   return [...statements, ...(reason ? [reason] : []), ...protection]
+}
+
+/** Votes are told by their facts, unless a voter seems to vote twice. */
+function summarizeVotes(subject: FactSubject, moment: PlaybackMoment): Claim[] | null {
+  const grants = subject.neighbors.filter((record): record is Ballot => record.fact.kind === 'VoteGranted')
+  const groups = describeGroups(subject, moment)
+  const reason = groups.length === 1 ? explainNewVote(grants, moment) : null
+  return reason && [...listStatements(groups), reason]
+}
+
+/** Names the term of some votes, if all their voters have just voted for another candidate, who has not won yet. */
+function explainNewVote(grants: readonly Ballot[], { facts }: PlaybackMoment): Claim | null {
+  const [first] = grants
+  if (first === undefined) return null
+  const recent = facts.slice(-MAX_LOOKBACK).filter(({ event }) => event < first.event)
+  const undecided = recent.slice(recent.findLastIndex(({ fact }) => fact.kind === 'BecameLeader') + 1)
+  const hasVotedBefore = ({ fact: { server, term, candidate } }: Ballot) =>
+    undecided.some(
+      ({ fact }) =>
+        fact.kind === 'VoteGranted' &&
+        fact.server === server &&
+        fact.term < term &&
+        fact.candidate !== candidate,
+    )
+  const servers = listServersWith('VoteGranted', grants)
+  return grants.every(hasVotedBefore)
+    ? say('hasNewVote', { servers, count: servers.length, term: first.fact.term })
+    : null
 }
 
 /** Names the last committed entry if a candidate lacks it. Such a leader would overwrite it (§5.4.1). */
@@ -204,6 +258,44 @@ function describeVictory({ record }: FactSubject, moment: PlaybackMoment): Claim
     headline,
     say(members.next === null ? 'wonWithVotes' : 'wonJointVotes', values),
     ...(servers.length > 0 ? [say('askedAgain', { server, term, servers })] : []),
+    ...listSurprises(fact, moment),
+  ]
+}
+
+/** A victory is told by its facts, unless something about it is surprising. */
+function summarizeVictory({ record, neighbors }: FactSubject, moment: PlaybackMoment): Claim[] | null {
+  const { fact } = record
+  if (fact.kind !== 'BecameLeader' || !doGuaranteesHold(moment.frame)) return null
+  const [headline] = listCurrentClaims(record, moment.frame)
+  const [surprise] = listSurprises(fact, moment)
+  const isOnlyNews = neighbors.every((other) => other === record || !isEssentialFact(other.fact))
+  return headline && surprise && isOnlyNews ? [headline, surprise] : null
+}
+
+/** Says that an earlier leader has not heard of a victory, and that it came although voters found the log to be behind. */
+function listSurprises(
+  { server, term }: FactOfKind<'BecameLeader'>,
+  { frame, facts }: PlaybackMoment,
+): Claim[] {
+  const rivals = runningLeaders(frame.servers).flatMap(({ id, currentTerm }) =>
+    currentTerm < term ? id : [],
+  )
+  const victory = facts.findLastIndex(({ fact }) => fact.kind === 'BecameLeader' && fact.server === server)
+  const refusals = facts
+    .slice(Math.max(0, victory - MAX_LOOKBACK), victory)
+    .filter(
+      ({ fact }) =>
+        fact.kind === 'VoteRefused' &&
+        fact.candidate === server &&
+        fact.term === term &&
+        fact.why.kind === 'LogBehind',
+    )
+  const refusers = [...new Set(listServersWith('VoteRefused', refusals))]
+  return [
+    ...(rivals.length > 0 ? [say('rivalStillLeads', { servers: rivals, count: rivals.length, term })] : []),
+    ...(refusers.length > 0
+      ? [say('wonDespiteRefusal', { server, term, servers: refusers, count: refusers.length })]
+      : []),
   ]
 }
 
@@ -250,19 +342,34 @@ function describeSplit({ record: { fact } }: FactSubject, { frame }: PlaybackMom
   ]
 }
 
-function describeDefeat({ record: { fact } }: FactSubject, { frame }: PlaybackMoment): Claim[] | null {
-  if (fact.kind !== 'VoteCounted' && fact.kind !== 'VoteDenied') return null
-  const { id, currentTerm: term, members, peers } = getServer(frame, fact.server)
-  const voters = peers.filter((peer) => listVoters(members).includes(peer.id))
-  const refusers = voters.filter(({ vote }) => vote === 'refused').map((peer) => peer.id)
-  const silent = voters.filter(({ vote }) => vote !== 'refused' && vote !== 'granted').map((peer) => peer.id)
-  const isHopeless = doGuaranteesHold(frame) && !hasQuorum(members, (voter) => !refusers.includes(voter))
+/** Says how many votes a candidate has, and why it has no more. */
+function describeDefeat({ record: { fact }, topic }: FactSubject, { frame }: PlaybackMoment): Claim[] | null {
+  if (topic !== 'defeat' || !('server' in fact) || !('term' in fact)) return null
+  const { id, role, currentTerm: term, members, peers } = getServer(frame, fact.server)
+  if (role === 'leader') return null
+  // The caption can still be on screen when the candidate has moved on.
+  if (role !== 'candidate' || fact.term !== term) return [say('cannotWin', { server: id, term: fact.term })]
+  const listVotersWho = (...votes: unknown[]) =>
+    peers.flatMap((peer) =>
+      listVoters(members).includes(peer.id) && votes.includes(peer.vote) ? peer.id : [],
+    )
+  const [supporters, refusers] = [listVotersWho('granted'), listVotersWho('refused')]
+  const silent = listVoters(members).filter((voter) => ![id, ...supporters, ...refusers].includes(voter))
+  const { count: votes, needed } = countVotersTowardQuorum(
+    members,
+    frame.settings,
+    (voter) => voter === id || supporters.includes(voter),
+  )
   const values = { server: id, term }
-  return [
-    say(isHopeless ? 'cannotWin' : 'lacksVotes', values),
-    ...(refusers.length > 0 ? [say('wasRefusedBy', { ...values, servers: refusers })] : []),
-    ...(silent.length > 0 && !isHopeless ? [say('hasNoAnswerFrom', { ...values, servers: silent })] : []),
-  ]
+  const refusal = refusers.length > 0 ? [say('wasRefusedBy', { ...values, servers: refusers })] : []
+  if (doGuaranteesHold(frame) && !hasQuorum(members, (voter) => !refusers.includes(voter)))
+    return [say('cannotWin', values), ...refusal]
+  const isOutOfReach = silent.every((voter) => !areConnected(frame, id, voter))
+  const silence =
+    silent.length > 0
+      ? [say(isOutOfReach ? 'cannotAnswer' : 'hasNoAnswerFrom', { ...values, servers: silent })]
+      : []
+  return [say('lacksVotes', { ...values, votes, needed }), ...refusal, ...silence]
 }
 
 /** A heartbeat records no fact of its own, but the reply in its event shows who has received it. */

@@ -58,15 +58,17 @@ export const REPAIR_MESSAGES = {
 const say = createClaimFactory(REPAIR_MESSAGES)
 
 export const REPAIR_DESCRIBERS: Describers = {
-  request: describeRequest,
-  reject: describeRejection,
-  backUp: describeBackingUp,
-  match: describeMatch,
-  delete: describeDeletion,
-  copy: ({ record: { fact } }, { frame }) =>
-    fact.kind === 'EntriesAppended' ? [sayCopied(fact, frame)] : null,
-  apply: describeCatchUpCommit,
-  otherRepair: describeOtherRepair,
+  stages: {
+    request: describeRequest,
+    reject: describeRejection,
+    backUp: describeBackingUp,
+    match: describeMatch,
+    delete: describeDeletion,
+    copy: ({ record: { fact } }, { frame }) =>
+      fact.kind === 'EntriesAppended' ? [sayCopied(fact, frame)] : null,
+    apply: describeCatchUpCommit,
+    otherRepair: describeOtherRepair,
+  },
 }
 
 /** Says who has sent what, and why the recipient obeys (§5.1). A leader that it deposes steps down in the next stage. */

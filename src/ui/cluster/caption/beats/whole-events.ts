@@ -46,7 +46,9 @@ const NEEDS_DETAIL: readonly FactKind[] = ['BugTriggered', 'Impossible', 'Comman
 export function describeWholeEvents(subject: FactSubject, moment: PlaybackMoment): Claim[] {
   const { record, neighbors } = subject
   const groups = describeGroups(subject, moment)
-  const [only] = groups.length === 1 ? groups : []
+  // That a held message has arrived leaves room for the reason behind what it caused.
+  const main = groups.length > 1 ? groups.filter(({ fact }) => fact.kind !== 'MessageArrived') : groups
+  const [only] = main.length === 1 ? main : []
   const detail = only?.needsDetail === false ? only.detail : undefined
   const similar = neighbors.filter((other) => canShareSentence(other, record))
   const explanation =

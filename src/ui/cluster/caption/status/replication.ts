@@ -107,7 +107,10 @@ function describeStrayEntries(strays: EntrySet, { frame, mostUpToDate: { id } }:
  * Explains entries from an earlier term at the end of the leader's log, which it can commit only along with
  * an entry of its own (§5.4.2).
  */
-function describeOlderEntries({ frame, mostUpToDate: leader }: Cluster): Explanation {
+export function describeOlderEntries({
+  frame,
+  mostUpToDate: leader,
+}: Pick<Cluster, 'frame' | 'mostUpToDate'>): Explanation {
   // Entries up to `frame.highestCommitIndex` are committed, even if this leader does not know it.
   const isWholeLogCommitted = leader.lastIndex <= frame.highestCommitIndex
   const afterIndex = isWholeLogCommitted ? leader.commitIndex : frame.highestCommitIndex

@@ -134,9 +134,8 @@ export const OLD_ENTRY_ORACLES = {
   oldEntryIsUncommitted: (e) => !isHeldEntryCommitted(e) && { index: heldIndex(e) },
   couldNotTellCommit: (e) =>
     e.wasCommitted(heldIndex(e)) && e.is.commitIndex < heldIndex(e) && { index: heldIndex(e) },
-  doesNotKnowCommit: (e) => e.current.commitIndex < heldIndex(e),
-  nobodyKnowsCommit: (e) =>
-    e.now.hosts.filter(isRunning).every(({ server }) => server.commitIndex < heldIndex(e)),
+  doesNotKnowCommit: (e) =>
+    e.wasCommitted(heldIndex(e)) && e.current.commitIndex < heldIndex(e) && { index: heldIndex(e) },
   majorityHasOldEntry: (e) =>
     isOnMajority(e, e.now) && heldIndex(e) > e.event.committedTerms.length && { index: heldIndex(e) },
   majorityHadOldEntry: (e) => isOnMajority(e, e.event.after) && currentConfiguration(e.is).next === null,

@@ -6,7 +6,15 @@ import type { Remedy, Unsettled } from './unsettled.ts'
 
 /** Something that a caption can say, with the server and the command that it is about. */
 export interface Statement {
-  readonly kind: Change['kind'] | 'append' | 'repeatedElections' | Unsettled['kind'] | Remedy
+  readonly kind:
+    | Change['kind']
+    | 'append'
+    | 'defeat'
+    | 'stuckWrite'
+    | 'unanswered'
+    | 'repeatedElections'
+    | Unsettled['kind']
+    | Remedy
   readonly server?: string
   readonly command?: string
 }
@@ -44,7 +52,7 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   crash: ['isDown', 'crashed', 'serversCrashed'],
   restart: [...DAMAGED_RESTARTS, 'restarted', 'serversRestarted'],
   splitVote: ['voteIsSplit', 'voteWasSplit', 'termIsSplit'],
-  append: ['appendedCommand', 'commandsWereAppended', 'isCopyingCommand'],
+  append: ['appendedCommand', 'commandsWereAppended', 'isCopyingCommand', 'appendsWithoutMajority'],
   catchUp: ['copiesAndCatchesUp', 'catchesUp', 'groupCaughtUp', 'groupDeletedAndCaughtUp'],
   erasure: [
     'deletesConflict',
@@ -66,6 +74,9 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   ],
   duplicate: ['committedAgain'],
   loss: ['commandWasLost', 'commandsWereLost', 'lostWithoutReply'],
+  defeat: ['lacksVotes', 'cannotWin', 'candidateLacksMajority', 'startsAnotherElection', 'lostElection'],
+  stuckWrite: ['writeIsStuck', 'appendsWithoutMajority'],
+  unanswered: ['requestWasLost', 'clientGaveUp', 'commandsWereGivenUp'],
   repeatedElections: ['keepTimingOut'],
 
   // What is unsettled at rest
@@ -117,7 +128,7 @@ const listServers = ({ values }: Claim): string[] =>
   [values.servers ?? values.server ?? []].flat().map(formatNodeName)
 
 const listCommands = ({ values }: Claim): string[] =>
-  [values.commands ?? values.command ?? []]
+  [values.commands ?? values.command ?? values.contents?.commands ?? []]
     .flat()
     .map((item) =>
       typeof item === 'string' ? item : formatCommandAsInLog('kind' in item ? item : item.command),

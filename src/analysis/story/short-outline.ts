@@ -1,0 +1,128 @@
+// The short version of a run, as for slides. It starts from the outline, leaves out what the next beat says better, and
+// adds the rules that decided the outcomes while there is room.
+
+import { findRecord } from '#core/simulation/history/records.ts'
+import type { Beat } from './beat.ts'
+import { isFaultTopic, type Topic } from './topics.ts'
+
+/** The topics that can explain how an outcome came about, the most telling first. */
+const RULE_TOPICS: readonly Topic[] = [
+  'bug',
+  'splitVote',
+  'voteRefused',
+  'preVote',
+  'snapshotSent',
+  'snapshotTaken',
+  'changeHeld',
+  'read',
+  'resend',
+  'timeout',
+]
+
+/**
+ * Picks the short version of a run. Returns its beats in order, in groups that can share a slide.
+ * @param told The beats of the `main` level.
+ * @param room Rules are added only up to this many groups.
+ * @param hasEpilogue Whether something else will show how the run ends. Otherwise, its last beat must.
+ */
+export function pickShortVersion(told: readonly Beat[], room: number, hasEpilogue: boolean): Beat[][] {
+  const key = told.filter(isKeyBeat).filter(isNeededIfCatchUp)
+  const picked = new Set(
+    key.filter((beat, i) => isNeeded(beat, i, key) || (beat === key.at(-1) && !hasEpilogue)),
+  )
+  const group = () => groupCommits(told.filter((beat) => picked.has(beat)))
+  let groups = group()
+  for (const rule of listRules(told)) {
+    picked.add(rule)
+    if (group().length > room) break
+    groups = group()
+  }
+  return groups
+}
+
+/** Whether a beat that Auto speed tells is something done to the cluster, an outcome, or a rule that always decides one. */
+export function isKeyBeat({ level, topic, reason, stage, facts }: Beat): boolean {
+  // A write's append and commit say more than its request and reply. A membership change has no such stages.
+  if (topic === 'request' || topic === 'reply')
+    return facts.some(({ fact }) => 'command' in fact && fact.command.kind === 'ChangeMembers')
+  const isNoOpCommit = topic === 'commit' && stage === undefined
+  // That a candidate steps down or runs out of time follows from the next victory.
+  if (isNoOpCommit || topic === 'concession' || topic === 'voteGranted' || topic === 'timeout') return false
+  if (topic === 'voteRefused') return reason === 'LogBehind' && stage === 'vote'
+  return (
+    level === 'outline' ||
+    topic === 'stepDown' ||
+    topic === 'append' ||
+    (stage === 'copy' && topic !== 'batch')
+  )
+}
+
+const isFault = (beat: Beat | undefined): boolean => beat !== undefined && isFaultTopic(beat.topic)
+
+/** A catch-up is needed only as the outcome of a fault's end or of a lost message, or as the last thing before a fault or the run's end. */
+function isNeededIfCatchUp({ topic }: Beat, i: number, all: readonly Beat[]): boolean {
+  // The stage that ends a repair has no topic of its own.
+  const isCatchUp = topic === 'catchUp' || topic === 'stage'
+  const followsFault = isFault(all[i - 1]) || all.slice(0, i).some((beat) => beat.topic === 'messageFault')
+  const isLastChange = all.slice(i + 1).every((beat) => beat.topic === 'commitHeld')
+  return !isCatchUp || isLastChange || followsFault || isFault(all[i + 1])
+}
+
+function isNeeded({ topic, reason }: Beat, i: number, all: readonly Beat[]): boolean {
+  const later = all.slice(i + 1)
+  const [next] = later
+  const untilFault = later.slice(0, later.some(isFault) ? later.findIndex(isFault) : undefined)
+  if (topic === 'defeat')
+    return all[i - 1]?.topic !== topic && !untilFault.some((beat) => beat.topic === 'newLeader')
+  switch (topic) {
+    case 'append':
+      // The last of several stuck writes shows them all.
+      return reason === 'NoMajority'
+        ? next?.reason !== reason
+        : next?.topic !== 'commit' && next?.topic !== 'stuckWrite'
+    case 'commitHeld':
+      return next?.topic !== topic && later.some(commitsOlderEntries)
+    case 'splitVote':
+      // On the way to a fault's outcome, a split vote is only a delay.
+      return next?.topic !== topic && !(all.some(isFault) && later.some((beat) => beat.topic === 'newLeader'))
+    case 'erasure':
+      return all[i - 1]?.topic !== topic
+    default:
+      return true
+  }
+}
+
+const commitsOlderEntries = ({ stage, facts }: Beat): boolean =>
+  stage === 'commit' && Boolean(findRecord(facts, 'Committed')?.fact.oldTermEntryCount)
+
+/**
+ * Lists the first beat of each rule's topic after the first leader, who only sets the scene, except the run's last.
+ * After those come the election that follows a split vote, and the entries that arrive despite a fault.
+ */
+function listRules(all: readonly Beat[]): Beat[] {
+  const told = all.slice(all.findIndex(({ topic }) => topic === 'newLeader') + 1, -1)
+  const consequences = told.filter(
+    ({ topic, stage }, i) =>
+      (topic === 'timeout' && told[i - 1]?.topic === 'splitVote') ||
+      (stage === 'store' && isFault(told[i - 1])),
+  )
+  return [...RULE_TOPICS.flatMap((rule) => told.find(({ topic }) => topic === rule) ?? []), ...consequences]
+}
+
+/** Puts commits that follow each other into one group, unless there is more to say about one. Any other beat is alone. */
+function groupCommits(beats: readonly Beat[]): Beat[][] {
+  const isPlainCommit = (beat: Beat | undefined) =>
+    beat?.stage === 'commit' &&
+    !commitsOlderEntries(beat) &&
+    beat.facts.every(
+      ({ fact }) =>
+        fact.kind !== 'CommandDuplicated' &&
+        fact.kind !== 'CommandLost' &&
+        (fact.kind !== 'Committed' || fact.commands),
+    )
+  const groups: Beat[][] = []
+  for (const [i, beat] of beats.entries())
+    if (isPlainCommit(beat) && isPlainCommit(beats[i - 1])) groups.at(-1)?.push(beat)
+    else groups.push([beat])
+  return groups
+}
