@@ -63,7 +63,7 @@ export const STATE_MESSAGES = {
     '{leader} leads, and {servers} {count, plural, one {is} other {are}} {state, select, down {down} other {paused}}.',
   ),
   serversArePaused: msg('{servers} {count, plural, one {is} other {are}} paused.'),
-  keepTimingOut: msg('{servers} {count, plural, one {keeps} other {keep}} timing out.'),
+  keepTimingOut: msg('{servers} will keep timing out.'),
   ...ONE_WAY_MESSAGES,
 
   // Faults that the cluster copes with
