@@ -1,0 +1,200 @@
+// The reasons for what is no single rule, such as two leaders at once. They are written like those of the rules.
+
+import { t } from '#core/i18n/translate.ts'
+import type { Reason } from './reasons.ts'
+
+export const SITUATION_REASONS = {
+  // What the rules lead to
+  replication: {
+    title: t('Several servers keep the same log.'),
+    text: t(
+      'One server can crash and take the service with it. If several apply the same commands in the same order, they hold the same data, and the others can carry on. Raft is how they agree on that order.',
+    ),
+  },
+  noLeader: {
+    title: t('Nobody announces that a leader is gone.'),
+    citation: '§5.2',
+    text: t(
+      'Only a leader accepts commands, and each server notices its absence only when its own timer runs out. A shorter timeout would close this gap sooner, but would also replace leaders that are merely slow.',
+    ),
+  },
+  noMajority: {
+    title: t('Without a majority, Raft waits.'),
+    citation: '§5.2',
+    text: t(
+      'Servers cannot tell whether the others are down, or are working on without them. If a minority could elect and commit, two groups might decide differently. So servers without a majority wait, and keep what they have.',
+    ),
+  },
+  absentMinority: {
+    title: t('A majority is enough.'),
+    citation: '§5.3',
+    text: t(
+      'A leader needs only a majority to commit, so the cluster keeps working without the rest. A server that misses entries falls behind, but cannot undo them. The leader keeps trying, and sends them once it gets through.',
+    ),
+  },
+  twoLeaders: {
+    title: t('Raft allows one leader per term, not one at a time.'),
+    citation: '§5.1',
+    text: t(
+      'A leader that is cut off cannot know that it was replaced until it hears of a later term. But the majority that elected its successor now rejects its term. So it cannot commit a new write.',
+    ),
+  },
+  splitVote: {
+    title: t('Random timeouts break ties.'),
+    citation: '§5.2',
+    text: t(
+      'Servers that start an election together can divide the votes, so that nobody has a majority. With equal timeouts, that could repeat forever. With random ones, one server usually asks first, and wins before another times out.',
+    ),
+  },
+  laterTerm: {
+    title: t('A later last term outranks a longer log.'),
+    citation: '§5.4.1',
+    text: t(
+      'A leader that is cut off can append many entries and commit none, so length proves little. An entry from a later term came from a later leader, which had everything committed in earlier terms. A log with that entry has all of that too.',
+    ),
+  },
+  strayEntries: {
+    title: t('Only a conflict deletes entries.'),
+    citation: '§5.3',
+    text: t(
+      'A request that ends early may just be an old one that was delayed, so a follower keeps whatever comes after it. Leftover entries do no harm, because only committed ones are applied. The leader’s next entry will replace them.',
+    ),
+  },
+  unknownCommit: {
+    title: t('An entry can be committed without anyone knowing.'),
+    citation: '§5.4.2',
+    text: t(
+      'An entry is safe as soon as a majority stores it in its leader’s term. But only that leader was counting, and its count can be lost with it. A later leader finds out by committing an entry from its own term.',
+    ),
+  },
+  membership: {
+    title: t('Servers must agree on who the members are.'),
+    citation: '§6',
+    text: t(
+      'Majorities are counted among the members, so a change of members goes through the log like any command. A server counts only once a configuration includes it, and the leader refuses a change that it cannot make safely.',
+    ),
+  },
+  timing: {
+    title: t('Progress needs messages that are faster than timeouts.'),
+    citation: '§5.6',
+    text: t(
+      'A follower can only judge by silence. If heartbeats or votes are often late or lost, timers run out, and new elections interrupt leaders and candidates. That can stop all progress, but it cannot undo a commit.',
+    ),
+  },
+  partialConnectivity: {
+    title: t('A bad link looks like a dead leader.'),
+    citation: '§5.2',
+    text: t(
+      'A server that cannot hear the leader assumes that it is gone, even if the others hear it well. Its higher term then makes that leader step down. Committed entries stay safe on any network, but progress needs a lasting leader.',
+    ),
+  },
+
+  // Clients
+  request: {
+    title: t('Commands go through one leader.'),
+    citation: '§8',
+    text: t(
+      'Servers that each accepted commands could put them in different orders, and end up with different data. So a client looks for the leader, which alone decides each command’s place in the log.',
+    ),
+  },
+  reply: {
+    title: t('A reply is a promise.'),
+    citation: '§5.3',
+    text: t(
+      'A client takes success to mean that its command will never be lost. That holds only once the entry is committed, so the leader waits until then. It need not wait for the remaining followers, which can catch up later.',
+    ),
+  },
+  noReply: {
+    title: t('No reply does not mean failure.'),
+    citation: '§8',
+    text: t(
+      'The request or its reply may have been lost, or the command may yet be committed. A client cannot tell which, so it can only wait, retry or give up. When it does so is its own choice, and not a rule of Raft.',
+    ),
+  },
+  lostWrite: {
+    title: t('Only a committed command is safe.'),
+    citation: '§5.3',
+    text: t(
+      'A new leader must have every committed entry, but it may lack others, and its own entries replace those. No client was told that such a command succeeded, so no promise is broken. It is up to the client to send it again.',
+    ),
+  },
+  duplicate: {
+    title: t('A retry can commit a command twice.'),
+    citation: '§8',
+    text: t(
+      'A client without a reply cannot tell whether its command was committed, so it may send it again. To the log, that is a new command. Servers can skip the repeat only with sessions, which give each command a serial number.',
+    ),
+  },
+
+  // What Raft assumes about faults
+  crash: {
+    title: t('Raft assumes that servers can crash.'),
+    text: t(
+      'A server may stop at any moment, and keeps only what is on its disk. Nobody is told: the others notice only its silence. The cluster can go on as long as a majority is running and can communicate.',
+    ),
+  },
+  pause: {
+    title: t('A paused server looks like a crashed one.'),
+    text: t(
+      'The others notice only its silence. Unlike a crashed server, it wakes up with its old beliefs, perhaps that it still leads. Raft sets no limit on such delays, and relies on terms to expose what is out of date.',
+    ),
+  },
+  partition: {
+    title: t('Raft assumes that links can fail.'),
+    text: t(
+      'Nobody is told that a link is cut: a server that is out of reach looks just like a crashed one. So each server acts on what it still hears. Electing and committing take a majority, which at most one side of a partition can have.',
+    ),
+  },
+  healing: {
+    title: t('Raft has no special step for recovery.'),
+    text: t(
+      'Nobody is told that a link works again. Messages simply start to arrive, and the usual rules do the rest. Terms show who is out of date, and followers make their logs match the leader’s.',
+    ),
+  },
+  unreliableMessages: {
+    title: t('Raft assumes that messages are unreliable.'),
+    text: t(
+      'A message can be lost, delayed, repeated or overtaken. So senders retry, and receivers check each message’s term instead of trusting when it arrives. A bad network can stall the cluster, but cannot undo a commit.',
+    ),
+  },
+  slowDisk: {
+    title: t('A slow disk makes a slow server.'),
+    citation: 'Fig. 2',
+    text: t(
+      'A server must save a vote or an entry before it confirms it, or a crash could erase what others have counted. So its answers wait for its disk. A commit needs a majority of the disks to keep up.',
+    ),
+  },
+  lostDisk: {
+    title: t('Raft assumes that disks keep their data.'),
+    citation: 'Fig. 2',
+    text: t(
+      'Others have counted this server’s vote and its copies of entries. If it forgets them and rejoins, it can vote twice in a term, or help elect a leader that lacks a committed entry. It should rejoin only as a new member.',
+    ),
+  },
+  clock: {
+    title: t('Safety does not depend on timing.'),
+    citation: '§5.6',
+    text: t(
+      'Servers use their clocks to measure timeouts, and terms to tell old from new. A timer that is early or late can change who leads and how soon, but cannot undo a commit. Only reads under a lease need clocks to be right.',
+    ),
+  },
+  edit: {
+    title: t('Raft assumes that servers follow its rules.'),
+    text: t(
+      'Raft tolerates servers that stop, but not ones that lie, or whose data changes behind their back. Every server believes what it is told. So an edit may be harmless, or may break any guarantee.',
+    ),
+  },
+  settings: {
+    title: t('Safety comes from rules, and speed from settings.'),
+    text: t(
+      'Timeouts, delays and optional features change how quickly the cluster responds and recovers. Committed entries are protected by terms, majorities and the checks on logs. A setting that weakens those is marked as unsafe.',
+    ),
+  },
+  contradiction: {
+    title: t('The guarantees need every rule and assumption.'),
+    citation: 'Fig. 3',
+    text: t(
+      'Servers trust one another to follow the rules and to keep their data. Once that fails, even correct steps can lead to a state that Raft rules out. It has no way to repair such a state.',
+    ),
+  },
+} as const satisfies Record<string, Reason>

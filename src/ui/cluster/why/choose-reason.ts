@@ -1,0 +1,116 @@
+// Chooses the reason that answers "Why?" for a caption. That is the rule that decided its beat, unless the caption
+// says something more surprising, such as that there are two leaders.
+
+import { findRuleOfBeat } from '#analysis/story/rules.ts'
+import { findDecidingRule } from '#content/algorithm/deciding-rule.ts'
+import type { Claim, ClaimId } from '#content/narration/facts/claim.ts'
+import type { ReasonId, SituationId } from '#content/reasons/reasons.ts'
+import { BUG_DEFINITIONS } from '#core/bugs/definitions.ts'
+import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import type { CaptionSubject } from '../caption/caption-subject.ts'
+import type { ChosenCaption } from '../caption/caption-text.ts'
+
+/** Lists, for each reason, what calls for it. The first reason that applies is chosen. */
+type Triggers<Key> = readonly (readonly [ReasonId, ...Key[]])[]
+
+/** The sentences about a beat that matter more than its rule. A rule here is one that blocks the cluster. */
+const BEAT_TRIGGERS: Triggers<ClaimId> = [
+  ['twoLeaders', 'rivalStillLeads', 'leaderWasSuperseded'],
+  ['leader.commit', 'writeIsStuck', 'appendsWithoutMajority'],
+  ['candidate.majority', 'lacksVotes', 'cannotWin'],
+  ['laterTerm', 'laterTermDecides'],
+  ['unknownCommit', 'doesNotKnowCommit', 'couldNotTellCommit', 'learnedEarlierCommit'],
+]
+
+/** The sentences of a status. Headlines that say little by themselves, such as who leads, come last. */
+const STATUS_TRIGGERS: Triggers<ClaimId> = [
+  ['leader.commit', 'writeIsStuck'],
+  ['membership.oneChange', 'mustPostponeChange'],
+  ['duplicate', 'committedAgain', 'retryWouldDuplicate'],
+  ['lostWrite', 'lostWithoutReply'],
+  ['noReply', 'noReply', 'noReplyMayRetry', 'committedWithoutReply', 'undelivered'],
+  ['twoLeaders', 'rivals', 'rivalsWithOneMajority', 'rivalsWithoutMajority'],
+  ['unknownCommit', 'commitIsUnknown'],
+  ['leader.ownTerm', 'cannotCommitYet'],
+  ['strayEntries', 'strayEntries', 'strayCommands'],
+  ['membership.catchUp', 'awaitsNewServers'],
+  ['splitVote', 'votesKeepSplitting'],
+  ['partialConnectivity', 'deposeEachOther', 'neitherHears', 'cannotHear'],
+  ['timing', 'electionsRepeat'],
+  ['slowDisk', 'commitAwaitsDisks', 'disksAreSlow', 'diskIsSlow', 'disksHaveStalled'],
+  ['noMajority', 'leadsWithoutMajority', 'leadsWithoutJointMajority', 'leadsOneWay'],
+  ['noMajority', 'noLeaderAndNoMajority', 'tooFewUp'],
+  ['pause', 'leaderIsPaused'],
+  ['noLeader', 'noLeader'],
+  ['absentMinority', 'serversCutOff', 'serversStopped'],
+  ['leader.send', 'stillCopying'],
+  ['unreliableMessages', 'networkIsSlow', 'networkReorders', 'networkLoses', 'linksAreSlow', 'linksLose'],
+  ['partition', 'linkStaysCut', 'onlyHears', 'onlyReaches'],
+  ['clock', 'clockIsFast', 'clockIsSlow'],
+  ['request', 'workload'],
+  ['leader.heartbeat', 'heartbeatsResetTimers'],
+  ['replication', 'leads'],
+]
+
+/** The facts that no rule decides. */
+const FACT_TRIGGERS: readonly (readonly [SituationId, ...FactKind[]])[] = [
+  ['splitVote', 'VoteSplit'],
+  ['membership', 'ServerAdded', 'ServersAdded', 'ChangeRefused', 'ChangeNeedless'],
+  ['request', 'ClientSent', 'ClientRedirected', 'ClientToldNoLeader'],
+  ['noReply', 'ClientTimedOut', 'ClientGaveUp', 'RequestLost'],
+  ['lostWrite', 'CommandLost'],
+  ['duplicate', 'CommandDuplicated', 'ClientNeedsSession', 'ClientLostSession'],
+  ['crash', 'ServerCrashed', 'ServersCrashed', 'SiteCrashed'],
+  ['pause', 'ServerPaused', 'ServerResumed'],
+  ['partition', 'Partitioned', 'Isolated', 'LinkCut', 'SiteDisconnected'],
+  ['healing', 'Healed', 'LinkRestored', 'SiteReconnected'],
+  ['unreliableMessages', 'MessageLost', 'MessageHeld', 'MessageDelayed', 'MessageDuplicated'],
+  ['unreliableMessages', 'MessageExpedited', 'MessageArrived'],
+  ['unreliableMessages', 'LinkChanged', 'LinksChanged', 'LinkChangedBothWays', 'SiteLatencyChanged'],
+  ['slowDisk', 'DiskStalled', 'DiskRecovered', 'DiskChanged'],
+  ['lostDisk', 'StorageLost', 'LogTailLost'],
+  ['clock', 'ClockChanged', 'TimerEdited', 'TimersEdited'],
+  ['edit', 'VariableEdited', 'LogEdited', 'MessageEdited'],
+  ['settings', 'SettingsChanged'],
+  ['contradiction', 'Impossible'],
+]
+
+/**
+ * Returns the reason that explains a caption, or `null` if Raft has no part in it, as when an action changed nothing.
+ * @param subject `null` for the opening, before anything has happened.
+ */
+export function chooseReason(
+  subject: CaptionSubject | null,
+  { claims, isStatus }: Pick<ChosenCaption, 'claims' | 'isStatus'>,
+  { lastEvent }: Pick<Frame, 'lastEvent'>,
+): ReasonId | null {
+  if (subject === null) return 'replication'
+  const ids = claims.map(({ id }) => id)
+  if (isStatus) return findTriggered<Claim['id']>(STATUS_TRIGGERS, ids)
+  const { record, stage, neighbors } = subject
+  const facts = neighbors.map(({ fact }) => fact)
+  const reason =
+    'fact' in record
+      ? (findTriggered<Claim['id']>(BEAT_TRIGGERS, ids) ??
+        findRuleOfBeat(stage, record.fact, facts) ??
+        findReasonOfFact(record.fact, ids))
+      : null
+  // A routine event, such as a heartbeat, is explained by the rule that the debugger emphasizes.
+  const inputs = lastEvent?.event === record.event ? lastEvent.inputs : []
+  return reason ?? findDecidingRule(inputs ?? [])?.evaluation.rule ?? null
+}
+
+function findReasonOfFact(fact: Fact, claimIds: readonly Claim['id'][]): ReasonId | null {
+  switch (fact.kind) {
+    case 'BugTriggered':
+      return BUG_DEFINITIONS[fact.bug].rules[0] ?? null
+    case 'ClientAnswered':
+      return claimIds.includes('commandSucceeded') || claimIds.includes('commandsSucceeded') ? 'reply' : null
+    default:
+      return findTriggered(FACT_TRIGGERS, [fact.kind])
+  }
+}
+
+const findTriggered = <Key>(triggers: Triggers<Key>, present: readonly Key[]): ReasonId | null =>
+  triggers.find(([, ...keys]) => keys.some((key) => present.includes(key)))?.[0] ?? null

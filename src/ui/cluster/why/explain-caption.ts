@@ -1,0 +1,52 @@
+// Answers "Why?" at a moment of a run: a reason, and how far it holds in that run.
+
+import { getReason, isRuleId, type Reason, type ReasonId } from '#content/reasons/reasons.ts'
+import { formatList } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import { affectsRule, listActiveBugs } from '#core/scenario/bugs/catalog.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { type RunCapabilities, SIMULATION } from '#engine/client/run/capabilities.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { findCaptionSubject } from '../caption/caption-subject.ts'
+import { chooseCaption, type RunSource } from '../caption/caption-text.ts'
+import { doGuaranteesHold } from '../caption/status/cluster-status.ts'
+import { chooseReason } from './choose-reason.ts'
+
+/** The answer to "Why?", in the active language. */
+export interface Answer extends Reason {
+  readonly id: ReasonId
+  /** Why the reason may not hold in this run. It is shown before the reason, and is `null` for correct Raft. */
+  readonly caveat: string | null
+}
+
+/** Returns the answer for the caption at a moment, or `null` if Raft has no part in it. */
+export function explainCaption(moment: PlaybackMoment, source: RunSource = {}): Answer | null {
+  const subject = findCaptionSubject(moment)
+  const caption = subject ? chooseCaption(subject, moment, source) : { claims: [] }
+  const id = chooseReason(subject, caption, moment.frame)
+  return id && toAnswer(id, moment.frame, source.capabilities)
+}
+
+/** Returns a reason with the caveat that it needs in a frame. */
+export const toAnswer = (id: ReasonId, frame: Frame, capabilities = SIMULATION): Answer => ({
+  id,
+  ...getReason(id),
+  caveat: findCaveat(id, frame, capabilities),
+})
+
+/** The reasons that promise nothing, because they say what happens outside Raft's assumptions. */
+const WARNINGS: readonly ReasonId[] = ['lostDisk', 'edit', 'contradiction', 'membership.force', 'settings']
+
+function findCaveat(id: ReasonId, frame: Frame, { areRulesKnown }: RunCapabilities): string | null {
+  if (WARNINGS.includes(id)) return null
+  if (!areRulesKnown) return t('These servers run other code, which may work differently. In Raft:')
+  const clocks = frame.servers.map(({ clockRate }) => clockRate)
+  const bugs = listActiveBugs(frame.settings, clocks).filter((bug) => isRuleId(id) && affectsRule(bug, id))
+  if (bugs.length > 0)
+    return t('This run breaks the rule ({bugs}). In correct Raft:', {
+      bugs: formatList(bugs.map(({ label }) => label)),
+    })
+  return doGuaranteesHold(frame)
+    ? null
+    : t('This run has broken a rule or an assumption, so Raft’s guarantees may fail. In correct Raft:')
+}
