@@ -78,7 +78,7 @@ test('a voter is still in the term of its ballot when that is told', async () =>
 test('the refusals of a second request are told with the votes that they rest on', async () => {
   const rests = await stepAndCheck(await loadReportedRun('rival-yields'))
   expect(rests.filter(({ caption }) => caption?.stage === 'vote').map(say)).toEqual([
-    'S3 and S4 vote for S5. S1 votes for S2. A server that has voted refuses later requests.',
+    'S3 and S4 vote for S5. S1 votes for S2. Each refuses any other candidate in this term.',
   ])
 })
 

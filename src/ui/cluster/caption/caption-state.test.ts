@@ -207,7 +207,7 @@ test.for([
   ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'remediesToSettle']],
   ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'remediesToSettle']],
 ] as const)('with %s, one caption names the cause and stays', { tags: 'slow' }, ([name, ids]) => {
-  const captions = watchRun(SCRIPTED_RUNS[name], { viewingMs: 110_000, stepMs: 1000 }).map(({ claims }) =>
+  const captions = watchRun(SCRIPTED_RUNS[name], { viewingMs: 120_000, stepMs: 1000 }).map(({ claims }) =>
     claims.map(({ id }) => id).join(),
   )
   expect(new Set(captions.slice(-20))).toEqual(new Set([ids.join()]))

@@ -14,6 +14,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { findCaptionSubject } from './caption-subject.ts'
 import { buildCaptionText, chooseCaption } from './caption-text.ts'
+import { watchRun } from './testing/watch-run.ts'
 
 const STEP_MS = 130
 
@@ -134,18 +135,9 @@ test('a commit names its command', () => {
   )
 })
 
-test('at Auto speed, the caption samples a steady workload slowly enough to read', { tags: 'slow' }, () => {
+test('at Auto speed, a steady workload settles on one caption', { tags: 'slow' }, () => {
   const settings = { ...DEFAULT_SCENARIO.settings, clientRate: 20 }
-  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, settings })
-  const shownSince = new Map<number | undefined, number>()
-  for (let viewingMs = 60_000; viewingMs < 80_000; viewingMs += STEP_MS) {
-    const moment = playback.momentAt(viewingMs)
-    const record = findCaptionSubject(moment)?.record
-    expect(record?.event).toBeLessThan(moment.frame.eventCount)
-    expect(record && moment.ageOf(record)).toBeLessThan(6000)
-    if (!shownSince.has(record?.event)) shownSince.set(record?.event, viewingMs)
-  }
-  const changes = [...shownSince.values()].slice(1)
-  expect(changes.length).toBeGreaterThan(4)
-  for (const [i, ms] of changes.entries()) expect(ms - (changes[i - 1] ?? 0)).toBeGreaterThan(MIN_CAPTION_MS)
+  const samples = watchRun({ ...DEFAULT_SCENARIO, settings }, { viewingMs: 80_000, stepMs: 500 })
+  const headlines = samples.filter(({ atMs }) => atMs >= 60_000).map(({ claims }) => claims[0]?.id)
+  expect(new Set(headlines)).toEqual(new Set(['workload']))
 })

@@ -378,7 +378,10 @@ describe('stepping reaches every group for which Auto speed holds, and every vio
     const later = micros(atLast.lastEventAt + 40 * atLast.settings.electionTimeoutMax)
     const { eventCount, safety } = rests.length < PRESSES ? auto.frameAt({ kind: 'time', at: later }) : atLast
     const groups = auto.schedule.beats.filter(({ event }) => event < eventCount)
-    const told = run.player.steppingSchedule.beats.flatMap(({ facts }) => facts.map(({ event }) => event))
+    // A defeat can lie at an event without facts, in which the candidate asks again in vain.
+    const told = run.player.steppingSchedule.beats.flatMap((beat) =>
+      [beat, ...beat.facts].map(({ event }) => event),
+    )
     const major = groups.filter(({ topic }) => !getTraits(topic).isMinor)
     expect(major.filter(({ event }) => event >= last || !told.includes(event))).toEqual([])
     expect(rests).toEqual(expect.arrayContaining(safety.pauseEvents.map((event) => event + 1)))

@@ -57,7 +57,7 @@ export const ELECTION_MESSAGES = {
   ruleProtectsEntry: msg('This rule protects committed entry {index}, which {candidate} lacks.'),
 
   hasNewVote: msg('{count, plural, one {It has} other {They have}} a new vote in term {term}.'),
-  laterRequestsAreRefused: msg('A server that has voted refuses later requests.'),
+  laterRequestsAreRefused: msg('Each refuses any other candidate in this term.'),
   refuseSecondVote: msg(
     '{servers} {count, plural, one {refuses} other {refuse}} to vote again in term {term}.',
   ),
@@ -72,7 +72,9 @@ export const ELECTION_MESSAGES = {
   rivalStillLeads: msg('But {servers} still {count, plural, one {acts} other {act}} as leader.'),
   termIsSplit: msg('Split vote: nobody has the {needed} votes to win term {term}.'),
   holdsVotes: msg('{candidate} has its own and {count, plural, one {{voters}’s} other {those of {voters}}}.'),
-  holdOwnVotes: msg('{servers} {count, plural, one {has only its own} other {have only their own}}.'),
+  holdOwnVotes: msg(
+    '{servers} {count, plural, one {has only its own vote} other {have only their own votes}}.',
+  ),
   cannotWin: msg('{server} cannot win term {term}.'),
   lacksVotes: msg('{server} has {votes} of the {needed} votes that it needs.'),
   wasRefusedBy: msg('{servers} refused.'),
