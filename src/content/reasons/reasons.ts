@@ -20,6 +20,8 @@ export type SituationId = keyof typeof SITUATION_REASONS
 
 export type ReasonId = RuleId | SituationId
 
+export const REASON_IDS = Object.keys({ ...RULE_REASONS, ...SITUATION_REASONS }) as readonly ReasonId[]
+
 export const isRuleId = (id: ReasonId): id is RuleId => id in RULE_REASONS
 
 /** Returns the reason for a rule or a situation. */

@@ -38,7 +38,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'appendEntries.commit': {
     title: t('Learn from the leader which entries are committed.'),
     text: t(
-      'Only the leader gets the replies, so only it can tell when a majority stores an entry. It passes that on with its next message, and so followers find out later. The delay is harmless, because the entry is already safe.',
+      'Only the leader gets the replies, so it counts the copies and decides what is committed. It passes that on with its next message, and so followers find out later. The delay is harmless, because the entry is already safe.',
     ),
   },
 
@@ -84,12 +84,12 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'server.restart': {
     text: t(
-      'Others have counted this server’s vote and its copies of entries, so those must survive a crash. The rest it can learn again, such as who leads and what is committed. It returns as a follower, since another server may have been elected meanwhile.',
+      'Others have counted this server’s vote and entries, and its term keeps it from obeying a replaced leader. So all three must survive a crash. The rest it can learn again. It returns as a follower, since another server may have been elected meanwhile.',
     ),
   },
   'server.retry': {
     text: t(
-      'A sender cannot tell whether its request was lost, the reply was lost, or the receiver is down. So it asks again. That is safe, because a repeated request adds no second vote and no second entry.',
+      'A sender cannot tell whether its request was lost, the reply was lost, or the receiver is down. So it asks again. That is safe, because the receiver answers a repeated request without voting or storing anything twice.',
     ),
   },
   'server.staleReply': {
@@ -119,7 +119,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'candidate.start': {
     title: t('Start a new term, vote for yourself and ask the others.'),
     text: t(
-      'Each server has one vote per term, and those of the old term may be spent. A new term gives everyone a new vote, and outranks any earlier leader. The candidate must still ask, because it may be the one that is cut off.',
+      'Each server has one vote per term, and those of the old term may be spent. A new term gives everyone a new vote. The candidate must still ask, because another server may be running too, or its own log may lack committed entries.',
     ),
   },
   'candidate.majority': {
@@ -135,7 +135,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'candidate.timeout': {
     text: t(
-      'Votes can be lost or split, and nobody announces that an election has failed. A server cannot take back its vote within a term, so a deadlock ends only with a new term and new votes.',
+      'Votes can be lost or split, and nobody announces that an election has failed. A server cannot take back its vote within a term, so a split vote ends only with a new term and new votes.',
     ),
   },
 
@@ -174,19 +174,19 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'leader.backUp': {
     title: t('After a rejection, try again from an earlier entry.'),
     text: t(
-      'The leader cannot see where a follower’s log stops matching its own. A rejection shows that it guessed too far, so it lowers nextIndex, the first entry to send. This search has to end, since all logs agree before their first entry.',
+      'The leader cannot see where a follower’s log stops matching its own. A rejection shows that it guessed too far, so it lowers nextIndex, the first entry to send. This search always ends, since all logs agree before their first entry.',
     ),
   },
   'leader.commit': {
     title: t('Commit an entry only once a majority stores it.'),
     text: t(
-      'Any two majorities share a server. So once a majority stores an entry in its leader’s term, every later leader has it. If only a minority does, the other servers could elect a leader without it. Waiting for all would let one crash stop the cluster.',
+      'Any two majorities share a server, and voters refuse outdated logs. So once a majority stores an entry in the term that created it, every later leader has it. With only a minority, the others could elect a leader without it. Requiring all would let one crash block commits.',
     ),
   },
   'leader.ownTerm': {
     title: t('Commit an earlier term’s entry only along with one from this term.'),
     text: t(
-      'An entry from an earlier term can be on a majority and still be overwritten: a server whose log ends in a later term could win the next election. Once a majority stores an entry from the current term, no server that lacks it can win.',
+      'An older entry can be on a majority and still be overwritten, because a server whose log ends in a later term could win an election. Once a majority stores an entry from the current term, every winner has that entry, and so all before it.',
     ),
   },
 
@@ -209,7 +209,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'installSnapshot.term': {
     title: t('Reject a snapshot from an older term.'),
     text: t(
-      'A sender with an older term has missed an election, and does not know it. The rejection carries the newer term, so the sender steps down and leaves the follower to a later leader.',
+      'A sender with an older term has missed an election, and may not know it. The rejection carries the newer term, so the sender steps down and leaves the follower to a later leader.',
     ),
   },
   'installSnapshot.stale': {
@@ -233,7 +233,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'installSnapshot.discardLog': {
     title: t('Discard a log that lacks the snapshot’s last entry.'),
     text: t(
-      'A snapshot holds only committed commands. A log without its last entry is either too short, or has diverged from what was committed. Either way, it holds nothing that is still needed.',
+      'A snapshot holds only committed commands. A log without the snapshot’s last entry is either too short, or has diverged from what was committed. Either way, it holds nothing that is still needed.',
     ),
   },
   'installSnapshot.load': {
@@ -250,7 +250,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'preVote.leaderContact': {
     text: t(
-      'One server’s timeout may only mean that its own link is bad. A voter that has just heard from the leader has better evidence, so it does not help to replace a leader that works.',
+      'One server’s timeout may only mean that its own link is bad. A voter that has just heard from the leader has better evidence, so it refuses to help replace a leader that works.',
     ),
   },
   'preVote.grant': {
@@ -299,7 +299,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'read.lease': {
     text: t(
-      'Servers that have just heard from the leader refuse to elect another for a while. During that time, no other leader can accept a write, so this one need not ask. This relies on clocks that run at nearly the same rate.',
+      'A majority has just heard from this leader, and refuses to elect another for a while. Until that time is up, no newer leader can commit a write, so this one need not check. This relies on clocks that run at nearly the same rate.',
     ),
   },
   'read.start': {
@@ -310,7 +310,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'read.confirm': {
     text: t(
-      'A leader that is cut off may have been replaced, and would return an old value. Electing another takes a majority, and any two majorities share a server. So if a majority still follows it after the read arrived, no newer leader had finished a write by then.',
+      'A leader that is cut off may have been replaced, and would return an old value. Electing another takes a majority, and any two majorities share a server. So if a majority still follows it after the read arrived, no newer leader finished a write before the read.',
     ),
   },
   'read.askLeader': {
@@ -349,12 +349,12 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
 
   'membership.oneChange': {
     text: t(
-      'A change is safe because the majorities before and after it always share a server. Two changes at once can lose that overlap. Two separate groups could then each elect a leader and commit.',
+      'Each step of a change is safe because the majorities just before and after it share a server. Two changes at once can lose that overlap. Two separate groups could then each elect a leader and commit.',
     ),
   },
   'membership.ownEntry': {
     text: t(
-      'An earlier leader may have left an uncommitted change on other servers. Its majorities need not overlap with those of a new change. Committing an entry from this term first ensures that a server with that leftover change can no longer win.',
+      'An earlier leader may have left an uncommitted change on other servers. With single-server changes, its majorities need not overlap with a new change’s. Committing an entry from this term first ensures that a server with that leftover change can no longer win.',
     ),
   },
   'membership.overlap': {
@@ -364,12 +364,12 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'membership.catchUp': {
     text: t(
-      'A new server starts with an empty log, so it cannot help to commit until it has caught up. Counting it at once could raise the majority and stall commits. As a learner, it gets entries but does not count.',
+      'A new server starts with an empty log, so it cannot help to commit until it has caught up. Counting it at once could make a majority harder to reach, and stall commits. As a learner, it gets entries but does not count.',
     ),
   },
   'membership.promote': {
     text: t(
-      'New commands keep arriving, so a learner may never be exactly up-to-date. A quick round shows that little is left to copy. So counting it toward a majority will not hold up commits for long.',
+      'New commands keep arriving, so a learner may never be fully caught up. If copying what it lacked took little time, few new entries can have come since. So counting it toward a majority will not hold up commits for long.',
     ),
   },
   'membership.abort': {
@@ -389,12 +389,12 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'membership.adopt': {
     text: t(
-      'Followers learn of a commit late, so if they waited for it, the leader could not easily tell who has switched. This way, a committed configuration is already in use on a majority. Switching early is safe as long as the old and new majorities overlap.',
+      'Followers learn of a commit late. If they switched only then, the leader could not easily tell who had switched. Because they switch on storing the entry, its commit shows that a majority already uses the new configuration.',
     ),
   },
   'membership.leaveJoint': {
     text: t(
-      'Under the joint configuration, a decision needs majorities of both the old and the new members. Once it is committed, the old members can no longer decide alone. Only then is it safe to let the new ones do so.',
+      'Under the joint configuration, a decision needs majorities of both the old and the new members. Once that configuration is committed, the old members can no longer decide alone. Only then is it safe to let the new ones do so.',
     ),
   },
   'membership.stepDown': {
@@ -405,12 +405,12 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
 
   'transfer.start': {
     text: t(
-      'Shutting down a leader leaves the cluster idle until a timer runs out. Handing over first avoids most of that wait. The target still has to win an election, so a transfer is as safe as any other change of leader.',
+      'Shutting down a leader leaves the cluster idle until a timer runs out. Handing over first avoids most of that wait. The target still has to win an election, so committed entries stay safe. A leader with a lease must give it up first.',
     ),
   },
   'transfer.rejectCommand': {
     text: t(
-      'The target needs the leader’s whole log to be sure of its vote. If new commands kept arriving, it might never catch up.',
+      'The target needs the leader’s whole log to be sure of the leader’s vote. If new commands kept arriving, it might never catch up.',
     ),
   },
   'transfer.timeoutNow': {
@@ -420,7 +420,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'transfer.elect': {
     text: t(
-      'The leader has chosen this server, so there is no silence to wait for. By starting before any other timer runs out, it will very likely win.',
+      'The leader has chosen this server, so there is no need to wait for a timeout. By starting before any other timer runs out, it will very likely win.',
     ),
   },
   'transfer.abort': {

@@ -12,31 +12,31 @@ export const SITUATION_REASONS = {
     ),
   },
   noLeader: {
-    title: t('Nobody announces that a leader is gone.'),
+    title: t('Nobody announces that there is no leader.'),
     citation: '§5.2',
     text: t(
-      'Only a leader accepts commands, and each server notices its absence only when its own timer runs out. A shorter timeout would close this gap sooner, but would also replace leaders that are merely slow.',
+      'Only a leader accepts writes, and an election normally starts only when some server’s timer runs out. A shorter timeout would close this gap sooner, but would also replace leaders that are merely slow.',
     ),
   },
   noMajority: {
-    title: t('Without a majority, Raft waits.'),
+    title: t('Without a majority, nothing is decided.'),
     citation: '§5.2',
     text: t(
-      'Servers cannot tell whether the others are down, or are working on without them. If a minority could elect and commit, two groups might decide differently. So servers without a majority wait, and keep what they have.',
+      'Servers cannot tell whether the others are down, or are working on without them. If a minority could elect and commit, two groups might decide differently. So servers without a majority can decide nothing, however often they try.',
     ),
   },
   absentMinority: {
     title: t('A majority is enough.'),
     citation: '§5.3',
     text: t(
-      'A leader needs only a majority to commit, so the cluster keeps working without the rest. A server that misses entries falls behind, but cannot undo them. The leader keeps trying, and sends them once it gets through.',
+      'A leader needs only a majority to commit, so the cluster keeps working without the rest. A server that misses entries falls behind, but cannot undo a commit. The leader keeps trying, and sends the entries once it gets through.',
     ),
   },
   twoLeaders: {
-    title: t('Raft allows one leader per term, not one at a time.'),
+    title: t('Two leaders can coexist, but never in the same term.'),
     citation: '§5.1',
     text: t(
-      'A leader that is cut off cannot know that it was replaced until it hears of a later term. But the majority that elected its successor now rejects its term. So it cannot commit a new write.',
+      'A leader that is cut off cannot know that it was replaced until it hears of a later term. But the majority that elected its successor now rejects its term. So it cannot commit a write that arrives after that election.',
     ),
   },
   splitVote: {
@@ -57,21 +57,28 @@ export const SITUATION_REASONS = {
     title: t('Only a conflict deletes entries.'),
     citation: '§5.3',
     text: t(
-      'A request that ends early may just be an old one that was delayed, so a follower keeps whatever comes after it. Leftover entries do no harm, because only committed ones are applied. The leader’s next entry will replace them.',
+      'A request with fewer entries may just be an old, delayed one, so a follower keeps what comes after them. Leftover entries are not applied unless they are committed. This leader’s next entry would replace them, but until then a later leader could still commit them.',
     ),
   },
   unknownCommit: {
     title: t('An entry can be committed without anyone knowing.'),
     citation: '§5.4.2',
     text: t(
-      'An entry is safe as soon as a majority stores it in its leader’s term. But only that leader was counting, and its count can be lost with it. A later leader finds out by committing an entry from its own term.',
+      'An entry is safe once a majority stores it in the term that created it. But only that term’s leader was counting, and its count can be lost with it. A later leader finds out by committing an entry from its own term.',
     ),
   },
   membership: {
-    title: t('Servers must agree on who the members are.'),
+    title: t('Membership changes go through the log.'),
     citation: '§6',
     text: t(
-      'Majorities are counted among the members, so a change of members goes through the log like any command. A server counts only once a configuration includes it, and the leader refuses a change that it cannot make safely.',
+      'Majorities are counted among the members, so servers must learn of changes in one order, as they do of commands. A server counts only once a configuration includes it, and the leader refuses a change that it cannot make safely.',
+    ),
+  },
+  removedServer: {
+    title: t('A removed server may never find out.'),
+    citation: 'Thesis §4.2.3',
+    text: t(
+      'The leader sends nothing to a server that is no longer a member. That server takes the silence for a lost leader, and its new terms make the real one step down. Voters can guard against this by disregarding candidates while they hear from a leader.',
     ),
   },
   timing: {
@@ -85,16 +92,16 @@ export const SITUATION_REASONS = {
     title: t('A bad link looks like a dead leader.'),
     citation: '§5.2',
     text: t(
-      'A server that cannot hear the leader assumes that it is gone, even if the others hear it well. Its higher term then makes that leader step down. Committed entries stay safe on any network, but progress needs a lasting leader.',
+      'A server that cannot hear the leader assumes that it is gone, even if the others hear it well. Its higher term can then make that leader step down. Committed entries stay safe on any network, but progress needs a lasting leader.',
     ),
   },
 
   // Clients
   request: {
-    title: t('Commands go through one leader.'),
+    title: t('The leader orders all commands.'),
     citation: '§8',
     text: t(
-      'Servers that each accepted commands could put them in different orders, and end up with different data. So a client looks for the leader, which alone decides each command’s place in the log.',
+      'Servers that each accepted writes could put them in different orders, and end up with different data. So a client looks for the leader, which alone decides each write’s place in the log.',
     ),
   },
   reply: {
@@ -104,11 +111,18 @@ export const SITUATION_REASONS = {
       'A client takes success to mean that its command will never be lost. That holds only once the entry is committed, so the leader waits until then. It need not wait for the remaining followers, which can catch up later.',
     ),
   },
+  read: {
+    title: t('A read must not miss a finished write.'),
+    citation: '§8',
+    text: t(
+      'A server’s own copy may be out of date, even if it thinks that it leads. So a safe read takes evidence from a majority: through the log, fresh heartbeats or a lease. A read that skips this is faster, but can return an old value.',
+    ),
+  },
   noReply: {
     title: t('No reply does not mean failure.'),
     citation: '§8',
     text: t(
-      'The request or its reply may have been lost, or the command may yet be committed. A client cannot tell which, so it can only wait, retry or give up. When it does so is its own choice, and not a rule of Raft.',
+      'The request or its reply may have been lost, or the command may yet be committed. A client cannot tell which, so it can only wait, retry or give up. How long it waits is its own choice, not a rule of Raft.',
     ),
   },
   lostWrite: {
@@ -185,13 +199,13 @@ export const SITUATION_REASONS = {
     ),
   },
   settings: {
-    title: t('Safety comes from rules, and speed from settings.'),
+    title: t('Rules, and not timing, keep committed entries safe.'),
     text: t(
-      'Timeouts, delays and optional features change how quickly the cluster responds and recovers. Committed entries are protected by terms, majorities and the checks on logs. A setting that weakens those is marked as unsafe.',
+      'Timeouts and delays change how quickly the cluster responds and recovers. Committed entries are protected by terms, majorities and the checks on logs. A setting that weakens those is marked as unsafe.',
     ),
   },
   contradiction: {
-    title: t('The guarantees need every rule and assumption.'),
+    title: t('The guarantees depend on Raft’s rules and assumptions.'),
     citation: 'Fig. 3',
     text: t(
       'Servers trust one another to follow the rules and to keep their data. Once that fails, even correct steps can lead to a state that Raft rules out. It has no way to repair such a state.',

@@ -4,6 +4,8 @@ import { RAFT_FAQ } from '#content/lessons/faq.ts'
 import { getStepAddress, type Lesson } from '#content/lessons/lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { GLOSSARY } from '#content/narration/glossary.ts'
+import { EXAMPLES } from '#content/reasons/examples.ts'
+import { getReason, REASON_IDS } from '#content/reasons/reasons.ts'
 import type { Excerpt } from '#content/search/excerpt.ts'
 import { findStepsThatTeachTerms } from '#content/search/term-steps.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -52,11 +54,12 @@ const CATEGORIES = [
   msg('Lesson'),
   msg('Outage'),
   msg('Glossary'),
+  msg('Why?'),
 ] as const
 
 /** One result in the command palette. */
 export interface PaletteItem {
-  /** Hides the item until something is typed. It is set on the frequently asked questions, which are many. */
+  /** Hides the item until something is typed. It is set on the common questions and the reasons, which are many. */
   readonly needsQuery?: boolean
   readonly category: (typeof CATEGORIES)[number]
   readonly label: string
@@ -71,7 +74,7 @@ export interface PaletteItem {
   readonly shortcut?: string | undefined
   /** The lesson or library scenario that the item opens, and the step (1-based). */
   readonly opens?: { readonly kind: 'lesson' | 'scenario'; readonly id: string; readonly step: number }
-  /** Performs the item's action. A glossary entry has none if there is no step that it could open. */
+  /** Performs the item's action. A glossary entry or a reason has none if there is no step that it could open. */
   readonly run?: () => void
 }
 
@@ -127,6 +130,7 @@ export function listPaletteItems(simulation: Run, lessons: readonly Lesson[]): P
     ...listScenarioItems(),
     ...listLessonItems(lessons),
     ...listGlossaryItems(lessons),
+    ...listReasonItems(lessons),
     ...(canActOnServers ? listServerItems(simulation) : []),
     ...(canActOnServers && canEditServers ? listPlaceItems(simulation) : []),
   ]
@@ -342,6 +346,22 @@ function listGlossaryItems(lessons: readonly Lesson[]): PaletteItem[] {
       detail: definition,
       keywords: forms,
       ...(lesson && linkToLesson(lesson, taught?.step)),
+    }
+  })
+}
+
+/** Lists the answers to "Why?". Each opens the step of a lesson that teaches it, if there is one. */
+function listReasonItems(lessons: readonly Lesson[]): PaletteItem[] {
+  return REASON_IDS.map((id) => {
+    const { title, text } = getReason(id)
+    const [lessonId, stepId] = EXAMPLES[id]?.lesson ?? []
+    const lesson = lessons.find((candidate) => candidate.id === lessonId)
+    return {
+      category: 'Why?',
+      label: title,
+      detail: text,
+      needsQuery: true,
+      ...(lesson && linkToLesson(lesson, lesson.steps.findIndex((step) => step.id === stepId) + 1)),
     }
   })
 }

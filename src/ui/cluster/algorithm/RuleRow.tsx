@@ -2,6 +2,7 @@ import { Check, ChevronDown, ChevronLeft, ChevronRight, Play, TriangleAlert } fr
 import { memo, useState } from 'react'
 import type { EvaluationText } from '#content/algorithm/describe-evaluation.ts'
 import { formatRuleTitle, RULE_TEXT } from '#content/algorithm/rule-text.ts'
+import { getReason } from '#content/reasons/reasons.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId, RuleOutcome } from '#core/raft/model/rules.ts'
 import { listBugsBreakingRule } from '#core/scenario/bugs/catalog.ts'
@@ -29,7 +30,7 @@ interface RuleRowProps {
   /** Whether this is the deciding rule. */
   readonly isDeciding: boolean
   readonly isAtBreakpoint: boolean
-  /** Whether the user has expanded the row, to see its links and more results. The deciding rule always has links. */
+  /** Whether the user has expanded the row, to see its reason, links and more results. The deciding rule always has links. */
   readonly isExpanded: boolean
   /** Expands a rule, or collapses the expanded one if given `null`. It is `null` for a read-only row. */
   readonly onExpand: ((id: RuleId | null) => void) | null
@@ -72,6 +73,7 @@ export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
       {hasControls && <BreakpointToggle id={id} />}
       <div>
         <RuleStatement {...props} />
+        {isExpanded && <p className="algorithm-reason">{getReason(id).text}</p>}
         {brokenBy !== '' && (
           <p className="algorithm-note">{t('Broken by your settings: {settings}', { settings: brokenBy })}</p>
         )}

@@ -6,6 +6,7 @@ import { findDecidingRule } from '#content/algorithm/deciding-rule.ts'
 import type { Claim, ClaimId } from '#content/narration/facts/claim.ts'
 import type { ReasonId, SituationId } from '#content/reasons/reasons.ts'
 import { BUG_DEFINITIONS } from '#core/bugs/definitions.ts'
+import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { CaptionSubject } from '../caption/caption-subject.ts'
@@ -16,11 +17,15 @@ type Triggers<Key> = readonly (readonly [ReasonId, ...Key[]])[]
 
 /** The sentences about a beat that matter more than its rule. A rule here is one that blocks the cluster. */
 const BEAT_TRIGGERS: Triggers<ClaimId> = [
+  ['lostWrite', 'commandWasLost', 'commandsWereLost'],
+  ['duplicate', 'committedAgain'],
   ['twoLeaders', 'rivalStillLeads', 'leaderWasSuperseded'],
   ['leader.commit', 'writeIsStuck', 'appendsWithoutMajority'],
   ['candidate.majority', 'lacksVotes', 'cannotWin'],
   ['laterTerm', 'laterTermDecides'],
-  ['unknownCommit', 'doesNotKnowCommit', 'couldNotTellCommit', 'learnedEarlierCommit'],
+  ['unknownCommit', 'commitIsUnknown', 'doesNotKnowCommit', 'couldNotTellCommit', 'learnedEarlierCommit'],
+  ['removedServer', 'wasLeftOut'],
+  ['unreliableMessages', 'sendsAgain', 'resentEntries'],
 ]
 
 /** The sentences of a status. Headlines that say little by themselves, such as who leads, come last. */
@@ -29,24 +34,25 @@ const STATUS_TRIGGERS: Triggers<ClaimId> = [
   ['membership.oneChange', 'mustPostponeChange'],
   ['duplicate', 'committedAgain', 'retryWouldDuplicate'],
   ['lostWrite', 'lostWithoutReply'],
-  ['noReply', 'noReply', 'noReplyMayRetry', 'committedWithoutReply', 'undelivered'],
   ['twoLeaders', 'rivals', 'rivalsWithOneMajority', 'rivalsWithoutMajority'],
   ['unknownCommit', 'commitIsUnknown'],
   ['leader.ownTerm', 'cannotCommitYet'],
   ['strayEntries', 'strayEntries', 'strayCommands'],
   ['membership.catchUp', 'awaitsNewServers'],
   ['splitVote', 'votesKeepSplitting'],
-  ['partialConnectivity', 'deposeEachOther', 'neitherHears', 'cannotHear'],
+  ['partialConnectivity', 'deposeEachOther', 'restoreLinkToSettle', 'healToSettle'],
+  ['removedServer', 'wasLeftOut'],
   ['timing', 'electionsRepeat'],
   ['slowDisk', 'commitAwaitsDisks', 'disksAreSlow', 'diskIsSlow', 'disksHaveStalled'],
   ['noMajority', 'leadsWithoutMajority', 'leadsWithoutJointMajority', 'leadsOneWay'],
   ['noMajority', 'noLeaderAndNoMajority', 'tooFewUp'],
   ['pause', 'leaderIsPaused'],
   ['noLeader', 'noLeader'],
+  ['noReply', 'noReply', 'noReplyMayRetry', 'committedWithoutReply', 'undelivered'],
   ['absentMinority', 'serversCutOff', 'serversStopped'],
   ['leader.send', 'stillCopying'],
   ['unreliableMessages', 'networkIsSlow', 'networkReorders', 'networkLoses', 'linksAreSlow', 'linksLose'],
-  ['partition', 'linkStaysCut', 'onlyHears', 'onlyReaches'],
+  ['partition', 'linkStaysCut', 'cannotHear', 'onlyHears', 'onlyReaches'],
   ['clock', 'clockIsFast', 'clockIsSlow'],
   ['request', 'workload'],
   ['leader.heartbeat', 'heartbeatsResetTimers'],
@@ -56,25 +62,33 @@ const STATUS_TRIGGERS: Triggers<ClaimId> = [
 /** The facts that no rule decides. */
 const FACT_TRIGGERS: readonly (readonly [SituationId, ...FactKind[]])[] = [
   ['splitVote', 'VoteSplit'],
-  ['membership', 'ServerAdded', 'ServersAdded', 'ChangeRefused', 'ChangeNeedless'],
+  ['membership', 'ServerAdded', 'ChangeRefused', 'ChangeNeedless'],
   ['request', 'ClientSent', 'ClientRedirected', 'ClientToldNoLeader'],
   ['noReply', 'ClientTimedOut', 'ClientGaveUp', 'RequestLost'],
   ['lostWrite', 'CommandLost'],
   ['duplicate', 'CommandDuplicated', 'ClientNeedsSession', 'ClientLostSession'],
-  ['crash', 'ServerCrashed', 'ServersCrashed', 'SiteCrashed'],
+  ['crash', 'ServerCrashed', 'SiteCrashed'],
   ['pause', 'ServerPaused', 'ServerResumed'],
   ['partition', 'Partitioned', 'Isolated', 'LinkCut', 'SiteDisconnected'],
   ['healing', 'Healed', 'LinkRestored', 'SiteReconnected'],
   ['unreliableMessages', 'MessageLost', 'MessageHeld', 'MessageDelayed', 'MessageDuplicated'],
   ['unreliableMessages', 'MessageExpedited', 'MessageArrived'],
-  ['unreliableMessages', 'LinkChanged', 'LinksChanged', 'LinkChangedBothWays', 'SiteLatencyChanged'],
+  ['unreliableMessages', 'LinkChanged', 'SiteLatencyChanged'],
   ['slowDisk', 'DiskStalled', 'DiskRecovered', 'DiskChanged'],
   ['lostDisk', 'StorageLost', 'LogTailLost'],
-  ['clock', 'ClockChanged', 'TimerEdited', 'TimersEdited'],
+  ['clock', 'ClockChanged', 'TimerEdited'],
   ['edit', 'VariableEdited', 'LogEdited', 'MessageEdited'],
   ['settings', 'SettingsChanged'],
   ['contradiction', 'Impossible'],
 ]
+
+const REASON_OF_REPLY: Partial<Record<ClientCommand['kind'], SituationId>> = {
+  Get: 'read',
+  OpenSession: 'duplicate',
+  ChangeMembers: 'membership',
+  AddLearner: 'membership',
+  PromoteLearner: 'membership',
+}
 
 /**
  * Returns the reason that explains a caption, or `null` if Raft has no part in it, as when an action changed nothing.
@@ -94,21 +108,28 @@ export function chooseReason(
     'fact' in record
       ? (findTriggered<Claim['id']>(BEAT_TRIGGERS, ids) ??
         findRuleOfBeat(stage, record.fact, facts) ??
-        findReasonOfFact(record.fact, ids))
+        findReasonOfFact(record.fact, facts))
       : null
   // A routine event, such as a heartbeat, is explained by the rule that the debugger emphasizes.
   const inputs = lastEvent?.event === record.event ? lastEvent.inputs : []
   return reason ?? findDecidingRule(inputs ?? [])?.evaluation.rule ?? null
 }
 
-function findReasonOfFact(fact: Fact, claimIds: readonly Claim['id'][]): ReasonId | null {
+function findReasonOfFact(fact: Fact, others: readonly Fact[]): ReasonId | null {
   switch (fact.kind) {
     case 'BugTriggered':
       return BUG_DEFINITIONS[fact.bug].rules[0] ?? null
     case 'ClientAnswered':
-      return claimIds.includes('commandSucceeded') || claimIds.includes('commandsSucceeded') ? 'reply' : null
+      return REASON_OF_REPLY[fact.command.kind] ?? 'reply'
     default:
-      return findTriggered(FACT_TRIGGERS, [fact.kind])
+      // A headline that sums up simultaneous faults has a kind of its own.
+      return (
+        findTriggered(FACT_TRIGGERS, [fact.kind]) ??
+        findTriggered(
+          FACT_TRIGGERS,
+          others.map(({ kind }) => kind),
+        )
+      )
   }
 }
 
