@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { getReason } from '#content/reasons/reasons.ts'
 import { searchCourse } from '#content/search/search.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
@@ -32,6 +33,11 @@ test.for([
   ['can there be two leaders at once', 'Can there be two leaders?'],
   ['what happens if the leader crashes', 'Raft in ten minutes'],
 ] as const)('"%s" finds "%s" first', ([query, label]) => expect(findLabels(query)[0]).toBe(label))
+
+test('a reason is found by its words, and shows the text that "Why?" gives', () => {
+  const { title, text } = getReason('splitVote')
+  expect(search('divide the votes')).toContainEqual(expect.objectContaining({ label: title, detail: text }))
+})
 
 test('an empty search lists everything, and scattered letters match nothing', () => {
   expect(findLabels(' ')).toHaveLength(items.length)
