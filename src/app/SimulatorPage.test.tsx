@@ -10,9 +10,10 @@ import { BUG_TEXT } from '#core/scenario/bugs/text.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { crashServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { setPlaybackSpeed } from '#services/actions/playback.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { button, clickButton, expectText, region, runCommand, server } from './testing/controls.ts'
-import { click, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
+import { click, playUntil, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
 import {
   afterOneWrite,
   bugsChip,
@@ -271,6 +272,20 @@ describe('scenarios', () => {
     await clickButton('Reopen')
     expect(server(1).ariaLabel).toContain('crashed')
     expect(bugsChip()).toBeNull()
+  })
+
+  test('a demonstration has captions while it plays, and then says what the harm is', async () => {
+    const run = await renderScenario(FRESH_SCENARIO, 300)
+    await chooseFromMenu('Cluster options', /^Break a rule/)
+    await fill(screen.getByRole('searchbox'), 'match-own-last-index')
+    await clickButton(/^Show the harm/)
+    const step = () => region('Current step')
+    const harm = sourcePattern('demonstratedViolation', { property: 'Leader Completeness' })
+    setPlaybackSpeed(run, 8)
+    await playUntil(() => step().textContent.includes('S1 breaks a rule'))
+    expect(step().textContent).not.toMatch(harm)
+    await playUntil(() => !run.state.getState().playing)
+    await expectText(step, harm)
   })
 
   test('in a split vote, voters name their candidates, and the caption links to the paper', async () => {

@@ -98,6 +98,13 @@ export const getCurrentStep = ({ lesson, index }: LessonPosition): LessonStep | 
 export const isLiveGoalStep = (state: LessonState): boolean =>
   getCurrentStep(state)?.question?.kind === 'goal' && !explainsScenario(state.lesson)
 
+/**
+ * Whether playback is moving toward a scenario's only step, such as the harm in a bug's demonstration. That step says
+ * how the run turns out, so it waits while the ordinary captions tell the way there.
+ */
+export const isPlayingWithCaptions = ({ lesson, isPlayingToStep }: LessonState): boolean =>
+  isPlayingToStep && explainsScenario(lesson) && lesson.steps.length === 1
+
 /** The part of the state that is reset at each step. */
 const INITIAL_STEP_STATE = {
   isIdling: false,
@@ -135,10 +142,10 @@ export const getLessonStore = memoizePerRun((run) => {
   return createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
 })
 
-/** Whether a lesson is playing to its next step, or the current one explains the run at the time `at` (µs). */
+/** Whether a step's text explains the run at the time `at` (µs), on the way to that step or at it. */
 function isPacedByLesson(run: Run, at: number): boolean {
   const state = getLessonStore(run).getState()
-  if (state.isPlayingToStep) return true
+  if (state.isPlayingToStep) return !isPlayingWithCaptions(state)
   if (isLessonSuspended(run, state)) return false
   return lastsThrough(state, at) || (!run.state.getState().playing && at === getCurrentStep(state)?.at)
 }
@@ -463,7 +470,9 @@ async function animateToStep(run: Run, index: number): Promise<void> {
   const isSlide = isPresenting() || lesson.isDeck === true || step.origin?.isDeck === true
   // A step may lie beyond the end of a link's walkthrough.
   run.player.setLimit(null)
-  await run.player.playTo(pickBookmark(step), getTransitionLimits(step, isSlide))
+  // Speeding up would leave no time to read the captions.
+  const limits = isPlayingWithCaptions(store.getState()) ? {} : getTransitionLimits(step, isSlide)
+  await run.player.playTo(pickBookmark(step), limits)
   if (isStillAt(store.getState(), { lesson, index })) store.setState({ isPlayingToStep: false })
 }
 

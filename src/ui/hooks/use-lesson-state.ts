@@ -8,6 +8,7 @@ import {
   getReachedStepIndex,
   isAtStep,
   isLessonSuspended,
+  isPlayingWithCaptions,
   type LessonState,
 } from '#services/lesson-player/lesson-state.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
@@ -34,10 +35,10 @@ export function useLessonPlayback<T>(selector: (run: Run, state: LessonState) =>
 /** Whether the playhead is at the lesson's current step rather than elsewhere in the run. */
 export const useIsAtStep = (): boolean => useLessonPlayback(isAtStep)
 
-/** Whether a step's text belongs on screen: the playhead is at the step or is playing toward it. */
+/** Whether a step's text belongs on screen: the playhead is at the step, or plays toward it without captions. */
 export function useShowsStep(): boolean {
-  const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
-  return useIsAtStep() || isPlayingToStep
+  const tellsTheWay = useLessonState((state) => state.isPlayingToStep && !isPlayingWithCaptions(state))
+  return useIsAtStep() || tellsTheWay
 }
 
 /**

@@ -3,10 +3,10 @@ import { millis } from '#core/base/ids.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
-import { explainDemonstration } from './explain-demonstration.ts'
+import { explainDemonstrationInLesson } from './explain-demonstration.ts'
 
-test.for(BUGS)('the steps of $name lead from the bug to the outcome', (bug) => {
-  const scenario = explainDemonstration(bug)
+test.for(BUGS)('in a lesson, the steps of $name lead from the bug to the outcome', (bug) => {
+  const scenario = explainDemonstrationInLesson(bug)
   const { outcome } = bug.demonstration
   const subject =
     outcome.kind === 'violation' ? SAFETY_PROPERTY_TEXT[outcome.property].name : `${outcome.atMs} ms`

@@ -10,18 +10,23 @@ import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
 import { buildDemonstrationScenario } from './demonstrations.ts'
 
-/** Builds a bug's demonstration with two steps. The first names the bug, and the second says what it has led to. */
+/** Builds a bug's demonstration with one step, which says what the bug has led to. Captions tell the way there. */
 export function explainDemonstration(bug: Bug): Scenario {
   const { outcome } = bug.demonstration
-  const { label, requirement, about } = bug
   const { withBug, withoutBug } = describeOutcome(outcome)
   return {
     ...buildDemonstrationScenario(bug),
-    steps: [
-      buildStep(0, t('**The bug: {label}.** It breaks the rule “{requirement}”.', { label, requirement })),
-      buildStep(outcome.atMs, joinSentences(about, `**${withBug}**`, withoutBug)),
-    ],
+    steps: [buildStep(outcome.atMs, joinSentences(bug.about, `**${withBug}**`, withoutBug))],
   }
+}
+
+/** Builds a bug's demonstration for a lesson's detour. A lesson has no captions, so a first step names the bug. */
+export function explainDemonstrationInLesson(bug: Bug): Scenario {
+  const { label, requirement } = bug
+  const scenario = explainDemonstration(bug)
+  const text = t('**The bug: {label}.** It breaks the rule “{requirement}”.', { label, requirement })
+  const steps = [buildStep(0, text), ...scenario.steps]
+  return { ...scenario, steps: steps.map((step) => ({ ...step, shows: ['logs'] })) }
 }
 
 const buildStep = (ms: number, text: string): ScenarioStep => ({
@@ -36,7 +41,7 @@ const buildStep = (ms: number, text: string): ScenarioStep => ({
 /**
  * Says what happens with the bug, and what happens in the same run without it. `withoutBug` is empty if the bug does no
  * harm. The sentences must say no more than demonstrations.test.ts checks. They name times instead of saying "now",
- * because a step's text is already shown while playback moves toward the step.
+ * because a lesson already shows a step's text while playback moves toward the step.
  */
 function describeOutcome(outcome: DemonstrationOutcome): { withBug: string; withoutBug: string } {
   const to = outcome.atMs

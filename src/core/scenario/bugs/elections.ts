@@ -176,7 +176,7 @@ export const ELECTION_BUG_TEXT = {
     // Only S2 can win, but S3's clock runs at double speed, so S3 times out first, again and again.
     demonstration: {
       initial: [initialDiskState(1, 1, '11'), initialDiskState(1, 1, '11'), initialDiskState(1, 1, '1')],
-      script: [[0, crashServer(1), setClockRate(3, 2000)]],
+      script: [[1, crashServer(1), setClockRate(3, 2000)]],
       outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 0, atMs: 1000 },
     },
   },

@@ -1,12 +1,11 @@
 import { Play, RotateCcw } from 'lucide-react'
 import { useMemo } from 'react'
 import { findBug } from '#analysis/decisions/decision.ts'
-import { explainDemonstration } from '#content/algorithm/demonstrations/explain-demonstration.ts'
+import { explainDemonstrationInLesson } from '#content/algorithm/demonstrations/explain-demonstration.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
 import { buildWrongAnswerScenario } from '#content/decisions/wrong-answer-scenario.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Bug } from '#core/scenario/bugs/bug.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { DecisionQuestion } from '#core/scenario/step.ts'
@@ -68,7 +67,9 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
     const bugId = findBug(decision, chosen)
     const bug = BUGS.find(({ key }) => key === bugId)
     if (bug === undefined) return null
-    return hidesVariableNames ? buildWrongAnswerScenario(scene, decision, bug) : buildHarmScenario(bug)
+    return hidesVariableNames
+      ? buildWrongAnswerScenario(scene, decision, bug)
+      : explainDemonstrationInLesson(bug)
   }, [decision, chosen, scene, hidesVariableNames])
   if (harmScenario === null) return null
   return (
@@ -79,9 +80,3 @@ export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenari
 }
 
 const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })
-
-/** Returns the bug's standard demonstration, with the logs shown at every step. */
-function buildHarmScenario(bug: Bug): Scenario {
-  const demonstration: Scenario = explainDemonstration(bug)
-  return { ...demonstration, steps: demonstration.steps.map((step) => ({ ...step, shows: ['logs'] })) }
-}
