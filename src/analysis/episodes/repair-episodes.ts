@@ -3,9 +3,9 @@ import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
+import type { Repair } from '../story/repair-tracker.ts'
 import type { Story } from '../story/story.ts'
 import { type Episode, type EpisodeBoundary, toEpisodeBoundary } from './episode.ts'
-import type { Repair } from './repairs.ts'
 
 /** What has been told of one follower's repair. */
 interface Span {

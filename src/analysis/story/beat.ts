@@ -1,7 +1,7 @@
 import { INNER_STAGES, type InnerStage, type Stage } from '#core/scenario/stages.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
-import type { Repair } from '../episodes/repairs.ts'
 import type { Cursor } from './cursor.ts'
+import type { Repair } from './repair-tracker.ts'
 import type { Category } from './topics.ts'
 
 /**

@@ -10,8 +10,8 @@ import {
   type RecordOf,
 } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
-import { listResends } from '../episodes/resends.ts'
 import { type Beat, type BeatContent, type EntryRange, type Hindsight, toStage } from './beat.ts'
+import { listResends } from './resends.ts'
 import { isEssentialFact, isFaultTopic, isUserCommandMilestone, type Topic } from './topics.ts'
 
 type Append = RecordOf<'CommandAppended'>

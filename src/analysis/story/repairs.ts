@@ -3,10 +3,10 @@
 import { greatest, least } from 'd3-array'
 import type { RepairStage } from '#core/scenario/stages.ts'
 import { type FactRecord, findRecord } from '#core/simulation/history/records.ts'
-import type { Repair, RepairEvent, RepairRound } from '../episodes/repairs.ts'
 import { type Beat, type BeatContent, type Hindsight, type StoryOptions, toStage } from './beat.ts'
 import { isUsers } from './commands.ts'
 import { listRoleChange } from './election-stages.ts'
+import type { Repair, RepairEvent, RepairRound } from './repair-tracker.ts'
 import { findCategory, isFaultTopic, type Topic } from './topics.ts'
 
 /**

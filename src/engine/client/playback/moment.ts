@@ -4,9 +4,9 @@
 //   start: the picture turns to it → position: its caption appears → rest: stepping stops
 //   (the first vote)                 (the last vote)                 (there, or once its messages are under way)
 
-import type { Repair } from '#analysis/episodes/repairs.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
+import type { Repair } from '#analysis/story/repair-tracker.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'

@@ -110,7 +110,7 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
   lacksVotes({ server, term, votes, needed }, evidence) {
     const { now } = getLastTurn(server, evidence)
     const { voters, next } = currentConfiguration(now)
-    const supporters = [server, ...listAnswers(server, term, true, evidence)]
+    const supporters = [...(now.hasOwnVote ? [server] : []), ...listAnswers(server, term, true, evidence)]
     const isCount = (set: readonly number[]) =>
       votes === set.filter((id) => supporters.includes(id)).length &&
       needed === Math.floor(set.length / 2) + 1

@@ -1,7 +1,6 @@
 // The words for each stage of a command (§5.3). Their oracles are in `../../testing/stage-claim-oracles.ts`.
 
 import { greatest, groups } from 'd3-array'
-import { listResends } from '#analysis/episodes/resends.ts'
 import {
   areConnected,
   canSendMessage,
@@ -9,6 +8,7 @@ import {
   countVotersTowardQuorum,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import { listResends } from '#analysis/story/resends.ts'
 import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
 import { type Claim, createClaimFactory } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'

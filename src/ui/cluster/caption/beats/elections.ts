@@ -347,7 +347,7 @@ function describeSplit({ record: { fact } }: FactSubject, { frame }: PlaybackMom
 /** Says how many votes a candidate has, and why it has no more. */
 function describeDefeat({ record: { fact }, topic }: FactSubject, { frame }: PlaybackMoment): Claim[] | null {
   if (topic !== 'defeat' || !('server' in fact) || !('term' in fact)) return null
-  const { id, role, currentTerm: term, members, peers } = getServer(frame, fact.server)
+  const { id, role, currentTerm: term, members, peers, lacksOwnVote } = getServer(frame, fact.server)
   if (role === 'leader') return null
   // The caption can still be on screen when the candidate has moved on.
   if (role !== 'candidate' || fact.term !== term) return [say('cannotWin', { server: id, term: fact.term })]
@@ -360,7 +360,7 @@ function describeDefeat({ record: { fact }, topic }: FactSubject, { frame }: Pla
   const { count: votes, needed } = countVotersTowardQuorum(
     members,
     frame.settings,
-    (voter) => voter === id || supporters.includes(voter),
+    (voter) => (voter === id && !lacksOwnVote) || supporters.includes(voter),
   )
   const values = { server: id, term }
   const refusal = refusers.length > 0 ? [say('wasRefusedBy', { ...values, servers: refusers })] : []

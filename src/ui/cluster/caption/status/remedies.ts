@@ -3,8 +3,7 @@ import { type Claim, type ClaimId, stateClaim } from '#content/narration/facts/c
 import type { Remedy } from '#content/narration/remedies.ts'
 import { isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { areTimeoutsTooTight, chooseTimingRemedy } from './timing.ts'
-import { NORMAL_CLOCK_RATE } from './tolerated-faults.ts'
+import { areTimeoutsTooTight, chooseTimingRemedy, NORMAL_CLOCK_RATE } from './timing.ts'
 
 /** `fixTiming` stands for whichever remedy `chooseTimingRemedy` picks. */
 type RemedyKind = Exclude<Remedy['kind'], 'shortenHeartbeats' | 'raiseTimeouts'> | 'fixTiming'

@@ -8,6 +8,9 @@ import { getLongestLatency } from '#core/simulation/model/settings.ts'
 import { toLatencyRange } from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
+/** The rate of an accurate clock, in thousandths. */
+export const NORMAL_CLOCK_RATE = 1000
+
 /** How many times longer than a round trip or a heartbeat interval an election timeout should be. */
 const TIMEOUT_MARGIN = 3
 /** Suggested times are multiples of the first of these, or of the second if they are shorter than the first. */

@@ -8,11 +8,10 @@ import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
 import { type Cluster, nameLinks, nameServers } from './problem.ts'
+import { NORMAL_CLOCK_RATE } from './timing.ts'
 
 /** The shortest delay of the network, or of all disks, that is worth mentioning, in µs. */
 const NOTABLE_DELAY = 3 * DEFAULT_SETTINGS.latencyMax
-/** The rate of an accurate clock, in thousandths. */
-export const NORMAL_CLOCK_RATE = 1000
 
 /** Lists the lasting faults of a cluster whose leader reaches every running member, in one or two sentences each. */
 export function listToleratedFaults(cluster: Cluster): Claim[][] {

@@ -24,6 +24,7 @@ import { buildStageMarks } from './stage-marks.ts'
 import { buildApplyArrow } from './state-machines.ts'
 import { buildTallies, type PlacedCopyCount } from './tallies.ts'
 import { SceneTiming } from './timing.ts'
+import { listWholeEventStages } from './whole-events.ts'
 
 /** The picture of the logs at one moment. All sizes are in CSS pixels. */
 export interface LogsScene extends Size {
@@ -58,7 +59,9 @@ export interface LogsScene extends Size {
  */
 export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions): LogsScene {
   const { frame } = moment
-  const timing = new SceneTiming(moment, options)
+  const timing = new SceneTiming(moment, options, (unfinished) =>
+    listWholeEventStages(unfinished, moment.schedule.story, options),
+  )
   const layout = layOutLogs(frame, timing, options)
   const { columns, fontSize, minFontSize } = layout
   const rows = buildRows(layout)

@@ -15,7 +15,6 @@ import { messageProgressFraction } from '../../selectors/messages.ts'
 import { createSkipTest, type SkipTest } from '../../selectors/skipped-commands.ts'
 import type { LogsSceneOptions } from './options.ts'
 import { type LogStageInView, type StageInView, toLogStage } from './stages.ts'
-import { listWholeEventStages } from './whole-events.ts'
 
 /** How long rows and columns take to move, and marks to fade, in milliseconds of viewing time. */
 export const EASE_MS = 450
@@ -63,9 +62,11 @@ export class SceneTiming {
   private readonly isAtRest: boolean
   private readonly skipsAnimations: boolean
 
+  /** @param listWholeEventStages Finds the stages to draw where playback has none. It gets the unfinished timing. */
   constructor(
     moment: PlaybackMoment,
-    options: Pick<LogsSceneOptions, 'reducedMotion' | 'isAtRest' | 'subject' | 'selected' | 'omitted'>,
+    options: Pick<LogsSceneOptions, 'reducedMotion' | 'isAtRest' | 'subject'>,
+    listWholeEventStages: (timing: SceneTiming) => StageInView[] = () => [],
   ) {
     const { reducedMotion = false, isAtRest = false, subject = NO_SUBJECT } = options
     this.moment = moment
@@ -85,10 +86,10 @@ export class SceneTiming {
       })
       // A stage that begins at this very moment is kept, although it has not faded in yet.
       .filter(({ opacity }, i) => opacity > 0 || moment.stages[i]?.ageMs === 0)
-    const { telling, story } = moment.schedule
+    const { telling } = moment.schedule
     // Right after a switch to whole events, the last stages that were told are still in view.
     const lastToldEvent = moment.stages[0]?.event ?? -Infinity
-    const ofWholeEvents = (telling.unit === 'event' ? listWholeEventStages(this, story, options) : []).filter(
+    const ofWholeEvents = (telling.unit === 'event' ? listWholeEventStages(this) : []).filter(
       ({ facts, opacity }) =>
         facts.every(({ event }) => event > lastToldEvent) &&
         (opacity > 0 || facts.some((record) => moment.ageOf(record) === 0 && !this.skipsAnimations)),

@@ -2,7 +2,7 @@
 // repair (§5.3) then shows the mark of its last stage, or that of its deletion and copying together. This file chooses
 // those stages and says how long they stay. `stage-marks.ts` draws them like any other.
 
-import type { Repair, RepairEvent } from '#analysis/episodes/repairs.ts'
+import type { Repair, RepairEvent } from '#analysis/story/repair-tracker.ts'
 import type { Story } from '#analysis/story/story.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isLeaderAppend } from '#core/simulation/model/facts.ts'

@@ -1,4 +1,4 @@
-import { listResends } from '#analysis/episodes/resends.ts'
+import { listResends } from '#analysis/story/resends.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'

@@ -8,8 +8,8 @@ import { isStageCurrent, type PlaybackMoment } from '#engine/client/playback/mom
 import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { PictureSubject } from '../../scene/subject.ts'
+import { listNamedBallots, pickCarriers } from '../../selectors/ballots.ts'
 import { listUndelivered } from '../../selectors/messages.ts'
-import { listNamedBallots, pickCarriers } from './ballots.ts'
 import { isMessageHeld } from './recent-facts.ts'
 
 /** The order in which messages get space for their labels, the lowest first. */

@@ -9,6 +9,7 @@ import type { Size } from '../../scene/geometry.ts'
 import { boxesOverlap, smoothstep } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
+import { findBeatInView } from '../../selectors/ballots.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox, MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
 import {
@@ -18,7 +19,6 @@ import {
   type RingLayout,
 } from '../layout/ring-layout.ts'
 import { layOutRing, type RingContents } from '../layout/topology-layout.ts'
-import { findBeatInView } from './ballots.ts'
 import { getClientOpacity, listClients } from './clients.ts'
 import type { ServerCount } from './counts.ts'
 import { findEvidence, placeDecisions } from './decisions.ts'

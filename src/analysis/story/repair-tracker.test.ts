@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
-import type { StoryOptions } from '../story/beat.ts'
-import { chooseFollower } from '../story/repairs.ts'
-import { RepairTracker } from './repairs.ts'
+import type { StoryOptions } from './beat.ts'
+import { RepairTracker } from './repair-tracker.ts'
+import { chooseFollower } from './repairs.ts'
 
 const byFollower =
   (kind: string, defaults: object = {}) =>
