@@ -109,6 +109,7 @@ export const EXAMPLES: Readonly<Partial<Record<ReasonId, Examples>>> = {
   strayEntries: { bug: 'truncate-always', lesson: ['whose-log-is-right', 'extra-entries'] },
   unknownCommit: { lesson: ['is-my-request-lost', 'committed-untold'] },
   membership: { lesson: ['not-all-at-once', 'configuration'] },
+  removedServer: { lesson: ['leader-removes-itself', 'depose'] },
   timing: { lesson: ['timeout-too-short', 'timing-requirement'] },
   partialConnectivity: { lesson: ['partial-connectivity', 'leader-deposed'] },
 
@@ -116,6 +117,7 @@ export const EXAMPLES: Readonly<Partial<Record<ReasonId, Examples>>> = {
   reply: { bug: 'reply-before-commit', lesson: ['when-is-a-command-safe', 'first-reply'] },
   noReply: { lesson: ['is-my-request-lost', 'same-silence'] },
   lostWrite: { lesson: ['two-leaders', 'minority-write'] },
+  read: { bug: 'read-locally', lesson: ['may-the-leader-answer-alone', 'read-an-old-value'] },
   duplicate: { lesson: ['is-my-request-lost', 'twice'] },
 
   crash: { lesson: ['failure-model', 'crashes'] },
