@@ -37,6 +37,44 @@ test('writes to a leader that was deposed are shown to have had no reply', () =>
   expect(client?.tether).toBeNull()
 })
 
+test('a write that its client has given up is shown beside a later one, until the next is issued', () => {
+  const put = (server: number, key: string) => ({
+    kind: 'Command',
+    server,
+    command: { kind: 'Put', key, value: '1' },
+    once: true,
+  })
+  const acts = [
+    [1, { kind: 'TimeOut', server: 1 }],
+    [70, { kind: 'Isolate', server: 1 }],
+    [80, put(1, 'a')],
+    [130, { kind: 'TimeOut', server: 2 }],
+    [200, put(2, 'b')],
+    [500, { kind: 'Heal' }],
+    [800, put(2, 'c')],
+  ] as const
+  const script = acts.map(([ms, act]) => ({ at: millis(ms), act }))
+  const parsed = scenarioFromJson({
+    whitewater: 1,
+    seed: 11,
+    servers: 3,
+    settings: { clientPatience: millis(300) },
+    script,
+  })
+  const labels = new Set<string>()
+  for (const moment of stepThrough(parsed.ok ? parsed.scenario : expect.unreachable(parsed.sentence), 250)) {
+    const [client] = buildRingScene(moment, { width: 620, height: 480 }).clients
+    const parts = client?.label.rows.flat() ?? []
+    labels.add(parts.flatMap((part) => ('text' in part && part.text) || []).join(' | '))
+  }
+  expect([...labels].slice(-4)).toEqual([
+    'C1 | a←1: no reply | b←1: done',
+    'C1 | a←1: lost | b←1: done',
+    'Client C1 | waits for c←1',
+    'Client C1 | c←1: done',
+  ])
+})
+
 test.for([
   { width: 620, height: 480 },
   { width: 390, height: 300 },

@@ -71,7 +71,7 @@ interface ClientActivity {
   readonly pending: readonly ClientOperation[]
   /** The command to spell out, or `undefined` if the client has sent none. */
   readonly shown: ClientOperation | undefined
-  /** The pending commands other than `shown`, such as a write that went to the minority of a partition. */
+  /** The unanswered commands other than `shown`, such as a write that went to the minority of a partition. */
   readonly others: readonly ClientOperation[]
   /** Its last finished command, if that was a stale read. */
   readonly staleRead: ClientOperation | null
@@ -85,7 +85,16 @@ function chooseActivity(
   const finished = done.filter(isOwnCommand).map((operation) => markIfExpired(operation, facts))
   const last = finished.at(-1)
   const staleRead = last !== undefined && isStaleRead(facts, id, last) ? last : null
-  return { id, pending, staleRead, ...pickShownOperation(pending, finished) }
+  const { shown, others } = pickShownOperation(pending, finished)
+  // A write that was given up or lost since the latest command was issued is still news.
+  const failed = finished.filter(
+    (write) =>
+      write !== shown &&
+      write.once &&
+      write.result === null &&
+      Math.max(write.cause, write.lostIn ?? 0) > (shown?.issuedIn ?? 0),
+  )
+  return { id, pending, staleRead, shown, others: [...failed, ...others] }
 }
 
 /** True for every operation but an OpenSession, which only prepares for the client's actual command. */
@@ -147,7 +156,7 @@ const formatTitle = (client: string): string => t('Client {client}', { client })
 
 /**
  * Returns the two-line labels for a client's box, longest first. The usual one is "Client C1" above the
- * `status` of the latest command. If `others` are still pending, each label mentions them too.
+ * `status` of the latest command. If `others` are unanswered, each label mentions them too.
  */
 function listBoxLabels(
   name: string,
@@ -219,7 +228,7 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
   const count = others.length
   if (others.every(isLost))
     return { texts: [t('{count} earlier: lost', { count }), t('{count} lost', { count })], color: 'refused' }
-  if (others.every((operation) => isWriteStranded(operation, frame)))
+  if (others.every((operation) => markIfStranded(operation, frame).state === 'given up'))
     return {
       texts: [t('{count} earlier: no reply', { count }), t('{count} unanswered', { count })],
       color: 'warning',
