@@ -100,8 +100,8 @@ export function chooseReason(
   { lastEvent }: Pick<Frame, 'lastEvent'>,
 ): ReasonId | null {
   if (subject === null) return 'replication'
+  if (isStatus) return chooseStatusReason(claims)
   const ids = claims.map(({ id }) => id)
-  if (isStatus) return findTriggered<Claim['id']>(STATUS_TRIGGERS, ids)
   const { record, stage, neighbors } = subject
   const facts = neighbors.map(({ fact }) => fact)
   const reason =
@@ -114,6 +114,13 @@ export function chooseReason(
   const inputs = lastEvent?.event === record.event ? lastEvent.inputs : []
   return reason ?? findDecidingRule(inputs ?? [])?.evaluation.rule ?? null
 }
+
+/** Returns the reason that explains some sentences about the state of a cluster, if any does. */
+export const chooseStatusReason = (claims: readonly Claim[]): ReasonId | null =>
+  findTriggered(
+    STATUS_TRIGGERS,
+    claims.map(({ id }) => id),
+  )
 
 function findReasonOfFact(fact: Fact, others: readonly Fact[]): ReasonId | null {
   switch (fact.kind) {
