@@ -97,7 +97,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   )
   expect(episodes.at(-1)).toContain('x←1')
   await use(field(page, 'Title of the lesson'))
-  await expect(field(page, 'Title of the lesson')).toHaveValue('A write during a partition')
+  await expect(field(page, 'Title of the lesson')).toHaveValue('A leader cannot commit without a majority')
   await field(page, 'Title of the lesson').fill('Week 6')
 
   await use(page.getByRole('combobox', { name: 'Question' }))
@@ -223,11 +223,11 @@ test('the stage before a slide’s is added before that slide', async ({ page })
   await openPaused(page, await loadReportedRun('partition'), 1600)
   for (const name of ['Share', 'Make a lesson from this run', 'Create lesson'])
     await click(button(page, name))
-  await click(thumbnails(page).and(page.getByRole('button', { name: /deletes it/ })))
+  await click(thumbnails(page).and(page.getByRole('button', { name: /both have entry 1/ })))
   await click(button(page, 'Step back'))
   await click(button(page, 'Add this moment'))
   const titles = await readTitles(page)
-  expect(titles[titles.findIndex((title) => title.includes('deletes it')) - 1]).toContain('both have entry 1')
+  expect(titles[titles.findIndex((title) => title.includes('both have entry 1')) - 1]).toContain('sends x←3')
 })
 
 test('acting on the cluster marks the later steps, keeps their episodes, and can be undone', async ({

@@ -1,6 +1,7 @@
 // The short version of a run, as for slides. It starts from the outline, leaves out what the next beat says better, and
 // adds the rules that decided the outcomes while there is room.
 
+import { dequal } from 'dequal'
 import { findRecord } from '#core/simulation/history/records.ts'
 import type { Beat } from './beat.ts'
 import { isFaultTopic, type Topic } from './topics.ts'
@@ -26,10 +27,13 @@ const RULE_TOPICS: readonly Topic[] = [
  * @param hasEpilogue Whether something else will show how the run ends. Otherwise, its last beat must.
  */
 export function pickShortVersion(told: readonly Beat[], room: number, hasEpilogue: boolean): Beat[][] {
-  const key = told.filter(isKeyBeat).filter(isNeededIfCatchUp)
+  const key = told
+    .filter((beat) => isKeyBeat(beat) && !hasBetterOutcome(beat, told))
+    .filter(isNeededIfCatchUp)
   const picked = new Set(
     key.filter((beat, i) => isNeeded(beat, i, key) || (beat === key.at(-1) && !hasEpilogue)),
   )
+  for (const check of listConsistencyCheck(told)) picked.add(check)
   const group = () => groupCommits(told.filter((beat) => picked.has(beat)))
   let groups = group()
   for (const rule of listRules(told)) {
@@ -57,6 +61,31 @@ export function isKeyBeat({ level, topic, reason, stage, facts }: Beat): boolean
   )
 }
 
+/** That a client gives up is a write's outcome only if the run never shows whether it is committed or lost. */
+function hasBetterOutcome({ topic, facts }: Beat, told: readonly Beat[]): boolean {
+  if (topic !== 'gaveUp') return false
+  const settled = told
+    .flatMap((beat) => beat.facts)
+    .flatMap(({ fact }): readonly unknown[] => {
+      if (fact.kind === 'CommandLost') return [fact.command]
+      return fact.kind === 'Committed' ? (fact.commands ?? []) : []
+    })
+  return facts.every(
+    ({ fact }) => fact.kind === 'ClientGaveUp' && settled.some((command) => dequal(command, fact.command)),
+  )
+}
+
+/** Lists the beat that shows how the first conflict is found: the last check that fails on a term, or else the one that passes. */
+function listConsistencyCheck(told: readonly Beat[]): Beat[] {
+  const deletion = told.find(({ stage }) => stage === 'delete')
+  if (deletion === undefined) return []
+  const before = told.slice(0, told.indexOf(deletion)).filter(({ repair }) => repair === deletion.repair)
+  const check =
+    before.findLast(({ facts }) => findRecord(facts, 'AppendRefused')?.fact.why.kind === 'TermDiffers') ??
+    before.findLast(({ stage }) => stage === 'match' || stage === 'reject')
+  return check === undefined ? [] : [check]
+}
+
 const isFault = (beat: Beat | undefined): boolean => beat !== undefined && isFaultTopic(beat.topic)
 
 /** A catch-up is needed only as the outcome of a fault's end or of a lost message, or as the last thing before a fault or the run's end. */
@@ -71,6 +100,8 @@ function isNeededIfCatchUp({ topic }: Beat, i: number, all: readonly Beat[]): bo
 function isNeeded({ topic, reason }: Beat, i: number, all: readonly Beat[]): boolean {
   const later = all.slice(i + 1)
   const [next] = later
+  const earlier = all.slice(0, i)
+  const sinceFault = earlier.slice(earlier.findLastIndex(isFault) + 1)
   const untilFault = later.slice(0, later.some(isFault) ? later.findIndex(isFault) : undefined)
   if (topic === 'defeat')
     return all[i - 1]?.topic !== topic && !untilFault.some((beat) => beat.topic === 'newLeader')
@@ -83,10 +114,13 @@ function isNeeded({ topic, reason }: Beat, i: number, all: readonly Beat[]): boo
     case 'commitHeld':
       return next?.topic !== topic && later.some(commitsOlderEntries)
     case 'splitVote':
-      // On the way to a fault's outcome, a split vote is only a delay.
-      return next?.topic !== topic && !(all.some(isFault) && later.some((beat) => beat.topic === 'newLeader'))
+      // A split vote is only a delay if the run goes on after the victory.
+      return (
+        next?.topic !== topic &&
+        !(all.some(isFault) && later.slice(0, -1).some((beat) => beat.topic === 'newLeader'))
+      )
     case 'erasure':
-      return all[i - 1]?.topic !== topic
+      return !sinceFault.some((beat) => beat.topic === topic)
     default:
       return true
   }

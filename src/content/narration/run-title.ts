@@ -4,8 +4,7 @@ import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 
 /**
  * The titles that say what has been done to a cluster, or else what it has done. The first that fits wins. Links hold
- * them in English, so rewording one leaves the earlier links untranslated. A fault's title names a topic, because it also
- * heads the slide that comes before the fault.
+ * them in English, so rewording one leaves the earlier links untranslated.
  */
 const TITLES: readonly (readonly [title: string, fits: (facts: readonly Fact[]) => boolean])[] = [
   [msg('A partition and a crash'), (facts) => facts.some(isPartition) && has(facts, 'ServerCrashed')],
@@ -17,6 +16,7 @@ const TITLES: readonly (readonly [title: string, fits: (facts: readonly Fact[]) 
   [msg('Losing the majority'), losesMajority],
   [msg('Losing the leader during a write'), crashesDuringWrite],
   [msg('A leader’s crash and return'), crashesAndRestarts],
+  [msg('A split vote after a crash'), endsInSplitVote],
   [msg('Losing the leader'), (facts) => facts.some(isLeaderCrash)],
   [msg('Catching up from a snapshot'), (facts) => has(facts, 'SnapshotInstalled')],
   [msg('A paused server'), (facts) => has(facts, 'ServerPaused')],
@@ -89,6 +89,11 @@ function crashesDuringWrite(facts: readonly Fact[]): boolean {
     if (isLeaderCrash(fact)) return pendingCount > 0
   }
   return false
+}
+
+function endsInSplitVote(facts: readonly Fact[]): boolean {
+  const sinceCrash = listFrom(facts, isLeaderCrash)
+  return has(sinceCrash, 'VoteSplit') && !has(sinceCrash, 'CommandAppended', 'ServerRestarted')
 }
 
 function crashesAndRestarts(facts: readonly Fact[]): boolean {

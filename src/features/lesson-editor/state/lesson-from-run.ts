@@ -1,8 +1,9 @@
 import { dequal } from 'dequal'
 import { type Cursor, cursorAt } from '#analysis/story/cursor.ts'
-import { BLANK_LESSON, type LessonStep } from '#content/lessons/lesson.ts'
+import { BLANK_LESSON, type Lesson, type LessonStep } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -12,9 +13,11 @@ import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { isUnnamed } from '#services/sharing/shared-name.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
+import { findPoint } from './deck-point.ts'
 import { getLastRest, type RunPart } from './episode-rests.ts'
 import { toScene } from './moments.ts'
 import { listSlides, MAX_RESTS, makeRunSlides, type RunSlides, suggestParts } from './run-slides.ts'
+import { addSpeakerNotes } from './speaker-notes.ts'
 
 /** What a run offers for a lesson, and what the user has chosen of it. */
 export interface RunChoice {
@@ -72,20 +75,30 @@ function hasUserIntervenedSince(run: Run, { at }: StoredPosition): boolean {
 /** Lists the chosen steps, with IDs. The scenario's own come first. */
 export function listChosenSteps(choice: RunChoice): LessonStep[] {
   const { ownSteps, keepsOwnSteps, slides, chosenParts, fullParts } = choice
-  const generated = listSlides(slides, chosenParts, fullParts).map(({ step }) => step)
+  const generated = addSpeakerNotes(listSlides(slides, chosenParts, fullParts))
   return [...(keepsOwnSteps ? ownSteps : []), ...generated].map((step, i) => ({
     ...step,
     id: `step-${i + 1}`,
   }))
 }
 
+/** Returns the words of the title slide: the point of the chosen slides, and what was done. The user's own name comes first. */
+export function chooseCover(
+  scenario: Scenario,
+  { slides, chosenParts }: Pick<RunChoice, 'slides' | 'chosenParts'>,
+): Pick<Lesson, 'title' | 'description'> {
+  const point = findPoint(listSlides(slides, chosenParts, []))
+  const lines = isUnnamed(scenario)
+    ? [point, translateStoredName(slides.topic ?? '')]
+    : [toLesson(scenario).title, point]
+  const [title = '', description = ''] = lines.filter(Boolean)
+  return { title, description }
+}
+
 /** Saves the chosen steps about a run as a new lesson, and opens it in the editor. */
 export function makeLessonFromRun(run: Run, choice: RunChoice): void {
-  const steps = listChosenSteps(choice)
-  const { scenario } = run.state.getState()
-  const title = isUnnamed(scenario)
-    ? translateStoredName(choice.slides.title ?? '')
-    : toLesson(scenario).title
+  const cover = chooseCover(run.state.getState().scenario, choice)
+  const lesson = { ...BLANK_LESSON, ...cover, steps: listChosenSteps(choice) }
   closeDialog()
-  navigate(lessonEditorUrlFragment(addLesson(formatLesson({ ...BLANK_LESSON, title, steps }))))
+  navigate(lessonEditorUrlFragment(addLesson(formatLesson(lesson))))
 }

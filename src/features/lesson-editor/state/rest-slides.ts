@@ -3,7 +3,7 @@
 import { clusterConfiguration, runningLeaders } from '#analysis/queries/cluster.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
-import { type Claim, claim, formatClaim } from '#content/narration/facts/claim.ts'
+import { type Claim, claim, formatClaim, stateClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
@@ -12,29 +12,42 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Stage } from '#core/scenario/stages.ts'
-import { highlightServers } from '#core/scenario/step.ts'
-import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { highlightEntry, highlightServers } from '#core/scenario/step.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
+import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { explainByRandomTimeouts } from '#ui/cluster/caption/beats/timeouts.ts'
 import type { CaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
 import { buildCaptionText, chooseCaption } from '#ui/cluster/caption/caption-text.ts'
 import { chooseOpening } from '#ui/cluster/caption/opening.ts'
 import { describeClusterStatus, isAdvice } from '#ui/cluster/caption/status/cluster-status.ts'
 import { describeLeadership } from '#ui/cluster/caption/status/leadership.ts'
+import { nameCommands } from '#ui/cluster/caption/status/problem.ts'
+import { chooseReason, chooseStatusReason } from '#ui/cluster/why/choose-reason.ts'
+import { type Answer, toAnswer } from '#ui/cluster/why/explain-caption.ts'
 import { choosePanes, getPlayheadPosition } from './moments.ts'
 
 /** A generated step, and the claims of the caption or status that it shows. */
 export interface RunSlide {
   readonly step: LessonStep
   readonly claims: readonly Claim[]
+  /** What happens on it. */
+  readonly facts: readonly Fact[]
+  /** What *Why?* says there. The step's notes lack it, because a deck gives each reason only once. */
+  readonly answer: Answer | null
+  readonly showsViolation?: boolean
 }
 
 /** Returns the slide for the rest at which a run is paused. Advice is left out, since a slide has no buttons. */
 export function createRestSlide(run: Run, subject: CaptionSubject, moment: PlaybackMoment): RunSlide {
   const { frame } = moment
-  const claims = chooseCaption(subject, moment).claims.filter((one) => !isAdvice(one))
+  const caption = chooseCaption(subject, moment)
+  const claims = [...new Set([...caption.claims, ...listTieBreak(subject, moment)])].filter(
+    (one) => !isAdvice(one),
+  )
+  const reason = chooseReason(subject, caption, frame)
   // The page reports a violation beside the caption.
   const violation = frame.violation === null ? [] : describeSafetyViolation(frame.violation).slice(0, 1)
   const [headline = '', ...details] = [...violation, ...claims.map(formatClaim)]
@@ -45,19 +58,67 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
     shows: choosePanes(frame),
     title: toTitle(headline),
     text: joinSentences(...details) || elaborate(subject, claims[0], frame),
-    notes: subject.phase === 'stuck' ? '' : buildCaptionText(subject, moment).event,
+    // The fact of a check that passes is the append, which has yet to be shown.
+    notes:
+      subject.phase === 'stuck' || subject.stage === 'match' ? '' : buildCaptionText(subject, moment).event,
   }
-  return { step, claims }
+  const facts = subject.neighbors.map(({ fact }) => fact)
+  return {
+    step,
+    claims,
+    facts,
+    answer: reason && toAnswer(reason, frame),
+    showsViolation: violation.length > 0,
+  }
 }
 
-/** Returns one slide for several commits, at the `step` of the last. */
-export function createCommitsSlide(commits: readonly Beat[], step: LessonStep): RunSlide {
-  const commands = commits.flatMap(({ facts }) =>
-    facts.flatMap(({ fact }) => (fact.kind === 'Committed' ? (fact.commands ?? []) : [])),
-  )
-  const headline = claim('commandsAreCommitted', '{commands} are committed.', { commands })
-  const text = t('A majority has stored each of them.')
-  return { step: { ...step, title: toTitle(formatClaim(headline)), text }, claims: [headline] }
+/** Auto speed says what has ended a split vote, but the victory's stage only counts the votes. */
+function listTieBreak({ record, stage, phase }: CaptionSubject, moment: PlaybackMoment): Claim[] {
+  const isVictory = stage === 'outcome' && phase !== 'stuck' && 'fact' in record
+  const tieBreak = isVictory ? explainByRandomTimeouts([record], moment) : null
+  return tieBreak === null ? [] : [tieBreak]
+}
+
+/** Returns the slide about the writes that are lost at a rest, if any. It shows the rest's event as complete. */
+export function createLossSlide({ step, facts }: RunSlide, frame: Frame): RunSlide | undefined {
+  const losses = facts.flatMap((fact) => (fact.kind === 'CommandLost' && !fact.hasOtherAttempt ? fact : []))
+  if (losses.length === 0) return undefined
+  const values = nameCommands(losses.map(({ command }) => command))
+  const claims = [stateClaim('lostWithoutReply', values), stateClaim('mustRetryLostCommand', values)]
+  return {
+    step: {
+      ...step,
+      ...toWords(claims),
+      stage: undefined,
+      targets: highlightEntry(losses[0]?.index ?? 0),
+      notes: '',
+    },
+    claims,
+    facts: losses,
+    answer: toAnswer('lostWrite', frame),
+  }
+}
+
+/** Returns a slide without the sentences that have some IDs. Its headline stays in any case. */
+export function omitClaims(slide: RunSlide, ids: readonly Claim['id'][]): RunSlide {
+  const claims = slide.claims.filter(({ id }, i) => i === 0 || !ids.includes(id))
+  if (claims.length === slide.claims.length) return slide
+  return { ...slide, claims, step: { ...slide.step, ...toWords(claims, slide.answer?.title) } }
+}
+
+/** @param fallback The text under a headline that stands alone. */
+function toWords(claims: readonly Claim[], fallback = ''): Pick<LessonStep, 'title' | 'text'> {
+  const [headline = '', ...details] = claims.map(formatClaim)
+  return { title: toTitle(headline), text: joinSentences(...details) || fallback }
+}
+
+/** Returns one slide for several commits, in place of the `last` one's. */
+export function createCommitsSlide(commits: readonly Beat[], last: RunSlide): RunSlide {
+  const facts = commits.flatMap((beat) => beat.facts.map(({ fact }) => fact))
+  const commands = facts.flatMap((fact) => (fact.kind === 'Committed' ? (fact.commands ?? []) : []))
+  const claims = [claim('commandsAreCommitted', '{commands} are committed.', { commands })]
+  const words = toWords(claims, t('A majority has stored each of them.'))
+  return { step: { ...last.step, ...words }, claims, facts, answer: last.answer }
 }
 
 /** The rules behind the stages whose caption can be a single sentence. */
@@ -94,10 +155,10 @@ function hasOutdatedLeader({ servers }: Frame): boolean {
   )
 }
 
-/** Returns the slide that introduces the cluster as it is in a frame, under the run's title if it has one. */
-export function createOpeningSlide(scene: Scenario, frame: Frame, title: string | undefined): RunSlide {
+/** Returns the slide that introduces the cluster as it is in a frame. */
+export function createOpeningSlide(scene: Scenario, frame: Frame): RunSlide {
   const claims = listStatusClaims(frame)
-  const opening = formatClaim(chooseOpening(clusterConfiguration(frame.servers).voters.length))
+  const opening = chooseOpening(clusterConfiguration(frame.servers).voters.length)
   const step = {
     ...BLANK_STEP,
     scene,
@@ -106,28 +167,27 @@ export function createOpeningSlide(scene: Scenario, frame: Frame, title: string 
     // A highlight also hides the labels that earlier events have left on the other servers.
     targets: highlightServers(...runningLeaders(frame.servers).map(({ id }) => id)),
     shows: choosePanes(frame),
-    title: title === undefined ? toTitle(opening) : translateStoredName(title),
-    text: joinSentences(title === undefined ? '' : opening, ...claims.map(formatClaim)),
+    ...toWords([opening, ...claims]),
   }
-  return { step, claims }
+  return { step, claims, facts: [], answer: toAnswer('replication', frame) }
 }
 
 /** Returns the slide that says what is unsettled at the time `at` after the `last` step, or `null` if nothing is. */
 export function createClosingSlide({ scene }: LessonStep, frame: Frame, at: Micros): RunSlide | null {
   const [first, ...others] = describeClusterStatus(frame).filter(({ isIdle }) => !isIdle)
-  const claims = [...(first?.claims ?? []), ...others.flatMap((status) => status.claims.slice(0, 1))]
-  const [headline, ...details] = new Set(claims.filter((one) => !isAdvice(one)))
-  if (headline === undefined || headline.id === 'workload') return null
+  const all = [...(first?.claims ?? []), ...others.flatMap((status) => status.claims.slice(0, 1))]
+  const claims = [...new Set(all)].filter((one) => !isAdvice(one))
+  if (claims[0] === undefined || claims[0].id === 'workload') return null
   const step = {
     ...BLANK_STEP,
     ...afterEventsAt(at),
     stage: 'stuck' as const,
     scene,
     shows: choosePanes(frame),
-    title: toTitle(formatClaim(headline)),
-    text: joinSentences(...details.map(formatClaim)) || formatClaim(describeLeadership(frame)),
+    ...toWords(claims, formatClaim(describeLeadership(frame))),
   }
-  return { step, claims: [headline, ...details] }
+  const reason = chooseStatusReason(claims)
+  return { step, claims, facts: [], answer: reason && toAnswer(reason, frame) }
 }
 
 function listStatusClaims(frame: Frame): Claim[] {

@@ -1,5 +1,6 @@
 // @module-tag long/editor
 
+import { sort } from 'd3-array'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { BLANK_LESSON } from '#content/lessons/lesson.ts'
@@ -8,6 +9,7 @@ import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Claim, formatClaim } from '#content/narration/facts/claim.ts'
 import { STATE_MESSAGES, type StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
+import { getReason } from '#content/reasons/reasons.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { logIndex, micros, millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
@@ -40,9 +42,11 @@ import { makesStatement, type Statement } from '#ui/cluster/caption/testing/stor
 import { libraryRun } from '#ui/cluster/logs/testing/logs-runs.ts'
 import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
 import { Stepper } from '#ui/cluster/testing/stepper.ts'
+import { chooseCover } from './lesson-from-run.ts'
 import { toScene } from './moments.ts'
 import type { RunSlide } from './rest-slides.ts'
 import { listSlides, MAX_RESTS, makeRunSlides, type RunSlides, suggestParts } from './run-slides.ts'
+import { addSpeakerNotes } from './speaker-notes.ts'
 
 stubAnimationFrames()
 
@@ -116,7 +120,7 @@ const listShortDeck = (slides: RunSlides) => listSlides(slides, suggestParts(sli
 test('the short slides tell a partition from the stuck writes to their loss', async () => {
   const slides = await makeSlides(toScene(await loadReportedRun('for-slides')))
   const deck = listShortDeck(slides)
-  expect(deck[0]?.step.title).toBe('Writes on both sides of a partition')
+  expect(slides.topic).toBe('Writes on both sides of a partition')
   expect(listHeadlines(deck)).toMatchInlineSnapshot(`
     [
       "leads",
@@ -128,6 +132,7 @@ test('the short slides tell a partition from the stuck writes to their loss', as
       "commandIsCommitted",
       "isConnected",
       "stepsDownForHigherTerm",
+      "shareEntry",
       "deletesConflict",
       "lostWithoutReply",
     ]
@@ -135,6 +140,155 @@ test('the short slides tell a partition from the stuck writes to their loss', as
   expect(deck.filter(({ step }) => step.text === '')).toEqual([])
   expect(deck.flatMap(({ claims }) => claims.map(({ id }) => id))).not.toContain('healToRejoin')
   expect(listSlides(slides, [], [])).toEqual([])
+})
+
+const getCover = (slides: RunSlides, name = '') =>
+  chooseCover({ ...FRESH_SCENARIO, name }, { slides, chosenParts: suggestParts(slides) })
+
+/** The old leader gets x←2, and the other side x←3. */
+const createMinorityWrite = (writeMs: number, healMs: number): Scenario =>
+  createScene(
+    sort(
+      [
+        [300, send(3, 1)],
+        [400, partitionNetwork([3, 4])],
+        [410, send(3, 2)],
+        [writeMs, send(5, 3)],
+        [healMs, HEAL_NETWORK],
+      ] satisfies TimedAct[],
+      ([ms]) => ms,
+    ),
+  )
+
+test.for([
+  ['heals during the next write', 700, 720],
+  ['heals after the next write', 900, 1200],
+  ['heals before the next write', 1200, 900],
+  ['heals so that the follower deletes first', 900, 4000],
+  ['outlasts the client’s patience', 900, 13_000],
+] as const)(
+  'a write to the minority makes the same point if the partition %s',
+  async ([, writeMs, healMs]) => {
+    const scene = createMinorityWrite(writeMs, healMs)
+    const slides = await makeSlides(scene)
+    const deck = listShortDeck(slides)
+    const headlines = listHeadlines(deck)
+    expect(getCover(slides).title).toBe('An uncommitted write can be lost')
+    expect(headlines[headlines.indexOf('deletesConflict') - 1]).toBe('shareEntry')
+    expect(deck.filter(({ step }) => step.text.includes('consistency check'))).toHaveLength(1)
+    const outcomes = deck.filter(({ step }) => /(is|are) lost|gives up/.test(step.title + step.text))
+    expect(outcomes.map(({ step }) => step.title)).toEqual(['x←2 is lost, and C1 has no reply'])
+    checkStateClaims(scene, outcomes)
+  },
+)
+
+test('a conflict that the check rejects is shown by that rejection, and a loss in mid-run has its slide', async () => {
+  const { script } = createMinorityWrite(900, 1600)
+  const later = createScene([
+    [1000, crashServer(2)],
+    [1010, restartServer(2)],
+    [2000, send(1, 4)],
+  ])
+  const scene = { ...later, script: sort([...script, ...later.script], ({ at }) => at) }
+  expect(listHeadlines(listShortDeck(await makeSlides(scene))).slice(-4)).toEqual([
+    'failsCheck',
+    'deletesConflict',
+    'lostWithoutReply',
+    'committedByCount',
+  ])
+})
+
+test('a request that a crash swallows has one slide', async () => {
+  const titles = await listShortTitles([
+    [300, send(3, 1)],
+    [302, crashServer(3)],
+  ])
+  expect(titles.filter((title) => title.includes('x←1'))).toEqual(['C1’s x←1 does not reach S3'])
+})
+
+const tieTimers = (ms: number, ...servers: number[]) =>
+  servers.map((id): TimedAct => [ms, { kind: 'SetTimer', server: serverId(id), remaining: millis(50) }])
+
+test.for<[string, TimedAct[]]>([
+  ['A split vote after a crash', [[300, crashServer(3)], ...tieTimers(340, 1, 2, 4, 5)]],
+  ['A split vote after a crash', [[500, crashServer(3)], ...tieTimers(590, 1, 2, 4, 5)]],
+  ['A contested election', tieTimers(10, 1, 2, 3, 4, 5)],
+])('the slides of a split vote say what ends it (%#)', async ([description, acts]) => {
+  const slides = await makeSlides(createScene(acts))
+  const deck = listShortDeck(slides)
+  expect(getCover(slides)).toEqual({ title: 'Random timeouts resolve a split vote', description })
+  expect(listHeadlines(deck)).toContain('termIsSplit')
+  expect(deck.at(-1)?.step.text).toContain('Random timeouts broke the tie.')
+})
+
+test.for<[string, TimedAct[]]>([
+  ['The votes of a majority make a leader', []],
+  ['A majority is enough to commit a write', [[300, send(3, 1)]]],
+  ['Losing a server', [[300, crashServer(1)]]],
+  ['When the leader crashes, the others elect a new one', [[300, crashServer(3)]]],
+  [
+    'Committed writes outlive their leader',
+    [
+      [300, send(3, 1)],
+      [500, crashServer(3)],
+    ],
+  ],
+  [
+    'A new leader commits earlier entries only along with its own',
+    [
+      [300, send(3, 1)],
+      [320, crashServer(3)],
+    ],
+  ],
+  [
+    'A leader cannot commit without a majority',
+    [
+      [300, isolateServer(3)],
+      [320, send(3, 1)],
+    ],
+  ],
+  ['A leader may not know that it has been replaced', [[300, isolateServer(3)]]],
+  [
+    'A higher term makes a leader step down',
+    [
+      [300, isolateServer(1)],
+      [800, HEAL_NETWORK],
+    ],
+  ],
+  ['Without a majority, the cluster waits', [1, 2, 3].map((id) => [300, crashServer(id)])],
+])('the cover says “%s”, and no slide repeats it', async ([title, acts]) => {
+  const slides = await makeSlides(createScene(acts))
+  expect(getCover(slides).title).toBe(title)
+  expect(listShortDeck(slides).map(({ step }) => step.title)).not.toContain(title)
+})
+
+test('a run’s own name stays its title, above the point', async () => {
+  expect(getCover(await makeSlides(createScene([[300, send(3, 1)]])), 'Week 6')).toEqual({
+    title: 'Week 6',
+    description: 'A majority is enough to commit a write',
+  })
+})
+
+test('the notes give each slide’s rule, and each reason once', async () => {
+  const deck = listShortDeck(await makeSlides(toScene(await loadReportedRun('minority-while-playing'))))
+  const notes = addSpeakerNotes(deck).map((step) => step.notes)
+  expect(deck.map(({ answer }) => answer?.id)).toEqual([
+    'replication',
+    'leader.commit',
+    'partition',
+    'leader.commit',
+    'twoLeaders',
+    'leader.commit',
+    'healing',
+    'server.higherTerm',
+    'appendEntries.prevLog',
+    'appendEntries.truncate',
+    'lostWrite',
+  ])
+  const { title, text } = getReason('leader.commit')
+  expect(notes[1]).toContain(`${title} (§5.3)\n${text}`)
+  expect(notes[3]).toContain(`${title} (§5.3)\nThe reason is in the notes of “${deck[1]?.step.title}”.`)
+  expect(notes.filter((note) => note.includes(text))).toHaveLength(1)
 })
 
 test('an episode in full adds its rests, and the scene is set again after one that is left out', async () => {
@@ -192,7 +346,7 @@ test('while there is room, the short slides show how a returning server got its 
   )
   expect(deck[3]?.step.text).toBe('Some servers have moved on to a higher term than the leader’s.')
   expect(deck.slice(0, 4).map(({ step }) => step.title)).toEqual([
-    'Cutting off a server',
+    'Five servers keep one log, even if some crash',
     'S1 is isolated',
     'S1 raises its term to 2 and starts an election',
     'All servers can reach each other again',
@@ -262,6 +416,8 @@ test('the later rounds of endless elections are offered, but not suggested', asy
 test('a violation has a slide', async () => {
   const slides = await makeSlides(toScene(libraryRun('lost-vote').scenario))
   expect(listShortDeck(slides).at(-1)).toMatchObject({ topic: 'violation' })
+  expect(getCover(slides).title).toBe('Raft is safe only while its rules and assumptions hold')
+  expect(addSpeakerNotes(listShortDeck(slides)).at(-1)?.notes).toMatch(/^This run .* In correct Raft:/)
 })
 
 test('under a workload, the faults are suggested, and a cut is reported', { tags: 'slow' }, async () => {
@@ -348,7 +504,7 @@ function findNamedLeader({ id, values }: Claim) {
 /** Checks that each change is told by the first step that shows it, and that nothing changes after the last. */
 async function checkAgainstStates(scene: Scenario): Promise<void> {
   const { rests, openings } = await makeSlides(scene)
-  checkOpenings(scene, [...openings.values()])
+  checkStateClaims(scene, [...openings.values()])
   const world = new World(scene)
   const committed = new Set<string>()
   for (const { step, claims } of rests) {
@@ -374,9 +530,9 @@ async function checkAgainstStates(scene: Scenario): Promise<void> {
   expect(readServers(world), rests.map(({ step }) => step.title).join('\n')).toEqual(outcome)
 }
 
-function checkOpenings(scene: Scenario, openings: readonly RunSlide[]): void {
+function checkStateClaims(scene: Scenario, slides: readonly RunSlide[]): void {
   const evidence = new StateEvidence(scene)
-  for (const { step, claims } of openings) {
+  for (const { step, claims } of slides) {
     while (!hasRunAllEventsBefore(evidence.world, toRunPosition(step)))
       evidence.advanceTo(evidence.world.eventCount + 1)
     for (const { id, values } of claims.filter((claim) => claim.id !== null))

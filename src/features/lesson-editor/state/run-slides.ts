@@ -1,7 +1,7 @@
 // Steps through a run as the › button does, and makes a slide of each rest. The teacher then chooses among the
 // episodes, each short or in full, which takes no further simulation.
 
-import { min, range, sort, union } from 'd3-array'
+import { min, range, sort, sum, union } from 'd3-array'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { type Cursor, cursorAt } from '#analysis/story/cursor.ts'
@@ -20,16 +20,22 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { findCaptionSubject, toCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
 import { divideRests, getFirstRest, getLastRest, type RestOutline, type RunPart } from './episode-rests.ts'
-import { createClosingSlide, createOpeningSlide, createRestSlide, type RunSlide } from './rest-slides.ts'
+import {
+  createClosingSlide,
+  createLossSlide,
+  createOpeningSlide,
+  createRestSlide,
+  type RunSlide,
+} from './rest-slides.ts'
 import { pickShortSlides, type RestSlides } from './short-slides.ts'
 
 /** All the slides that a run can give. */
 export interface RunSlides {
   readonly rests: readonly RestSlides[]
   /** The slides of the short version, by the index of their rest. */
-  readonly shortSlides: ReadonlyMap<number, RunSlide>
-  /** Says what happens in the run. It is in English, like a scenario's name. */
-  readonly title: string | undefined
+  readonly shortSlides: ReadonlyMap<number, readonly RunSlide[]>
+  /** Says what is done to the cluster. It is in English, like a scenario's name. */
+  readonly topic: string | undefined
   readonly parts: readonly RunPart[]
   /** The slides that set the scene for the parts, by the index of the rest that each comes before. */
   readonly openings: ReadonlyMap<number, RunSlide>
@@ -70,14 +76,14 @@ export async function makeRunSlides(run: Run, extent: RunExtent): Promise<RunSli
   const beats = story.beats.filter(({ event }) => event <= (records.facts.at(-1)?.event ?? -1))
   const episodes = findEpisodes(story, records.messages, beats)
   const parts = divideRests(rests, episodes, ({ start }) => workloadEvents.has(start.event))
-  const title = suggestTitle(records.facts.map(({ fact }) => fact))
+  const topic = suggestTitle(records.facts.map(({ fact }) => fact))
   const openings = new Map<number, RunSlide>()
   for (const index of parts.map(getFirstRest)) {
     const frame = await fetchFrame(run, { at: 0, eventCount: rests[index]?.firstEvent ?? 0 })
-    openings.set(index, createOpeningSlide(run.state.getState().scenario, frame, title))
+    openings.set(index, createOpeningSlide(run.state.getState().scenario, frame))
   }
   const isExcerpt = isCutShort || extent.from !== undefined
-  return { rests, shortSlides: pickShortSlides(rests), title, parts, openings, isExcerpt }
+  return { rests, shortSlides: pickShortSlides(rests), topic, parts, openings, isExcerpt }
 }
 
 const isWorkloadRequest = ({ fact }: FactRecord): boolean =>
@@ -122,7 +128,7 @@ async function readUnsettledEnd(run: Run, last: RestSlides | undefined): Promise
   const { latencyMax } = (await fetchFrame(run, cursorAt(last.step.at))).settings
   const at = micros(last.step.at + 2 * latencyMax)
   const slide = createClosingSlide(last.step, await fetchFrame(run, cursorAt(at)), at)
-  return slide && { ...last, ...slide, told: undefined, short: undefined, isStuck: true }
+  return slide && { ...last, ...slide, told: undefined, short: undefined, loss: undefined, isStuck: true }
 }
 
 /** Returns the rest at which a run is paused, or `null` if it has no caption. */
@@ -139,6 +145,7 @@ function readRest(run: Run): RestSlides | null {
   return {
     ...slide,
     short: told && createShortSlide(run, told, moment, slide),
+    loss: stepping === 'beat' ? createLossSlide(slide, moment.frame) : undefined,
     told,
     firstEvent: subject.firstEvent,
     lastEvent: Math.max(subject.firstEvent, ...subject.neighbors.map(({ event }) => event)),
@@ -188,13 +195,17 @@ export function suggestParts({ rests, parts, shortSlides }: RunSlides): readonly
 }
 
 /** Lists the rests of a part's short version. If none matters to the run, that is the part's outcome. */
-export function listShortRests({ rests, shortSlides }: RunSlides, part: RunPart): number[] {
+function listShortRests({ rests, shortSlides }: RunSlides, part: RunPart): number[] {
   const own = part.rests.filter((index) => shortSlides.has(index))
   const isKey = (told: Beat | undefined) => told !== undefined && isKeyBeat(told)
   return own.length > 0
     ? own
     : [part.rests.findLast((index) => isKey(rests[index]?.told)) ?? getLastRest(part)]
 }
+
+/** Counts the slides of a part's short version. */
+export const countShortSlides = (slides: RunSlides, part: RunPart): number =>
+  sum(listShortRests(slides, part), (index) => slides.shortSlides.get(index)?.length ?? 1)
 
 /**
  * Lists the slides of some parts in the order of the run, each rest once. One slide sets the scene, and another does
@@ -213,14 +224,14 @@ export function listSlides(
   const indexes = sort(union(inFull, ...chosen.map((part) => listShortRests(slides, part))))
   return indexes.flatMap((index, i) => {
     const rest = rests[index] as RestSlides
-    const slide = inFull.has(index) ? rest : (shortSlides.get(index) ?? rest.short ?? rest)
+    const own = inFull.has(index) ? [rest] : (shortSlides.get(index) ?? [rest.short ?? rest])
     const previous = indexes[i - 1]
     const skipped = range((previous ?? -1) + 1, index)
     const start = min(chosen.map(getFirstRest).filter((first) => first === index || skipped.includes(first)))
     const opening = start === undefined ? undefined : openings.get(start)
-    if (opening === undefined) return [slide]
-    if (previous === undefined) return [opening, slide]
-    if (!skipped.some(matters)) return [slide]
-    return [{ ...opening, step: { ...opening.step, title: t('Later in the run') } }, slide]
+    if (opening === undefined) return own
+    if (previous === undefined) return [opening, ...own]
+    if (!skipped.some(matters)) return own
+    return [{ ...opening, step: { ...opening.step, title: t('Later in the run') } }, ...own]
   })
 }

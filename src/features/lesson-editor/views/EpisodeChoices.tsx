@@ -9,7 +9,7 @@ import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { isFault, type RunPart } from '../state/episode-rests.ts'
 import { listChosenSteps, prepareRunChoice, type RunChoice } from '../state/lesson-from-run.ts'
-import { listShortRests, type RunSlides } from '../state/run-slides.ts'
+import { countShortSlides, type RunSlides } from '../state/run-slides.ts'
 import './lesson-editor.css'
 
 /** Holds a dialog's choice of episodes, which is `undefined` until they are ready. A failure closes the dialog. */
@@ -52,7 +52,7 @@ export function EpisodeChoices({ choice, onChange }: Props) {
       {slides.parts.length === 0 && <p>{t('Nothing has happened in this run yet.')}</p>}
       {slides.parts.length > 1 && <AllEpisodes parts={slides.parts} chosen={chosenParts} onChange={choose} />}
       {slides.parts.map((part, i) => {
-        const shortCount = listShortRests(slides, part).length
+        const shortCount = countShortSlides(slides, part)
         const isChosen = chosenParts.includes(part)
         const isFull = fullParts.includes(part)
         return (
@@ -64,7 +64,7 @@ export function EpisodeChoices({ choice, onChange }: Props) {
               isChosen={isChosen}
               onChange={(isOn) => choose(toggle(chosenParts, part, isOn))}
             />
-            <label data-hidden={shortCount === part.rests.length}>
+            <label data-hidden={shortCount >= part.rests.length}>
               <input
                 type="checkbox"
                 aria-label={t('{episode}: in full', { episode: namePart(part) })}
