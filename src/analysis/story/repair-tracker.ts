@@ -89,7 +89,7 @@ const MAX_RECENT_REPAIRS = 1000
 const CONFLICT_WEIGHT = 2
 
 /** Returns the size by which repairs are ranked: the entries to copy, plus twice those to delete. */
-export const measureRepair = (gap: LogGap | undefined): number =>
+const measureRepair = (gap: LogGap | undefined): number =>
   gap === undefined ? 0 : gap.missing + CONFLICT_WEIGHT * gap.conflicting
 
 /** Turns the records of a simulated run or a trace into repairs. What it says of an event never depends on later ones. */

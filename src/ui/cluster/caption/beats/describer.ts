@@ -5,7 +5,7 @@ import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { FactSubject } from '../caption-subject.ts'
 
 /** Returns the sentences about one kind of beat, headline first, or `null` for an unusual case that they do not fit. */
-export type Describer = (subject: FactSubject, moment: PlaybackMoment) => readonly Claim[] | null
+type Describer = (subject: FactSubject, moment: PlaybackMoment) => readonly Claim[] | null
 
 /** The describers of one kind of episode. */
 export interface Describers {
