@@ -20,19 +20,19 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'appendEntries.prevLog': {
     title: t('Accept entries only if the entry before them matches.'),
     text: t(
-      'Comparing whole logs would be slow, and one entry is enough. A term’s leader creates only one entry per index, and every follower makes this check before it appends. So two logs with the same term at an index are identical up to there.',
+      'Appending after a gap or a wrong entry would give this server a different history. Checking one entry is enough: a term’s leader creates only one per index, and each was appended after this same check. So logs with the same term at an index are identical up to there.',
     ),
   },
   'appendEntries.truncate': {
     title: t('Delete an entry that conflicts with the leader’s, and all after it.'),
     text: t(
-      'The logs must end up the same, so one side has to yield. A leader has every entry that was committed in an earlier term. So no earlier leader committed a conflicting entry, and deleting the follower’s copy breaks no promise to a client.',
+      'Entries at one index conflict if their terms differ, whatever their commands. The leader’s must prevail, since it has every entry that was committed in an earlier term. So no earlier leader committed the follower’s entry, and deleting this copy breaks no promise to a client.',
     ),
   },
   'appendEntries.append': {
     title: t('Store the leader’s entries that your log lacks.'),
     text: t(
-      'Every copy is insurance against losing the leader, and the follower’s reply lets the leader count this one. Storing an entry is not yet applying it. For that, a follower has to know that the entry is committed.',
+      'Every copy is insurance against losing the leader, and the follower’s reply lets the leader count it. Applying the command, which means carrying it out, has to wait. That cannot be undone, and until the entry is committed, another leader could replace it.',
     ),
   },
   'appendEntries.commit': {
@@ -57,7 +57,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'requestVote.upToDate': {
     title: t('Vote only for a log that is at least as up-to-date as your own.'),
     text: t(
-      'A leader makes the other logs match its own, so it must already have every committed entry. A voter cannot always tell which of its entries are committed, so it refuses any log that is less up-to-date.',
+      'A leader makes the other logs match its own, so it must already have every committed entry. A voter cannot always tell which entries those are. So it refuses any log that ends in an earlier term than its own, or in the same term but is shorter.',
     ),
   },
   'requestVote.grant': {
@@ -69,7 +69,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
 
   'server.higherTerm': {
     text: t(
-      'Servers share no clock, so terms are how they tell old news from new. A higher term means that a newer election has begun, and may have a winner. A server that kept leading or campaigning in an older term would work against that winner.',
+      'Servers share no clock, so terms are how they tell old news from new. A higher term means that a newer election has begun. The receiver cannot know how that will end, so it gives way, even to a weak candidate. Otherwise, it could work against the winner.',
     ),
   },
   'server.apply': {
@@ -112,7 +112,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'follower.redirect': {
     text: t(
-      'One server has to decide the order of commands. If followers accepted them too, two servers could put different commands at the same index. So a follower only names the leader, if it knows of one.',
+      'One server has to decide the order of commands, or two could put different ones at the same index. So a follower only names the last leader that it heard from, if any. That leader may have failed since, and the client then has to try again.',
     ),
   },
 
@@ -125,7 +125,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'candidate.majority': {
     title: t('Become leader only with the votes of a majority.'),
     text: t(
-      'Any two majorities share a server, which votes only once per term. So a term has at most one leader. If fewer votes were enough, each side of a partition could elect its own. If all were needed, one crash would block every election.',
+      'A majority is more than half of all the servers, running or not. Any two majorities share a server, which votes only once per term, so a term has at most one leader. If fewer votes were enough, each side of a partition could elect its own.',
     ),
   },
   'candidate.yield': {
@@ -156,7 +156,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'leader.append': {
     text: t(
-      'The log fixes one order of commands for all servers, and only the leader adds new ones, so there is nothing to negotiate. It does not apply the command or reply before the entry is committed, because until then the entry can be lost.',
+      'The log fixes one order of commands for all servers, and only the leader adds new ones. But an entry on too few servers can still be lost. So the leader acts on it only once it is committed, which means that a majority stores it.',
     ),
   },
   'leader.send': {

@@ -31,6 +31,20 @@ export const SITUATION_REASONS = {
       'A leader needs only a majority to commit, so the cluster keeps working without the rest. A server that misses entries falls behind, but cannot undo a commit. The leader keeps trying, and sends the entries once it gets through.',
     ),
   },
+  minorityWrite: {
+    title: t('A leader can append alone, but commits only with a majority.'),
+    citation: '§5.3',
+    text: t(
+      'The leader cannot tell that the others are out of reach, so it accepts the command and tries. But while only a minority stores the entry, the other servers could elect a leader without it. So it promises the client nothing yet.',
+    ),
+  },
+  futileCampaign: {
+    title: t('A candidate cannot tell that it is cut off.'),
+    citation: '§5.2',
+    text: t(
+      'Silence could also mean a slow network, so it tries anyway, and again at each timeout. It cannot win without a majority, which is what keeps two sides from each electing a leader. But its term can keep rising, and disrupt a working leader later.',
+    ),
+  },
   twoLeaders: {
     title: t('Two leaders can coexist, but never in the same term.'),
     citation: '§5.1',
@@ -42,7 +56,7 @@ export const SITUATION_REASONS = {
     title: t('Random timeouts break ties.'),
     citation: '§5.2',
     text: t(
-      'Servers that start an election together can divide the votes, so that nobody has a majority. With equal timeouts, that could repeat forever. With random ones, one server usually asks first, and wins before another times out.',
+      'Servers that start together can divide the votes, and a vote cannot be taken back. So nobody wins, and a timeout has to start another term. With equal timeouts, that could repeat forever. With random ones, one server usually asks first, and wins.',
     ),
   },
   laterTerm: {
@@ -50,6 +64,13 @@ export const SITUATION_REASONS = {
     citation: '§5.4.1',
     text: t(
       'A leader that is cut off can append many entries and commit none, so length proves little. An entry from a later term came from a later leader, which had everything committed in earlier terms. A log with that entry has all of that too.',
+    ),
+  },
+  longerLog: {
+    title: t('If the last terms are equal, the longer log is more up-to-date.'),
+    citation: '§5.4.1',
+    text: t(
+      'Logs that end in the same term both come from that term’s one leader, so the longer contains the shorter. Its extra entries might be committed. A leader must have every committed entry, so a voter refuses a log that is shorter than its own.',
     ),
   },
   strayEntries: {
@@ -114,7 +135,14 @@ export const SITUATION_REASONS = {
     title: t('A read must not miss a finished write.'),
     citation: '§8',
     text: t(
-      'A server’s own copy may be out of date, even if it thinks that it leads. So a safe read takes evidence from a majority: through the log, fresh heartbeats or a lease. A read that skips this is faster, but can return an old value.',
+      'A read returns the latest committed write, in the order of the log. A server’s own copy may be out of date, even if it thinks that it leads, so a safe read needs evidence from a majority. Skipping that is faster, but can return an old value.',
+    ),
+  },
+  loggedRead: {
+    title: t('A read can go through the log, like a write.'),
+    citation: '§8',
+    text: t(
+      'The leader’s own copy is out of date if it has been replaced without knowing it. Committing the read shows that a majority still follows it, and fixes which writes come first. There are faster ways to get that assurance, but this is the simplest.',
     ),
   },
   noReply: {
@@ -135,7 +163,7 @@ export const SITUATION_REASONS = {
     title: t('A retry can commit a command twice.'),
     citation: '§8',
     text: t(
-      'A client without a reply cannot tell whether its command was committed, so it may send it again. To the log, that is a new command. Servers can skip the repeat only with sessions, which give each command a serial number.',
+      'A client without a reply cannot tell whether its command was committed, so it may send it again. To the log, that is a new command, and it runs twice unless the cluster uses sessions. Those give each command a serial number, so that servers can skip a repeat.',
     ),
   },
 
@@ -143,7 +171,7 @@ export const SITUATION_REASONS = {
   crash: {
     title: t('Raft assumes that servers can crash.'),
     text: t(
-      'A server may stop at any moment, and keeps only what is on its disk. Nobody is told: the others notice only its silence. The cluster can go on as long as a majority is running and can communicate.',
+      'A server may stop at any moment, and the others notice only its silence. It keeps its log, term and vote on disk, or it could return and break promises that others rely on. The cluster can go on as long as a majority is running and can communicate.',
     ),
   },
   pause: {

@@ -276,7 +276,7 @@ test('the notes give each slide’s rule, and each reason once', async () => {
     'replication',
     'leader.commit',
     'partition',
-    'leader.commit',
+    'minorityWrite',
     'twoLeaders',
     'leader.commit',
     'healing',
@@ -287,7 +287,7 @@ test('the notes give each slide’s rule, and each reason once', async () => {
   ])
   const { title, text } = getReason('leader.commit')
   expect(notes[1]).toContain(`${title} (§5.3)\n${text}`)
-  expect(notes[3]).toContain(`${title} (§5.3)\nThe reason is in the notes of “${deck[1]?.step.title}”.`)
+  expect(notes[5]).toContain(`${title} (§5.3)\nThe reason is in the notes of “${deck[1]?.step.title}”.`)
   expect(notes.filter((note) => note.includes(text))).toHaveLength(1)
 })
 

@@ -106,7 +106,7 @@ test('so does each of the scripted runs', { tags: 'slow' }, () => {
 test('each stage of a partition and its repair has its own reason', async () => {
   const rests = explainRun(await loadReportedRun('minority-while-playing'))
   const reasonAt = (pattern: RegExp) => rests.find(({ text }) => pattern.test(text))?.reason
-  expect(reasonAt(/cannot commit/)).toBe('leader.commit')
+  expect(reasonAt(/appends .* but cannot commit/)).toBe('minorityWrite')
   expect(reasonAt(/still acts as leader/)).toBe('twoLeaders')
   expect(reasonAt(/both have entry/)).toBe('appendEntries.prevLog')
   expect(reasonAt(/deletes it/)).toBe('appendEntries.truncate')

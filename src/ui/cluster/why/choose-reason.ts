@@ -20,12 +20,16 @@ const BEAT_TRIGGERS: Triggers<ClaimId> = [
   ['lostWrite', 'commandWasLost', 'commandsWereLost'],
   ['duplicate', 'committedAgain'],
   ['twoLeaders', 'rivalStillLeads', 'leaderWasSuperseded'],
-  ['leader.commit', 'writeIsStuck', 'appendsWithoutMajority'],
+  ['leader.commit', 'writeIsStuck'],
+  ['minorityWrite', 'appendsWithoutMajority'],
+  ['futileCampaign', 'candidateLacksMajority'],
   ['candidate.majority', 'lacksVotes', 'cannotWin'],
   ['laterTerm', 'laterTermDecides'],
+  ['longerLog', 'lengthDecides'],
   ['unknownCommit', 'commitIsUnknown', 'doesNotKnowCommit', 'couldNotTellCommit', 'learnedEarlierCommit'],
   ['removedServer', 'wasLeftOut'],
   ['unreliableMessages', 'sendsAgain', 'resentEntries'],
+  ['noMajority', 'noLeaderPossible', 'noMajorityUp', 'everyServerDown'],
 ]
 
 /** The sentences of a status. Headlines that say little by themselves, such as who leads, come last. */
@@ -107,6 +111,7 @@ export function chooseReason(
   const reason =
     'fact' in record
       ? (findTriggered<Claim['id']>(BEAT_TRIGGERS, ids) ??
+        (isLoggedRead(record.fact) ? 'loggedRead' : null) ??
         findRuleOfBeat(stage, record.fact, facts) ??
         findReasonOfFact(record.fact, facts))
       : null
@@ -121,6 +126,8 @@ export const chooseStatusReason = (claims: readonly Claim[]): ReasonId | null =>
     STATUS_TRIGGERS,
     claims.map(({ id }) => id),
   )
+
+const isLoggedRead = (fact: Fact): boolean => fact.kind === 'CommandAppended' && fact.command.kind === 'Get'
 
 function findReasonOfFact(fact: Fact, others: readonly Fact[]): ReasonId | null {
   switch (fact.kind) {
