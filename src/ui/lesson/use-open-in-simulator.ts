@@ -1,17 +1,18 @@
-import { createStore } from 'zustand/vanilla'
+import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { autoplay } from '#services/actions/playback.ts'
 import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentUrlFragment, navigate } from '#services/routing/navigation.ts'
+import { parseRoute, type Route } from '#services/routing/routes.ts'
 import { useRun } from '../hooks/run-context.ts'
+import { simulatorBackLinkStore } from '../hooks/simulator-back-link.ts'
 
-/** The target of the simulator's button that returns to the page from which the user came. */
-export const simulatorBackLinkStore = createStore<{
-  /** The URL fragment of that page, or `null` if there is none. */
-  readonly from: string | null
-  /** The ID of the scenario that the page opened. The button is shown only with that scenario. */
-  readonly scenarioId?: string
-}>()(() => ({ from: null }))
+const BACK_LABELS: Partial<Record<Route['kind'], string>> = {
+  assignment: t('Back to the assignment'),
+  board: t('Back to the logs'),
+  experiments: t('Back to the experiment'),
+  practice: t('Back to the exercise'),
+}
 
 /**
  * Returns a function that opens a scenario in the main simulator and remembers the current page for the
@@ -26,7 +27,12 @@ export function useOpenInSimulator(): (scenario: Scenario) => void {
     // simulator's previous scenario.
     clearHistoryEntryScenarioId()
     void openScenario(mainRun, scenario)
-    simulatorBackLinkStore.setState({ from, scenarioId: getOpenScenarioId(mainRun) })
+    const label = BACK_LABELS[parseRoute(from).kind] ?? t('Back to the lesson')
+    const onSelect = () => {
+      simulatorBackLinkStore.setState({ action: null })
+      navigate(from)
+    }
+    simulatorBackLinkStore.setState({ action: { label, onSelect }, scenarioId: getOpenScenarioId(mainRun) })
   }
 }
 
