@@ -75,14 +75,15 @@ test('a rule’s demonstration plays to its outcome, and there are two ways back
   await openPaused(page, FIGURE_7, 54.4)
   await openDebugger(page)
   await speedUp(page)
-  for (const goBack of [() => page.getByRole('button', { name: 'Go back' }).click(), () => page.goBack()]) {
+  for (const goBack of [
+    () => page.getByRole('button', { name: 'Back to your run' }).first().click(),
+    () => page.goBack(),
+  ]) {
     await panel(page).getByRole('button', { name: 'RequestVote', expanded: false }).click()
     const row = rule(page, RULE_TEXT['requestVote.votedFor'].text)
     await row.getByRole('button', { name: RULE_TEXT['requestVote.votedFor'].text, exact: true }).click()
     await row.getByRole('button', { name: 'Break this rule' }).click()
     await row.getByRole('button', { name: 'Show the harm' }).first().click()
-    // The toast would expire while the demonstration plays, but it stays under the pointer.
-    await page.getByRole('button', { name: 'Go back' }).hover()
     await runClockUntilVisible(page, runEndAlert(page))
     await expect(stepPanel(page)).toContainText(
       sourcePattern('demonstratedViolation', { property: 'Election Safety' }),

@@ -175,7 +175,7 @@ test('the debugger opens in one click, is remembered, and travels with a link', 
   await expect(sidePanel(recipient)).toHaveCount(0)
 })
 
-test('a side dialog or a list of causes makes room for itself, and a panel opens the debugger', async ({
+test('a side dialog or Why? makes room for itself, and a panel opens the debugger', async ({
   page,
 }) => {
   await openApp(page, steady)
@@ -190,14 +190,17 @@ test('a side dialog or a list of causes makes room for itself, and a panel opens
   await expectBesideThePicture('Settings')
   await press(page, 'Escape')
   await page.getByRole('button', { name: 'Why?' }).click()
-  await expectBesideThePicture('Why this happened')
-  const pane = await page.locator('.workbench-causes').boundingBox()
-  const list = await dialogByTitle(page, 'Why this happened').boundingBox()
-  for (const key of ['x', 'y', 'width', 'height'] as const)
-    expect(Math.abs((list?.[key] ?? 0) - (pane?.[key] ?? Infinity)), `the list’s ${key}`).toBeLessThanOrEqual(
-      1,
-    )
-  await expectNoAxeViolations(page, 'the list of causes', '[role=dialog]')
+  const why = page.getByRole('region', { name: 'Why?' })
+  await expect(why).toBeFocused()
+  const [picture, panel] = [await page.locator('.workbench-picture').boundingBox(), await why.boundingBox()]
+  expect(panel?.y, 'below the picture').toBeGreaterThan((picture?.y ?? 0) + (picture?.height ?? Infinity))
+  await expectNoAxeViolations(page, 'the reason', '.why-panel')
+  await press(page, 'ArrowLeft')
+  await settled(page)
+  expect(await why.boundingBox()).toEqual(panel)
+  await why.getByRole('button', { name: 'What led here' }).click()
+  await expect(why.getByRole('list')).toBeVisible()
+  await expectNoAxeViolations(page, 'the list of causes', '.why-panel')
   await press(page, 'Escape')
   await expect(page.getByRole('button', { name: 'Why?' })).toBeFocused()
   await expect(sidePanel(page)).toHaveCount(0)

@@ -1,4 +1,4 @@
-import { BookOpen, CornerUpLeft, X } from 'lucide-react'
+import { BookOpen, X } from 'lucide-react'
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react'
 import { createStore } from 'zustand/vanilla'
 import type { Lesson } from '#content/lessons/lesson.ts'
@@ -6,14 +6,15 @@ import { t } from '#core/i18n/translate.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import { leaveLesson } from '#services/lesson-player/lesson-state.ts'
 import { EventCaption } from '#ui/cluster/caption/EventCaption.tsx'
-import { WhyButton } from '#ui/cluster/caption/WhyButton.tsx'
 import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
+import { WhyPanel } from '#ui/cluster/why/WhyPanel.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { smoothScrollIntoView } from '#ui/components/dom.ts'
 import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import { useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
 import { LessonLayout } from '#ui/lesson/layout/LessonLayout.tsx'
+import { BackButton } from '#ui/lesson/step/BackButton.tsx'
 import { StepPanel } from '#ui/lesson/step/StepPanel.tsx'
 import type { WorkbenchParts } from '#ui/workspace/workbench-parts.ts'
 import { useBackToPreviousPageAction, useLessonEndAction } from './caption-bar/end-actions.ts'
@@ -33,7 +34,15 @@ export function ScenarioLesson({ parts, banner }: { parts: WorkbenchParts; banne
   // A real lesson (`isLesson`) offers only the actions that its step allows. Here the cluster stays fully editable.
   return (
     <LessonLayout isLesson={false} footer={isActing ? parts.actions : parts.playback}>
-      <ScenarioStepPanel hasStepKeys banner={banner} />
+      <ScenarioStepPanel
+        hasStepKeys
+        banner={
+          <>
+            <WhyPanel />
+            {banner}
+          </>
+        }
+      />
     </LessonLayout>
   )
 }
@@ -58,7 +67,7 @@ export function ScenarioStepPanel({
   return (
     <StepPanel
       ref={panel}
-      header={<PanelHeader showsStep={showsStep} />}
+      header={<PanelHeader />}
       banner={banner}
       afterStep={
         lessonHref && (
@@ -103,20 +112,14 @@ function useRevealNewSteps(panel: RefObject<HTMLElement | null>): void {
   }, [run, steps, panel])
 }
 
-function PanelHeader({ showsStep }: { showsStep: boolean }) {
+function PanelHeader() {
   const run = useRun()
   const title = useLessonState((state) => state.lesson.title)
   const back = useBackToPreviousPageAction()
   return (
     <div className="step-header">
       <h2>{title}</h2>
-      {/* "Why?" lists an event's causes. It appears here only once something else has opened that list. */}
-      {showsStep && <WhyButton onlyWhileOpen />}
-      {back !== null && (
-        <Button variant="quiet" label={back.label} onClick={back.onSelect}>
-          <CornerUpLeft aria-hidden="true" />
-        </Button>
-      )}
+      {back !== null && <BackButton {...back} />}
       <Button variant="quiet" label={t('Close the steps')} onClick={() => leaveLesson(run)}>
         <X aria-hidden="true" />
       </Button>

@@ -323,7 +323,8 @@ test('Why? names every cut that keeps a leader from a majority', async () => {
   await renderScenario(LEADER_THAT_CANNOT_HEAR, 1500)
   await expectText(caption, sourceText('statusOneWay', { server: 'S3' }))
   await press('y')
-  const causes = readTexts('li', screen.getByRole('dialog', { name: 'Why this happened' }))
+  await clickButton('What led here')
+  const causes = readTexts('li', region('Why?'))
   expect(causes.filter((text) => text.includes('Intervention'))).toEqual([
     expect.stringMatching(inOrder('S2', 'S3')),
     expect.stringMatching(inOrder('S1', 'S3')),
@@ -346,10 +347,11 @@ test('Why? traces an election to a slow disk, and moves the playhead only to vis
   await renderScenario({ ...DEFAULT_SCENARIO, servers: 3, seed: 1, script }, 426)
   const slowDisk = sourceText('diskLatency', { server: 'S1', duration: '1000.0 ms' })
   await press('y')
-  const causes = screen.getByRole('dialog', { name: 'Why this happened' })
+  await clickButton('What led here')
+  const causes = region('Why?')
   expect(readTexts('li', causes)).toEqual(
     [
-      sourcePattern('becameCandidate', { server: 'S2', term: 2 }),
+      caption().querySelector('b')?.textContent ?? expect.unreachable(),
       sourcePattern('heldForDisk', { messages: 'Heartbeats from S1 to S2', count: 2, from: 'S1' }),
       inOrder(slowDisk, 'Intervention'),
     ].map((pattern) => expect.stringMatching(pattern)),
@@ -361,5 +363,5 @@ test('Why? traces an election to a slow disk, and moves the playhead only to vis
   await clickButton(/^Back to 426/, causes)
   expect(readTimeMs()).toBe(426)
   await clickButton('Play', region('Playback'))
-  expect(screen.queryByRole('dialog')).toBeNull()
+  expect(screen.queryByRole('region', { name: 'Why?' })).toBeNull()
 })

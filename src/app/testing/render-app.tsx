@@ -20,6 +20,7 @@ import { paneStore } from '#services/ui-state/panes.ts'
 import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { loadCaptionSentences } from '#ui/cluster/caption/use-caption.ts'
+import { lessonVisitStore } from '#ui/cluster/why/way-back.ts'
 import { registerFeatureModules } from '#ui/extensions/registry.ts'
 import { simulatorBackLinkStore } from '#ui/hooks/simulator-back-link.ts'
 import { resetFocusHistory } from '#ui/keyboard/focus.ts'
@@ -43,6 +44,7 @@ const SHARED_STORES = [
   courseProgressStore,
   savedLessonStore,
   simulatorBackLinkStore,
+  lessonVisitStore,
 ] as StoreApi<unknown>[]
 
 stubBrowserApis()

@@ -72,7 +72,7 @@ function describeFacts(facts: readonly Fact[]): EventSentence[] {
 }
 
 /** Wraps plain text as a list of one notable sentence. Returns an empty list for `null`. */
-const toSentences = (text: string | null): EventSentence[] =>
+export const toSentences = (text: string | null): EventSentence[] =>
   text === null ? [] : [{ summary: [], subject: '', parts: [{ text }], rule: null, importance: 'notable' }]
 
 /** Kinds of fact that make no milestone, because a later one implies them, as a won election implies its votes. */

@@ -17,7 +17,13 @@ import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
-import { DebuggerButton, DebuggerCaption, DebuggerPane, useDebuggerTab } from '#ui/debugger/DebuggerPane.tsx'
+import {
+  DebuggerButton,
+  DebuggerCaption,
+  DebuggerPane,
+  useDebuggerTab,
+  WhyOutsidePane,
+} from '#ui/debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { setDebuggerTab } from '#ui/hooks/debugger-state.ts'
@@ -189,6 +195,7 @@ function EmbedCaption(): ReactNode {
     >
       {showsStep && heading && <h2 className="embed-heading">{heading}</h2>}
       {showsStep ? <StepContent controls={hasGoal && <GoalBar />} /> : !isLoading && <DebuggerCaption />}
+      <WhyOutsidePane />
     </section>
   )
 }
@@ -200,6 +207,8 @@ const PLAYBACK_COMMANDS = [
   'time.stepBack',
   'time.nextEvent',
   'time.previousEvent',
+  'time.why',
+  'page.cancel',
 ] as const
 
 function PlaybackButtons() {

@@ -9,7 +9,7 @@ import { ViolationBanner } from '#ui/cluster/safety/ViolationBanner.tsx'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
-import { DebuggerCaption, DebuggerPane } from '#ui/debugger/DebuggerPane.tsx'
+import { DebuggerCaption, DebuggerPane, WhyOutsidePane } from '#ui/debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
@@ -93,6 +93,7 @@ function LiveSlide() {
     <PresentedSlide
       minFontSize={MIN_PRESENTATION_FONT_SIZE_PX}
       eventText={<EventText />}
+      why={<WhyOutsidePane />}
       picture={step?.experiment === undefined ? undefined : <ExperimentStep source={step.experiment} />}
     >
       {hasSimulation && (

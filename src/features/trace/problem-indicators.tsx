@@ -7,7 +7,6 @@ import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
 import { EventCaption } from '#ui/cluster/caption/EventCaption.tsx'
-import { WhyButton } from '#ui/cluster/caption/WhyButton.tsx'
 import { openAndScrollToSidePanel } from '#ui/cluster/panels/show-panel.ts'
 import { computeTimelineLayout, serverLaneY } from '#ui/cluster/timeline/model/layout.ts'
 import { useTimelineMarkerPositions } from '#ui/cluster/timeline/use-marker-positions.ts'
@@ -35,8 +34,6 @@ export function TraceProblemBar() {
       data-violation={finding?.severity}
     >
       {finding === null ? <EventCaption /> : <FindingCaption finding={finding} />}
-      {/* At a finding, "Why?" appears only while its list of causes is already open. */}
-      {finding !== null && <WhyButton onlyWhileOpen />}
       {finding !== null && (
         <Button onClick={() => showInPanel('.safety-violation:not(:empty)')}>{t('How it happened')}</Button>
       )}

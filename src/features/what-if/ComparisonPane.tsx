@@ -5,18 +5,20 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { endComparison, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { WhyButton } from '#ui/cluster/caption/WhyButton.tsx'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import type { LogScrollPosition } from '#ui/cluster/logs/use-log-scroll.ts'
 import { presentationMinFontSize } from '#ui/cluster/ring/layout/ring-layout.ts'
 import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import type { RingScene } from '#ui/cluster/ring/scene/shapes.ts'
 import { Timeline } from '#ui/cluster/timeline/Timeline.tsx'
+import { WhyPanel } from '#ui/cluster/why/WhyPanel.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
 import { useElementSize } from '#ui/hooks/browser.ts'
-import { useRunState } from '#ui/hooks/run-context.ts'
+import { RunContext, useRunState } from '#ui/hooks/run-context.ts'
 import {
   useComparedRunOutcomeText,
   useRunComparison,
@@ -117,7 +119,10 @@ export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework
           </div>
         )}
       </div>
-      <OutcomeCaption side={side} />
+      <div className="what-if-words">
+        <OutcomeCaption side={side} hasWhy={isVariant && !isHomework} />
+        {!isHomework && <WhyPanel opener={comparison.original} namesEvent />}
+      </div>
     </section>
   )
 }
@@ -148,14 +153,23 @@ const PLACEHOLDERS = [
   [t('Try a change here.'), t('Select a server, a message, or an action below.')],
 ] as const
 
-function OutcomeCaption({ side }: { side: 0 | 1 }) {
+/** The second caption has the "Why?" button of both. Like the playback controls, it acts on the original run. */
+function OutcomeCaption({ side, hasWhy }: { side: 0 | 1; hasWhy: boolean }) {
+  const { original } = useRunComparison()
   const outcome = useComparedRunOutcomeText(side)
   const { text } = useWhatIfChangeSummary()
   const hasChanges = text !== ''
   const [headline, detail] = hasChanges ? outcome : PLACEHOLDERS[side]
   return (
     <p className="what-if-caption">
-      <b>{headline}</b> {detail}
+      <span>
+        <b>{headline}</b> {detail}
+      </span>
+      {hasWhy && (
+        <RunContext value={original}>
+          <WhyButton />
+        </RunContext>
+      )}
     </p>
   )
 }

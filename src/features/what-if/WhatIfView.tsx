@@ -4,12 +4,13 @@
 // question. When such a step is presented, the comparison looks like one of the lesson's slides.
 
 import { ChartGantt, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
-import { type PropsWithChildren, useState } from 'react'
+import { type PropsWithChildren, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
 import { pauseAtTime, stepPlayback, togglePlayback } from '#services/actions/playback.ts'
+import { closeWhy, getWhyStore, isWhyOpen } from '#services/actions/why.ts'
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getCurrentStep, getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
@@ -87,6 +88,7 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
     bindings: comparisonBindings(comparison),
     ...(isHomework && { only: HOMEWORK_COMMANDS }),
   })
+  useEffect(() => shareWhy(comparison), [comparison])
   usePresentationZoom()
   usePointerTrail(presenting)
   // On a presented question's slide, CSS uses this to hide the controls while the presenter is not using the pointer.
@@ -112,7 +114,13 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
         <QuestionHeading question={question} />
       )}
       <main className="what-if-sides">
-        <ComparisonPane side={ORIGINAL_SIDE} shows={shows} logPosition={logPosition} onExplore={onExplore} />
+        <ComparisonPane
+          side={ORIGINAL_SIDE}
+          isHomework={isHomework}
+          shows={shows}
+          logPosition={logPosition}
+          onExplore={onExplore}
+        />
         <RunContext value={comparison.variant}>
           <ComparisonPane
             side={VARIANT_SIDE}
@@ -152,6 +160,18 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
       {presenting && isBlank && <PresentationBlackout />}
     </div>
   )
+}
+
+/** Makes "Why?" close on both sides at once, and at an edit of the variant. Returns a function that undoes that. */
+function shareWhy({ original, variant }: RunComparison): () => void {
+  const stopWatchingEdits = variant.state.subscribe(({ operations }, before) => {
+    if (operations !== before.operations) closeWhy(original)
+  })
+  const stopWatchingPanel = getWhyStore(original).subscribe(({ isOpen }) => isOpen || closeWhy(variant))
+  return () => {
+    stopWatchingEdits()
+    stopWatchingPanel()
+  }
 }
 
 /** Decides what each pane shows below its ring. */
@@ -322,6 +342,11 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
     id,
     run: () => execute?.(comparison.original),
   })),
+  {
+    id: 'page.cancel',
+    enabled: () => isWhyOpen(comparison.original),
+    run: () => closeWhy(comparison.original),
+  },
   {
     id: 'page.cancel',
     // Leave the comparison only if there is no tool, selection or dialog to cancel first.

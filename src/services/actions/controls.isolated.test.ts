@@ -25,7 +25,6 @@ import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { changeSettings, isolate } from '#engine/worker/testing/examples.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
 import { toggleBreakpoint } from './breakpoints.ts'
-import { getCauseListStore, toggleCauseList } from './causes.ts'
 import {
   crashAllServers,
   crashOrRestartServer,
@@ -44,6 +43,7 @@ import {
 } from './playback.ts'
 import { sendCommand } from './send-command.ts'
 import { changeRunSettings } from './settings.ts'
+import { getWhyStore, openWhy, toggleWhy } from './why.ts'
 
 stubAnimationFrames()
 const LINK = [serverId(1), serverId(2)] as const
@@ -140,17 +140,17 @@ test('breakpoints toggle one by one, and only a stop at one is announced', async
 })
 
 test.for<[string, (run: Run) => void]>([
-  ['a second press', toggleCauseList],
+  ['a second press', toggleWhy],
   ['playing', (run) => setPlaying(run, true)],
   ['an edit', crashAllServers],
 ])('Why? pauses, and %s closes it', async ([, close]) => {
   const run = await open()
   setPlaying(run, true)
-  toggleCauseList(run, 3)
-  expect([getCauseListStore(run).getState().list?.event, run.state.getState().playing]).toEqual([3, false])
+  openWhy(run, { event: 3, topic: 'event' })
+  expect([getWhyStore(run).getState().causes?.event, run.state.getState().playing]).toEqual([3, false])
   close(run)
   await run.player.settled()
-  expect(getCauseListStore(run).getState().list).toBeNull()
+  expect(getWhyStore(run).getState()).toEqual({ isOpen: false, causes: null })
 })
 
 async function play(run: Run, animationFrames: number): Promise<void> {

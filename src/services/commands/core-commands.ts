@@ -1,7 +1,6 @@
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { toggleCauseList } from '../actions/causes.ts'
 import {
   addServerToCluster,
   crashAllServers,
@@ -24,6 +23,7 @@ import {
   togglePlayback,
 } from '../actions/playback.ts'
 import { cancelWaitingActions, requestQuickAction } from '../actions/quick-actions.ts'
+import { closeWhy, isWhyOpen, toggleWhy } from '../actions/why.ts'
 import { goToAdjacentStep } from '../lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '../lesson-player/questions.ts'
 import { canDropSelectedMessage, dropSelectedMessage, selectNextMessage } from '../selection/message-keys.ts'
@@ -99,9 +99,9 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
     },
     {
       id: 'time.why',
-      label: t('Why? List the causes of this event'),
+      label: t('Why? Show the rule and the reason'),
       keys: ['y'],
-      run: (run) => toggleCauseList(run),
+      run: toggleWhy,
     },
   ]),
   { id: 'time.goTo', label: t('Go to a time…'), keywords: [t('clock')] },
@@ -309,9 +309,10 @@ export function hasActiveRingToolOrSelection(run: Run): boolean {
   return tool !== 'select' || selection !== null || selectedLink !== null || selectedSite !== null
 }
 
-/** Ends the first of these that is active: a tool, a selection, the waiting one-click actions, present mode. */
+/** Ends the first of these that is active: a tool, "Why?", a selection, the waiting actions, present mode. */
 function handleEscape(run: Run): void {
   if (run.state.getState().tool !== 'select') resetRingTool(run)
+  else if (isWhyOpen(run)) closeWhy(run)
   else if (hasActiveRingToolOrSelection(run)) setSelection(run, null)
   else if (!cancelWaitingActions(run)) stopPresenting()
 }

@@ -4,10 +4,11 @@
 import { ListChecks } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { getCauseListStore } from '#services/actions/causes.ts'
+import { closeWhy, getWhyStore, isWhyOpen, toggleWhy } from '#services/actions/why.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { EventCaption } from '../cluster/caption/EventCaption.tsx'
+import { WhyPanel } from '../cluster/why/WhyPanel.tsx'
 import { Button } from '../components/Button.tsx'
 import type { MenuItem } from '../components/menu/menu-item.ts'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
@@ -25,7 +26,6 @@ import { lazyPane } from '../lazy/lazy-component.tsx'
 import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
 import '../cluster/panels/panels.css'
 import './debugger.css'
-import '../cluster/caption/why.css'
 
 /** The pane fills its parent, and renders nothing while it is closed. Its content is downloaded on first use. */
 export function DebuggerPane(props: DebuggerPaneProps) {
@@ -77,39 +77,28 @@ export function useDebuggerMenuItem(): MenuItem {
 }
 
 /**
- * The caption of the latest event, with a "Why?" button that opens the debugger pane. A view that shows the caption's
- * headline elsewhere turns off `hasHeadline`.
+ * The caption of the latest event, with its technical line while the debugger pane is open. A view that shows the
+ * caption's headline elsewhere turns off `hasHeadline`.
  */
-export function DebuggerCaption({ hasHeadline = true }) {
-  const run = useRun()
-  const tab = useDebuggerTab()
-  const showsCauses = tab === 'causes'
-  const hasAnyEventRun = useRunState(({ frame }) => frame !== null && frame.eventCount > 0)
-  const button = (
-    <Button
-      className="why-button"
-      aria-expanded={showsCauses}
-      onClick={() => toggleDebuggerTab(run, 'causes')}
-    >
-      {t('Why?')}
-    </Button>
-  )
-  return (
-    <EventCaption whyButton={hasAnyEventRun && button} isDetailed={tab !== null} hasHeadline={hasHeadline} />
-  )
-}
+export const DebuggerCaption = ({ hasHeadline = true }) => (
+  <EventCaption isDetailed={useDebuggerTab() !== null} hasHeadline={hasHeadline} />
+)
+
+/** The answer to "Why?", unless the debugger pane is open and shows it as a tab. */
+export const WhyOutsidePane = () => useDebuggerTab() === null && <WhyPanel />
 
 /** The command handlers of a view that has a debugger pane. */
 export const DEBUGGER_BINDINGS: readonly ViewCommandHandler[] = [
   { id: 'debugger.algorithm', run: (run) => toggleDebuggerTab(run, 'algorithm') },
   { id: 'debugger.variables', run: (run) => toggleDebuggerTab(run, 'variables') },
-  { id: 'time.why', run: (run) => toggleDebuggerTab(run, 'causes') },
+  { id: 'time.why', run: toggleWhy },
   // Escape first clears a selection or an active tool, and only then closes the pane.
   {
     id: 'page.cancel',
     enabled: (run) => getDebuggerTab(run) !== null && !hasActiveRingToolOrSelection(run),
     run: (run) => setDebuggerTab(run, null),
   },
+  { id: 'page.cancel', enabled: isWhyOpen, run: closeWhy },
 ]
 
 /** Returns the open tab of the debugger pane, or `null` if it is closed. */
@@ -117,7 +106,7 @@ export function useDebuggerTab(): DebuggerTab | null {
   const run = useRun()
   // Subscribe to every store that `getDebuggerTab` reads, so that a change in any of them re-renders the caller.
   useStore(getDebuggerStore(run))
-  useStore(getCauseListStore(run))
+  useStore(getWhyStore(run))
   useLessonState((state) => state)
   return useRunState(() => getDebuggerTab(run))
 }

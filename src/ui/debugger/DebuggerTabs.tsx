@@ -2,8 +2,8 @@ import { ChevronLeft, ChevronRight, X } from 'lucide-react'
 import type { ComponentType } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { AlgorithmPanel } from '../cluster/algorithm/AlgorithmPanel.tsx'
-import { CauseListPanel } from '../cluster/caption/CauseList.tsx'
 import { VariablesTable } from '../cluster/variables/VariablesTable.tsx'
+import { WhyAnswer } from '../cluster/why/WhyAnswer.tsx'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { type TabDefinition, Tabs } from '../components/Tabs.tsx'
@@ -16,7 +16,7 @@ import './debugger.css'
 const TABS: readonly (TabDefinition<DebuggerTab> & { readonly Body: ComponentType })[] = [
   { id: 'algorithm', label: t('Algorithm'), Body: AlgorithmPanel },
   { id: 'variables', label: t('Variables'), Body: VariablesTable },
-  { id: 'causes', label: t('Why?'), Body: CauseListPanel },
+  { id: 'why', label: t('Why?'), Body: WhyAnswer },
 ]
 
 /** The props of `DebuggerPane`. */

@@ -1,10 +1,10 @@
-// Which tab of the debugger pane is open. Two stores decide: this file's holds the Algorithm or Variables tab, and the
-// store of the cause list (the answer to "Why?") takes precedence for as long as it holds a list.
+// Which tab of the debugger pane is open. This file's store holds the Algorithm or Variables tab. While the pane is
+// open, it also shows the answer to "Why?", whose tab takes precedence.
 
 import { createStore } from 'zustand/vanilla'
 import { t } from '#core/i18n/translate.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import { getCauseListStore, openCauseList } from '#services/actions/causes.ts'
+import { closeWhy, isWhyOpen, openWhy } from '#services/actions/why.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
@@ -15,14 +15,14 @@ export const PERSISTENT_DEBUGGER_TABS = ['algorithm', 'variables'] as const
 /** One of `PERSISTENT_DEBUGGER_TABS`. */
 export type PersistentDebuggerTab = (typeof PERSISTENT_DEBUGGER_TABS)[number]
 
-/** A tab of the debugger pane. `causes` is the one labeled "Why?". */
-export type DebuggerTab = PersistentDebuggerTab | 'causes'
+/** A tab of the debugger pane. */
+export type DebuggerTab = PersistentDebuggerTab | 'why'
 
-/** Returns the store with the tab that a run's debugger pane shows while no list of causes is open. */
+/** Returns the store with the tab that a run's debugger pane shows apart from "Why?", or `null` if it is closed. */
 export const getDebuggerStore = memoizePerRun((run) => {
-  // Close the list of causes when the lesson moves to another step, because it explains an event of the old one.
+  // Close "Why?" when the lesson moves to another step, because it explains an event of the old one.
   getLessonStore(run).subscribe(({ index }, before) => {
-    if (index !== before.index) getCauseListStore(run).setState({ list: null })
+    if (index !== before.index) closeWhy(run)
   })
   return createStore<{ readonly tab: PersistentDebuggerTab | null }>(() => ({ tab: null }))
 })
@@ -45,22 +45,22 @@ export function whyCannotShowDebugger(run: Run): string | null {
 /** Returns the open tab of a run's debugger pane, or `null` if the pane is closed. */
 export function getDebuggerTab(run: Run): DebuggerTab | null {
   if (whyCannotShowDebugger(run) !== null) return null
-  const hasCauseList = getCauseListStore(run).getState().list !== null
-  return hasCauseList ? 'causes' : getDebuggerStore(run).getState().tab
+  const { tab } = getDebuggerStore(run).getState()
+  return tab !== null && isWhyOpen(run) ? 'why' : tab
 }
 
 /** Opens a tab of the debugger pane in place of any dialog. `null` closes the pane. */
 export function setDebuggerTab(run: Run, tab: DebuggerTab | null): void {
-  if (tab === 'causes') openCauseList(run, null)
+  if (tab === 'why') openWhy(run)
   else {
     getDebuggerStore(run).setState({ tab })
-    getCauseListStore(run).setState({ list: null })
+    closeWhy(run)
   }
   if (tab !== null) closeDialog()
 }
 
 /** Opens a tab of the debugger pane, or closes the pane if it already shows that tab. */
-export function toggleDebuggerTab(run: Run, tab: DebuggerTab): void {
+export function toggleDebuggerTab(run: Run, tab: PersistentDebuggerTab): void {
   const reason = whyCannotShowDebugger(run)
   if (reason === null) setDebuggerTab(run, getDebuggerTab(run) === tab ? null : tab)
   else showToast(reason)

@@ -2,6 +2,7 @@
 // and the ordinary page, and `LessonView` draws the ordinary page.
 
 import { type ReactNode, useEffect, useState } from 'react'
+import { useStore } from 'zustand'
 import { getStepAddress, hasCredits, type Lesson, listScenes } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -19,9 +20,10 @@ import { describeLessonLinkChanges } from '#services/sharing/link-notices.ts'
 import { closeDialog, endComparison, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAnnouncer.tsx'
 import { WithServerNames } from '../cluster/WithServerNames.tsx'
+import { lessonVisitStore } from '../cluster/why/way-back.ts'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { DebuggerPane } from '../debugger/DebuggerPane.tsx'
+import { DebuggerPane, WhyOutsidePane } from '../debugger/DebuggerPane.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../errors/boundaries.tsx'
 import { getShortcutHint } from '../extensions/command-table.ts'
 import { restoreFeatureViewAfterReload } from '../extensions/registry.ts'
@@ -56,6 +58,7 @@ import {
   type StepNavigationProps,
 } from './navigation/StepNavigation.tsx'
 import { DEFAULT_SHUFFLE_SEED, ShuffleSeedContext, useLessonAnswers } from './question/lesson-answers.ts'
+import { BackButton } from './step/BackButton.tsx'
 import { StepContent } from './step/StepContent.tsx'
 import { StepPanel } from './step/StepPanel.tsx'
 import { useLessonKeys } from './use-lesson-keys.ts'
@@ -208,18 +211,31 @@ function LessonView({
     hotkey: getShortcutHint('step.next'),
   }
   const stepCounter = !showsTitleSlide && `${index + 1} / ${shownLesson.steps.length}`
+  const visit = useStore(lessonVisitStore)
+  const wayBack = visit?.lessonId === lesson.id && (
+    <div className="step-header">
+      <BackButton {...visit.back} />
+    </div>
+  )
 
   function renderBody(): ReactNode {
     if (showsTitleSlide) return <TitlePage lesson={shownLesson} hotkey={navigation.hotkey} />
     if (experiment !== undefined && !showsSummary)
       return (
         <ExperimentLayout source={experiment}>
+          {wayBack}
           <StepNavigation {...navigation} hasSummary={hasSummary} />
         </ExperimentLayout>
       )
     return (
       <PictureLayout canUseTools={canUseTools}>
-        <StepPanel {...navigation} summary={summary} seriesButtons={exerciseMode?.seriesButtons} />
+        <StepPanel
+          {...navigation}
+          header={wayBack}
+          banner={canUseTools && <WhyOutsidePane />}
+          summary={summary}
+          seriesButtons={exerciseMode?.seriesButtons}
+        />
       </PictureLayout>
     )
   }

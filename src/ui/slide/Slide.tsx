@@ -39,6 +39,8 @@ interface Props {
    * or `picture` are not reported.
    */
   readonly onPartClick?: ((part: SlidePart) => void) | undefined
+  /** The answer to "Why?", below the text. */
+  readonly why?: ReactNode
   /** Further parts of the picture, such as the debugger. */
   readonly children?: ReactNode
 }
@@ -51,7 +53,7 @@ const MIN_TITLE_SCALE = 0.7
  * which must give it a size, and scales with it. The picture is the element `.slide-picture`, and holds the cluster, an
  * experiment's plot, or else the step's text and image.
  */
-export function Slide({ minFontSize = 0, replacement, picture, onPartClick, children }: Props) {
+export function Slide({ minFontSize = 0, replacement, picture, onPartClick, why, children }: Props) {
   const box = useRef<HTMLDivElement>(null)
   const fontSize = Math.max(minFontSize, getSlideFontSize(useElementSize(box, { width: 1280, height: 720 })))
   const titleBox = useRef<HTMLDivElement>(null)
@@ -101,6 +103,7 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, chil
           {picture ?? <Picture fontSize={fontSize} onPartClick={onPartClick} />}
           {children}
         </div>
+        {why}
         {/* Invisible captions reserve space for the longest text, so that the picture never moves within a step. */}
         {possibleWords.map((reservedWords, i) => (
           <div key={i} className="slide-spacer" aria-hidden="true">

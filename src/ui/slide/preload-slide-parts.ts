@@ -12,6 +12,8 @@ export const preloadSlideParts = (): Promise<unknown> =>
     import('../cluster/ring/BugsChip.tsx'),
     import('../cluster/ring/drawing/StepMarks.tsx'),
     import('../cluster/ring/gestures/Gestures.tsx'),
+    import('../cluster/why/WhyAnswer.tsx'),
+    import('#content/algorithm/demonstrations/explain-demonstration.ts'),
     import('../components/menu/MenuPopup.tsx'),
     import('../debugger/DebuggerTabs.tsx'),
     import('../lesson/question/DecisionFeedback.tsx'),

@@ -5,7 +5,6 @@ import { ChevronDown, ChevronUp } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect, useLayoutEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { getCauseListStore } from '#services/actions/causes.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
 import {
   debuggerVisibilityStore,
@@ -20,12 +19,12 @@ import {
   selectSidePanelTab,
   useUiState,
 } from '#services/ui-state/ui-store.ts'
-import { CausePaneContext } from '../cluster/caption/cause-pane-context.ts'
 import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAnnouncer.tsx'
 import { LogsOrDecision } from '../cluster/decision/LogsOrDecision.tsx'
 import { openAndScrollToDebugger } from '../cluster/panels/show-panel.ts'
 import { PlaybackBar } from '../cluster/playback/PlaybackBar.tsx'
 import { SINGLE_EVENT_BINDINGS } from '../cluster/playback/step-commands.ts'
+import { WhyPanel } from '../cluster/why/WhyPanel.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { PanelErrorBoundary } from '../errors/boundaries.tsx'
 import { useIsSmallScreen } from '../hooks/browser.ts'
@@ -53,10 +52,7 @@ interface Props {
   readonly sideTabs?: SidePanelTabs
   /** A dismissible prompt, shown beside the caption or, on a small screen, below the playback bar. */
   readonly prompt?: ReactNode
-  /**
-   * Replaces the default arrangement. It is ignored while the debugger is open, and while a side dialog or the "Why?"
-   * list of causes occupies the side of a large screen.
-   */
+  /** Replaces the default arrangement, unless the debugger is open, or a side dialog on a large screen. */
   readonly layout?: WorkbenchLayout | undefined
 }
 
@@ -78,8 +74,7 @@ export function Workbench(props: Props) {
     isDebuggerOpen(run, visibility),
   )
   const hasSideDialog = useHasSideDialog()
-  const hasCauses = useHasCauses()
-  const isSideInUse = !isSmallScreen && (hasSideDialog || hasCauses)
+  const isSideInUse = !isSmallScreen && hasSideDialog
   const layout = isDebuggerRequested || isSideInUse ? undefined : props.layout
   const { hasLogs, hasTimeline } = usePanesAndShortcuts(isDebuggerRequested, layout?.bindings)
   useOpenDebuggerAtBreakpoint()
@@ -92,10 +87,14 @@ export function Workbench(props: Props) {
     logs: (hasLogs || isSmallScreen) && <Logs />,
     actions: props.actions && <div className="workbench-actions">{props.actions}</div>,
     caption: (
-      <div className="workbench-caption">
-        {props.caption}
-        {showsPromptBesideCaption && prompt}
-      </div>
+      <>
+        {' '}
+        <div className="workbench-caption">
+          {props.caption}
+          {showsPromptBesideCaption && prompt}
+        </div>
+        <WhyPanel />
+      </>
     ),
     // With the debugger, the playback bar has a clock into which a time can be typed. Show it only once the debugger
     // has loaded, because switching to the debugger's layout remounts the bar and would cancel the typing.
@@ -180,20 +179,14 @@ function renderPanes({ parts, layout, debuggerState, sideTabs }: MainAreaProps):
 /** The layout of a large screen while the debugger is closed. */
 function DefaultLayout({ parts }: { parts: WorkbenchParts }) {
   const { ring, logs, actions, caption, playback, timeline } = parts
-  const hasCauses = useHasCauses()
-  const hasSideDialog = useHasSideDialog()
-  const hasCausePane = hasCauses && !hasSideDialog
-  // The caption renders its "Why?" list of causes into this element, which it gets through a context.
-  const [causePane, setCausePane] = useState<HTMLElement | null>(null)
   return (
-    <div className="workbench-center" data-causes={hasCausePane || undefined}>
+    <div className="workbench-center">
       <div className="workbench-picture" data-ring={logs ? 'normal' : 'alone'}>
         {ring}
         {logs}
         {actions}
       </div>
-      {hasCausePane && <div className="workbench-causes" ref={setCausePane} />}
-      <CausePaneContext value={causePane}>{caption}</CausePaneContext>
+      {caption}
       {playback}
       {timeline}
     </div>
@@ -245,9 +238,6 @@ const TimelineToggle = ({ isOpen }: { isOpen: boolean }) => (
 )
 
 const useHasSideDialog = (): boolean => useUiState(({ dialog }) => isSideDialog(dialog))
-
-/** Whether the list of an event's causes, which the "Why?" button opens, is showing. */
-const useHasCauses = (): boolean => useStore(getCauseListStore(useRun()), ({ list }) => list !== null)
 
 /** Returns the CSS variables by which the style sheet sizes the panes. */
 function useSizeVariables(): CSSProperties {

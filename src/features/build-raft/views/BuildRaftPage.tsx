@@ -32,8 +32,8 @@ interface Props {
   readonly header: ReactNode
 }
 
-/** Commands that need membership changes, or the reasons for decisions that only the built-in Raft reports. */
-const UNSUPPORTED_COMMANDS: readonly UiCommandId[] = ['time.why', 'tool.members', 'cluster.addLearner']
+/** Commands that need membership changes. */
+const UNSUPPORTED_COMMANDS: readonly UiCommandId[] = ['tool.members', 'cluster.addLearner']
 
 const COMMANDS: readonly UiCommandId[] = [
   ...BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter((id) => !UNSUPPORTED_COMMANDS.includes(id)),

@@ -4,10 +4,12 @@ import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
+import { WhyButton } from '#ui/cluster/caption/WhyButton.tsx'
 import { LogMatrix } from '#ui/cluster/logs/LogMatrix.tsx'
 import { PlaybackBar } from '#ui/cluster/playback/PlaybackBar.tsx'
 import { presentationMinFontSize } from '#ui/cluster/ring/layout/ring-layout.ts'
 import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
+import { WhyPanel } from '#ui/cluster/why/WhyPanel.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { useElementSize } from '#ui/hooks/browser.ts'
@@ -57,9 +59,14 @@ export function ProgramClusterView({ ref }: { readonly ref: Ref<HTMLDivElement> 
         </div>
       )}
       <ActionBar hasDetails={false} />
-      <PanelErrorBoundary name={t('The caption')}>
-        <ProgramCaption />
-      </PanelErrorBoundary>
+      <div className="build-raft-words">
+        {' '}
+        <PanelErrorBoundary name={t('The caption')}>
+          <ProgramCaption />
+        </PanelErrorBoundary>
+        <WhyButton />
+        <WhyPanel namesEvent />
+      </div>
       <PlaybackBar hasClock={false}>
         <Button variant="quiet" label={t('Reset the cluster')} onClick={() => session.resetCluster()}>
           <RotateCcw aria-hidden="true" />

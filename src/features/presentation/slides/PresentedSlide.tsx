@@ -34,6 +34,8 @@ interface Props {
   readonly eventText?: ReactNode
   /** Takes the place of the step's picture. */
   readonly picture?: ReactNode
+  /** The answer to "Why?", below the text. */
+  readonly why?: ReactNode
   /** Further parts of the step's picture. */
   readonly children?: ReactNode
 }

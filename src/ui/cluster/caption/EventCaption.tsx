@@ -1,7 +1,6 @@
 // The caption below the ring, which narrates the run: a bold headline, a detail sentence, an optional technical line
 // and the "Why?" button. Before anything has happened, it shows an opening.
 
-import type { ReactNode } from 'react'
 import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
@@ -29,8 +28,6 @@ const LETTER_WIDTH_EM = 0.5
 const LONG_CAPTION_EM = 52
 
 interface Props {
-  /** Replaces the button that lists the causes in a popup. */
-  readonly whyButton?: ReactNode
   /** Whether to add the technical line, in the paper's vocabulary. By default, only if the debugger is open. */
   readonly isDetailed?: boolean
   /**
@@ -43,10 +40,10 @@ interface Props {
 }
 
 /**
- * Describes the latest important event and offers a list of its causes. While too few servers are running for
+ * Describes the latest important event and offers the reason for it. While too few servers are running for
  * a quorum, it also shows the buttons that features offer for recovering from that.
  */
-export function EventCaption({ whyButton = <WhyButton />, isDetailed, ...props }: Props) {
+export function EventCaption({ isDetailed, ...props }: Props) {
   const hasLostQuorum = useRunState(({ frame }) => frame !== null && findRunningVoterShortage(frame) !== null)
   const isDebuggerOpen = useIsDebuggerOpen()
   return (
@@ -55,7 +52,7 @@ export function EventCaption({ whyButton = <WhyButton />, isDetailed, ...props }
       {/* `data-grouped` keeps the buttons together. `presenter-only` hides them while a presenter is idle. */}
       <span className="caption-actions presenter-only" data-grouped={hasLostQuorum}>
         {hasLostQuorum && <FeatureSlot name="quorumLossActions" />}
-        {whyButton}
+        <WhyButton />
       </span>
     </>
   )

@@ -101,13 +101,15 @@ function ChainNavigation({ links, eventCount }: { links: CausalChain; eventCount
 /** The badges for a root cause: an intervention, a setting, or the state at the start. */
 const ORIGIN_LABELS = { intervention: t('Intervention'), setting: t('Setting'), start: t('Initial state') }
 
-/** One event in a chain of causes. Clicking it seeks to just after that event. */
+/** One event in a chain of causes. By default, clicking it seeks to just after that event. */
 export function CausalChainItem({
   link: { event, at, sentences, origin },
   isAtPlayhead,
+  onSelect,
 }: {
   link: CausalChain[number]
   isAtPlayhead: boolean
+  onSelect?: (() => void) | undefined
 }) {
   const run = useRun()
   const item = useRef<HTMLLIElement>(null)
@@ -122,7 +124,7 @@ export function CausalChainItem({
       <button
         type="button"
         aria-current={isAtPlayhead ? 'step' : undefined}
-        onClick={() => seekToEvent(run, event + 1)}
+        onClick={onSelect ?? (() => seekToEvent(run, event + 1))}
       >
         <time>{formatMillisWithoutUnit(at)} ms</time>{' '}
         {sentences.map((sentence, i) => (

@@ -15,8 +15,8 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { openCauseList } from '#services/actions/causes.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
+import { openWhy } from '#services/actions/why.ts'
 import type { ButtonProps } from '../../components/Button.tsx'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit, termColor } from '../../components/format.ts'
@@ -256,7 +256,7 @@ const EventRow = memo(function EventRow(props: EventRowProps) {
           type="button"
           className="events-why"
           title={t('List the causes of this event')}
-          onClick={() => openCauseList(run, event)}
+          onClick={() => openWhy(run, { event, topic: 'event' })}
         >
           {t('Why?')}
         </button>

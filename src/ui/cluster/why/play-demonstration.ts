@@ -1,39 +1,28 @@
-import { t } from '#core/i18n/translate.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { goToAdjacentStep } from '#services/lesson-player/lesson-state.ts'
 import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
-import {
-  closeDialog,
-  isPresenting,
-  notifyChunkLoadError,
-  showToast,
-  useUiState,
-} from '#services/ui-state/ui-store.ts'
-import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { closeDialog, isPresenting, notifyChunkLoadError, useUiState } from '#services/ui-state/ui-store.ts'
+import { simulatorBackLinkStore } from '../../hooks/simulator-back-link.ts'
+import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { prepareWayBack } from './way-back.ts'
 
 /**
- * Handles "Show the harm": saves the open scenario, opens the demonstration of a bug in its place, and plays it to its
- * outcome.
+ * Saves the open scenario, opens the demonstration of a bug in its place with a way back, and plays it to its outcome.
  */
 export async function playDemonstration(run: Run, bug: Bug): Promise<void> {
   const module = await import('#content/algorithm/demonstrations/explain-demonstration.ts').catch(
     notifyChunkLoadError,
   )
   if (!module) return
-  const { isEdited } = run.state.getState()
   closeDialog()
   pausePlayback(run)
+  const action = prepareWayBack(run)
   const opened = openScenario(run, module.explainDemonstration(bug))
   const demonstrationId = getOpenScenarioId(run)
-  // Offer a way back. If the previous scenario was edited, saving it shows a notice that already does so.
-  if (!isEdited)
-    showToast(t(/* id: demonstrationOpened */ 'This demonstration is a separate scenario.'), 'plain', {
-      label: t('Go back'),
-      run: () => history.back(),
-    })
+  simulatorBackLinkStore.setState({ action, scenarioId: demonstrationId })
   await opened
   // Play on to the demonstration's next step, unless the user has opened something else meanwhile.
   if (getOpenScenarioId(run) === demonstrationId) goToAdjacentStep(run, 1)

@@ -1,0 +1,133 @@
+// @module-tag slow
+
+import { screen, within } from '@testing-library/react'
+import { describe, expect, test } from 'vitest'
+import { getReason } from '#content/reasons/reasons.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { crashServer } from '#core/simulation/model/script-builders.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { addIntervention } from '#services/actions/edit.ts'
+import { seekToStart } from '#services/actions/playback.ts'
+import { startComparison, startPresenting } from '#services/ui-state/ui-store.ts'
+import { getCaptionStore } from '#ui/cluster/caption/use-caption.ts'
+import { button, clickButton, expectText, region } from './testing/controls.ts'
+import { playUntil, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
+import { caption, libraryScenario, readTexts, seekTo } from './testing/simulator.ts'
+
+const panel = () => region('Why?')
+const queryPanel = () => screen.queryByRole('region', { name: 'Why?' })
+const VOTE = getReason('requestVote.grant')
+
+async function step(run: Run, key = '{ArrowRight}'): Promise<void> {
+  await press(key)
+  await playUntil(() => !run.state.getState().playing)
+}
+
+async function stepUntil(run: Run, isDone: () => boolean): Promise<void> {
+  for (let i = 0; !isDone(); i++) {
+    expect(i, 'steps').toBeLessThan(12)
+    await step(run)
+  }
+}
+
+/** Opens a run with one edit, and steps to the first vote with the panel open. */
+async function renderVote(): Promise<Run> {
+  const run = await renderScenario(FRESH_SCENARIO, 1)
+  addIntervention(run, crashServer(1))
+  await settled()
+  await seekTo(run, 2)
+  await press('y')
+  await stepUntil(run, () => panel().textContent.includes(VOTE.text))
+  return run
+}
+
+test('Why? answers at the opening, follows the caption through steps, and closes with Escape', async () => {
+  const run = await renderScenario(FRESH_SCENARIO, 1)
+  seekToStart(run)
+  await settled()
+  await clickButton('Why?')
+  await expectText(panel, getReason('replication').text)
+  await stepUntil(run, () => panel().textContent.includes(VOTE.text))
+  await step(run, '{ArrowLeft}')
+  expect(panel().textContent).not.toContain(VOTE.text)
+  await press('{Escape}')
+  expect(queryPanel()).toBeNull()
+})
+
+test('What led here starts with the caption at every stage of a repair, and its first row returns there', async () => {
+  const run = await renderScenario(libraryScenario('figure-7'), 50)
+  await press('y')
+  for (let i = 0; i < 5; i++) {
+    await step(run)
+    const { headline = '' } = getCaptionStore(run).getState().text ?? {}
+    const bookmark = run.player.getBookmark()
+    await clickButton('What led here')
+    const rows = readTexts('li', panel())
+    expect(rows[0]).toContain(headline.replace(/\s+/g, ' '))
+    for (const row of [-1, 0]) await clickButton(/./, within(panel()).getAllByRole('listitem').at(row))
+    expect([readTexts('li', panel()), run.player.getBookmark()]).toEqual([rows, bookmark])
+    await clickButton('What led here')
+  }
+})
+
+describe('the way back', () => {
+  async function expectWayBack(run: Run, leave: () => Promise<void>): Promise<void> {
+    const read = () => {
+      const { scenario, undoable } = run.state.getState()
+      return [caption().textContent, run.player.getBookmark(), scenario.script, undoable.length]
+    }
+    const before = read()
+    await leave()
+    expect(queryPanel()).toBeNull()
+    await clickButton('Back to your run')
+    expect(read()).toEqual(before)
+    await expectText(panel, VOTE.text)
+    await press('{Control>}z{/Control}')
+    expect(run.state.getState().scenario.script).toEqual(FRESH_SCENARIO.script)
+  }
+
+  test('from a demonstration restores the caption, the edits and their undo history', async () => {
+    const run = await renderVote()
+    await expectWayBack(run, async () => {
+      await clickButton(/See it fail without this rule/)
+      expect(run.state.getState().scenario.settings).toMatchObject({ voteTwice: true })
+    })
+  })
+
+  test('from a lesson does the same', async () => {
+    await expectWayBack(await renderVote(), async () => {
+      await clickButton(/Open the lesson/)
+      await screen.findByRole('region', { name: 'Current step' })
+    })
+  })
+})
+
+test('a slide shows the reason in place, and its demonstration opens in a new tab', async () => {
+  await renderVote()
+  startPresenting()
+  await settled()
+  await expectText(panel, VOTE.text)
+  const link = await within(panel()).findByRole('link', { name: /See it fail/ })
+  expect([link.getAttribute('target'), link.getAttribute('href')]).toEqual([
+    '_blank',
+    expect.stringMatching(/#w\d\./),
+  ])
+})
+
+test('a comparison explains both runs', async () => {
+  await renderScenario(FRESH_SCENARIO, 1000)
+  startComparison({ intervention: crashServer(1) })
+  await settled()
+  await clickButton('Why?')
+  expect(screen.getAllByRole('region', { name: 'Why?' })).toHaveLength(2)
+  await press('{Escape}')
+  expect(button('Why?').ariaExpanded).toBe('false')
+})
+
+test('Why? stays closed while a lesson’s question is open', async () => {
+  await renderApp('#/learn/which-can-win')
+  for (let i = 0; i < 9 && document.querySelector('.question') === null; i++) await press('{ArrowRight}')
+  await press('y')
+  expect(queryPanel()).toBeNull()
+  await expectText(() => document.querySelector('.toast'), 'could give away the answer')
+})
