@@ -175,9 +175,7 @@ test('the debugger opens in one click, is remembered, and travels with a link', 
   await expect(sidePanel(recipient)).toHaveCount(0)
 })
 
-test('a side dialog or Why? makes room for itself, and a panel opens the debugger', async ({
-  page,
-}) => {
+test('a side dialog or Why? makes room for itself, and a panel opens the debugger', async ({ page }) => {
   await openApp(page, steady)
   const expectBesideThePicture = async (title: string) => {
     await settled(page)

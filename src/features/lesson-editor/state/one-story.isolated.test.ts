@@ -20,7 +20,7 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
-import { findCaptionSubject } from '#ui/cluster/caption/caption-subject.ts'
+import { findCaptionSubject } from '#ui/cluster/caption/subject/caption-subject.ts'
 import { createRandomRun, dropInvalidActs } from '#ui/cluster/caption/testing/fault-runs.ts'
 import { ALL_LIBRARY_IDS, libraryRun, randomRun } from '#ui/cluster/logs/testing/logs-runs.ts'
 import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'

@@ -18,8 +18,8 @@ import { changeSettingsIntervention } from '#core/simulation/testing/interventio
 import { PROGRAM, TRACE } from '#engine/client/run/capabilities.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
-import { findCaptionSubject } from './caption-subject.ts'
 import { buildCaptionText } from './caption-text.ts'
+import { findCaptionSubject } from './subject/caption-subject.ts'
 
 function captionAt(scenario: Scenario, ms: number, source?: Parameters<typeof buildCaptionText>[2]) {
   const playback = new HeadlessPlayback(scenario, { unit: 'event' })

@@ -12,8 +12,8 @@ import { MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
-import { findCaptionSubject } from './caption-subject.ts'
 import { buildCaptionText, chooseCaption } from './caption-text.ts'
+import { findCaptionSubject } from './subject/caption-subject.ts'
 import { watchRun } from './testing/watch-run.ts'
 
 const STEP_MS = 130

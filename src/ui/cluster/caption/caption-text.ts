@@ -22,13 +22,13 @@ import { type RunCapabilities, SIMULATION } from '#engine/client/run/capabilitie
 import { describeStuckWrite } from './beats/commands.ts'
 import { describeBeat } from './beats/describe-beat.ts'
 import { describeWholeEvents } from './beats/whole-events.ts'
-import type { CaptionSubject, DisplayedEvent } from './caption-subject.ts'
 import {
   type Caption,
   describeClusterStatus,
   describeRepeatedElections,
   isAdvice,
 } from './status/cluster-status.ts'
+import type { CaptionSubject, DisplayedEvent } from './subject/caption-subject.ts'
 
 /** A translated caption. */
 export interface CaptionText extends Omit<ChosenCaption, 'claims'> {

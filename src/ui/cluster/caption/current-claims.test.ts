@@ -15,7 +15,7 @@ import {
 } from '#core/simulation/testing/short-scripts.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { changeSettings, isolate, stall } from '#engine/worker/testing/examples.ts'
-import { listCurrentClaims } from './describe-caption.ts'
+import { listCurrentClaims } from './subject/describe-caption.ts'
 
 const EDIT: Act = { kind: 'SetVariable', server: 3, name: 'votedFor', value: null }
 const LOSE_DISK: Act = { kind: 'RestartWithout', server: 3, loses: 'disk' }

@@ -12,8 +12,8 @@ import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { type CaptionSubject, findCaptionSubject } from './caption-subject.ts'
 import type { CaptionText, RunSource } from './caption-text.ts'
+import { type CaptionSubject, findCaptionSubject } from './subject/caption-subject.ts'
 
 /** What the caption describes, and its text. Both are `null` until something worth a caption happens. */
 interface Caption {

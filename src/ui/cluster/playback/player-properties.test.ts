@@ -24,7 +24,7 @@ import {
   stepPlayback,
   stepPlaybackByEvent,
 } from '#services/actions/playback.ts'
-import { type CaptionSubject, findCaptionSubject } from '../caption/caption-subject.ts'
+import { type CaptionSubject, findCaptionSubject } from '../caption/subject/caption-subject.ts'
 import { createRandomRun, dropInvalidActs } from '../caption/testing/fault-runs.ts'
 
 /** A run whose worker answers only when the test says so. */

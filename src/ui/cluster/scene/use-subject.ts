@@ -12,7 +12,7 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
-import { findCaptionFact, findCaptionSubject, toCaptionSubject } from '../caption/caption-subject.ts'
+import { findCaptionFact, findCaptionSubject, toCaptionSubject } from '../caption/subject/caption-subject.ts'
 import { findBeatInView, listNamedBallots } from '../selectors/ballots.ts'
 import { useDecidingRule } from '../selectors/deciding-rule.ts'
 import {

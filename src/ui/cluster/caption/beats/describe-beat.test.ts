@@ -7,8 +7,8 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { type Act, crash, disk, ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { changeSettings, frameOfRun, frameUnderS1, isolate } from '#engine/worker/testing/examples.ts'
-import { findCaptionSubject } from '../caption-subject.ts'
 import { chooseCaption } from '../caption-text.ts'
+import { findCaptionSubject } from '../subject/caption-subject.ts'
 import { describeStuckWrite } from './commands.ts'
 
 /** Returns the claims at the rests of the stages up to `ms`, as their IDs and values. */

@@ -2,7 +2,7 @@
 
 import type { Claim } from '#content/narration/facts/claim.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { FactSubject } from '../caption-subject.ts'
+import type { FactSubject } from '../subject/caption-subject.ts'
 import { COMMAND_DESCRIBERS } from './commands.ts'
 import { ELECTION_DESCRIBERS } from './elections.ts'
 import { REPAIR_DESCRIBERS } from './repairs.ts'

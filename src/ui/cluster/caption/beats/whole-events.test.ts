@@ -18,8 +18,8 @@ import {
 } from '#core/simulation/testing/short-scripts.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
-import { findCaptionSubject } from '../caption-subject.ts'
 import { buildCaptionText, chooseCaption } from '../caption-text.ts'
+import { findCaptionSubject } from '../subject/caption-subject.ts'
 import { RARE_CAPTION_SCENARIOS } from '../testing/rare-caption-scenarios.ts'
 
 function captionAt(setup: SimulationConfig, ms: number, unit: 'event' | 'stage' = 'event') {

@@ -7,8 +7,8 @@ import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
-import { findCaptionSubject } from '../../caption-subject.ts'
 import { chooseCaption } from '../../caption-text.ts'
+import { findCaptionSubject } from '../../subject/caption-subject.ts'
 
 /** The time between two samples. It is longer once the cluster has not changed for `QUIET_MS`. */
 const SAMPLE_INTERVAL_MS = { active: 200, quiet: 1000 } as const

@@ -4,8 +4,8 @@ import { RunChecker } from '#core/check/run-checker.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
 import { RARE_RUNS } from '#core/simulation/testing/rare-runs.ts'
 import { cut, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
+import { watchRun } from '../testing/watch-run.ts'
 import { findCaptionFact } from './caption-subject.ts'
-import { watchRun } from './testing/watch-run.ts'
 
 /** Returns the records of a run, and the number of events up to `ms`. */
 function openAt(name: keyof typeof RARE_RUNS, ms: number) {

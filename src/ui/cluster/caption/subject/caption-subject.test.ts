@@ -16,8 +16,8 @@ import { createPlaybackMoment } from '#engine/client/playback/moment.ts'
 import { TRACE } from '#engine/client/run/capabilities.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { isolate } from '#engine/worker/testing/examples.ts'
+import { chooseCaption } from '../caption-text.ts'
 import { findCaptionSubject } from './caption-subject.ts'
-import { chooseCaption } from './caption-text.ts'
 
 /** Returns the caption's claim IDs 15 ms after S1's cluster meets `acts`, as if its events were `ageMs` old. */
 function readCaption(acts: Act[], ageMs: number, stepping: 'beat' | 'stuck' | null, source = {}) {

@@ -17,8 +17,8 @@ import { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame, RunRecordsDelta } from '#engine/protocol/protocol.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { buildCaptionText } from '../caption-text.ts'
 import { findCaptionFact } from './caption-subject.ts'
-import { buildCaptionText } from './caption-text.ts'
 
 /** Describes a record in a frame, as if it had only just happened. */
 const buildEventCaptionText = (record: FactRecord, frame: Frame) =>
