@@ -26,13 +26,13 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'appendEntries.truncate': {
     title: t('Delete an entry that conflicts with the leader’s, and all after it.'),
     text: t(
-      'Entries at one index conflict if their terms differ, whatever their commands. The leader’s must prevail, since it has every entry that was committed in an earlier term. So no earlier leader committed the follower’s entry, and deleting this copy breaks no promise to a client.',
+      'Entries at one index conflict if their terms differ, whatever their commands. The follower yields, since the leader has every entry that was committed in an earlier term. So no earlier leader committed the follower’s entry, and deleting this copy breaks no promise to a client.',
     ),
   },
   'appendEntries.append': {
     title: t('Store the leader’s entries that your log lacks.'),
     text: t(
-      'Every copy is insurance against losing the leader, and the follower’s reply lets the leader count it. Applying the command, which means carrying it out, has to wait. That cannot be undone, and until the entry is committed, another leader could replace it.',
+      'Every copy is insurance against losing the leader. But a follower does not count the other copies, and until the entry is committed, another leader could replace it. Applying a command, which means carrying it out, cannot be undone. So the follower waits for the leader’s word.',
     ),
   },
   'appendEntries.commit': {
@@ -57,7 +57,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'requestVote.upToDate': {
     title: t('Vote only for a log that is at least as up-to-date as your own.'),
     text: t(
-      'A leader makes the other logs match its own, so it must already have every committed entry. A voter cannot always tell which entries those are. So it refuses any log that ends in an earlier term than its own, or in the same term but is shorter.',
+      'A leader makes the other logs match its own, so it must already have every committed entry. A voter cannot always tell which entries those are. So it refuses a log that ends in an earlier term than its own does, or in the same term but sooner.',
     ),
   },
   'requestVote.grant': {
@@ -69,12 +69,12 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
 
   'server.higherTerm': {
     text: t(
-      'Servers share no clock, so terms are how they tell old news from new. A higher term means that a newer election has begun. The receiver cannot know how that will end, so it gives way, even to a weak candidate. Otherwise, it could work against the winner.',
+      'Servers share no clock, so terms are how they tell old news from new. A higher term means that a newer election has begun. It may already have a winner, so the receiver adopts the term, even from a weak candidate. Otherwise, it could work against that winner.',
     ),
   },
   'server.apply': {
     text: t(
-      'Applying a command cannot be undone, and an entry that is not committed may still be replaced. So a server waits until it knows of the commit. Since all servers apply the same commands in the same order, they reach the same state.',
+      'A follower learns of a commit only from the leader’s messages. It must wait for that, because applying a command cannot be undone, and an uncommitted entry may still be replaced. Since all servers apply the same commands in the same order, they reach the same state.',
     ),
   },
   'server.persist': {
@@ -101,7 +101,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'follower.resetTimer': {
     title: t('Reset the election timer on hearing from the leader, or on voting.'),
     text: t(
-      'A follower takes silence to mean that there is no leader. Each message from the leader shows that there is one, so the wait starts over. Otherwise, a timer would run out and replace a working leader. A vote likewise gives its candidate time to win.',
+      'Only a candidate counts its votes, so the others learn of a leader by hearing from it. Each message shows that it is still there. If the wait did not start over, a timer would run out and replace a working leader. Voting likewise gives a candidate time.',
     ),
   },
   'follower.timeout': {
@@ -112,20 +112,20 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'follower.redirect': {
     text: t(
-      'One server has to decide the order of commands, or two could put different ones at the same index. So a follower only names the last leader that it heard from, if any. That leader may have failed since, and the client then has to try again.',
+      'One server has to decide the order of commands, or two could put different ones at the same index. So a follower only names this term’s leader, if it knows of one. That leader may have failed since, and the client then has to try again.',
     ),
   },
 
   'candidate.start': {
     title: t('Start a new term, vote for yourself and ask the others.'),
     text: t(
-      'Each server has one vote per term, and those of the old term may be spent. A new term gives everyone a new vote. The candidate must still ask, because another server may be running too, or its own log may lack committed entries.',
+      'Each server has one vote per term, and the old term’s may be spent. A new term gives everyone a new one, and the candidate’s own counts like any other. It must still ask, because another server may be running too, or its log may lack committed entries.',
     ),
   },
   'candidate.majority': {
     title: t('Become leader only with the votes of a majority.'),
     text: t(
-      'A majority is more than half of all the servers, running or not. Any two majorities share a server, which votes only once per term, so a term has at most one leader. If fewer votes were enough, each side of a partition could elect its own.',
+      'A majority is more than half of the voting servers, running or not. Any two majorities share a server, which votes only once per term, so a term has at most one leader. If fewer votes were enough, each side of a partition could elect its own.',
     ),
   },
   'candidate.yield': {
@@ -156,13 +156,13 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'leader.append': {
     text: t(
-      'The log fixes one order of commands for all servers, and only the leader adds new ones. But an entry on too few servers can still be lost. So the leader acts on it only once it is committed, which means that a majority stores it.',
+      'The log fixes one order of commands for all servers, and only the leader adds new ones. But an entry on too few servers can still be lost. So the leader acts on it only once it is committed, which takes copies on a majority.',
     ),
   },
   'leader.send': {
     title: t('Send each follower the entries that it may lack.'),
     text: t(
-      'An entry on one server could be lost with that server, so the leader copies it to the others. Entries flow only from the leader to its followers, which keeps them in one order. It asks all followers at once, so that a slow minority delays nothing.',
+      'An entry on one server could be lost with it, so the leader makes copies. It needs them on a majority, because any later leader then needs the vote of a server that has one. It asks all followers at once, so that a slow minority delays nothing.',
     ),
   },
   'leader.success': {
@@ -180,7 +180,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'leader.commit': {
     title: t('Commit an entry only once a majority stores it.'),
     text: t(
-      'Any two majorities share a server, and voters refuse outdated logs. So once a majority stores an entry in the term that created it, every later leader has it. With only a minority, the others could elect a leader without it. Requiring all would let one crash block commits.',
+      'Any two majorities share a server, and voters refuse outdated logs. So once a majority stores an entry in the term that created it, every later leader has it. With fewer than half, the others could elect a leader without it. Requiring all would let one crash block commits.',
     ),
   },
   'leader.ownTerm': {
@@ -299,7 +299,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'read.lease': {
     text: t(
-      'A majority has just heard from this leader, and refuses to elect another for a while. Until that time is up, no newer leader can commit a write, so this one need not check. This relies on clocks that run at nearly the same rate.',
+      'After hearing from this leader, a majority refuses to elect another for a while. Until that time is up, no newer leader can commit a write, so this one need not check. This relies on clocks that run at nearly the same rate.',
     ),
   },
   'read.start': {
@@ -310,7 +310,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'read.confirm': {
     text: t(
-      'A leader that is cut off may have been replaced, and would return an old value. Electing another takes a majority, and any two majorities share a server. So if a majority still follows it after the read arrived, no newer leader finished a write before the read.',
+      'A leader that is cut off may have been replaced, and would return an old value. Electing another takes a majority, and any two majorities share a server. So if a majority still follows it after the read arrived, no newer leader finished a write before the read began.',
     ),
   },
   'read.askLeader': {

@@ -35,7 +35,7 @@ export const SITUATION_REASONS = {
     title: t('A leader can append alone, but commits only with a majority.'),
     citation: '§5.3',
     text: t(
-      'The leader cannot tell that the others are out of reach, so it accepts the command and tries. But while only a minority stores the entry, the other servers could elect a leader without it. So it promises the client nothing yet.',
+      'The leader cannot tell that the others are out of reach, so it accepts the command and tries. But while fewer than half of the servers store the entry, the others could elect a leader without it. So it promises the client nothing yet.',
     ),
   },
   futileCampaign: {
@@ -49,7 +49,7 @@ export const SITUATION_REASONS = {
     title: t('Two leaders can coexist, but never in the same term.'),
     citation: '§5.1',
     text: t(
-      'A leader that is cut off cannot know that it was replaced until it hears of a later term. But the majority that elected its successor now rejects its term. So it cannot commit a write that arrives after that election.',
+      'A leader that is cut off cannot know that it was replaced until it hears of a later term. But the majority that elected its successor now rejects its term. So in that term, it cannot commit a write that arrives after the election.',
     ),
   },
   splitVote: {
@@ -70,7 +70,14 @@ export const SITUATION_REASONS = {
     title: t('If the last terms are equal, the longer log is more up-to-date.'),
     citation: '§5.4.1',
     text: t(
-      'Logs that end in the same term both come from that term’s one leader, so the longer contains the shorter. Its extra entries might be committed. A leader must have every committed entry, so a voter refuses a log that is shorter than its own.',
+      'Logs that end in the same term both come from that term’s one leader, so the longer contains the shorter. Its extra entries might be committed. A leader must have every committed entry, so a voter refuses such a log if it is shorter than its own.',
+    ),
+  },
+  repair: {
+    title: t('The leader brings every log into line with its own.'),
+    citation: '§5.3',
+    text: t(
+      'A follower that was out of reach may have missed entries, or kept some from an earlier leader. The leader cannot see that log. So it keeps sending whatever the follower has not confirmed, and learns from each reply where they stand.',
     ),
   },
   strayEntries: {
@@ -91,7 +98,7 @@ export const SITUATION_REASONS = {
     title: t('Membership changes go through the log.'),
     citation: '§6',
     text: t(
-      'Majorities are counted among the members, so servers must learn of changes in one order, as they do of commands. A server counts only once a configuration includes it, and the leader refuses a change that it cannot make safely.',
+      'Majorities are counted among the members, so servers must learn of changes in one order, as they do of commands. A server counts only once a configuration makes it a voter, and the leader refuses a change that it cannot make safely.',
     ),
   },
   removedServer: {
@@ -121,7 +128,7 @@ export const SITUATION_REASONS = {
     title: t('The leader orders all commands.'),
     citation: '§8',
     text: t(
-      'Servers that each accepted writes could put them in different orders, and end up with different data. So a client looks for the leader, which alone decides each write’s place in the log.',
+      'Servers that each accepted writes could put them in different orders, and end up with different data. So the leader alone decides each write’s place in the log. A client need not know who leads: it tries a server, and a follower redirects it.',
     ),
   },
   reply: {
@@ -132,24 +139,24 @@ export const SITUATION_REASONS = {
     ),
   },
   read: {
-    title: t('A read must not miss a finished write.'),
+    title: t('Even a read needs a majority.'),
     citation: '§8',
     text: t(
-      'A read returns the latest committed write, in the order of the log. A server’s own copy may be out of date, even if it thinks that it leads, so a safe read needs evidence from a majority. Skipping that is faster, but can return an old value.',
+      'A read must reflect every write that finished before it began. A server’s own copy may be out of date, even if it thinks that it leads, so a safe read needs evidence from a majority. Skipping that is faster, but can return an old value.',
     ),
   },
   loggedRead: {
     title: t('A read can go through the log, like a write.'),
     citation: '§8',
     text: t(
-      'The leader’s own copy is out of date if it has been replaced without knowing it. Committing the read shows that a majority still follows it, and fixes which writes come first. There are faster ways to get that assurance, but this is the simplest.',
+      'The leader’s own copy may be out of date if it has been replaced without knowing it. Committing the read shows that a majority still follows it, and fixes which writes come first. There are faster ways to get that assurance, but this is the simplest.',
     ),
   },
   noReply: {
     title: t('No reply does not mean failure.'),
     citation: '§8',
     text: t(
-      'The request or its reply may have been lost, or the command may yet be committed. A client cannot tell which, so it can only wait, retry or give up. How long it waits is its own choice, not a rule of Raft.',
+      'The request or its reply may have been lost, or the command may yet be committed, and a client cannot tell which. If it gives up, the command may still run. If it retries, the command may be committed twice. Raft leaves that choice, and its timing, to the client.',
     ),
   },
   lostWrite: {
@@ -163,7 +170,7 @@ export const SITUATION_REASONS = {
     title: t('A retry can commit a command twice.'),
     citation: '§8',
     text: t(
-      'A client without a reply cannot tell whether its command was committed, so it may send it again. To the log, that is a new command, and it runs twice unless the cluster uses sessions. Those give each command a serial number, so that servers can skip a repeat.',
+      'A client without a reply cannot tell whether its command was committed, so it may send it again. To the log, that is a new command, and it can run twice unless the cluster uses sessions. Those give each command a serial number, so servers can skip a repeat.',
     ),
   },
 

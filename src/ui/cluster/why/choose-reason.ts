@@ -15,11 +15,14 @@ import type { CaptionSubject } from '../caption/subject/caption-subject.ts'
 /** Lists, for each reason, what calls for it. The first reason that applies is chosen. */
 type Triggers<Key> = readonly (readonly [ReasonId, ...Key[]])[]
 
-/** The sentences about a beat that matter more than its rule. A rule here is one that blocks the cluster. */
+/** The sentences about a beat that matter more than its rule. A rule here blocks the cluster, or also ran in the beat. */
 const BEAT_TRIGGERS: Triggers<ClaimId> = [
   ['lostWrite', 'commandWasLost', 'commandsWereLost'],
   ['duplicate', 'committedAgain'],
-  ['twoLeaders', 'rivalStillLeads', 'leaderWasSuperseded'],
+  ['twoLeaders', 'rivalStillLeads', 'leaderWasSuperseded', 'stillLeadsOldTerm'],
+  ['server.higherTerm', 'followsNewerTerm'],
+  ['repair', 'leaderSendsEntries', 'leaderSendsHeartbeat'],
+  ['requestVote.upToDate', 'candidateIsUpToDate'],
   ['leader.commit', 'writeIsStuck'],
   ['minorityWrite', 'appendsWithoutMajority'],
   ['futileCampaign', 'candidateLacksMajority'],
