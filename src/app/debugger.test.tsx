@@ -8,6 +8,7 @@ import {
   UNSYNCED_COMMIT_AFTER_OLD_TERM_COMMIT,
 } from '#analysis/causes/testing/cases.ts'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
+import { getReason } from '#content/reasons/reasons.ts'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import {
@@ -66,6 +67,7 @@ describe('the Algorithm panel', () => {
     const ownTerm = RULE_TEXT['leader.ownTerm'].text
     await clickButton('Leaders', sidePanel())
     await clickButton(ownTerm, row(ownTerm))
+    await expectText(() => row(ownTerm), getReason('leader.ownTerm').text)
     await clickButton('Next time', row(ownTerm))
     await expectText(
       currentRow,

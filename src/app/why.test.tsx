@@ -10,6 +10,7 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { seekToStart } from '#services/actions/playback.ts'
 import { startComparison, startPresenting } from '#services/ui-state/ui-store.ts'
 import { getCaptionStore } from '#ui/cluster/caption/use-caption.ts'
+import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
 import { button, clickButton, expectText, region } from './testing/controls.ts'
 import { playUntil, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
 import { caption, libraryScenario, readTexts, seekTo } from './testing/simulator.ts'
@@ -68,6 +69,16 @@ test('What led here starts with the caption at every stage of a repair, and its 
     expect([readTexts('li', panel()), run.player.getBookmark()]).toEqual([rows, bookmark])
     await clickButton('What led here')
   }
+})
+
+test('at a lost write, the reason and the causes are those of the loss', async () => {
+  await renderScenario(await loadReportedRun('minority-while-playing'), 3000)
+  await press('y')
+  await expectText(panel, getReason('lostWrite').text)
+  await clickButton('What led here')
+  const [headline, cause] = readTexts('li', panel())
+  expect(headline).toContain('y←2 is lost')
+  expect(cause).toMatch(/S4 deleted entry 2/)
 })
 
 describe('the way back', () => {
