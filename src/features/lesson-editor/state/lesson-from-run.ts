@@ -16,8 +16,8 @@ import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { findPoint } from './deck-point.ts'
 import { getLastRest, type RunPart } from './episode-rests.ts'
 import { toScene } from './moments.ts'
+import { addSpeakerNotes } from './rest-slides.ts'
 import { listSlides, MAX_RESTS, makeRunSlides, type RunSlides, suggestParts } from './run-slides.ts'
-import { addSpeakerNotes } from './speaker-notes.ts'
 
 /** What a run offers for a lesson, and what the user has chosen of it. */
 export interface RunChoice {
@@ -75,7 +75,7 @@ function hasUserIntervenedSince(run: Run, { at }: StoredPosition): boolean {
 /** Lists the chosen steps, with IDs. The scenario's own come first. */
 export function listChosenSteps(choice: RunChoice): LessonStep[] {
   const { ownSteps, keepsOwnSteps, slides, chosenParts, fullParts } = choice
-  const generated = addSpeakerNotes(listSlides(slides, chosenParts, fullParts))
+  const generated = listSlides(slides, chosenParts, fullParts).map(addSpeakerNotes)
   return [...(keepsOwnSteps ? ownSteps : []), ...generated].map((step, i) => ({
     ...step,
     id: `step-${i + 1}`,

@@ -1,5 +1,6 @@
 // Puts what stepping shows on a slide: the caption's headline becomes the title, and its other sentences the text.
 
+import { formatCitation } from '#content/narration/paper-sections.ts'
 import { clusterConfiguration, runningLeaders } from '#analysis/queries/cluster.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
@@ -35,9 +36,28 @@ export interface RunSlide {
   readonly claims: readonly Claim[]
   /** What happens on it. */
   readonly facts: readonly Fact[]
-  /** What *Why?* says there. The step's notes lack it, because a deck gives each reason only once. */
+  /** What *Why?* says there. `addSpeakerNotes` puts it into the step. */
   readonly answer: Answer | null
   readonly showsViolation?: boolean
+}
+
+/** The sentences about a lost write. Below another headline, they are an aside. */
+export const LOSS_CLAIMS: readonly Claim['id'][] = [
+  'commandWasLost',
+  'commandsWereLost',
+  'lostWithoutReply',
+  'mustRetryLostCommand',
+]
+
+const dropDetails = (claims: readonly Claim[], ids: readonly Claim['id'][]): Claim[] =>
+  claims.filter(({ id }, i) => i === 0 || !ids.includes(id))
+
+/** Returns a slide's step, with its answer to "Why?" at the top of its notes. */
+export function addSpeakerNotes({ step, answer }: RunSlide): LessonStep {
+  if (answer === null) return step
+  const { caveat, title, citation, text } = answer
+  const rule = joinSentences(caveat ?? '', title, citation ? `(${formatCitation(citation)})` : '')
+  return { ...step, notes: `${rule}\n${text}\n\n${step.notes}`.trim() }
 }
 
 /** Returns the slide for the rest at which a run is paused. Advice is left out, since a slide has no buttons. */
@@ -47,7 +67,7 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
   const claims = [...new Set([...caption.claims, ...listTieBreak(subject, moment)])].filter(
     (one) => !isAdvice(one),
   )
-  const reason = chooseReason(subject, caption, frame)
+  const reason = chooseReason(subject, { ...caption, claims: dropDetails(claims, LOSS_CLAIMS) }, frame)
   // The page reports a violation beside the caption.
   const violation = frame.violation === null ? [] : describeSafetyViolation(frame.violation).slice(0, 1)
   const [headline = '', ...details] = [...violation, ...claims.map(formatClaim)]
@@ -101,7 +121,7 @@ export function createLossSlide({ step, facts }: RunSlide, frame: Frame): RunSli
 
 /** Returns a slide without the sentences that have some IDs. Its headline stays in any case. */
 export function omitClaims(slide: RunSlide, ids: readonly Claim['id'][]): RunSlide {
-  const claims = slide.claims.filter(({ id }, i) => i === 0 || !ids.includes(id))
+  const claims = dropDetails(slide.claims, ids)
   if (claims.length === slide.claims.length) return slide
   return { ...slide, claims, step: { ...slide.step, ...toWords(claims, slide.answer?.title) } }
 }
@@ -186,7 +206,7 @@ export function createClosingSlide({ scene }: LessonStep, frame: Frame, at: Micr
     shows: choosePanes(frame),
     ...toWords(claims, formatClaim(describeLeadership(frame))),
   }
-  const reason = chooseStatusReason(claims)
+  const reason = chooseStatusReason(dropDetails(claims, LOSS_CLAIMS))
   return { step, claims, facts: [], answer: reason && toAnswer(reason, frame) }
 }
 

@@ -44,9 +44,8 @@ import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
 import { Stepper } from '#ui/cluster/testing/stepper.ts'
 import { chooseCover } from './lesson-from-run.ts'
 import { toScene } from './moments.ts'
-import type { RunSlide } from './rest-slides.ts'
+import { addSpeakerNotes, type RunSlide } from './rest-slides.ts'
 import { listSlides, MAX_RESTS, makeRunSlides, type RunSlides, suggestParts } from './run-slides.ts'
-import { addSpeakerNotes } from './speaker-notes.ts'
 
 stubAnimationFrames()
 
@@ -269,9 +268,9 @@ test('a run’s own name stays its title, above the point', async () => {
   })
 })
 
-test('the notes give each slide’s rule, and each reason once', async () => {
+test('the notes give each slide’s rule and reason, even if an earlier slide has them too', async () => {
   const deck = listShortDeck(await makeSlides(toScene(await loadReportedRun('minority-while-playing'))))
-  const notes = addSpeakerNotes(deck).map((step) => step.notes)
+  const notes = deck.map((slide) => addSpeakerNotes(slide).notes)
   expect(deck.map(({ answer }) => answer?.id)).toEqual([
     'replication',
     'leader.commit',
@@ -287,8 +286,15 @@ test('the notes give each slide’s rule, and each reason once', async () => {
   ])
   const { title, text } = getReason('leader.commit')
   expect(notes[1]).toContain(`${title} (§5.3)\n${text}`)
-  expect(notes[5]).toContain(`${title} (§5.3)\nThe reason is in the notes of “${deck[1]?.step.title}”.`)
-  expect(notes.filter((note) => note.includes(text))).toHaveLength(1)
+  expect(notes[5]).toContain(`${title} (§5.3)\n${text}`)
+})
+
+test('a commit that dooms other writes has the notes of a commit', async () => {
+  const deck = listShortDeck(await makeSlides(createMinorityWrite(900, 915)))
+  expect(deck.slice(-2).map(({ step, answer }) => [step.title, answer?.id])).toEqual([
+    ['x←3 is committed: 3 of 5 servers confirmed it', 'leader.commit'],
+    ['x←2 is lost, and C1 has no reply', 'lostWrite'],
+  ])
 })
 
 test('an episode in full adds its rests, and the scene is set again after one that is left out', async () => {
@@ -417,7 +423,7 @@ test('a violation has a slide', async () => {
   const slides = await makeSlides(toScene(libraryRun('lost-vote').scenario))
   expect(listShortDeck(slides).at(-1)).toMatchObject({ topic: 'violation' })
   expect(getCover(slides).title).toBe('Raft is safe only while its rules and assumptions hold')
-  expect(addSpeakerNotes(listShortDeck(slides)).at(-1)?.notes).toMatch(/^This run .* In correct Raft:/)
+  expect(listShortDeck(slides).map(addSpeakerNotes).at(-1)?.notes).toMatch(/^This run .* In correct Raft:/)
 })
 
 test('under a workload, the faults are suggested, and a cut is reported', { tags: 'slow' }, async () => {

@@ -7,7 +7,7 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { findRecord } from '#core/simulation/history/records.ts'
 import type { RestOutline } from './episode-rests.ts'
-import { createCommitsSlide, omitClaims, type RunSlide } from './rest-slides.ts'
+import { createCommitsSlide, LOSS_CLAIMS, omitClaims, type RunSlide } from './rest-slides.ts'
 
 /** A rest's slide, and what places it in the run. */
 export interface RestSlides extends RunSlide, RestOutline {
@@ -23,12 +23,6 @@ const ROOM = 9
 
 /** That a server is still down, and so misses entries, adds nothing to the slide of its crash. */
 const ABSENCE_CLAIMS: readonly Claim['id'][] = ['serversStopped', 'lackEntries', 'lackCommands']
-const LOSS_CLAIMS: readonly Claim['id'][] = [
-  'commandWasLost',
-  'commandsWereLost',
-  'lostWithoutReply',
-  'mustRetryLostCommand',
-]
 
 /**
  * Returns the slides of the short version, by the index of their rest. A write can be lost in the middle of a repair, of
