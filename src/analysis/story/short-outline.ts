@@ -29,6 +29,7 @@ const RULE_TOPICS: readonly Topic[] = [
 export function pickShortVersion(told: readonly Beat[], room: number, hasEpilogue: boolean): Beat[][] {
   const key = told
     .filter((beat) => isKeyBeat(beat) && !hasBetterOutcome(beat, told))
+    .filter((beat, i, all) => !isSideCatchUp(beat, i, all))
     .filter(isNeededIfCatchUp)
   const picked = new Set(
     key.filter((beat, i) => isNeeded(beat, i, key) || (beat === key.at(-1) && !hasEpilogue)),
@@ -88,29 +89,42 @@ function listConsistencyCheck(told: readonly Beat[]): Beat[] {
 
 const isFault = (beat: Beat | undefined): boolean => beat !== undefined && isFaultTopic(beat.topic)
 
+/** The stage that ends a repair has no topic of its own. */
+const isCatchUp = ({ topic }: Beat): boolean => topic === 'catchUp' || topic === 'stage'
+
+/** Lists the beats before the one at an index since the latest fault, and those after it until the next. */
+function listBetweenFaults(i: number, all: readonly Beat[]): [sinceFault: Beat[], untilFault: Beat[]] {
+  const [earlier, later] = [all.slice(0, i), all.slice(i + 1)]
+  return [
+    earlier.slice(earlier.findLastIndex(isFault) + 1),
+    later.slice(0, later.some(isFault) ? later.findIndex(isFault) : undefined),
+  ]
+}
+
+/** Of several catch-ups, the one that the story follows stands for the others. */
+function isSideCatchUp(beat: Beat, i: number, all: readonly Beat[]): boolean {
+  const others = listBetweenFaults(i, all).flat()
+  return isCatchUp(beat) && !beat.repair && others.some((other) => isCatchUp(other) && other.repair)
+}
+
 /** A catch-up is needed only as the outcome of a fault's end or of a lost message, or as the last thing before a fault or the run's end. */
-function isNeededIfCatchUp({ topic }: Beat, i: number, all: readonly Beat[]): boolean {
-  // The stage that ends a repair has no topic of its own.
-  const isCatchUp = topic === 'catchUp' || topic === 'stage'
-  const followsFault = isFault(all[i - 1]) || all.slice(0, i).some((beat) => beat.topic === 'messageFault')
-  const isLastChange = all.slice(i + 1).every((beat) => beat.topic === 'commitHeld')
-  return !isCatchUp || isLastChange || followsFault || isFault(all[i + 1])
+function isNeededIfCatchUp(beat: Beat, i: number, all: readonly Beat[]): boolean {
+  const followsFault = isFault(all[i - 1]) || all.slice(0, i).some(({ topic }) => topic === 'messageFault')
+  const isLastChange = all.slice(i + 1).every(({ topic }) => topic === 'commitHeld')
+  return !isCatchUp(beat) || isLastChange || followsFault || isFault(all[i + 1])
 }
 
 function isNeeded({ topic, reason }: Beat, i: number, all: readonly Beat[]): boolean {
   const later = all.slice(i + 1)
   const [next] = later
-  const earlier = all.slice(0, i)
-  const sinceFault = earlier.slice(earlier.findLastIndex(isFault) + 1)
-  const untilFault = later.slice(0, later.some(isFault) ? later.findIndex(isFault) : undefined)
+  const [sinceFault, untilFault] = listBetweenFaults(i, all)
   if (topic === 'defeat')
     return all[i - 1]?.topic !== topic && !untilFault.some((beat) => beat.topic === 'newLeader')
   switch (topic) {
     case 'append':
       // The last of several stuck writes shows them all.
-      return reason === 'NoMajority'
-        ? next?.reason !== reason
-        : next?.topic !== 'commit' && next?.topic !== 'stuckWrite'
+      if (next?.topic === 'stuckWrite') return false
+      return reason === 'NoMajority' ? next?.reason !== reason : next?.topic !== 'commit'
     case 'commitHeld':
       return next?.topic !== topic && later.some(commitsOlderEntries)
     case 'splitVote':
