@@ -6,6 +6,7 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { RunSlide } from './rest-slides.ts'
+import { CONTEXT_MESSAGES } from './slide-context.ts'
 
 type Test = (deck: readonly RunSlide[]) => boolean
 
@@ -35,17 +36,26 @@ const afterLastingSplit = (then: Test): Test =>
 
 const crashesLeader = shows((fact) => fact.kind === 'ServerCrashed' && fact.wasLeader === true)
 
+const losesHealthyLeader: Test = (deck) =>
+  deck.some(({ claims }) => claims.some(({ message }) => message === CONTEXT_MESSAGES.losesHealthyLeader))
+
 const hasFault = shows((fact) => isFaultTopic(findCategory([{ fact }])?.topic ?? 'stage'))
 
+const RETRY_POINT = t('A retry can commit a write twice')
+
 /** The first point that fits wins, so one that usually comes along with another is further down. */
-const POINTS: readonly (readonly [title: string, fits: Test])[] = [
-  [t('A retry can commit a write twice'), has('CommandDuplicated')],
-  [t('An uncommitted write can be lost'), has('CommandLost')],
+export const POINTS: readonly (readonly [title: string, fits: Test])[] = [
+  [RETRY_POINT, has('CommandDuplicated')],
+  [
+    t('An uncommitted write can be lost'),
+    shows((fact) => fact.kind === 'CommandLost' && !fact.hasOtherAttempt),
+  ],
   [t('A follower’s conflicting entries give way to the leader’s'), has('EntriesErased')],
   [t('A snapshot brings a lagging server up to date'), has('SnapshotInstalled')],
   [t('Membership changes go through the log'), has('ConfigurationAppended')],
   [t('A leader can hand over to a follower'), after(has('TransferStarted'), has('BecameLeader'))],
   [t('A leader cannot commit without a majority'), says('writeIsStuck', 'appendsWithoutMajority')],
+  [t('A rejoining server can depose a healthy leader'), losesHealthyLeader],
   [t('A write can be committed although its client gets no reply'), says('committedWithoutReply')],
   [t('A new leader commits earlier entries only along with its own'), says('cannotCommitYet')],
   [t('Without a majority, the cluster waits'), says('tooFewUp', 'noLeaderAndNoMajority')],
@@ -79,8 +89,10 @@ const POINTS: readonly (readonly [title: string, fits: Test])[] = [
 
 /** Returns the point of a deck as a title in the active language, or `undefined` if it has none of the usual ones. */
 export function findPoint(deck: readonly RunSlide[]): string | undefined {
-  if (deck.some(({ showsViolation }) => showsViolation))
-    return t('Raft is safe only while its rules and assumptions hold')
+  const violations = deck.filter(({ showsViolation }) => showsViolation)
+  // Without sessions, a duplicate is reported as a violation, although every server has followed the rules.
+  if (has('CommandDuplicated')(violations)) return RETRY_POINT
+  if (violations.length > 0) return t('Raft is safe only while its rules and assumptions hold')
   // The other points are true of correct Raft.
   return deck.some(({ answer }) => answer?.caveat) ? undefined : POINTS.find(([, fits]) => fits(deck))?.[0]
 }

@@ -1,11 +1,12 @@
 // Puts what stepping shows on a slide: the caption's headline becomes the title, and its other sentences the text.
 
-import { formatCitation } from '#content/narration/paper-sections.ts'
+import { sort } from 'd3-array'
 import { clusterConfiguration, runningLeaders } from '#analysis/queries/cluster.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { BLANK_STEP, type LessonStep } from '#content/lessons/lesson.ts'
 import { type Claim, claim, formatClaim, stateClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
+import { formatCitation } from '#content/narration/paper-sections.ts'
 import { describeSafetyViolation } from '#content/narration/safety/safety.ts'
 import { toTitle } from '#content/narration/split-off-title.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -19,7 +20,6 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { explainByRandomTimeouts } from '#ui/cluster/caption/beats/timeouts.ts'
 import { buildCaptionText, chooseCaption } from '#ui/cluster/caption/caption-text.ts'
 import { chooseOpening } from '#ui/cluster/caption/opening.ts'
 import { describeClusterStatus, isAdvice } from '#ui/cluster/caption/status/cluster-status.ts'
@@ -29,6 +29,7 @@ import type { CaptionSubject } from '#ui/cluster/caption/subject/caption-subject
 import { chooseReason, chooseStatusReason } from '#ui/cluster/why/choose-reason.ts'
 import { type Answer, toAnswer } from '#ui/cluster/why/explain-caption.ts'
 import { choosePanes, getPlayheadPosition } from './moments.ts'
+import { listContext } from './slide-context.ts'
 
 /** A generated step, and the claims of the caption or status that it shows. */
 export interface RunSlide {
@@ -64,10 +65,11 @@ export function addSpeakerNotes({ step, answer }: RunSlide): LessonStep {
 export function createRestSlide(run: Run, subject: CaptionSubject, moment: PlaybackMoment): RunSlide {
   const { frame } = moment
   const caption = chooseCaption(subject, moment)
-  const claims = [...new Set([...caption.claims, ...listTieBreak(subject, moment)])].filter(
+  const claims = [...new Set([...caption.claims, ...listContext(subject, moment)])].filter(
     (one) => !isAdvice(one),
   )
   const reason = chooseReason(subject, { ...caption, claims: dropDetails(claims, LOSS_CLAIMS) }, frame)
+  const answer = reason && toAnswer(reason, frame)
   // The page reports a violation beside the caption.
   const violation = frame.violation === null ? [] : describeSafetyViolation(frame.violation).slice(0, 1)
   const [headline = '', ...details] = [...violation, ...claims.map(formatClaim)]
@@ -77,26 +79,13 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
     scene: run.state.getState().scenario,
     shows: choosePanes(frame),
     title: toTitle(headline),
-    text: joinSentences(...details) || elaborate(subject, claims[0], frame),
+    text: joinSentences(...details) || (elaborate(subject, claims[0], frame) ?? stateRule(answer, frame)),
     // The fact of a check that passes is the append, which has yet to be shown.
     notes:
       subject.phase === 'stuck' || subject.stage === 'match' ? '' : buildCaptionText(subject, moment).event,
   }
   const facts = subject.neighbors.map(({ fact }) => fact)
-  return {
-    step,
-    claims,
-    facts,
-    answer: reason && toAnswer(reason, frame),
-    showsViolation: violation.length > 0,
-  }
-}
-
-/** Auto speed says what has ended a split vote, but the victory's stage only counts the votes. */
-function listTieBreak({ record, stage, phase }: CaptionSubject, moment: PlaybackMoment): Claim[] {
-  const isVictory = stage === 'outcome' && phase !== 'stuck' && 'fact' in record
-  const tieBreak = isVictory ? explainByRandomTimeouts([record], moment) : null
-  return tieBreak === null ? [] : [tieBreak]
+  return { step, claims, facts, answer, showsViolation: violation.length > 0 }
 }
 
 /** Returns the slide about the writes that are lost at a rest, if any. It shows the rest's event as complete. */
@@ -148,32 +137,25 @@ const STAGE_RULES: Partial<Record<Stage, string>> = {
   apply: t('Every server applies committed entries in log order.'),
 }
 
-/** Chooses the text under a caption of one sentence: the rule or reason behind it, or else who leads. */
+/** Returns what there is to add to a caption of one sentence, if anything. */
 function elaborate(
   { record, stage, phase }: CaptionSubject,
   headline: Claim | undefined,
   frame: Frame,
-): string {
-  if (phase === 'stuck') return t('A leader needs a majority to commit a command.')
-  if (stage !== undefined) return STAGE_RULES[stage] ?? formatClaim(describeLeadership(frame))
+): string | undefined {
+  if (phase === 'stuck') return undefined
+  if (stage !== undefined) return STAGE_RULES[stage]
   // A fact's explanation speaks of one server, and of the moment just after its event.
   const isExplicable = record.event === frame.eventCount - 1 && headline?.values.servers === undefined
-  const fact = 'fact' in record && isExplicable ? record.fact : undefined
-  if (fact?.kind === 'MessageLost') return t('Neither its sender nor its recipient is told.')
-  if (fact?.kind === 'Healed' && hasOutdatedLeader(frame))
-    return t('Some servers have moved on to a higher term than the leader’s.')
-  if (fact?.kind === 'ClientSent') return t('A client does not know the outcome until it gets a reply.')
-  return formatClaim((fact && listFactClaims(fact).explanation?.[0]) ?? describeLeadership(frame))
+  const explanation = 'fact' in record && isExplicable ? listFactClaims(record.fact).explanation?.[0] : null
+  return explanation ? formatClaim(explanation) : undefined
 }
 
-function hasOutdatedLeader({ servers }: Frame): boolean {
-  const [leader, rival] = runningLeaders(servers)
-  return (
-    leader !== undefined &&
-    rival === undefined &&
-    servers.some(({ currentTerm }) => currentTerm > leader.currentTerm)
-  )
-}
+/** Returns the text under a headline that stands alone: its rule, or who leads if that is in dispute or no rule holds. */
+const stateRule = (answer: Answer | null, frame: Frame): string =>
+  answer?.caveat === null && runningLeaders(frame.servers).length < 2
+    ? answer.title
+    : formatClaim(describeLeadership(frame))
 
 /** Returns the slide that introduces the cluster as it is in a frame. */
 export function createOpeningSlide(scene: Scenario, frame: Frame): RunSlide {
@@ -194,20 +176,23 @@ export function createOpeningSlide(scene: Scenario, frame: Frame): RunSlide {
 
 /** Returns the slide that says what is unsettled at the time `at` after the `last` step, or `null` if nothing is. */
 export function createClosingSlide({ scene }: LessonStep, frame: Frame, at: Micros): RunSlide | null {
-  const [first, ...others] = describeClusterStatus(frame).filter(({ isIdle }) => !isIdle)
+  const statuses = describeClusterStatus(frame).filter(({ isIdle }) => !isIdle)
+  // That a server is still down is no news, so it is the headline only if there is no other.
+  const [first, ...others] = sort(statuses, ({ claims }) => claims[0]?.id === 'serversStopped')
   const all = [...(first?.claims ?? []), ...others.flatMap((status) => status.claims.slice(0, 1))]
   const claims = [...new Set(all)].filter((one) => !isAdvice(one))
   if (claims[0] === undefined || claims[0].id === 'workload') return null
+  const reason = chooseStatusReason(dropDetails(claims, LOSS_CLAIMS))
+  const answer = reason && toAnswer(reason, frame)
   const step = {
     ...BLANK_STEP,
     ...afterEventsAt(at),
     stage: 'stuck' as const,
     scene,
     shows: choosePanes(frame),
-    ...toWords(claims, formatClaim(describeLeadership(frame))),
+    ...toWords(claims, stateRule(answer, frame)),
   }
-  const reason = chooseStatusReason(dropDetails(claims, LOSS_CLAIMS))
-  return { step, claims, facts: [], answer: reason && toAnswer(reason, frame) }
+  return { step, claims, facts: [], answer }
 }
 
 function listStatusClaims(frame: Frame): Claim[] {

@@ -27,25 +27,33 @@ import {
   buildPutCommand,
   clientRequest,
   crashServer,
+  expireElectionTimer,
   HEAL_NETWORK,
   isolateServer,
   membershipChange,
   partitionNetwork,
   restartServer,
   scriptItemAtMs,
+  transferLeadershipTo,
 } from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { STATE_ORACLES } from '#ui/cluster/caption/testing/oracles/state.ts'
-import { type StatedValues, StateEvidence } from '#ui/cluster/caption/testing/state-evidence.ts'
+import {
+  type StatedValues,
+  StateEvidence,
+  type StateOracle,
+} from '#ui/cluster/caption/testing/state-evidence.ts'
 import { makesStatement, type Statement } from '#ui/cluster/caption/testing/story/statements.ts'
 import { libraryRun } from '#ui/cluster/logs/testing/logs-runs.ts'
 import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
 import { Stepper } from '#ui/cluster/testing/stepper.ts'
+import { POINTS } from './deck-point.ts'
 import { chooseCover } from './lesson-from-run.ts'
 import { toScene } from './moments.ts'
 import { addSpeakerNotes, type RunSlide } from './rest-slides.ts'
 import { listSlides, MAX_RESTS, makeRunSlides, type RunSlides, suggestParts } from './run-slides.ts'
+import { CONTEXT_MESSAGES } from './slide-context.ts'
 
 stubAnimationFrames()
 
@@ -220,7 +228,84 @@ test.for<[string, TimedAct[]]>([
   expect(deck.at(-1)?.step.text).toContain('Random timeouts broke the tie.')
 })
 
-test.for<[string, TimedAct[]]>([
+const pause = (server: number): Intervention => ({ kind: 'Pause', server: serverId(server) })
+
+const withSettings = (settings: Partial<Scenario['settings']>): Partial<Scenario> => ({
+  settings: { ...FRESH_SCENARIO.settings, ...settings },
+})
+
+/** S1 is down while three writes are committed. */
+const MISSED_WRITES: TimedAct[] = [
+  [300, crashServer(1)],
+  ...[1, 2, 3].map((n): TimedAct => [300 + 200 * n, send(3, n)]),
+  [1200, restartServer(1)],
+]
+
+const COVERS: [title: string, TimedAct[], Partial<Scenario>?][] = [
+  [
+    'A retry can commit a write twice',
+    [
+      [300, clientRequest(3, buildPutCommand('x', '1'))],
+      [320, crashServer(3)],
+    ],
+  ],
+  [
+    'An uncommitted write can be lost',
+    [
+      [300, isolateServer(3)],
+      [320, send(3, 1)],
+      [900, send(5, 2)],
+      [1200, HEAL_NETWORK],
+    ],
+  ],
+  [
+    'A follower’s conflicting entries give way to the leader’s',
+    [
+      [300, isolateServer(3)],
+      [320, send(3, 1)],
+      [900, send(5, 1)],
+      [1200, HEAL_NETWORK],
+    ],
+  ],
+  ['A snapshot brings a lagging server up to date', MISSED_WRITES, withSettings({ snapshotAt: 2 })],
+  ['A server that has missed entries catches up', MISSED_WRITES],
+  [
+    'Membership changes go through the log',
+    [
+      [300, send(3, 1)],
+      [400, membershipChange([], [1])],
+    ],
+  ],
+  ['A leader can hand over to a follower', [[300, transferLeadershipTo(3, 1)]]],
+  [
+    'A write can be committed although its client gets no reply',
+    [
+      [300, send(3, 1)],
+      [320, crashServer(3)],
+      [900, send(2, 2)],
+    ],
+  ],
+  [
+    'Servers do not vote for a candidate whose log is behind',
+    [
+      [300, crashServer(1)],
+      [400, send(3, 1)],
+      [600, crashServer(3)],
+      [610, restartServer(1)],
+      [620, expireElectionTimer(1)],
+    ],
+  ],
+  [
+    'Lost messages can slow Raft down, but cannot undo a commit',
+    [[400, send(3, 1)]],
+    withSettings({ loss: 100_000 }),
+  ],
+  ['Random timeouts resolve a split vote', tieTimers(10, 1, 2, 3, 4, 5)],
+  [
+    'A split vote costs a term, and elects nobody',
+    [...tieTimers(10, 1, 2, 3, 4, 5), [120, expireElectionTimer(1)]],
+  ],
+  ['A higher term makes a leader step down', [[300, expireElectionTimer(1)]]],
   ['The votes of a majority make a leader', []],
   ['A majority is enough to commit a write', [[300, send(3, 1)]]],
   ['Losing a server', [[300, crashServer(1)]]],
@@ -248,15 +333,21 @@ test.for<[string, TimedAct[]]>([
   ],
   ['A leader may not know that it has been replaced', [[300, isolateServer(3)]]],
   [
-    'A higher term makes a leader step down',
+    'A rejoining server can depose a healthy leader',
     [
       [300, isolateServer(1)],
       [800, HEAL_NETWORK],
     ],
   ],
   ['Without a majority, the cluster waits', [1, 2, 3].map((id) => [300, crashServer(id)])],
-])('the cover says “%s”, and no slide repeats it', async ([title, acts]) => {
-  const slides = await makeSlides(createScene(acts))
+]
+
+test('every point has an example', () => {
+  expect(COVERS.map(([title]) => title)).toEqual(expect.arrayContaining(POINTS.map(([title]) => title)))
+})
+
+test.for(COVERS)('the cover says “%s”, and no slide repeats it', async ([title, acts, changes]) => {
+  const slides = await makeSlides(createScene(acts, changes))
   expect(getCover(slides).title).toBe(title)
   expect(listShortDeck(slides).map(({ step }) => step.title)).not.toContain(title)
 })
@@ -324,8 +415,7 @@ test('the slides end on a commit that got no reply', async () => {
 })
 
 test('writes in a row share a short slide, and a follower’s catch-up has its own', async () => {
-  const writes = [1, 2, 3].map((n): TimedAct => [300 + 200 * n, send(3, n)])
-  const slides = await makeSlides(createScene([[300, crashServer(1)], ...writes, [1200, restartServer(1)]]))
+  const slides = await makeSlides(createScene(MISSED_WRITES))
   expect(
     listShortDeck(slides)
       .slice(1)
@@ -350,13 +440,95 @@ test('while there is room, the short slides show how a returning server got its 
       ]),
     ),
   )
-  expect(deck[3]?.step.text).toBe('Some servers have moved on to a higher term than the leader’s.')
+  expect(deck[3]?.step.text).toBe(
+    'Each election raises the term, so S1 has reached term 2, while S3 still leads term 1.',
+  )
   expect(deck.slice(0, 4).map(({ step }) => step.title)).toEqual([
     'Five servers keep one log, even if some crash',
     'S1 is isolated',
     'S1 raises its term to 2 and starts an election',
     'All servers can reach each other again',
   ])
+})
+
+/** Returns the short deck's slides as lines of text, after checking the sentences that only slides have. */
+async function readShortDeck(acts: readonly TimedAct[], changes?: Partial<Scenario>): Promise<string[]> {
+  const scene = createScene(acts, changes)
+  const deck = listShortDeck(await makeSlides(scene))
+  checkStateClaims(scene, deck.map(keepContext))
+  return deck.map(({ step }) => `${step.title} | ${step.text}`)
+}
+
+test('a rejoining server’s deck says what its term costs, and follows that server’s catch-up', async () => {
+  const acts: TimedAct[] = [
+    [724, isolateServer(1)],
+    [866, send(5, 1)],
+    [1777, send(5, 2)],
+    [1791, HEAL_NETWORK],
+  ]
+  expect((await readShortDeck(acts, { seed: 23 })).slice(4)).toMatchInlineSnapshot(`
+    [
+      "All servers can reach each other again | Each election raises the term, so S1 has reached term 5, while S5 still leads term 1.",
+      "S5 appends x←2 to its log | It is not committed yet.",
+      "S4 does not vote for S1 | S4’s log is more up-to-date than S1’s. This rule protects committed entry 1, which S1 lacks.",
+      "S5 learns of term 5 from S1’s vote request | It takes that term and steps down. S5 can reach a majority and has not been replaced, so the cluster needlessly loses a healthy leader.",
+      "S2 is the leader of term 8 | The votes of S2, S3 and S4 make a majority: 3 of 5. Nobody won terms 2 to 7.",
+      "S1 stores x←1 and x←2 from S2 and catches up | A follower appends the entries that it does not have yet.",
+      "S2 leads, but cannot commit x←2 yet | It needs an entry from its own term first. The next command will commit x←2 too.",
+    ]
+  `)
+})
+
+test('a leader that was cut off itself is not called healthy', async () => {
+  const deck = await readShortDeck([
+    [300, isolateServer(3)],
+    [800, HEAL_NETWORK],
+  ])
+  expect(deck).toContainEqual(expect.stringMatching(/It takes that term and steps down\.$/))
+})
+
+test('a victory names the term that nobody won, although no vote was split', async () => {
+  const timeouts = [1, 2, 4].map((id): TimedAct => [310, expireElectionTimer(id)])
+  const deck = await readShortDeck([[300, crashServer(3)], ...timeouts, [310, crashServer(5)]])
+  expect(deck).toContainEqual(expect.stringMatching(/leader of term 3 .* Nobody won term 2\./))
+})
+
+test('a victory explains a paused leader’s crown', async () => {
+  expect(await readShortDeck([[300, pause(3)]])).toContainEqual(
+    expect.stringMatching(/leader of term 2 .* S3 is paused, and does not know that it has been replaced\./),
+  )
+})
+
+test('writes that are stuck together share a slide', async () => {
+  const acts: TimedAct[] = [
+    [558, send(2, 1)],
+    [572, partitionNetwork([2, 1])],
+    [590, send(2, 2)],
+  ]
+  const deck = await readShortDeck(acts, { seed: 42 })
+  expect(deck.filter((line) => line.includes('cannot commit'))).toEqual([
+    expect.stringContaining('S2 cannot commit x←1 and x←2 without a majority'),
+  ])
+})
+
+test('a headline that stands alone gets its rule', async () => {
+  expect(
+    await readShortDeck([
+      [300, isolateServer(3)],
+      [320, send(3, 1)],
+    ]),
+  ).toContain(
+    'S3 appends x←1 but cannot commit it without a majority | A leader can append alone, but commits only with a majority.',
+  )
+})
+
+test('a missing reply is the ending, although a server is still down', async () => {
+  const titles = await listShortTitles([
+    [300, send(3, 1)],
+    [320, crashServer(3)],
+    [900, send(2, 2)],
+  ])
+  expect(titles.at(-1)).toBe('x←1 is committed, but C1 has no reply')
 })
 
 test('the short slides show the entries that outlive their leader, and why the next one campaigns', async () => {
@@ -511,6 +683,7 @@ function findNamedLeader({ id, values }: Claim) {
 async function checkAgainstStates(scene: Scenario): Promise<void> {
   const { rests, openings } = await makeSlides(scene)
   checkStateClaims(scene, [...openings.values()])
+  checkStateClaims(scene, rests.map(keepContext))
   const world = new World(scene)
   const committed = new Set<string>()
   for (const { step, claims } of rests) {
@@ -536,16 +709,39 @@ async function checkAgainstStates(scene: Scenario): Promise<void> {
   expect(readServers(world), rests.map(({ step }) => step.title).join('\n')).toEqual(outcome)
 }
 
+const listVictories = ({ promotions }: StateEvidence) => promotions.filter(({ role }) => role === 'leader')
+
+const CONTEXT_ORACLES: Readonly<Record<string, StateOracle>> = {
+  [CONTEXT_MESSAGES.nobodyWon]: ({ oldTerm, term, count }, run) =>
+    count === term - oldTerm + 1 && listVictories(run).every((won) => won.term < oldTerm || won.term > term),
+  [CONTEXT_MESSAGES.pausedRival]: ({ server }, run) =>
+    run.listIn('paused').includes(server) &&
+    run.server(server).role === 'leader' &&
+    listVictories(run).some(({ term }) => term > run.server(server).currentTerm),
+  [CONTEXT_MESSAGES.termIsAhead]: ({ servers, term, leader, oldTerm }, run) =>
+    servers.every((id) => run.server(id).currentTerm === term) &&
+    run.leaders.includes(leader) &&
+    run.server(leader).currentTerm === oldTerm &&
+    oldTerm < term,
+  [CONTEXT_MESSAGES.losesHealthyLeader]: ({ server }, run) =>
+    listVictories(run).at(-1)?.id === server && run.hasMajority(server) && !run.leaders.includes(server),
+}
+
+const keepContext = (slide: RunSlide): RunSlide => ({
+  ...slide,
+  claims: slide.claims.filter(({ message }) => Object.values<string>(CONTEXT_MESSAGES).includes(message)),
+})
+
 function checkStateClaims(scene: Scenario, slides: readonly RunSlide[]): void {
   const evidence = new StateEvidence(scene)
-  for (const { step, claims } of slides) {
+  for (const { step, claims } of slides.filter(({ claims }) => claims.length > 0)) {
     while (!hasRunAllEventsBefore(evidence.world, toRunPosition(step)))
       evidence.advanceTo(evidence.world.eventCount + 1)
-    for (const { id, values } of claims.filter((claim) => claim.id !== null))
-      expect(
-        STATE_ORACLES[id as StateClaimId](values as StatedValues, evidence),
-        `${id} in “${step.text}”`,
-      ).toBe(true)
+    for (const { id, message, values } of claims) {
+      const oracle = id === null ? CONTEXT_ORACLES[message] : STATE_ORACLES[id as StateClaimId]
+      if (id === null && oracle === undefined) continue
+      expect(oracle?.(values as StatedValues, evidence), `${id ?? message} in “${step.text}”`).toBe(true)
+    }
   }
 }
 
