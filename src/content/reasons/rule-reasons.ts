@@ -112,7 +112,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'follower.redirect': {
     text: t(
-      'One server has to decide the order of commands, or two could put different ones at the same index. So a follower only names this term’s leader, if it knows of one. That leader may have failed since, and the client then has to try again.',
+      'One server has to decide the order of commands, or two could put different ones at the same index. So a follower only names this term’s leader, if it knows of one. That leader may have failed or been replaced, and the client then tries again.',
     ),
   },
 

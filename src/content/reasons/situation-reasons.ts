@@ -77,7 +77,7 @@ export const SITUATION_REASONS = {
     title: t('The leader brings every log into line with its own.'),
     citation: '§5.3',
     text: t(
-      'A follower that was out of reach may have missed entries, or kept some from an earlier leader. The leader cannot see that log. So it keeps sending whatever the follower has not confirmed, and learns from each reply where they stand.',
+      'A follower that was out of reach may have missed entries, or kept some from an earlier leader. The leader cannot see that log. So it sends what it guesses is missing, which may be just a heartbeat, and the reply shows whether it guessed right.',
     ),
   },
   strayEntries: {
