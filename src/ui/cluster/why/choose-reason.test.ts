@@ -113,6 +113,16 @@ test('each stage of a partition and its repair has its own reason', async () => 
   expect(reasonAt(/is lost/)).toBe('lostWrite')
 })
 
+test('a crash that takes the majority is explained by that, and a later beat by its own rule', () => {
+  const rests = explainRun({
+    ...FRESH_SCENARIO,
+    ...SCRIPTED_RUNS['a commit that no running server knows of'],
+  })
+  const reasonAt = (pattern: RegExp) => rests.find(({ text }) => pattern.test(text))?.reason
+  expect(reasonAt(/have crashed. No leader possible/)).toBe('noMajority')
+  expect(reasonAt(/succeeded. No leader possible/)).toBe('reply')
+})
+
 test('a reason says if its rule is broken, if another is, or if the servers’ rules are unknown', () => {
   const getFrame = (settings: object) =>
     new HeadlessPlayback({ ...FRESH_SCENARIO, ...shortRun({ settings }, ELECT_S1) }).frameAt({

@@ -2,6 +2,7 @@
 // says something more surprising, such as that there are two leaders.
 
 import { findRuleOfBeat } from '#analysis/story/rules.ts'
+import { isFaultTopic } from '#analysis/story/topics.ts'
 import { findDecidingRule } from '#content/algorithm/deciding-rule.ts'
 import type { Claim, ClaimId } from '#content/narration/facts/claim.ts'
 import type { ReasonId, SituationId } from '#content/reasons/reasons.ts'
@@ -32,6 +33,10 @@ const BEAT_TRIGGERS: Triggers<ClaimId> = [
   ['unknownCommit', 'commitIsUnknown', 'doesNotKnowCommit', 'couldNotTellCommit', 'learnedEarlierCommit'],
   ['removedServer', 'wasLeftOut'],
   ['unreliableMessages', 'sendsAgain', 'resentEntries'],
+]
+
+/** The sentences that matter more than the fault that they follow. Other beats carry them only as a reminder. */
+const FAULT_TRIGGERS: Triggers<ClaimId> = [
   ['noMajority', 'noLeaderPossible', 'noMajorityUp', 'everyServerDown'],
 ]
 
@@ -109,11 +114,12 @@ export function chooseReason(
   if (subject === null) return 'replication'
   if (isStatus) return chooseStatusReason(claims)
   const ids = claims.map(({ id }) => id)
-  const { record, stage, neighbors } = subject
+  const { record, stage, neighbors, topic } = subject
+  const triggers = topic && isFaultTopic(topic) ? FAULT_TRIGGERS : BEAT_TRIGGERS
   const facts = neighbors.map(({ fact }) => fact)
   const reason =
     'fact' in record
-      ? (findTriggered<Claim['id']>(BEAT_TRIGGERS, ids) ??
+      ? (findTriggered<Claim['id']>(triggers, ids) ??
         (isLoggedRead(record.fact) ? 'loggedRead' : null) ??
         findRuleOfBeat(stage, record.fact, facts) ??
         findReasonOfFact(record.fact, facts))
