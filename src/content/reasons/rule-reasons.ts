@@ -32,7 +32,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'appendEntries.append': {
     title: t('Store the leader’s entries that your log lacks.'),
     text: t(
-      'Every copy is insurance against losing the leader. But a follower does not count the other copies, and until the entry is committed, another leader could replace it. Applying a command, which means carrying it out, cannot be undone. So the follower waits for the leader’s word.',
+      'Every copy is insurance against losing the leader. But a follower does not count the other copies, and until the entry is committed, another leader could replace it. Applying a command, which means carrying it out, cannot be undone. So applying must wait for the leader’s word.',
     ),
   },
   'appendEntries.commit': {
@@ -99,9 +99,9 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
 
   'follower.resetTimer': {
-    title: t('Reset the election timer on hearing from the leader, or on voting.'),
+    title: t('Reset the election timer on hearing from the current leader, or on granting a vote.'),
     text: t(
-      'Only a candidate counts its votes, so the others learn of a leader by hearing from it. Each message shows that it is still there. If the wait did not start over, a timer would run out and replace a working leader. Voting likewise gives a candidate time.',
+      'Only a candidate counts its votes, so the others learn of a leader by hearing from it. Each message suggests that it is still there. If the wait did not start over, a timer would run out and replace a working leader. Voting likewise gives a candidate time.',
     ),
   },
   'follower.timeout': {
@@ -119,7 +119,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'candidate.start': {
     title: t('Start a new term, vote for yourself and ask the others.'),
     text: t(
-      'Each server has one vote per term, and the old term’s may be spent. A new term gives everyone a new one, and the candidate’s own counts like any other. It must still ask, because another server may be running too, or its log may lack committed entries.',
+      'Each server has one vote per term, and the old term’s may be spent. A new term gives every voter a new one, and the candidate’s own normally counts too. It must still ask, because it may have a rival, or its log may lack committed entries.',
     ),
   },
   'candidate.majority': {
@@ -162,7 +162,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'leader.send': {
     title: t('Send each follower the entries that it may lack.'),
     text: t(
-      'An entry on one server could be lost with it, so the leader makes copies. It needs them on a majority, because any later leader then needs the vote of a server that has one. It asks all followers at once, so that a slow minority delays nothing.',
+      'An entry on one server could be lost with it, so the leader makes copies. It needs a majority to commit: if fewer than half have the entry, the rest could elect a leader without it. It asks all at once, so a slow minority delays nothing.',
     ),
   },
   'leader.success': {

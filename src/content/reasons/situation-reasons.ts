@@ -128,7 +128,7 @@ export const SITUATION_REASONS = {
     title: t('The leader orders all commands.'),
     citation: '§8',
     text: t(
-      'Servers that each accepted writes could put them in different orders, and end up with different data. So the leader alone decides each write’s place in the log. A client need not know who leads: it tries a server, and a follower redirects it.',
+      'Servers that each accepted writes could put them in different orders, and end up with different data. So the leader alone decides each write’s place in the log. A client need not know who leads: it tries a server, and a follower names the leader, if it knows one.',
     ),
   },
   reply: {
