@@ -89,7 +89,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
       [
         /partitioned/,
         /is the leader of term 2/,
-        /S3 cannot commit x←1/,
+        /S3 (cannot commit x←1|appends x←1 but cannot commit it) without a majority/,
         /reach each other again/,
         /S3 learns of term/,
       ].map((title) => expect.stringMatching(title)),

@@ -73,7 +73,6 @@ export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
       {hasControls && <BreakpointToggle id={id} />}
       <div>
         <RuleStatement {...props} />
-        {isExpanded && <p className="algorithm-reason">{getReason(id).text}</p>}
         {brokenBy !== '' && (
           <p className="algorithm-note">{t('Broken by your settings: {settings}', { settings: brokenBy })}</p>
         )}
@@ -87,6 +86,7 @@ export const RuleRow = memo(function RuleRow(props: RuleRowProps) {
             )}
           </p>
         )}
+        {isExpanded && !showsBugs && <p className="algorithm-reason">{getReason(id).text}</p>}
         {showsBugs && <FeatureSlot name="ruleBugs" rule={id} />}
       </div>
     </li>
