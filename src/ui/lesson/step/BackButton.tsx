@@ -1,10 +1,10 @@
-import { CornerUpLeft } from 'lucide-react'
+import { ArrowLeft } from 'lucide-react'
 import { Button } from '../../components/Button.tsx'
 import type { BackAction } from '../../hooks/simulator-back-link.ts'
 
 /** The button above a step that returns to where the user came from. */
 export const BackButton = ({ label, onSelect }: BackAction) => (
   <Button singleClick onClick={onSelect}>
-    <CornerUpLeft aria-hidden="true" /> {label}
+    <ArrowLeft aria-hidden="true" /> {label}
   </Button>
 )
