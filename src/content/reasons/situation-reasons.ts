@@ -112,7 +112,7 @@ export const SITUATION_REASONS = {
     title: t('Progress needs messages that are faster than timeouts.'),
     citation: '§5.6',
     text: t(
-      'A follower can only judge by silence. If heartbeats or votes are often late or lost, timers run out, and new elections interrupt leaders and candidates. That can stop all progress, but it cannot undo a commit.',
+      'A follower has only silence to go by. If heartbeats or votes are often late or lost, timers run out, and new elections interrupt leaders and candidates. That can stop all progress, but it cannot undo a commit.',
     ),
   },
   partialConnectivity: {

@@ -17,7 +17,7 @@ import { listTermStarts } from './seek-bar-layout.ts'
 interface SeekBarState {
   readonly episodes: readonly Episode[]
   readonly termStarts: readonly ServerStatusChange[]
-  /** The schedule of Auto speed. Its times change until their look ahead has arrived, so select them anew each time. */
+  /** The schedule of Auto speed. Its times can change until the worker has simulated further, so do not cache them. */
   readonly schedule: PlaybackSchedule
   /** The playhead, in that schedule's viewing time. */
   readonly viewingMs: number

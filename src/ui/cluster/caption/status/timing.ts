@@ -1,4 +1,4 @@
-// Judges whether the election timeouts suit the network and the disks (§5.6), and finds settings that would.
+// Checks whether the election timeouts suit the network and the disks (§5.6), and finds settings that would.
 // Captions use this to give advice when elections keep repeating. All times are in µs.
 
 import type { Remedy } from '#content/narration/remedies.ts'
