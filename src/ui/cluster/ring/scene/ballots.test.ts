@@ -42,7 +42,7 @@ describe.for(PANES)('where S2 and S4 compete, on a $name', (pane) => {
   }
 
   test('the refusals recede at the rest of the votes', async () => {
-    const rests = stepToRests(await loadReportedRun('refused-but-wins'), 15)
+    const rests = [...stepToRests(await loadReportedRun('refused-but-wins'), 15)]
     const { moment, subject } =
       rests.find((rest) => say(rest.moment).startsWith(CAPTION)) ?? expect.unreachable()
     expectOnlyVotes(moment, { subject, isAtRest: true })
