@@ -4,12 +4,18 @@ import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { crashServer } from '#core/simulation/model/script-builders.ts'
+import { Run } from '#engine/client/run/run.ts'
+import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { addIntervention } from '#services/actions/edit.ts'
 import { Random } from '../../ring/testing/oracle-run.ts'
+import { loadReportedRun } from '../../testing/reported-runs.ts'
 import {
   buildRunScene,
   libraryRun,
   listMoments,
+  listStageNotes,
   type NamedRun,
   PAGE_LOG_WINDOW,
 } from '../testing/logs-runs.ts'
@@ -80,3 +86,17 @@ test.for(['long-absent', 'long-absent-snapshot'].map(libraryRun))(
     expect(unfollowed).toEqual([])
   },
 )
+
+test('a crash in a paused run does not bring back the marks of a finished repair', async () => {
+  const scenario = await loadReportedRun('minority-while-playing')
+  const run = new Run(scenario)
+  run.player.pause()
+  run.start(createDirectPort)
+  await run.player.settled()
+  addIntervention(run, crashServer(1))
+  await run.player.settled()
+  const moment = run.player.getMoment() ?? expect.unreachable()
+  expect(moment.frame.servers[0]?.state).toBe('down')
+  expect(listStageNotes(buildRunScene({ name: '', scenario }, moment))).toEqual([])
+  run.close()
+})

@@ -4,6 +4,7 @@
 
 import type { Repair, RepairEvent } from '#analysis/story/repair-tracker.ts'
 import type { Story } from '#analysis/story/story.ts'
+import { findCategory, isFaultTopic } from '#analysis/story/topics.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isLeaderAppend } from '#core/simulation/model/facts.ts'
 import { ERASED_LIFETIME_MS, findRemoval, isLoss } from './losses.ts'
@@ -80,7 +81,7 @@ function measureOpacity(timing: SceneTiming, stage: EventStage, later: readonly 
   return opacity * opacityByAge * timing.opacityUntilNextCaption(record)
 }
 
-/** Whether a later fact changes what a stage points out, or turns the picture from a finished repair to a command. */
+/** Whether a later fact changes what a stage points out, or turns the picture from a finished repair to a command or a fault. */
 function isOutdatedBy(timing: SceneTiming, { kind, repair, record }: EventStage, later: FactRecord): boolean {
   const { fact } = later
   const { follower } = repair
@@ -88,6 +89,8 @@ function isOutdatedBy(timing: SceneTiming, { kind, repair, record }: EventStage,
   if (fact.kind === 'ChunkReceived' || fact.kind === 'SnapshotInstalled') return fact.server === follower
   const removal = findRemoval(record)
   if (removal === null && fact.kind === 'EntriesAppended') return fact.server === follower
+  const topic = findCategory([later])?.topic
+  if (removal !== null && topic !== undefined && isFaultTopic(topic)) return !timing.isSubject(removal)
   if (!isLeaderAppend(fact) && fact.kind !== 'Committed') return false
   if (removal !== null) return !timing.isSubject(removal)
   return kind === 'copy' && record.fact.kind === 'EntriesAppended' && record.fact.catchUp !== 'partial'
