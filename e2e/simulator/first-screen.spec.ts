@@ -96,7 +96,8 @@ test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} control
   await openApp(page, steady)
   await speedUp(page)
   const button = (name: string) => page.getByRole('button', { name }).first()
-  const crashPlace = await button('Crash the leader').boundingBox()
+  const slot = page.locator('.action-slot').nth(1)
+  const slotPlace = await slot.boundingBox()
   for (const [action, result] of [
     ['Send a command', 'Client C1, 0'],
     ['Crash the leader', 'Restart S3'],
@@ -107,7 +108,7 @@ test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} control
     await quickActions(page).getByRole('button', { name: action }).press('Enter')
     await runClockUntilVisible(page, button(result))
     await expect(quickActions(page).locator(':focus')).toHaveCount(1)
-    expect(await button('Crash the leader').boundingBox()).toEqual(crashPlace)
+    expect(await slot.boundingBox()).toEqual(slotPlace)
     await button('Pause').press('Enter')
     await settled(page)
     // The link only skips the first election. The first screen itself has no shared run to go back to.

@@ -9,9 +9,11 @@ import {
   leaderButton,
   logGrid,
   openPaused,
+  playbackControls,
   press,
   readDisplayedState,
   readShareLink,
+  ringPane,
   runCommand,
   serverButton,
   speedUp,
@@ -48,16 +50,18 @@ test('a split network takes a write on each side, and healing it repairs the min
   expect(await button('Heal the network').boundingBox()).toEqual(place)
   await button('Heal the network').click()
 
-  await runClockUntilVisible(
-    page,
-    actionBar(page).getByRole('button', { name: 'Retry x←1', disabled: false }),
-  )
-  await runClockUntilVisible(page, button('Replay the repair'))
+  const retry = ringPane(page).getByRole('button', { name: 'Retry x←1' })
+  const replay = playbackControls(page).locator('[data-invites-replay]')
+  await runClockUntilVisible(page, replay)
   await expect(leaderButton(page)).toHaveCount(1)
   await expect.poll(() => termsInLogs(page)).toEqual([expect.stringMatching(/^[2-9]$/)])
   expect(await button('Split the network').boundingBox()).toEqual(place)
-  await button('Replay the repair').click()
-  await expect(button('Retry x←1')).toBeDisabled()
+  await replay.click()
+  await expect(replay).toHaveCount(0)
+  await runClockUntilVisible(page, replay)
+  await retry.click()
+  await runClockUntilVisible(page, serverButton(page, 3, 'committed to 2'))
+  await expect(retry).toHaveCount(0)
 })
 
 test('a typed command is committed, and a copied link continues identically in another profile', async ({

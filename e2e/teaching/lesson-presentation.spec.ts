@@ -205,8 +205,8 @@ for (const [language, width] of [
     await openApp(page, `?lang=${language}#/learn/raft-in-45-minutes/18`)
     await press(page, 'p')
     // One server is down already, so splitting the network fills the bar.
-    await page.locator('.quick-actions > .button').nth(1).click()
-    const buttons = page.locator('.quick-actions .button:not([aria-haspopup])')
+    await page.locator('[data-action=split]').click()
+    const buttons = page.locator('.action-slot .button')
     await expect(buttons).toHaveCount(5)
     await press(page, 'Space')
     await expect.poll(() => buttons.evaluateAll(listCrampedLabels)).toEqual([])
@@ -215,10 +215,9 @@ for (const [language, width] of [
 /** Runs in the page. Returns the labels that wrap, or come within four pixels of their button's sides. */
 function listCrampedLabels(buttons: Element[]): (string | null)[] {
   return buttons.flatMap((button) => {
-    const label = new Range()
-    label.selectNodeContents(button)
-    const fits =
-      label.getClientRects().length === 1 && label.getBoundingClientRect().width <= button.clientWidth - 8
+    const { width, height } = button.querySelector('.action-label')?.getBoundingClientRect() ?? new DOMRect()
+    const isOneLine = height < 1.5 * Number.parseFloat(getComputedStyle(button).fontSize)
+    const fits = isOneLine && width > 0 && width <= button.clientWidth - 8
     return fits ? [] : [button.textContent]
   })
 }

@@ -19,8 +19,9 @@ import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { type BarButton, pressBarButton } from '../commands/bar-buttons.ts'
+import { listOneClickButtons } from '../commands/testing/buttons.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
-import { type BarButton, listBarButtons, pressBarButton } from './bar-buttons.ts'
 import {
   addServerToCluster,
   crashAllServers,
@@ -36,13 +37,12 @@ import {
   type QuickAction,
   requestQuickAction,
 } from './quick-actions.ts'
-import { listEpisodes } from './replay.ts'
+import { findRepairToReplay } from './replay.ts'
 import { sendCommand } from './send-command.ts'
 import { changeRunSettings } from './settings.ts'
 import {
   findCommandToRetry,
   findCutOffLeader,
-  findRepairToReplay,
   findServerToRestart,
   findWorkingLeader,
   suggestCommand,
@@ -73,7 +73,7 @@ async function open(changes: Partial<Scenario> = {}) {
     }
   }
   const findButton = (kind: BarButton['kind']) =>
-    listBarButtons(frame(), run.state.getState().scenario).find((button) => button.kind === kind)
+    listOneClickButtons(frame(), run.state.getState().scenario).find((button) => button.kind === kind)
   return {
     run,
     frame,
@@ -124,14 +124,8 @@ async function playStory(session: Session, pausesMs: readonly number[], isMinori
     await next()
   }
   await waitUntil(() => frame().cuts.length === 0)
-  const offered = () =>
-    findRepairToReplay(
-      frame(),
-      run.state.getState().scenario,
-      listEpisodes(run),
-      run.player.schedule.story.beats,
-    )
-  await waitUntil(() => offered() !== 'under way')
+  const offered = () => findRepairToReplay(run, frame())
+  await waitUntil(() => offered() !== null)
   // The replay goes on until the last copy of the minority's write is erased.
   const lostIn = frame().clients[0]?.pending[0]?.lostIn ?? Infinity
   expect(offered()).toMatchObject({ end: { event: expect.toSatisfy((event) => event >= lostIn) } })
@@ -237,14 +231,7 @@ test.each([
     const operations = frame().clients.flatMap(({ pending, done }) => [...pending, ...done])
     expect(operations.find(({ serial }) => serial === 1)?.lostIn).toBeDefined()
     expect(findCommandToRetry(frame())).toEqual(stranded)
-    expect(
-      findRepairToReplay(
-        frame(),
-        run.state.getState().scenario,
-        listEpisodes(run),
-        run.player.schedule.story.beats,
-      ),
-    ).toHaveProperty('end')
+    expect(findRepairToReplay(run, frame())).toHaveProperty('end')
   },
 )
 
@@ -381,14 +368,15 @@ describe('a server that is added during a partition', () => {
 })
 
 test('leaders can be crashed until the majority is gone, and then restarted', async () => {
-  const { frame, press, jump } = await openWithLeader()
+  const { frame, press, jump, findButton } = await openWithLeader()
   const downCounts: number[] = []
-  for (const kind of [...Array(4).fill('crashLeader'), ...Array(3).fill('restart')]) {
+  for (const kind of [...Array(3).fill('crashLeader'), ...Array(3).fill('restart')]) {
     await press(kind)
     await jump(1000)
     downCounts.push(frame().servers.filter(({ state }) => state === 'down').length)
+    expect(findButton('crashLeader') === undefined).toBe(downCounts.at(-1) === 3)
   }
-  expect(downCounts).toEqual([1, 2, 3, 3, 2, 1, 0])
+  expect(downCounts).toEqual([1, 2, 3, 2, 1, 0])
 })
 
 describe('while paused', () => {

@@ -36,12 +36,10 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   send: { mustWait: mustCommandWait, perform: sendNewCommand },
   // Like `send`, but waits for a working leader. Until the majority has one, a follower would redirect the client to
   // the old leader on the other side of the partition.
-  sendToMajority: {
-    mustWait: (frame) => findWorkingLeader(frame) === null && canElectLeader(frame),
-    perform: sendNewCommand,
-  },
+  sendToMajority: { mustWait: isAwaitingWorkingLeader, perform: sendNewCommand },
+  // Waits like `sendToMajority`, because a leader that is cut off would leave the command unanswered again.
   retry: {
-    mustWait: mustCommandWait,
+    mustWait: (frame, earlier) => mustCommandWait(frame, earlier) || isAwaitingWorkingLeader(frame),
     perform(run, frame) {
       const command = findCommandToRetry(frame)
       if (command !== null) sendCommand(run, chooseRecipient(frame), command)
@@ -207,6 +205,10 @@ export const canElectLeader = (frame: Frame): boolean =>
 
 function isAwaitingLeader(frame: Frame): boolean {
   return currentLeader(frame.servers) === null && canElectLeader(frame)
+}
+
+function isAwaitingWorkingLeader(frame: Frame): boolean {
+  return findWorkingLeader(frame) === null && canElectLeader(frame)
 }
 
 /** Whether a write of the user's is on its way to a server, or is with a leader that can commit it. */

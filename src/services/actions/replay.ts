@@ -5,11 +5,13 @@ import type { Episode } from '#analysis/episodes/episode.ts'
 import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { compareCursors } from '#analysis/story/cursor.ts'
+import { HORIZON_EVENTS } from '#analysis/story/look-ahead.ts'
 import type { Story } from '#analysis/story/story.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPlayingOn, pausePlayback, seekToViewingTime } from './playback.ts'
 
 /** A replay starts this long before its episode, so that the viewer can get oriented. */
@@ -44,6 +46,24 @@ export function listEpisodes({ player, records }: Run): readonly Episode[] {
   const episodes = findEpisodes(story, records.messages, beats)
   episodesByStory.set(story, { last, episodes })
   return episodes
+}
+
+/**
+ * Returns the latest log repair that playback has shown by `frame`. It is `null` if there is none, and while a repair
+ * is under way.
+ */
+export function findRepairToReplay(run: Run, frame: Frame): Pick<Episode, 'start' | 'end'> | null {
+  const hasHappened = ({ event }: Episode['start']) => event < frame.eventCount
+  const repair = listEpisodes(run).findLast(({ kind, start }) => kind === 'repair' && hasHappened(start))
+  if (repair === undefined) return null
+  // An episode has only the repairs that have begun, but the story knows what is coming.
+  const isComing = (beat: Beat) =>
+    beat.position.eventCount > frame.eventCount && beat.event < frame.eventCount + HORIZON_EVENTS
+  if (run.player.schedule.story.beats.some((beat) => beat.topic === 'erasure' && isComing(beat))) return null
+  const { start, end, isComplete } = repair
+  // A repair that has been cut short never completes. A working leader would have gone on within an election timeout.
+  const isOver = isComplete || frame.lastEventAt > end.at + frame.settings.electionTimeoutMax
+  return isOver && hasHappened(end) ? { start, end } : null
 }
 
 /**

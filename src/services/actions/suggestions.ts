@@ -1,10 +1,8 @@
 // What the one-click actions suggest in a given frame: which command to send and to whom, which servers to cut off,
-// which server to restart, which command to retry, and which log repair to replay.
+// which server to restart, and which command to retry.
 //
 // A command that is "sent once" is one that the client does not resend by itself.
 
-import { dequal } from 'dequal'
-import type { Episode } from '#analysis/episodes/episode.ts'
 import { isWriteStranded, listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
   type ClusterSummary,
@@ -14,8 +12,6 @@ import {
   currentLeader,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import type { Beat } from '#analysis/story/beat.ts'
-import { HORIZON_EVENTS } from '#analysis/story/look-ahead.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
@@ -111,40 +107,6 @@ export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[]
   return minority.sort((a, b) => a - b)
 }
 
-/** A stretch of a run. Each end has a time `at` and the index of an `event`. */
-type Span = Pick<Episode, 'start' | 'end'>
-
-/**
- * After the network heals, the leader repairs the followers' logs, and the user can replay that.
- * @returns The span to replay, or `'under way'` if playback has not shown the end of the repairs yet. `null` if
- * there is no such repair, or if the user has intervened again after it.
- */
-export function findRepairToReplay(
-  frame: Frame,
-  { script }: Scenario,
-  episodes: readonly Episode[],
-  beats: readonly Beat[],
-): Span | 'under way' | null {
-  const done = script.slice(0, frame.interventionCount)
-  const heal = done.findLast(({ act }) => act.kind === 'Heal')
-  if (heal === undefined || frame.cuts.length > 0) return null
-  // An episode has only the repairs that have begun, but the story knows what is coming.
-  const isComing = (beat: Beat) =>
-    beat.position.eventCount > frame.eventCount && beat.event < frame.eventCount + HORIZON_EVENTS
-  if (beats.some((beat) => beat.topic === 'erasure' && isComing(beat))) return 'under way'
-
-  const lastInterventionAt = done.at(-1)?.at ?? heal.at
-  const recentRepairs = episodes.filter(({ kind, end }) => kind === 'repair' && end.at >= lastInterventionAt)
-  const repair = recentRepairs.findLast(({ start }) => hasHappened(start, frame))
-  if (repair === undefined) return null
-  const { start, end, isComplete } = repair
-  // A repair that has been cut short never completes. A working leader would have gone on within an election timeout.
-  const isOver = isComplete || frame.lastEventAt > end.at + frame.settings.electionTimeoutMax
-  return isOver && hasHappened(end, frame) ? { start, end } : 'under way'
-}
-
-const hasHappened = ({ event }: { readonly event: number }, frame: Frame): boolean => event < frame.eventCount
-
 /** Whether no server has a command's entry, and it can no longer be committed. */
 const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined
 
@@ -168,38 +130,6 @@ export function findServerToRestart(
 export function findCommandToRetry(frame: Frame): KeyValueCommand | null {
   const offered = listUnansweredCommands(frame.clients).find((operation) => needsRetry(operation, frame))
   return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
-}
-
-/**
- * Returns the command that the UI offers to retry right now, or `null`. With two leaders or a cut-off leader, it
- * offers none, because it is unclear where the command should go.
- */
-export const findOfferedRetry = (frame: Frame): KeyValueCommand | null =>
-  runningLeaders(frame.servers).length > 1 || findCutOffLeader(frame) !== null
-    ? null
-    : findCommandToRetry(frame)
-
-/**
- * Returns the command for which the action bar shows a Retry button, or `null`. The button can appear before
- * `findOfferedRetry` allows the retry.
- *
- * The command is the oldest unanswered write that was sent once and then interrupted, for example by a crash.
- * A write that is waiting at a leader that can commit it does not count.
- */
-export function findInterruptedCommand(frame: Frame, { script }: Scenario): KeyValueCommand | null {
-  if (findCutOffLeader(frame) !== null) return null
-  const done = script.slice(0, frame.interventionCount)
-  // Any intervention interrupts a write, except another command or a `Deliver`, which makes a message arrive at
-  // once. Sending a command while paused adds a `Deliver` for the request.
-  const interruptionIndex = done.findLastIndex(({ act }) => act.kind !== 'Command' && act.kind !== 'Deliver')
-  const leader = findWorkingLeader(frame)
-  const interrupted = listUnansweredCommands(frame.clients).find(({ once, command, state, server }) => {
-    const isWaitingAtLeader = state === 'waiting' && server === leader
-    if (!once || isWaitingAtLeader) return false
-    const sendIndex = done.findLastIndex(({ act }) => act.kind === 'Command' && dequal(act.command, command))
-    return sendIndex < interruptionIndex
-  })
-  return interrupted !== undefined && isKeyValueCommand(interrupted.command) ? interrupted.command : null
 }
 
 /** Whether a command's entry is known to be lost, or the command was sent once and no reply is coming. */

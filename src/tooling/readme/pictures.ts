@@ -116,7 +116,7 @@ async function saveAnimation(path: string): Promise<void> {
   await film.moveTo({ x: 0.8 * FILM_SIZE.width, y: 0.6 * FILM_SIZE.height }, 300)
   await film.waitFor(caption(/deletes/), 5)
   await film.wait(400)
-  await film.waitFor(page.getByRole('button', { name: 'Replay the repair', disabled: false }), 4)
+  await film.waitFor(page.locator('[data-invites-replay]'), 4)
   await film.wait(1500)
   await writeFile(path, await film.encodeGif(FILM_SIZE))
   await page.close()

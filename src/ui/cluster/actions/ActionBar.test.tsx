@@ -55,7 +55,7 @@ test.each<[string, number, Partial<Scenario>, string[]]>([
     'a crash',
     300,
     { script: [scriptItemAtMs(300, crashServer(3))] },
-    ['Send a command', 'Restart S3', 'Crash the leader', 'Split the network'],
+    ['Send a command', 'Crash the leader', 'Restart S3', 'Split the network'],
   ],
   [
     'a leader that is cut off',
@@ -63,10 +63,17 @@ test.each<[string, number, Partial<Scenario>, string[]]>([
     { script: isolateS3 },
     ['Send to S3', 'Send to majority', 'Crash the leader', 'Heal the network'],
   ],
+  [
+    'the loss of the majority',
+    310,
+    { script: [1, 2, 3].map((id) => scriptItemAtMs(300 + id, crashServer(id))) },
+    ['Send a command', 'Crash a server…', 'Restart', 'Split the network'],
+  ],
   ['a single server', 400, { servers: 1 }, ['Send a command', 'Crash the leader']],
 ])('offers what fits %s', async (_, ms, changes, expected) => {
   await renderAt(ms, changes)
-  expect(enabledLabels()).toEqual([...expected, 'More'])
+  expect(labels()).toEqual([...expected, 'More'])
+  expect(enabledLabels()).toEqual(labels())
 })
 
 test('healing the wall leaves a cut within a side', async () => {
@@ -117,13 +124,6 @@ test('another click adds a waiting command, and cancels any other action unless 
   expect(labels()).toContain('3 queued')
 })
 
-test('a write that a deposed leader still holds can be retried', async () => {
-  const command = { kind: 'Put', key: 'x', value: '1' } as const
-  const write = scriptItemAtMs(310, { kind: 'Command', server: serverId(3), command, once: true })
-  await renderAt(1200, { script: [...isolateS3, write, scriptItemAtMs(1000, { kind: 'Heal' })] })
-  expect(labels()[1]).toBe('Retry x←1')
-})
-
 const writeAt = (ms: number) =>
   scriptItemAtMs(ms, {
     kind: 'Command',
@@ -132,52 +132,30 @@ const writeAt = (ms: number) =>
     once: true,
   })
 
-test('waiting for a reply does not put Retry where Send was', { tags: 'slow' }, async () => {
-  const crashes = [1, 2, 4].map((id) => scriptItemAtMs(300 + id, crashServer(id)))
-  const { run, click } = await renderAt(3000, { script: [...crashes, writeAt(310)] })
-  expect(labels().slice(0, 2)).toEqual(['Send a command', 'Restart'])
-  await click('More actions')
+async function openMoreMenu() {
+  await userEvent.click(screen.getByRole('button', { name: 'More actions' }))
   await act(() => vi.dynamicImportSettled())
+}
+
+test.for([
+  ['a leader without a majority', [1, 2, 4].map((id) => scriptItemAtMs(300 + id, crashServer(id))), []],
+  ['a deposed leader', isolateS3, [scriptItemAtMs(1000, { kind: 'Heal' })]],
+] as const)('More retries a write that %s holds', { tags: 'slow' }, async ([, before, after]) => {
+  const { run } = await renderAt(3000, { script: [...before, writeAt(310), ...after] })
+  expect(labels()).not.toContain('Retry x←1')
+  await openMoreMenu()
   await userEvent.click(await screen.findByRole('menuitem', { name: 'Retry x←1' }))
-  expect(run.state.getState().scenario.script[4]?.act).toEqual(writeAt(0).act)
-})
-
-test('Retry has its place from the crash on, before it can be used', async () => {
-  const { seekTo } = await renderAt(311, { script: [writeAt(310), scriptItemAtMs(311, crashServer(3))] })
-  const before = labels()
-  expect(enabledLabels()).not.toContain('Retry x←1')
-  await seekTo(3000)
-  await waitFor(() => expect(enabledLabels()).toContain('Retry x←1'))
-  expect(labels()).toEqual(before)
-})
-
-test('Retry gets no button if the leader is going to answer', async () => {
-  await renderAt(311, { script: [writeAt(310), scriptItemAtMs(311, crashServer(1))] })
-  expect(labels()).not.toContain('Retry x←1')
-})
-
-test('Retry gets no button while the leader is cut off', async () => {
-  await renderAt(311, { script: [writeAt(310), scriptItemAtMs(311, isolateServer(3))] })
-  expect(labels()).not.toContain('Retry x←1')
-})
-
-test('Retry leaves a gap if the reply comes after all', { tags: 'slow' }, async () => {
-  const settings = { ...FRESH_SCENARIO.settings, latencyMin: millis(10), latencyMax: millis(10) }
-  // The reply is on its way from 340 to 350 ms.
-  const script = [writeAt(310), scriptItemAtMs(345, crashServer(3))]
-  const { seekTo } = await renderAt(345, { settings, script })
-  expect(labels()).toContain('Retry x←1')
-  await seekTo(400)
-  await waitFor(() => expect(labels()).not.toContain('Retry x←1'))
-  expect(screen.getByText('Retry x←1')).toBeDefined()
+  const commands = run.state.getState().scenario.script.filter(({ act }) => act.kind === 'Command')
+  expect(commands.map(({ act }) => act)).toMatchObject([
+    writeAt(0).act,
+    { command: { key: 'x', value: '1' } },
+  ])
 })
 
 describe('between interventions, every action stays in its place', () => {
-  /** The second of two Send buttons is the majority's, whether or not it names a leader. */
+  /** A label can change, as when "Send to majority" comes to name a leader. */
   const listActions = () =>
-    [...document.querySelectorAll('button')].map(({ textContent }, i) =>
-      i === 1 ? textContent.replace(/^Send to .*/, 'Send to majority') : textContent,
-    )
+    [...document.querySelectorAll('button')].map((button) => button.getAttribute('data-action'))
 
   /** Presses buttons, and watches the bar for some milliseconds after each. A number picks any enabled button. */
   async function watch(presses: readonly (readonly [string | number, number])[], changes: Partial<Scenario>) {
@@ -188,7 +166,7 @@ describe('between interventions, every action stays in its place', () => {
       await act(() => vi.advanceTimersByTimeAsync(200))
     }
     for (const [choice, durationMs] of presses) {
-      const choices = enabledLabels().filter((label) => !/More|Replay/.test(label))
+      const choices = enabledLabels().filter((label) => !/More|Crash a server/.test(label))
       await click(typeof choice === 'string' ? choice : (choices[choice % choices.length] ?? ''))
       await pass(0)
       while (hasWaitingActions()) await pass(50)
@@ -206,27 +184,19 @@ describe('between interventions, every action stays in its place', () => {
   const SPLIT = ['Split the network', 0] as const
   const HEAL = ['Heal the network', 1000] as const
 
-  test('after a write on both sides, the bar offers the replay and another split', {
-    tags: 'slow',
-  }, async () => {
-    await watch([SPLIT, ['Send to S3', 0], ['Send to majority', 100], HEAL], {})
-    expect(enabledLabels()).toEqual([
-      'Send a command',
-      'Replay the repair',
-      'Retry x←1',
-      'Crash the leader',
-      'Split the network',
-      'More',
-    ])
-  })
-
-  test('a repair that a later command causes is replayed from the menu', { tags: 'slow' }, async () => {
-    await watch([SPLIT, ['Send to S3', 1000], HEAL, ['Send a command', 1000]], {})
-    expect(labels()).not.toContain('Replay the repair')
-    await userEvent.click(screen.getByRole('button', { name: 'More actions' }))
-    await act(() => vi.dynamicImportSettled())
-    expect(await screen.findByRole('menuitem', { name: 'Replay the repair' })).toBeDefined()
-  })
+  test.for([
+    ['healing', [SPLIT, ['Send to S3', 0], ['Send to majority', 100], HEAL]],
+    ['a later command', [SPLIT, ['Send to S3', 1000], HEAL, ['Send a command', 1000]]],
+  ] as const)(
+    'after a repair that %s causes, the bar is as at first',
+    { tags: 'slow' },
+    async ([, presses]) => {
+      await watch(presses, {})
+      expect(labels()).toEqual(['Send a command', 'Crash the leader', 'Split the network', 'More'])
+      await openMoreMenu()
+      expect(await screen.findByRole('menuitem', { name: 'Replay the repair' })).toBeDefined()
+    },
+  )
 
   test('if the leader that is cut off steps down', { tags: 'slow' }, () =>
     watch([['Split the network', 2000], HEAL], {
@@ -260,15 +230,6 @@ test('a message’s actions keep their place when it arrives', async () => {
   expect(labels()[0]).toBe('Drop')
 })
 
-test('Restart keeps its place and the focus until the next action', { tags: 'slow' }, async () => {
-  const { click } = await renderAt(300, { script: [scriptItemAtMs(300, crashServer(1))] })
-  await click('Restart S1')
-  await waitFor(() => expect(enabledLabels()).not.toContain('Restart S1'))
-  expect(document.activeElement?.textContent).toBe('Restart S1')
-  await click('Send a command')
-  await waitFor(() => expect(labels()).not.toContain('Restart S1'))
-})
-
 test('Restart offers every crashed server, and keeps the focus', { tags: 'slow' }, async () => {
   const { click, seekTo, lastAct } = await renderAt(310, {
     script: [1, 2].map((id) => scriptItemAtMs(300 + id, crashServer(id))),
@@ -298,7 +259,8 @@ test('Drop others leaves one message of a broadcast, as one edit', { tags: 'slow
 test('nothing can be done to a run that has ended', async () => {
   const { run } = await renderAt(300)
   act(() => fakeRunState(run, { frame: { ...run.state.getState().frame, end: {} } as Frame }))
-  await waitFor(() => expect(enabledLabels()).toEqual(['More']))
+  await waitFor(() => expect(labels()).toEqual(['More']))
+  expect(screen.getByText('The run has ended.')).toBeDefined()
 })
 
 test('a selected server’s actions take the place of the others until it is deselected', async () => {
@@ -309,4 +271,11 @@ test('a selected server’s actions take the place of the others until it is des
   expect(lastAct()).toEqual({ kind: 'Crash', server: 2 })
   await click('Deselect')
   await waitFor(() => expect(labels()).toContain('Restart S2'))
+})
+
+test('the network can be healed while a server is selected', async () => {
+  const { run, click, lastAct } = await renderAt(300, { script: isolateS3 })
+  act(() => selectServer(run, 2))
+  await click('Heal the network')
+  expect(lastAct()).toEqual({ kind: 'Heal' })
 })

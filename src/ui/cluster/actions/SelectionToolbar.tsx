@@ -3,6 +3,7 @@
 
 import { Info, X } from 'lucide-react'
 import type { ReactNode } from 'react'
+import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
@@ -16,7 +17,7 @@ import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { showSelectionDetails } from '../panels/show-panel.ts'
-import { formatFlight, formatLinkName } from '../selectors/target-names.ts'
+import { formatLinkName, formatRoute } from '../selectors/target-names.ts'
 import { MessageActions } from './MessageActions.tsx'
 import { listFeatureMessageActions, listLinkActions } from './target-actions.ts'
 import './action-bar.css'
@@ -26,17 +27,23 @@ interface Props {
   readonly label: string
   /** The name of the selected object, shown before the buttons. */
   readonly title?: string
+  /** A second line below the title. */
+  readonly subtitle?: string
   /** Whether to offer a button that opens the selection in the side panel. */
   readonly hasDetails?: boolean
   readonly children: ReactNode
 }
 
 /** Lays out a toolbar: the title, the action buttons (`children`), an optional Details button, and Deselect. */
-export function SelectionToolbar({ label, title, hasDetails = false, children }: Props) {
+export function SelectionToolbar({ label, title, subtitle, hasDetails = false, children }: Props) {
   const run = useRun()
   return (
     <div className="action-row selection-toolbar" role="toolbar" aria-label={label}>
-      {title !== undefined && <b>{title}</b>}
+      {title !== undefined && (
+        <b>
+          {title} {subtitle !== undefined && <small>{subtitle}</small>}
+        </b>
+      )}
       {children}
       {hasDetails && (
         <Button
@@ -57,6 +64,13 @@ export function SelectionToolbar({ label, title, hasDetails = false, children }:
   )
 }
 
+/** Returns the names of a message's toolbar: the message's kind, above its sender and recipient. */
+export const nameMessageToolbar = (flight: InFlightMessage) => ({
+  label: t('Message'),
+  title: formatMessageTitle(flight.message.kind),
+  subtitle: formatRoute(flight),
+})
+
 /**
  * Buttons that act on an in-flight message. Optional features add actions of their own. A feature's action that has an
  * icon belongs in the side panel, so it appears here, as an icon button, only if `hasDetails` is false.
@@ -66,7 +80,7 @@ export function MessageToolbar({ flight, hasDetails }: { flight: InFlightMessage
   const frame = useThrottledRunState((state) => state.frame)
   const featureActions = frame === null ? [] : listFeatureMessageActions(run, frame, flight)
   return (
-    <SelectionToolbar label={t('Message')} title={formatFlight(flight)} hasDetails={hasDetails}>
+    <SelectionToolbar {...nameMessageToolbar(flight)} hasDetails={hasDetails}>
       <MessageActions message={flight.id} />
       {featureActions
         .filter(({ Icon }) => Icon === undefined || !hasDetails)

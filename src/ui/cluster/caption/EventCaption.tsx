@@ -3,13 +3,16 @@
 
 import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
+import { addInterventions, canEditRun } from '#services/actions/edit.ts'
+import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
+import { buttonProps } from '../../components/button-props.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { estimateTextWidthEm } from '../../components/text-width.ts'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import type { CaptionText } from './caption-text.ts'
+import type { Advice, CaptionText } from './caption-text.ts'
 import { chooseOpening, formatOpening } from './opening.ts'
 import type { CaptionLessonId } from './status/problem.ts'
 import { useCaption } from './use-caption.ts'
@@ -72,7 +75,7 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
       data-long={estimateTextWidthEm(headline + detail, LETTER_WIDTH_EM) > LONG_CAPTION_EM}
     >
       <p>
-        {hasHeadline && <b>{headline}</b>} <span>{detail}</span>
+        {hasHeadline && <b>{headline}</b>} <Detail text={detail} advice={text.advice} />
         {text.lesson !== undefined && invitesAction && (
           <>
             {' '}
@@ -92,6 +95,27 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
         </p>
       )}
     </div>
+  )
+}
+
+/** The sentences after the headline. A click on the one that gives advice follows it, whatever the action bar shows. */
+function Detail({ text, advice }: { readonly text: string; readonly advice: Advice | undefined }) {
+  const run = useRun()
+  if (advice === undefined || !canEditRun(run)) return <span>{text}</span>
+  const follow = () => {
+    if (advice.needsCommand) requestQuickAction(run, 'send')
+    addInterventions(run, advice.interventions)
+  }
+  const [before, after] = text.split(advice.sentence)
+  return (
+    <span>
+      {before}
+      {/* A `button` element could not wrap with the text around it. */}
+      <span className="caption-advice" {...buttonProps(follow)}>
+        {advice.sentence}
+      </span>
+      {after}
+    </span>
   )
 }
 

@@ -1,7 +1,8 @@
 import { act } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { renderControls, wait } from '#app/testing/render-controls.tsx'
-import { crash, ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import { click, listInterventions, renderControls, wait } from '#app/testing/render-controls.tsx'
+import { crash, ELECT_S1, put, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import { selectServer } from '#services/selection/selection.ts'
 import { LogMatrix } from '../logs/LogMatrix.tsx'
 import { EventCaption } from './EventCaption.tsx'
 import { loadCaptionSentences } from './use-caption.ts'
@@ -39,3 +40,11 @@ test.for([
     expect(document.body.textContent).toContain(advice)
   },
 )
+
+test('a click on advice follows it, whatever is selected', async () => {
+  await loadCaptionSentences()
+  const run = await renderControls(<EventCaption />, 2001, shortRun({}, ELECT_S1, [50, crash(2), crash(3)]))
+  act(() => selectServer(run, 1))
+  await click('Restart a server to restore the majority.')
+  expect(listInterventions(run).slice(-2)).toEqual([crash(3), restart(2)])
+})

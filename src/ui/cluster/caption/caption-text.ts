@@ -17,8 +17,10 @@ import { t } from '#core/i18n/translate.ts'
 import { isElectionStage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { type RunCapabilities, SIMULATION } from '#engine/client/run/capabilities.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { describeStuckWrite } from './beats/commands.ts'
 import { describeBeat } from './beats/describe-beat.ts'
 import { describeWholeEvents } from './beats/whole-events.ts'
@@ -28,6 +30,7 @@ import {
   describeRepeatedElections,
   isAdvice,
 } from './status/cluster-status.ts'
+import { listAdvisedInterventions } from './status/remedies.ts'
 import type { CaptionSubject, DisplayedEvent } from './subject/caption-subject.ts'
 
 /** A translated caption. */
@@ -36,12 +39,22 @@ export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
   readonly headline: string
   /** What else happened with the headline's event, or a sentence that elaborates on it. May be empty. */
   readonly detail: string
+  /** The sentence of `detail` that advises an action, if there is one. */
+  readonly advice?: Advice
   /** Set for an idle cluster, whose `detail` is empty: what is going on and what to try, for the main view. */
   readonly idleDetail?: string
   /** The technical line: the event's time and its description in Raft terminology. */
   readonly event: string
   /** The relevant section of the Raft paper or thesis, such as `§5.2`, if any. */
   readonly rule: string | null
+}
+
+/** A sentence that asks the user to act, and what following it takes. */
+export interface Advice {
+  readonly sentence: string
+  readonly interventions: readonly Intervention[]
+  /** Whether a new command must be sent first. */
+  readonly needsCommand: boolean
 }
 
 /** The caption of one moment, before it is translated. */
@@ -97,13 +110,21 @@ export function buildCaptionText(
   const { record } = subject
   const sentence = 'fact' in record ? describeFact(record.fact) : describeRoutineEvent(record).sentence
   const detail = joinSentences(...details)
+  const advice = caption.isIdle ? undefined : claims.slice(1).find(isAdvice)
   return {
     ...caption,
     headline,
     ...(caption.isIdle ? { detail: '', idleDetail: detail } : { detail }),
     ...formatTechnicalLine(record.at, sentence),
+    ...(advice && { advice: describeAdvice(advice, moment.frame) }),
   }
 }
+
+const describeAdvice = (claim: Claim, frame: Frame): Advice => ({
+  sentence: formatClaim(claim),
+  interventions: listAdvisedInterventions(claim, frame),
+  needsCommand: claim.id === 'bringBackAndSend',
+})
 
 /**
  * Returns the sentences about a subject, as they are true at a moment of playback. While elections keep

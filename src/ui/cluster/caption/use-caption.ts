@@ -1,8 +1,8 @@
 // Keeps the caption below the ring up to date with playback, in one store per run. The code for the wording is
 // downloaded separately.
 
+import { dequal } from 'dequal'
 import { useStore } from 'zustand'
-import { shallow } from 'zustand/shallow'
 import type { Stage } from '#core/scenario/stages.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
@@ -62,7 +62,7 @@ export const getCaptionStore = memoizePerRun((run) => {
         ? wordingModule.buildCaptionText(subject, moment, getRunSource(run, subject))
         : null
     const before = caption.getState()
-    const isSame = record === before.record && firstEvent === before.firstEvent && shallow(text, before.text)
+    const isSame = record === before.record && firstEvent === before.firstEvent && dequal(text, before.text)
     if (!isSame || before.isLoading) caption.setState({ record, firstEvent, stage, text, isLoading: false })
   }
   if (wordingModule === undefined) void loadCaptionSentences().then(update)

@@ -70,6 +70,7 @@ export const EpisodeMarks = memo(function EpisodeMarks({ episodes, spanMs, width
           key={i}
           mark={mark}
           isCurrent={i === latestIndex && isInLatest}
+          isLatest={i === latestIndex}
           isTabStop={i === tabStop}
           isOnRight={mark.left > width / 2}
           onFocus={() => setFocusedIndex(i)}

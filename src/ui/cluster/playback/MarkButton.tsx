@@ -3,6 +3,7 @@ import {
   ChevronsRight,
   Crown,
   type LucideIcon,
+  RotateCcw,
   SendHorizontal,
   Users,
   Vote,
@@ -11,12 +12,20 @@ import {
 } from 'lucide-react'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { describeEpisode, formatEpisodeLabel } from '#content/narration/episodes.ts'
+import { t } from '#core/i18n/translate.ts'
+import { findRepairToReplay } from '#services/actions/replay.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import type { EpisodeMark } from './seek-bar-layout.ts'
 import './seek-bar.css'
+
+/** A wider mark has space for a few words. */
+const WIDE_MARK_PX = 180
 
 interface MarkButtonProps {
   readonly mark: EpisodeMark
   readonly isCurrent: boolean
+  /** Whether it is the last mark that playback has entered. */
+  readonly isLatest: boolean
   readonly isTabStop: boolean
   /** Whether the mark is in the right half of the bar, where its tooltip extends to the left. */
   readonly isOnRight: boolean
@@ -24,10 +33,17 @@ interface MarkButtonProps {
   readonly onClick: () => void
 }
 
-/** The button that replays the episodes of one mark on the seek bar. */
-export function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onClick }: MarkButtonProps) {
+/** The button that replays the episodes of one mark on the seek bar. A repair that has just ended invites that. */
+export function MarkButton(props: MarkButtonProps) {
+  const { mark, isCurrent, isLatest, isTabStop, isOnRight, onFocus, onClick } = props
   const { episode, count, left, right } = mark
-  const Icon = chooseIcon(mark)
+  const run = useRun()
+  const invitesReplay = useThrottledRunState(
+    ({ frame }) =>
+      isLatest && episode.kind === 'repair' && frame !== null && findRepairToReplay(run, frame) !== null,
+  )
+  const Icon = invitesReplay ? RotateCcw : chooseIcon(mark)
+  const invitation = right - left > WIDE_MARK_PX ? t('Replay the repair') : t('Replay')
   const otherCount = count - 1
   const name = describeEpisode(episode, otherCount)
   return (
@@ -38,6 +54,7 @@ export function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onC
       tabIndex={isTabStop ? 0 : -1}
       aria-label={name}
       aria-current={isCurrent}
+      data-invites-replay={invitesReplay || undefined}
       data-on-right={isOnRight}
       onFocus={onFocus}
       // A click leaves the focus alone, so that the arrow keys go on stepping through the run.
@@ -46,7 +63,7 @@ export function MarkButton({ mark, isCurrent, isTabStop, isOnRight, onFocus, onC
     >
       <span className="episode-mark-label">
         <Icon aria-hidden="true" />
-        <span>{formatEpisodeLabel(episode, otherCount)}</span>
+        <span>{invitesReplay ? invitation : formatEpisodeLabel(episode, otherCount)}</span>
       </span>
       <span className="seek-bar-tooltip" aria-hidden="true">
         {name}

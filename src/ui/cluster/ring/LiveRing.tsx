@@ -4,6 +4,7 @@ import { useShallow } from 'zustand/react/shallow'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
+import { findCommandToRetry } from '#services/actions/suggestions.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import {
@@ -22,15 +23,18 @@ import { reducedMotionQuery } from '../../hooks/browser.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
+import { formatLabels } from '../actions/button-labels.ts'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
+import { getDrawnSidesStore } from '../scene/drawn-sides.ts'
 import { NO_SUBJECT, type PictureSubject } from '../scene/subject.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useIsAtRest, usePointedSubject, useSubject } from '../scene/use-subject.ts'
 import { LinkHighlight, MessageOutlines } from './drawing/Highlights.tsx'
 import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
 import type { RingPreview, RingPreviewStore } from './drawing/ring-preview.ts'
+import { RetryButton } from './RetryButton.tsx'
 import { buildRingScene, type RingOptions } from './scene/ring-scene.ts'
-import type { RingScene } from './scene/shapes.ts'
+import { areServersMoving, type RingScene } from './scene/shapes.ts'
 import { useGlidingSides } from './use-gliding-sides.ts'
 import './drawing/highlights.css'
 
@@ -49,6 +53,8 @@ interface Props {
   readonly preview: RingPreviewStore
   readonly options: RingOptions
   readonly isLesson: boolean
+  /** Whether the user can act freely on the cluster. The client then offers to retry an unanswered command. */
+  readonly isEditable: boolean
   readonly sideBySide: SideBySideRingOptions | null
   /** The link that a click would select. */
   readonly hoveredLink: RunState['selectedLink']
@@ -57,7 +63,8 @@ interface Props {
 }
 
 /** Draws the current run's ring in every animation frame, with its selection and highlights. */
-export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef, preview }: Props) {
+export function LiveRing(props: Props) {
+  const { options, isLesson, isEditable, sideBySide, hoveredLink, sceneRef, preview } = props
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
   const playbackSubject = useSubject()
@@ -77,6 +84,12 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef,
   const reducedMotion = useMemo(reducedMotionQuery, []).matches
   // In a "decide" question, the learner plays one server, which then counts as selected.
   const learnersServer = question?.kind === 'decide' ? question.server : null
+  // Retry, like the label of a side that has a majority, could give away the answer to an open question.
+  const hidesHints = isAnswerWithheld(lessonState)
+  const command = useRunState(
+    useShallow(({ frame }) => (isEditable && frame?.end === null ? findCommandToRetry(frame) : null)),
+  )
+  const retry = command === null || hidesHints ? null : ({ kind: 'retry', command } as const)
   const sceneOptions: RingOptions = {
     ...options,
     subject: {
@@ -87,8 +100,8 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef,
     isAtRest,
     isScriptedTimeout: (record) => isScriptedTimeout(lessonState, record),
     showsClient: question?.kind === 'goal' && question.buttons.some(({ kind }) => kind === 'Command'),
-    // Saying which side of a partition has a majority could give away the answer to an open question.
-    hidesMajority: isAnswerWithheld(lessonState),
+    hidesMajority: hidesHints,
+    clientButton: retry ? formatLabels(retry) : undefined,
     reducedMotion,
     selected: selectedServers[0] ?? learnersServer,
   }
@@ -108,15 +121,21 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef,
       </>
     )
     return (
-      <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
-        <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
-        <MessageOutlines messages={scene.messages} names={selectedMessages} className="message-selected" />
-        {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
-        {sideBySide?.marks(scene)}
-        <g pointerEvents="none" fontSize={layout.fontSize}>
-          {marks.overlay}
-        </g>
-      </RingDrawing>
+      <>
+        {' '}
+        <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
+          <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
+          <MessageOutlines messages={scene.messages} names={selectedMessages} className="message-selected" />
+          {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
+          {sideBySide?.marks(scene)}
+          <g pointerEvents="none" fontSize={layout.fontSize}>
+            {marks.overlay}
+          </g>
+        </RingDrawing>
+        {retry && scene.clientButton && !areServersMoving(scene) && (
+          <RetryButton button={retry} space={scene.clientButton} fontSize={layout.fontSize} />
+        )}
+      </>
     )
   }
   // Exporting a step of a lesson copies the picture at once, so the servers must already be in their places there.
@@ -141,6 +160,9 @@ function AnimatedRing({ glides, options, sceneRef, preview, draw }: AnimatedRing
   useLayoutEffect(() => {
     sceneRef.current = scene
   })
+  const drawnSides = getDrawnSidesStore(useRun())
+  const sides = (built?.destination ?? built?.layout)?.sides
+  useLayoutEffect(() => drawnSides.setState({ sides: sides ?? [] }), [drawnSides, sides])
   return scene && draw(apply?.(scene) ?? { scene })
 }
 

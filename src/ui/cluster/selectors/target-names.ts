@@ -22,5 +22,9 @@ export const formatLinkName = (link: LinkOrWall): string =>
     : t('Link between {a} and {b}', { a: formatNodeName(link[0]), b: formatNodeName(link[1]) })
 
 /** Names a message, such as "S1 → S2 RequestVote". */
-export const formatFlight = ({ message: { from, to, kind } }: InFlightMessage): string =>
-  `${formatNodeName(from)} → ${formatNodeName(to)} ${formatMessageTitle(kind)}`
+export const formatFlight = (flight: InFlightMessage): string =>
+  `${formatRoute(flight)} ${formatMessageTitle(flight.message.kind)}`
+
+/** Names a message's sender and recipient, as in "S1 → S2". */
+export const formatRoute = ({ message: { from, to } }: InFlightMessage): string =>
+  `${formatNodeName(from)} → ${formatNodeName(to)}`

@@ -12,7 +12,7 @@ import type { GoalAttempt } from '#services/lesson-player/lesson-state.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import { setSelection, toggleRingTool } from '#services/selection/selection.ts'
 import { MessageActions } from '../../cluster/actions/MessageActions.tsx'
-import { SelectionToolbar } from '../../cluster/actions/SelectionToolbar.tsx'
+import { nameMessageToolbar, SelectionToolbar } from '../../cluster/actions/SelectionToolbar.tsx'
 import { ToolControls } from '../../cluster/actions/ToolControls.tsx'
 import { type Action, toActionItem } from '../../cluster/actions/target-actions.ts'
 import { isMessageSelected } from '../../cluster/selectors/messages.ts'
@@ -186,7 +186,7 @@ function GoalControls({ question, frame }: ControlsProps) {
       )
     if (message !== undefined)
       return (
-        <SelectionToolbar label={t('Message')} title={formatFlight(message)}>
+        <SelectionToolbar {...nameMessageToolbar(message)}>
           <MessageActions message={message.id} isOffered={(kind) => allowsKind(question, kind)} />
         </SelectionToolbar>
       )

@@ -6,7 +6,7 @@ import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { findOfferedRetry } from '#services/actions/suggestions.ts'
+import { findCommandToRetry } from '#services/actions/suggestions.ts'
 import { type Cluster, type Explanation, listCommands, listUnanswered, nameCommands } from './problem.ts'
 import { type CommandOutcome, getCommandOutcome } from './unsettled.ts'
 
@@ -56,7 +56,7 @@ function addWaitingClient(
   frame: Frame,
 ): Explanation {
   if (commands.length === 0) return explanation
-  const isRetryOffered = findOfferedRetry(frame) !== null
+  const isRetryOffered = findCommandToRetry(frame) !== null
   const finding = stateClaim(isRetryOffered ? 'noReplyMayRetry' : 'noReply', nameCommands(commands))
   return { ...explanation, findings: [...(explanation.findings ?? []), finding] }
 }

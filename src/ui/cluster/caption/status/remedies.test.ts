@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { stateClaim } from '#content/narration/facts/claim.ts'
-import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
+import { type ClaimValues, stateClaim } from '#content/narration/facts/claim.ts'
+import type { ADVICE_MESSAGES, StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { formatRemedies } from '#content/narration/remedies.ts'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import {
   type Act,
   change,
@@ -10,10 +10,12 @@ import {
   cut,
   disk,
   pause,
+  restart,
+  resume,
   slowLink,
 } from '#core/simulation/testing/short-scripts.ts'
 import { changeSettings, frameUnderS1, isolate } from '#engine/worker/testing/examples.ts'
-import { completeAdvice } from './remedies.ts'
+import { completeAdvice, listAdvisedInterventions } from './remedies.ts'
 
 const fastClock = (server: number): Act => ({ kind: 'SetClock', server, rate: 2000 })
 const loss = (percent: number) => changeSettings({ loss: 10_000 * percent })
@@ -52,4 +54,53 @@ test.for<[StateClaimId, RegExp, Act[]]>([
 
 test('there is no advice if timeouts is impossible long enough', () => {
   expect(completeAdvice(stateClaim('healToRejoin'), frameUnderS1([timeouts(40_000, 40_000)]))).toBeNull()
+})
+
+const HEAL: Act = { kind: 'Heal' }
+const S3 = [serverId(3)]
+const LOSSY_LINK = {
+  kind: 'SetLink',
+  from: 1,
+  to: 2,
+  settings: { latencyMin: 1000, latencyMax: 1000, loss: 1e6, duplicate: 0, reorder: 0 },
+} as const
+
+/** For each piece of advice: its values, the faults, and what following it does. */
+const FOLLOWED: Record<keyof typeof ADVICE_MESSAGES, [ClaimValues, Act[], Act[]]> = {
+  bringBackToCatchUp: [{ servers: S3, state: 'down', count: 1 }, [crash(2), crash(3)], [restart(3)]],
+  bringBackAndSend: [{ servers: S3, state: 'paused' }, [pause(3)], [resume(3)]],
+  bringBackForMajority: [{}, [crash(2), pause(3)], [restart(2), resume(3)]],
+  restartForMajority: [{ count: 1 }, [crash(2), crash(3)], [restart(2)]],
+  restartAndHeal: [{ count: 2 }, [1, 2, 3].map(crash), [restart(1), restart(2), HEAL]],
+  healAndRestart: [{ servers: S3, count: 1 }, [isolate(2), crash(3)], [restart(3), HEAL]],
+  healForMajority: [{}, [isolate(2), isolate(3)], [HEAL]],
+  healToRejoin: [{ servers: S3, count: 1 }, [isolate(3), crash(2)], [HEAL]],
+  healToSettle: [{}, [cut(2, 3)], [HEAL]],
+  restoreLinkToSettle: [{ servers: [1, 2].map(serverId) }, [cut(1, 2)], [HEAL]],
+  stopLossToSettle: [
+    {},
+    [loss(30), LOSSY_LINK],
+    [{ ...LOSSY_LINK, settings: { ...LOSSY_LINK.settings, loss: 0 } }, loss(0)],
+  ],
+  usePreVoteToSettle: [{}, [change([], [3])], [changeSettings({ preVote: true })]],
+  resetClockToSettle: [
+    { server: serverId(2) },
+    [fastClock(2)],
+    [{ kind: 'SetClock', server: 2, rate: 1000 }],
+  ],
+  remediesToSettle: [
+    {
+      remedies: [
+        { kind: 'shortenHeartbeats', interval: millis(20) },
+        { kind: 'raiseTimeouts', timeout: millis(450), longestTimeout: millis(900) },
+      ],
+    },
+    [],
+    [heartbeats(20), timeouts(450, 900)],
+  ],
+}
+
+test.for(Object.entries(FOLLOWED))('following %s does what it says', ([id, [values, faults, expected]]) => {
+  const advice = stateClaim(id as StateClaimId, values)
+  expect(listAdvisedInterventions(advice, frameUnderS1(faults))).toEqual(expected)
 })

@@ -1,7 +1,10 @@
 import { clusterConfiguration, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { type Claim, type ClaimId, stateClaim } from '#content/narration/facts/claim.ts'
 import type { Remedy } from '#content/narration/remedies.ts'
+import { micros, type ServerId } from '#core/base/ids.ts'
 import { isVoter, listMembers } from '#core/raft/model/configuration.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { areTimeoutsTooTight, chooseTimingRemedy, NORMAL_CLOCK_RATE } from './timing.ts'
 
@@ -129,6 +132,13 @@ function mustNameServers(asked: readonly RemedyKind[], frame: Frame): boolean {
 function suggestRemedies(kinds: readonly RemedyKind[], frame: Frame): Claim | null {
   const timing = kinds.includes('fixTiming') ? chooseTimingRemedy(frame) : undefined
   if (timing === null) return null
+  const remedies = listRemedies(kinds, frame)
+  if (timing) remedies.push(timing)
+  return remedies.length === 0 ? null : stateClaim('remediesToSettle', { remedies })
+}
+
+/** Lists the remedies of the given kinds, most urgent first, except for timing and those that no server needs. */
+function listRemedies(kinds: readonly RemedyKind[], frame: Frame): Remedy[] {
   const mostUrgentFirst: Remedy[] = [
     { kind: 'restart', servers: listMembersIn('down', frame) },
     { kind: 'resume', servers: listMembersIn('paused', frame) },
@@ -137,11 +147,57 @@ function suggestRemedies(kinds: readonly RemedyKind[], frame: Frame): Claim | nu
     { kind: 'usePreVote' },
     { kind: 'resetClocks', servers: listWrongClocks(frame) },
   ]
-  const remedies = mostUrgentFirst
+  return mostUrgentFirst
     .filter(({ kind }) => kinds.some((asked) => asked === kind))
     .filter((remedy) => !('servers' in remedy) || remedy.servers.length > 0)
-  if (timing) remedies.push(timing)
-  return remedies.length === 0 ? null : stateClaim('remediesToSettle', { remedies })
+}
+
+/** Lists the interventions that do what a piece of advice says, apart from sending a command. */
+export function listAdvisedInterventions({ id, values }: Claim, frame: Frame): Intervention[] {
+  const { servers = [], state, count, remedies } = values as AdviceValues
+  if (state !== undefined)
+    return toInterventions({ kind: state === 'down' ? 'restart' : 'resume', servers }, frame)
+  const advised = remedies ?? listRemedies(REMEDIES_BY_ADVICE[id as ClaimId] ?? [], frame)
+  return advised.flatMap((remedy) =>
+    // "Restart a server" leaves the others down.
+    toInterventions(remedy, frame).slice(0, remedy.kind === 'restart' ? count : undefined),
+  )
+}
+
+/** The placeholders of the sentences in `ADVICE_MESSAGES`. */
+interface AdviceValues {
+  readonly servers?: readonly ServerId[]
+  readonly state?: 'down' | 'paused'
+  readonly count?: number
+  readonly remedies?: readonly Remedy[]
+}
+
+function toInterventions(remedy: Remedy, { linkOverrides, settings }: Frame): Intervention[] {
+  const change = (settings: Partial<Settings>): Intervention[] => [{ kind: 'Change', settings }]
+  switch (remedy.kind) {
+    case 'restart':
+      return remedy.servers.map((server) => ({ kind: 'Restart', server }))
+    case 'resume':
+      return remedy.servers.map((server) => ({ kind: 'Resume', server }))
+    case 'resetClocks':
+      return remedy.servers.map((server) => ({ kind: 'SetClock', server, rate: NORMAL_CLOCK_RATE }))
+    case 'heal':
+      return [{ kind: 'Heal' }]
+    case 'stopLoss':
+      return linkOverrides
+        .filter((link) => link.settings.loss > 0)
+        .map((link): Intervention => ({ kind: 'SetLink', ...link, settings: { ...link.settings, loss: 0 } }))
+        .concat(settings.loss > 0 ? change({ loss: 0 }) : [])
+    case 'usePreVote':
+      return change({ preVote: true })
+    case 'shortenHeartbeats':
+      return change({ heartbeatInterval: micros(remedy.interval) })
+    case 'raiseTimeouts':
+      return change({
+        electionTimeoutMin: micros(remedy.timeout),
+        electionTimeoutMax: micros(remedy.longestTimeout),
+      })
+  }
 }
 
 /** Whether a running server has not learned of its removal, and so will keep starting elections (§6). */

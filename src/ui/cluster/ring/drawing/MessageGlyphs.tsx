@@ -1,3 +1,4 @@
+import { DECORATIVE } from '../../../components/button-props.ts'
 import {
   centerOf,
   crossPath,
@@ -11,7 +12,6 @@ import { formatSvgTransform, type RingLayout } from '../layout/ring-layout.ts'
 import type { Label } from '../scene/label.ts'
 import type { SceneLoss } from '../scene/losses.ts'
 import type { SceneMessage } from '../scene/messages.ts'
-import { DECORATIVE } from './button-props.ts'
 import { getLabelColor, RingLabelGlyph } from './RingLabelGlyph.tsx'
 import './ring.css'
 

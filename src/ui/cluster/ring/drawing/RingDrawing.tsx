@@ -2,6 +2,7 @@
 
 import { memo, type ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { buttonProps, DECORATIVE } from '../../../components/button-props.ts'
 import type { Box } from '../../scene/geometry.ts'
 import { clamp, directionTo, moveBy } from '../../scene/geometry.ts'
 import { getOuterRadius } from '../layout/glyph-metrics.ts'
@@ -10,7 +11,6 @@ import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/
 import { layOutLabel } from '../scene/label.ts'
 import { listFrontMessages } from '../scene/messages.ts'
 import type { RingScene, SceneServer } from '../scene/shapes.ts'
-import { buttonProps, DECORATIVE } from './button-props.ts'
 import { LinkLabels, Links, PartitionRegions } from './LinkGlyphs.tsx'
 import { LossMarks, MessageGlyphs, MessageTrails, RequestArrow } from './MessageGlyphs.tsx'
 import { getLabelColor, PlacedLabelGlyph, RingLabelGlyph } from './RingLabelGlyph.tsx'

@@ -3,13 +3,13 @@
 
 import { dequal } from 'dequal'
 import { memo } from 'react'
+import { buttonProps } from '../../../components/button-props.ts'
 import { termColor } from '../../../components/format.ts'
 import type { Point } from '../../scene/geometry.ts'
 import { CROWN_SVG_PATH, lerp } from '../../scene/geometry.ts'
 import { SERVER_DISC_RADIUS } from '../layout/glyph-metrics.ts'
 import { formatSvgTransform, type RingLayout } from '../layout/ring-layout.ts'
 import type { SceneCrown, SceneTimer, ServerDisc } from '../scene/servers.ts'
-import { buttonProps } from './button-props.ts'
 import './ring.css'
 
 /** How the user's choices affect a server's look. */

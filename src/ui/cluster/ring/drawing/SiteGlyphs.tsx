@@ -2,10 +2,10 @@ import { memo } from 'react'
 import { formatNodeList } from '#content/narration/sentence.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { buttonProps } from '../../../components/button-props.ts'
 import { boxAround } from '../../scene/geometry.ts'
 import { formatRoundedPolygon } from '../layout/polygon.ts'
 import type { LayoutLabel, RingLayout } from '../layout/ring-layout.ts'
-import { buttonProps } from './button-props.ts'
 import './sites.css'
 
 const CORNER_RADIUS_PX = { outline: 16, name: 6 } as const

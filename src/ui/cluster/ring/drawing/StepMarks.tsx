@@ -6,6 +6,7 @@
 import { splitPicks } from '#analysis/decisions/majority-picks.ts'
 import { SHARED_ENTRY } from '#content/decisions/shared-voter.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
+import { DECORATIVE } from '../../../components/button-props.ts'
 import { useRunState } from '../../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '../../../hooks/use-lesson-state.ts'
 import { formatEntryLabel } from '../../logs/scene/shapes.ts'
@@ -21,7 +22,6 @@ import {
 } from '../../scene/geometry.ts'
 import { cornerAt } from '../layout/polygon.ts'
 import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
-import { DECORATIVE } from './button-props.ts'
 import './step-marks.css'
 
 /** How far each majority's outline is from its servers' centers, in radii. They differ so that both stay visible. */

@@ -17,7 +17,8 @@ import { type Box, boxAround, type Size, smoothstep } from '../../scene/geometry
 import { isStaleRead, wasSessionExpired } from '../../selectors/messages.ts'
 import { getTrack, type MessagePath, slicePath } from '../layout/message-paths.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
-import { type Label, type LabelPart, layOutLabel, pill, words } from './label.ts'
+import { type Label, type LabelPart, layOutLabel, pill, strong, words } from './label.ts'
+import type { LabelSpace } from './label-space.ts'
 import { formatCommand, formatResult, isSuccess, shorten } from './message-labels.ts'
 
 /** A client on the ring. It is drawn if it has sent a command or has a place. */
@@ -63,6 +64,40 @@ export function listClients(
       tether: placeTether(client.id, findTetheredServer(activity, place, frame), layout),
     }
   })
+}
+
+/** The space for a button beside the user's client, and the label that fits in it. */
+export interface ClientButton {
+  readonly text: string
+  readonly box: Box
+}
+
+const BUTTON_GAP_EM = 0.3
+
+/**
+ * Takes space at an edge of a client's box for a button, with the longest of `texts` that fits. Returns `null` if none
+ * does. Below the box there is a wall during a partition, so the button then goes to its left or right.
+ */
+export function placeClientButton(
+  client: Box,
+  texts: readonly string[],
+  space: LabelSpace,
+): ClientButton | null {
+  const { fontSize, walls } = space.layout
+  const gap = BUTTON_GAP_EM * fontSize
+  const choices = texts.flatMap((text) => {
+    const { width, height } = layOutLabel({ rows: [[strong(text)]], isFramed: true }, fontSize)
+    const y = client.y + (client.height - height) / 2
+    const below = { x: client.x, y: client.y + client.height + gap }
+    const beside = [client.x - gap - width, client.x + client.width + gap].map((x) => ({ x, y }))
+    return (walls.length > 0 ? beside : [below, ...beside]).map((at) => ({
+      text,
+      box: { ...at, width, height },
+    }))
+  })
+  const chosen = choices.find(({ box }) => space.isFree(box)) ?? null
+  if (chosen !== null) space.take(chosen.box)
+  return chosen
 }
 
 /** What there is to show of a client's commands. */

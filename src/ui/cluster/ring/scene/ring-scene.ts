@@ -19,7 +19,7 @@ import {
   type RingLayout,
 } from '../layout/ring-layout.ts'
 import { layOutRing, type RingContents } from '../layout/topology-layout.ts'
-import { getClientOpacity, listClients } from './clients.ts'
+import { getClientOpacity, listClients, placeClientButton } from './clients.ts'
 import type { ServerCount } from './counts.ts'
 import { findEvidence, placeDecisions } from './decisions.ts'
 import { interpolateRingScenes } from './interpolate-scenes.ts'
@@ -50,6 +50,8 @@ export interface RingOptions extends Size {
   readonly isScriptedTimeout?: (record: FactRecord) => boolean
   /** Draws the first client before it has sent anything. */
   readonly showsClient?: boolean
+  /** The labels that a button at the first client could have, longest first. One of them is given space. */
+  readonly clientButton?: readonly string[] | undefined
   /** Labels the sides of a partition only with their sizes, so as not to answer an open question. */
   readonly hidesMajority?: boolean
   /** The selected server. If its log is being repaired, that repair's messages keep their labels. */
@@ -93,7 +95,7 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
 /**
  * Builds the scene in a given layout. Labels must not overlap, so they get space in this order:
  * 1. the labels of a partition's sides, such as "Majority: 3 of 5"
- * 2. the status beside each server or client, such as "Leader"
+ * 2. the client's button, and the status beside each server or client, such as "Leader"
  * 3. the request of a repair, at its recipient
  * 4. the explanations of servers' decisions, such as "S1’s log is behind"
  * 5. the messages
@@ -126,6 +128,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     showsLogs,
     showsClient,
     hidesMajority,
+    clientButton: options.clientButton ?? [],
     counts: counts.map(({ count }) => count),
     leases: timers.map((running) => running.some(({ kind }) => kind === 'lease')),
     facts: moment.facts,
@@ -168,6 +171,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
       return opacity === 1 ? client : { ...client, opacity }
     }),
     sides: stationary.sides,
+    clientButton: stationary.clientButton,
     // The regions of sides and sites fade only while servers glide, in `interpolateRingScenes`.
     regionOpacity: 1,
     decisions,
@@ -218,6 +222,7 @@ interface StationaryInputs extends Pick<PlaybackMoment, 'facts'> {
   readonly showsLogs: boolean
   readonly showsClient: boolean
   readonly hidesMajority: boolean
+  readonly clientButton: readonly string[]
   /** Each server's count and whether it holds a lease, indexed by ID − 1. */
   readonly counts: readonly (ServerCount | null)[]
   readonly leases: readonly boolean[]
@@ -242,6 +247,7 @@ const placeStationaryParts = memoizeByObject((frame: Frame, inputs: StationaryIn
     ...(chips === null ? [] : [getChipsBox(layout, chips)]),
   ])
   const sides = placePartitionSides(frame, space, inputs.hidesMajority)
+  const clientButton = clients[0] ? placeClientButton(clients[0].box, inputs.clientButton, space) : null
   const spaceOverStatuses = space.copy()
   const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > MAX_UNCROWDED_SERVERS }
   // Gather what each server's status is written from, such as its role and membership.
@@ -274,7 +280,7 @@ const placeStationaryParts = memoizeByObject((frame: Frame, inputs: StationaryIn
   for (const { status } of [...placedClients, ...serversWithCounts])
     if (status) spaceOverStatuses.take(status.box)
   const linkLabels = placeLinkLabels(frame, layout).filter(({ box }) => space.isFree(box))
-  return { servers, clients: placedClients, sides, linkLabels, space, spaceOverStatuses }
+  return { servers, clients: placedClients, clientButton, sides, linkLabels, space, spaceOverStatuses }
 })
 
 /** When servers are added, the others move apart in this first part of the transition. Then the new ones fade in. */

@@ -1,6 +1,6 @@
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
-import type { SceneClient } from './clients.ts'
+import type { ClientButton, SceneClient } from './clients.ts'
 import type { SceneDecision } from './decisions.ts'
 import type { PlacedLabel } from './label-space.ts'
 import type { SceneLinkLabel } from './link-labels.ts'
@@ -44,6 +44,8 @@ export interface RingScene {
   readonly servers: readonly SceneServer[]
   /** `status` is drawn beside a client whose box is too small for it. */
   readonly clients: readonly (SceneClient & { readonly status: PlacedLabel | null })[]
+  /** Space that is kept for a button beside the user's client. The page draws the button, and exports do not. */
+  readonly clientButton: ClientButton | null
   /** The cards that explain what servers have just decided, such as a vote. */
   readonly decisions: readonly SceneDecision[]
   /** The most important first. */

@@ -1,6 +1,6 @@
 import { formatNodeName } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
-import type { BarButton } from '#services/actions/bar-buttons.ts'
+import type { BarButton } from '#services/commands/bar-buttons.ts'
 import { Viewer, type Viewing } from './viewer.ts'
 
 export const SERVER_COUNTS = [3, 5] as const

@@ -74,7 +74,7 @@ function listMissingReplies(
   }
   const remedies: Remedy[] = ['suggestRetry']
   if (leader === undefined) remedies.push(...listWaysToMajority(cluster))
-  // The bar offers Retry only once a single leader is left.
+  // With two leaders, healing comes first.
   if (cluster.servers.filter(({ role }) => role === 'leader').length > 1) remedies.push('suggestHeal')
   return [...new Set(cluster.requests.map(({ command }) => command))]
     .filter((command) => !isSettled(command))

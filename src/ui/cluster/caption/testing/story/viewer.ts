@@ -6,7 +6,8 @@ import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { type BarButton, listBarButtons, pressBarButton } from '#services/actions/bar-buttons.ts'
+import { type BarButton, pressBarButton } from '#services/commands/bar-buttons.ts'
+import { listOneClickButtons } from '#services/commands/testing/buttons.ts'
 import { chooseCaption } from '../../caption-text.ts'
 import { findCaptionSubject } from '../../subject/caption-subject.ts'
 
@@ -62,7 +63,7 @@ export class Viewer {
   }
 
   listButtons(): readonly BarButton[] {
-    return listBarButtons(this.moment.frame, this.run.state.getState().scenario)
+    return listOneClickButtons(this.moment.frame, this.run.state.getState().scenario)
   }
 
   async press(button: BarButton): Promise<void> {

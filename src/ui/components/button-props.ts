@@ -1,10 +1,10 @@
-import type { KeyboardEvent, SVGProps } from 'react'
+import type { HTMLAttributes, KeyboardEvent } from 'react'
 
 /**
- * Returns the props that make an SVG group a button for a click, Enter and Space, or an image without `onPress`.
+ * Returns the props that make an element, such as an SVG group, a button for a click, Enter and Space, or an image without `onPress`.
  * @param isPressed The state of a toggle button. Omit it for a plain button.
  */
-export function buttonProps(onPress: (() => void) | undefined, isPressed?: boolean): SVGProps<SVGGElement> {
+export function buttonProps(onPress: (() => void) | undefined, isPressed?: boolean): HTMLAttributes<Element> {
   if (onPress === undefined) return { role: 'img' }
   return {
     role: 'button',

@@ -1,0 +1,67 @@
+import type { ReactNode } from 'react'
+import { useStore } from 'zustand'
+import { t } from '#core/i18n/translate.ts'
+import { cancelWaitingAction, getWaitingActionsStore } from '#services/actions/quick-actions.ts'
+import { type BarButton, pressBarButton } from '#services/commands/bar-buttons.ts'
+import { Button, type ButtonProps } from '../../components/Button.tsx'
+import { useRun } from '../../hooks/run-context.ts'
+import { type ButtonLabels, formatLabels, formatWaitingLabels } from './button-labels.ts'
+import './action-bar.css'
+
+/** Returns one item for each press of a button whose action is still waiting to be performed. */
+export function useWaitingActions(kind: BarButton['kind']) {
+  const { actions } = useStore(getWaitingActionsStore(useRun()))
+  return actions.filter((action) => action === kind)
+}
+
+interface Props extends Partial<ButtonProps> {
+  /** Supplies the labels and the action, unless `labels` and `onClick` replace them. */
+  readonly button: BarButton
+  readonly labels?: ButtonLabels
+  /** Whether the button is only wide enough for two short words. */
+  readonly isNarrow?: boolean
+  /** Follows the label. */
+  readonly children?: ReactNode
+}
+
+/**
+ * A one-click button. While its action is waiting, the label says so, and another click cancels the action. Send
+ * buttons are the exception: each further click queues one more command.
+ */
+export function ActionButton({
+  button,
+  labels = formatLabels(button),
+  isNarrow = false,
+  className = '',
+  children,
+  ...props
+}: Props) {
+  const run = useRun()
+  const waitingActions = useWaitingActions(button.kind)
+  const [waitingAction] = waitingActions
+  const isSend = button.kind === 'send' || button.kind === 'sendTo' || button.kind === 'sendToMajority'
+  const [full, short] = waitingAction ? formatWaitingLabels(button, waitingActions.length, isNarrow) : labels
+  return (
+    <Button
+      // If the servers run the user's own program, the page's primary action is to run that code, not to send.
+      variant={isSend && !run.capabilities.showsCode ? 'primary' : 'plain'}
+      className={`action-button ${className}`}
+      singleClick={!isSend}
+      aria-label={full}
+      data-action={button.kind}
+      onClick={() =>
+        waitingAction && !isSend ? cancelWaitingAction(run, waitingAction) : pressBarButton(run, button)
+      }
+      {...props}
+      {...(waitingAction && {
+        'data-waiting': true,
+        title: isSend ? t('Waiting for a leader. Press Esc to cancel.') : t('Select it again to cancel'),
+      })}
+    >
+      <span className="action-label" data-short={short}>
+        <span>{full}</span>
+      </span>
+      {children}
+    </Button>
+  )
+}

@@ -1,0 +1,43 @@
+import { formatNodeName } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
+import type { BarButton } from '#services/commands/bar-buttons.ts'
+
+/** A button's label, and a part of it that stands in where there is little space. */
+export type ButtonLabels = readonly [full: string, short: string]
+
+/** Returns the labels of a one-click button. */
+export function formatLabels(button: BarButton): ButtonLabels {
+  const values = { server: 'server' in button ? formatNodeName(button.server) : '' }
+  switch (button.kind) {
+    case 'send':
+      return [t('Send a command'), t('Send')]
+    case 'sendTo':
+      return [t('Send to {server}', values), t('To {server}', values)]
+    case 'sendToMajority':
+      return [t('Send to majority'), t('To majority')]
+    case 'retry':
+      return [t('Retry {command}', { command: formatCommandAsInLog(button.command) }), t('Retry')]
+    case 'crashLeader':
+      return [t('Crash the leader'), t('Crash')]
+    case 'crashAny':
+      return [t('Crash a server…'), t('Crash')]
+    case 'restart':
+      return [t('Restart {server}', values), t('Restart')]
+    case 'split':
+      return [t('Split the network'), t('Split')]
+    case 'heal':
+      return [t('Heal the network'), t('Heal')]
+  }
+}
+
+/**
+ * Returns the labels of a button whose action is waiting.
+ * @param count How often it was pressed.
+ * @param isNarrow Whether the button is only wide enough for two short words.
+ */
+export function formatWaitingLabels({ kind }: BarButton, count: number, isNarrow: boolean): ButtonLabels {
+  const short = count > 1 ? t('{count} queued', { count }) : t('Waiting…')
+  if (count > 1 || isNarrow) return [short, short]
+  return [kind === 'heal' ? t('Healing after the write…') : t('Waiting for a leader…'), short]
+}
