@@ -66,8 +66,8 @@ const UP = /\bup\b/i
 const FOLLOWER = /\b(?:possible\s+)?followers?\b(?!\s*\d+\s*:)/i
 /** Brackets that hold only erased keywords, as `(leader, term 4)` leaves behind. */
 const EMPTIED_BRACKETS = String.raw`[([][\s,]*${TAKEN}[\s,${TAKEN}]*[)\]]`
-/** An arrow or dash before an erased keyword, as in `1 2 ← leader`. A number and a space must come earlier. */
-const ARROW_TO_KEYWORD = String.raw`[←<–—-]\s*${TAKEN}+(?<=\d\s.*)`
+/** An arrow or dash before an erased keyword, as in `1 2 ← leader`. An entry and a space must come earlier. */
+const ARROW_TO_KEYWORD = String.raw`[←<–—-]\s*${TAKEN}+(?<=\d[)\]}⟩]*\s.*)`
 const KEYWORD_PUNCTUATION = new RegExp(`${EMPTIED_BRACKETS}|${ARROW_TO_KEYWORD}`, 'g')
 /** What starts a row of indexes. */
 const INDEX_ROW = anyOf(
@@ -84,6 +84,7 @@ const HEADING = anyOf(
   [
     /\b(?:logs?|entries|terms)\b(?!\s*\d+\s*:)/, // `S1 log: 1 1 2`, but not the label `Log 1:`
     /(?<!current[ _]?)\bterm(?=\s*[:|\t]\s*(?:\[|\d+[\s,|]+\d))/, // "term" before a list: `term | 1 | 1 | 2`
+    /(?<=[([])term(?=[)\]])/, // `S1 (term) 1 1 2`
   ],
   'i',
 )
@@ -110,6 +111,18 @@ const BARE_LABEL = `(?!${LOG_WORD})(${NUMBERED_NAME}|${NAME_IN_PARENTHESES}|${PL
 /** A label in any of the three forms above, each of which has one capture group. */
 const LABEL = new RegExp(`^(?:${LABEL_WITH_COLON}|${LIST_NUMBER}|${BARE_LABEL})`, 'iu')
 
+/** A word that heads a log, in English or Chinese, and the bracket after it. A square bracket needs no such word. */
+const BEFORE_BRACKETED_LABEL = String.raw`(?:terms?|logs?|entries|任期|日志)\s*[([]|\[`
+/** A name, or a number with a colon after its bracket. Without one, `log [1]` is a log with one entry. */
+const BRACKETED_NAME = String.raw`${NUMBERED_NAME}|follower\s*\d+|${PLAIN_NAME}(?: ${PLAIN_NAME})?|\d+(?=.\s*[:=])`
+/** Looks ahead for a log. A word in brackets at the end, or before another as in `[add] [mov]`, is a command. */
+const BEFORE_LOG = String.raw`(?![\s,|]*(?:$|[([](?!t\d)\p{L}))`
+/** `term (L)`, `log[0] =`, `[S1]`. An x in brackets is more likely an unknown entry. */
+const LABEL_IN_BRACKETS = new RegExp(
+  String.raw`^[\s|]*(?:${BEFORE_BRACKETED_LABEL})(?!${LOG_WORD}|x\b)(${BRACKETED_NAME})[)\]](?:\s*[:=]|${BEFORE_LOG})`,
+  'iu',
+)
+
 /** `put x 3`, unless a colon follows and makes the words a label. */
 const VERB_WITHOUT_COLON = `${VERB_COMMAND}(?![^:]*:(?!=))`
 /** `x=1`, `y := 2` */
@@ -135,7 +148,7 @@ const COLON_BEFORE_ANY_TEXT = /(?<=(?:^|\s)t?\d+):(?=\S)/gi
  *   is the label `1` and the term 2.
  */
 export function splitBoardLine(text: string, hasPairs: boolean): BoardLine {
-  const line = abbreviateFieldNames(normalizeSymbols(text))
+  const line = abbreviateFieldNames(unwrapLabel(normalizeSymbols(text)))
   const { remainder, keywords } = takeKeywords(line)
   const hasColon = /[:=]/.test(remainder)
   const { label, log } = takeLabel(remainder, hasPairs, keywords.isLeader)
@@ -219,6 +232,10 @@ const normalizeSymbols = (line: string): string =>
     .replace(/(?<=\b\p{L}\d?)\s*←\s*(?=\d)/gu, '←') // `x ← 3` becomes `x←3`
     .replace(/<<?(?=.*>)/g, '⟨') // `<` or `<<`, if it is closed later
     .replace(/>>?/g, '⟩') // `>` or `>>`
+
+/** Rewrites a label such as `term (L)` as `L:`. Keeps the columns. */
+const unwrapLabel = (line: string): string =>
+  line.replace(LABEL_IN_BRACKETS, (whole, label: string) => `${label}:`.padEnd(whole.length))
 
 /** Rewrites entries with named fields, such as `{term: 1, index: 2}`, in the short form `{t1, i2}`. */
 function abbreviateFieldNames(line: string): string {

@@ -41,6 +41,7 @@ import {
   type ReadEntry,
   readLogs,
 } from './read-logs.ts'
+import { describeSideNote } from './side-notes.ts'
 import { rejectStrayLines } from './stray-lines.ts'
 
 /**
@@ -91,14 +92,20 @@ export type ClusterLogsParseResult =
  * checked here.
  */
 export function parseClusterLogs(text: string): ClusterLogsParseResult {
+  // Stays empty if the text is too long to be split.
+  let lines: readonly string[] = []
   try {
     const notes = new Set<string>()
-    const board = parseBoard({ text: toHalfWidth(text), notes })
+    const context = { text: toHalfWidth(text), notes }
+    lines = splitLines(context)
+    const board = parseBoard(lines, context)
     return { ok: true, board, ...(notes.size > 0 && { notes: [...notes] }) }
   } catch (error) {
     if (!(error instanceof BoardTextError)) throw error
     const { message, choices } = error
-    return { ok: false, sentence: message, ...(choices.length > 0 && { choices }) }
+    if (choices.length > 0) return { ok: false, sentence: message, choices }
+    // A note upsets the reading of its whole line, so the error may blame a part that is fine.
+    return { ok: false, sentence: describeSideNote(lines) ?? message }
   }
 }
 
@@ -127,8 +134,8 @@ function mixesSemicolonsAndLineBreaks(text: string): boolean {
   return /;\s*\S.*[\r\n]+\s*\S/.test(withoutTrailingSemicolons)
 }
 
-/** Checks the size of the text, and splits it into lines and each line into its parts. A semicolon also ends a line. */
-function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
+/** Checks the size of the text, and returns its lines, without decoration. A semicolon also ends a line. */
+function splitLines({ text, notes }: BoardTextContext): string[] {
   const texts = text.split(/[\r\n;]+/).filter((line) => line.trim() !== '')
   if (text.length > MAX_BOARD_TEXT_LENGTH || texts.length > MAX_LINES)
     fail(
@@ -146,16 +153,13 @@ function splitLines({ text, notes }: BoardTextContext): BoardLine[] {
   if (mixesSemicolonsAndLineBreaks(text))
     notes.add(t('Each semicolon was read as the end of a server’s log.'))
   // A `PAIR_ORDER_LINE` only says which number of a pair comes first.
-  const hasPairs = findPairNotation(text) !== null
-  return texts
-    .filter((line) => !DECORATION.test(line) && !PAIR_ORDER_LINE.test(line))
-    .map((line) => splitBoardLine(line, hasPairs))
-    .map(resolveNumberedLeader)
+  return texts.filter((line) => !DECORATION.test(line) && !PAIR_ORDER_LINE.test(line))
 }
 
-function parseBoard(context: BoardTextContext): LogBoardState {
+function parseBoard(texts: readonly string[], context: BoardTextContext): LogBoardState {
   // 1. Separate the remarks and the row of indexes from the logs, and name the server of each log.
-  const allLines = splitLines(context)
+  const hasPairs = findPairNotation(context.text) !== null
+  const allLines = texts.map((line) => splitBoardLine(line, hasPairs)).map(resolveNumberedLeader)
   const remarks = allLines.filter((line) => isRemark(line, allLines))
   const { indexRow, logLines } = extractIndexRow(
     allLines.filter((line) => !remarks.includes(line)),
@@ -397,7 +401,7 @@ function withCommitIndex(
 }
 
 /** "term" before several numbers, as in `term 1 1 2`. Wordings such as `current term` and `in term` do not match. */
-const AMBIGUOUS_TERM = /(?<!(?:current|of|in|for)[ _]?)\bterm\s+\d+\s+\d/i
+const AMBIGUOUS_TERM = /(?<!(?:current|of|in|for)[ _]?)\bterm\s+(\d+)\s+(\d+)/i
 
 /** Parses one server's label, term, vote and status. `s` is its position in `names`. */
 function parseServerState(line: BoardLine, s: number, names: readonly string[]): Omit<LogBoardServer, 'log'> {
@@ -407,8 +411,9 @@ function parseServerState(line: BoardLine, s: number, names: readonly string[]):
     fail(
       joinSentences(t('The label “{label}” is not valid.', { label: name.slice(0, 40) }), SERVER_LABEL_RULE),
     )
-  // On the leader's line, the number after "term" is always read as its current term.
-  if (!line.isLeader && AMBIGUOUS_TERM.test(line.text))
+  // On the leader's line, the number after "term" is its current term if it is too high to start the log.
+  const [, afterTerm, next] = AMBIGUOUS_TERM.exec(line.text) ?? []
+  if (afterTerm !== undefined && !(line.isLeader && Number(afterTerm) > Number(next)))
     failWith(
       t(
         'The number after “term” could be the current term or the first entry. Put the current term after the log, or write “terms”.',

@@ -15,6 +15,13 @@ test.for([
   ['index 123\nS1: 144\nS2: 134', 'S1: 1 4 4\nS2: 1 3 4'],
   ['S1：144\nS2：134', 'S1: 1 4 4\nS2: 1 3 4'],
   ['- **S1**: 144,\n- **S2**: 134.', 'S1: 1 4 4\nS2: 1 3 4'],
+  [
+    'S1: [a(T1), b(T2)]  ← leader in T2, since crashed\nS2: [a(T1), b(T2)]  ← got b\nS3: [a(T1), c(T3)]  ← won T3',
+    'S1: 1:a 2:b\nS2: 1:a 2:b\nS3: 1:a 3:c',
+  ],
+  ['S1: 1 2 <- leader, but crashed\nS2: 1 <- leader in T1', 'S1: 1 2\nS2: 1'],
+  ['S1: 1 2 (3 votes)\nS2: 1   was cut off\nS3: 1 // 1 entry behind', 'S1: 1 2\nS2: 1\nS3: 1'],
+  ['idx 1 2 3\nleader term 1 1 3\nfollower term 1 1 2', 'leader 1 1 3\n1 1 2'],
   ['S1: 144; S2: 134', 'S1: 1 4 4\nS2: 1 3 4'],
 ] as const)('%j is refused, but has a likely reading', ([text, meant]) => {
   const expected = parseClusterLogs(meant)

@@ -197,10 +197,12 @@ function listEntries(
 
 /**
  * Rejects a log such as `1 1 [2]` or `1 T2`, in which entries start differently. The author meant something by the
- * difference, and the parser cannot know what. Entries with commands are exempt.
+ * difference, and the parser cannot know what. Entries with commands are exempt, unless some entry is in
+ * parentheses, which may also hold a note, as in `1 2 (3 votes)`.
  */
 function checkSameStyle(entries: readonly Entry[], server: string): void {
-  const [first, ...others] = entries.filter(({ command }) => command === null)
+  const hasParentheses = entries.some((entry) => getPrefix(entry) === '(')
+  const [first, ...others] = entries.filter(({ command }) => command === null || hasParentheses)
   if (first === undefined) return
   const mismatch = others.find((entry) => getPrefix(entry) !== getPrefix(first))
   if (mismatch !== undefined) failAtServer(server, describeMixedNotation(first, mismatch))
