@@ -75,12 +75,12 @@ test('logs can be analyzed, replayed and edited', async ({ page }) => {
     const cellHeight = async () => (await cell(page, /^S4, entry 2/).boundingBox())?.height ?? 0
     const before = await cellHeight()
     await press(page, 'p')
-    await expect(page.getByRole('heading', { name: 'Examples' })).toBeHidden()
+    await expect(page.getByRole('button', { name: 'Examples' })).toBeHidden()
     expect(await cellHeight()).toBeGreaterThan(1.3 * before)
     await expect(answers(page)).toBeInViewport({ ratio: 0.8 })
     await expect(page.getByRole('button', { name: 'Exit' })).toBeInViewport()
     await press(page, 'Escape')
-    await expect(page.getByRole('heading', { name: 'Examples' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Examples' })).toBeVisible()
   })
 })
 
@@ -144,8 +144,10 @@ test('Figure 7 keeps its labels, leader and commit index in a link and in the si
 
 test('a puzzle explains wrong answers and is marked as solved', async ({ page }) => {
   await openBoard(page)
-  await page.getByRole('link', { name: 'All exercises' }).click()
-  await page.getByRole('link', { name: 'Exercise 1', exact: true }).click()
+  await page.getByRole('button', { name: 'Examples' }).click()
+  await page.getByRole('menuitem', { name: 'All exercises' }).click()
+  const puzzles = page.getByRole('region', { name: 'Read the logs' })
+  await puzzles.getByRole('link', { name: 'Start' }).click()
   await expect(page.getByText('1 / 20')).toBeVisible()
   const userAnswers = page.getByRole('region', { name: 'Your answers' })
   const pick = (name: string) => userAnswers.getByRole('button', { name, exact: true }).click()
@@ -166,13 +168,15 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
   await pick('Next exercise')
   await expect(page.getByText('2 / 20')).toBeVisible()
   await page.getByRole('button', { name: 'All exercises' }).click()
-  await expect(page.getByRole('link', { name: 'Exercise 1, solved' })).toBeVisible()
-  await expect(page.getByText('1 of 20 solved')).toBeVisible()
+  await expect(puzzles.getByRole('link', { name: 'Easy 1 of 5 solved' })).toBeVisible()
+  await puzzles.getByRole('link', { name: 'Continue' }).click()
+  await expect(page.getByText('2 / 20')).toBeVisible()
 })
 
 test('logs export as self-contained images', async ({ page, newIsolatedPage }) => {
   await openBoard(page, '/1122.1222.11.1.1')
-  await page.getByRole('button', { name: 'Export image' }).click()
+  await page.getByRole('button', { name: 'Share' }).click()
+  await page.getByRole('menuitem', { name: 'Export image' }).click()
   await page.getByLabel('Include answers').check()
   await expect(page.getByRole('img', { name: 'Preview of the exported image' })).toContainText(
     sourceText('logsUnreachable'),

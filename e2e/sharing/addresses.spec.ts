@@ -70,7 +70,8 @@ test('a link that is copied with one click is marked as local, and leads to the 
   page,
 }) => {
   await openApp(page, '#/board/112.11.1')
-  await button(page, 'Copy link').click()
+  await button(page, 'Share').click()
+  await page.getByRole('menuitem', { name: 'Copy link' }).click()
   await expect(page.getByText('Link copied. It works only on this computer.')).toBeVisible()
   await button(page, 'Reach others').click()
   await enterHostedAddress(page, HOSTED)

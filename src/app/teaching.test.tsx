@@ -1,7 +1,7 @@
 // @module-tag slow
 // Lessons, exercises and present mode in the whole app. Text and answers come from each lesson's data.
 
-import { fireEvent, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { dequal } from 'dequal'
 import { describe, expect, test } from 'vitest'
 import { generatePracticeQuestion, PRACTICE_KINDS } from '#analysis/practice/practice.ts'
@@ -16,11 +16,14 @@ import {
   toShownText,
 } from '#content/lessons/testing/lesson-text.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
+import { LOG_PUZZLES, puzzleProgressId } from '#content/practice/log-puzzles.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
 import { type GradedQuestion, listGradedQuestions } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
+import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate } from '#services/routing/navigation.ts'
+import { puzzleUrlFragment } from '#services/routing/routes.ts'
 import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   button,
@@ -289,6 +292,26 @@ describe('exercises', () => {
     expect(server(4).ariaLabel).toContain('leader')
     await clickButton('All exercises')
     await expectText(() => screen.getByRole('link', { name: /^Elect S4/ }), 'Solved')
+  })
+
+  test('the log puzzles continue at the first one that is not solved', async () => {
+    await renderApp('#/learn/exercises')
+    act(() => {
+      for (const logs of [...LOG_PUZZLES.slice(0, 6), LOG_PUZZLES[10] ?? ''])
+        markCourseItemDone(puzzleProgressId(logs))
+    })
+    const opensPuzzle = (name: string) =>
+      LOG_PUZZLES.map(puzzleUrlFragment).indexOf(
+        screen.getByRole('link', { name }).getAttribute('href') ?? '',
+      )
+    const names = [
+      'Easy Solved',
+      'Medium 1 of 5 solved',
+      'Hard 1 of 5 solved',
+      'Expert 0 of 5 solved',
+      'Continue',
+    ]
+    expect(names.map(opensPuzzle)).toEqual([0, 6, 11, 15, 6])
   })
 
   test('the palette opens the exercises, where each topic puts its question in the URL', async () => {

@@ -5,6 +5,7 @@ import {
   EXERCISES_URL_FRAGMENT,
   OUTAGES_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
+import './course.css'
 import '#ui/components/tabs.css'
 
 const TABS = [
@@ -16,7 +17,7 @@ const TABS = [
 
 /** The links between the pages of the Learn section. */
 export const CourseTabs = ({ current }: { current: (typeof TABS)[number]['part'] }) => (
-  <nav aria-label={t('Course')}>
+  <nav className="course-tabs" aria-label={t('Course')}>
     {TABS.map(({ part, label, fragment }) => (
       <a key={part} className="tabs-tab" href={fragment} aria-current={part === current ? 'page' : undefined}>
         {label}

@@ -15,9 +15,9 @@ import type { RouteOfKind } from '#services/routing/routes.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 
 /** What the user can practice: a mix of all kinds of question, or one kind. */
-export const PRACTICE_TOPICS = ['mix', ...PRACTICE_KINDS] as const
+const PRACTICE_TOPICS = ['mix', ...PRACTICE_KINDS] as const
 
-export type PracticeTopic = (typeof PRACTICE_TOPICS)[number]
+type PracticeTopic = (typeof PRACTICE_TOPICS)[number]
 
 /** The question on the practice page and the user's tally, as saved in localStorage. */
 export interface PracticeSession {

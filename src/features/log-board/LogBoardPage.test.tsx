@@ -16,7 +16,6 @@ type ResponseHandler = (analysis: AnalyzedLogs) => void
 vi.spyOn(await import('#ui/workspace/PageLayout.tsx'), 'PageLayout').mockImplementation(({ children }) => (
   <main>{children}</main>
 ))
-vi.spyOn(await import('#ui/components/CommandButton.tsx'), 'CommandButton').mockReturnValue(<span />)
 vi.spyOn(await import('./worker-client.ts'), 'LogAnalysisWorkerClient').mockImplementation(
   class {
     readonly onResponse: ResponseHandler
@@ -44,6 +43,8 @@ function open(logs: string): void {
 const answers = () => screen.getByRole('complementary', { name: 'Answers' })
 
 async function enter(text: string): Promise<void> {
+  const toggle = screen.queryByRole('button', { name: 'Edit as text', expanded: false })
+  if (toggle !== null) await userEvent.click(toggle)
   await userEvent.tripleClick(screen.getByRole('textbox', { name: 'Edit as text' }))
   await userEvent.keyboard('{Control>}a{/Control}')
   await userEvent.paste(text)

@@ -1,44 +1,31 @@
-import { QrCode, Undo2 } from 'lucide-react'
-import { useState } from 'react'
+import { Undo2 } from 'lucide-react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
-import { MAX_SERVERS } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import {
-  EXERCISES_URL_FRAGMENT,
-  LOG_BOARD_URL_FRAGMENT,
-  PUZZLE_ROUTE_PREFIX,
-  puzzleUrlFragment,
-  type RouteOfKind,
-} from '#services/routing/routes.ts'
-import { copyLink } from '#services/sharing/copy-link.ts'
-import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { isPresenting, stopPresenting, togglePresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { PUZZLE_ROUTE_PREFIX, type RouteOfKind } from '#services/routing/routes.ts'
+import { isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { tRich } from '#ui/components/rich-message.ts'
 import { getShortcutHint } from '#ui/extensions/command-table.ts'
 import { isKeyEventInsideElement, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { lazyPane } from '#ui/lazy/lazy-component.tsx'
+import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { pickLogEntryToExplain } from './analysis.ts'
+import { BoardActions } from './BoardActions.tsx'
 import { EditableLogGrid } from './EditableLogGrid.tsx'
-import { LeaderAndCommitEditor, LogEntryToolbar, TermAndVoteEditor } from './editors.tsx'
-import { withLogBoardServerCount } from './edits.ts'
-import { LOG_BOARD_EXAMPLES } from './examples.ts'
+import { ClusterEditor, LogEntryToolbar, TermAndVoteEditor } from './editors.tsx'
 import { useLogAnalysis, useLogBoardEditor, usePasteLogs } from './hooks.ts'
 import { LogAnalysisPanel } from './LogAnalysisPanel.tsx'
 import { LogPuzzlePage } from './LogPuzzlePage.tsx'
 import { LogInputReading, LogTextEditor } from './LogTextEditor.tsx'
-import { encodeClusterLogsForUrl } from './model/notation/board-url.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 import './log-board.css'
 
 /** Loaded on demand, because exporting an image needs the outlines of the fonts. */
-const LogDiagramExport = lazyPane(() =>
+const LogDiagramExport = lazyDialog(() =>
   import('./LogDiagramExport.tsx').then((module) => module.LogDiagramExport),
 )
 
-const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
+/** Five logs of this height leave room for their controls on a laptop's screen. */
+const LOGS_HEIGHT_PX = 300
 
 /** The log board page, where users enter any Raft logs and see them analyzed, or solve a puzzle about given logs. */
 export function LogBoardPage({ route }: { route: RouteOfKind<'board'> }) {
@@ -50,8 +37,7 @@ export function LogBoardPage({ route }: { route: RouteOfKind<'board'> }) {
 /** The editor for the board, with the answers about it alongside. */
 function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   const { board, input, enterText, selected, change, select, undo } = useLogBoardEditor(route)
-
-  const [isExportOpen, setExportOpen] = useState(false)
+  const isExportOpen = useUiState(({ dialog }) => dialog === 'exportLogs')
   const latestAnalysis = useLogAnalysis(board)
   // While the user's text cannot be parsed, the board still holds the previous logs. Hide the answers about those,
   // which would be mistaken for answers about the text.
@@ -65,14 +51,10 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
     focusOwnsKey: isInField,
   })
   usePasteLogs(enterText)
-  const share = () => copyLink(buildPublicUrl(`${LOG_BOARD_URL_FRAGMENT}/${encodeClusterLogsForUrl(board)}`))
   return (
-    <PageLayout title={t('Log board')}>
+    <PageLayout title={t('Log board')} actions={<BoardActions board={board} />}>
       <div className="board" data-presenting={presenting || undefined}>
-        <section className="board-logs" aria-label={t('Logs')}>
-          <p className="board-hint">
-            {tRich('Select a cell to change its term, or paste logs like <code>1 1 2 4</code>.')}
-          </p>
+        <section className="card board-editor" aria-label={t('Logs')}>
           <LogTextEditor board={board} input={input} onText={enterText} />
           <div aria-live="polite">
             {input !== null && input.source !== 'typed' && (
@@ -83,48 +65,23 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
             board={board}
             analysis={analysis}
             selected={activeCell}
+            maxHeight={LOGS_HEIGHT_PX}
             onSelect={select}
             onChange={change}
           />
-          <LogEntryToolbar board={board} cell={activeCell} onChange={change} />
-          <LeaderAndCommitEditor board={board} onChange={change} />
-          <div className="board-tools">
-            <label>
-              {t('Servers')}{' '}
-              <select
-                className="field"
-                value={board.length}
-                onChange={({ currentTarget }) =>
-                  change(withLogBoardServerCount(board, Number(currentTarget.value)), null)
-                }
-              >
-                {CLUSTER_SIZES.map((size) => (
-                  <option key={size}>{size}</option>
-                ))}
-              </select>
-            </label>
-            <Button variant="quiet" disabled={undo === null} onClick={() => undo?.()}>
-              <Undo2 aria-hidden="true" /> {t('Undo')}
+          <div className="board-bar">
+            <LogEntryToolbar board={board} cell={activeCell} onChange={change} />
+            <Button variant="quiet" label={t('Undo')} disabled={undo === null} onClick={() => undo?.()}>
+              <Undo2 aria-hidden="true" />
             </Button>
-            <Button
-              className="board-present"
-              hotkey={getShortcutHint(presenting ? 'page.cancel' : 'presentation.toggle')}
-              onClick={togglePresenting}
-            >
-              {presenting ? t('Exit') : t('Present')}
-            </Button>
-            <Button onClick={() => void share()}>{t('Copy link')}</Button>
-            <a className="button" href={puzzleUrlFragment(encodeClusterLogsForUrl(board))}>
-              {t('Open as an exercise')}
-            </a>
-            <Button aria-expanded={isExportOpen} onClick={() => setExportOpen(!isExportOpen)}>
-              {t('Export image')}
-            </Button>
-            <CommandButton command="dialog.qrCode" hideShortcut label={t('Show QR code')}>
-              <QrCode aria-hidden="true" />
-            </CommandButton>
+            {presenting && (
+              <Button hotkey={getShortcutHint('page.cancel')} onClick={stopPresenting}>
+                {t('Exit')}
+              </Button>
+            )}
           </div>
-          {isExportOpen && <LogDiagramExport analysis={analysis} />}
+          <ClusterEditor board={board} onChange={change} />
+          <TermAndVoteEditor board={board} onChange={change} />
         </section>
         <aside className="card board-answers" aria-label={t('Answers')}>
           {hasParseError ? (
@@ -142,25 +99,8 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
             />
           )}
         </aside>
-        <div className="board-more">
-          <TermAndVoteEditor board={board} onChange={change} />
-          <section aria-label={t('Examples')}>
-            <h2>{t('Examples')}</h2>
-            <ul className="board-examples">
-              {LOG_BOARD_EXAMPLES.map(({ name, about, logs }) => (
-                <li key={name}>
-                  <a className="card" href={`${LOG_BOARD_URL_FRAGMENT}/${logs}`}>
-                    <b>{name}</b> <span>{about}</span>
-                  </a>
-                </li>
-              ))}
-            </ul>
-            <p className="board-hint">
-              <a href={EXERCISES_URL_FRAGMENT}>{t('All exercises')}</a>
-            </p>
-          </section>
-        </div>
       </div>
+      {isExportOpen && <LogDiagramExport analysis={analysis} />}
     </PageLayout>
   )
 }

@@ -5,5 +5,6 @@ import { LogDiagramExport } from './LogDiagramExport.tsx'
 test('the image cannot be saved before it is ready', () => {
   vi.stubGlobal('fetch', () => new Promise(() => undefined))
   render(<LogDiagramExport analysis={null} />)
-  expect(screen.getAllByRole('button').map(({ ariaDisabled }) => ariaDisabled)).toEqual(['true', 'true'])
+  const saveButtons = screen.getAllByRole('button', { name: /^Save/ })
+  expect(saveButtons.map(({ ariaDisabled }) => ariaDisabled)).toEqual(['true', 'true'])
 })

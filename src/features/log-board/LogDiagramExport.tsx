@@ -5,6 +5,7 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { ShapeList } from '#ui/cluster/logs/ShapeDrawing.tsx'
 import { StaticLogsDrawing } from '#ui/cluster/logs/StaticLogs.tsx'
 import { Button } from '#ui/components/Button.tsx'
+import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
 import { rasterizeToPng, toSvgImage } from '#ui/images/svg-image.ts'
 import { loadExportFonts } from '#ui/images/svg-text.ts'
@@ -17,7 +18,7 @@ const MARGIN_PX = 16
 /** PNG pixels per SVG unit, high enough for printing. */
 const PNG_SCALE = 2
 
-/** Previews the user's logs as an image, optionally with their analysis, and saves it as SVG or PNG. */
+/** A dialog that previews the user's logs as an image, optionally with their analysis, and saves it as SVG or PNG. */
 export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }) {
   const preview = useRef<HTMLDivElement>(null)
   const [isColored, setColored] = useState(true)
@@ -44,7 +45,20 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
     }
   }
   return (
-    <section className="board-sheet" aria-label={t('Export image')}>
+    <DialogFrame
+      title={t('Export image')}
+      shape="small"
+      footer={
+        <span className="button-row">
+          <Button disabled={image === null} onClick={() => void save('svg')}>
+            {t('Save as SVG')}
+          </Button>
+          <Button disabled={image === null} onClick={() => void save('png')}>
+            {t('Save as PNG')}
+          </Button>
+        </span>
+      }
+    >
       {image !== null && (
         <div
           className="board-image"
@@ -72,14 +86,6 @@ export function LogDiagramExport({ analysis }: { analysis: AnalyzedLogs | null }
         <input type="checkbox" checked={!isColored} onChange={() => setColored(!isColored)} />{' '}
         {t('Black and white')}
       </label>
-      <span className="button-row board-actions">
-        <Button disabled={image === null} onClick={() => void save('svg')}>
-          {t('Save as SVG')}
-        </Button>
-        <Button disabled={image === null} onClick={() => void save('png')}>
-          {t('Save as PNG')}
-        </Button>
-      </span>
-    </section>
+    </DialogFrame>
   )
 }

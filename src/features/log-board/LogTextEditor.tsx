@@ -25,13 +25,12 @@ export function LogTextEditor({ board, input, onText }: Props) {
     if (hasParseError) setOpen(true)
   }, [hasParseError])
   return (
-    <details
-      className="board-text"
-      open={isOpen}
-      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
-    >
-      <summary id={id}>{t('Edit as text')}</summary>
-      <div className="board-text-body">
+    <div className="board-text">
+      <p className="board-hint">{tRich('Select a cell, or paste logs like <code>1 1 2 4</code>.')}</p>
+      <Button id={id} aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        {t('Edit as text')}
+      </Button>
+      <div className="board-text-body" hidden={!isOpen}>
         <textarea
           aria-labelledby={id}
           className="field mono"
@@ -50,10 +49,10 @@ export function LogTextEditor({ board, input, onText }: Props) {
           )}
         </p>
       </div>
-      <div id={`${id}-reading`} aria-live="polite">
+      <div id={`${id}-reading`} aria-live="polite" hidden={!isOpen}>
         {input?.source === 'typed' && <LogInputReading input={input} onText={onText} />}
       </div>
-    </details>
+    </div>
   )
 }
 

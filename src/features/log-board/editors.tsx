@@ -9,7 +9,7 @@ import {
   type LogBoardServer,
   type LogBoardState,
 } from '#analysis/logs/board.ts'
-import { type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
+import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
@@ -22,6 +22,7 @@ import {
   withLogBoardEntryTerm,
   withLogBoardLabel,
   withLogBoardLeader,
+  withLogBoardServerCount,
   withLogBoardVotedFor,
   withoutLogBoardEntry,
 } from './edits.ts'
@@ -45,14 +46,14 @@ const EXTRA_CURRENT_TERMS = 3
 
 /** Buttons that change the selected entry's term or remove the entry. */
 export function LogEntryToolbar({ board, cell, onChange }: Props) {
-  if (cell === null) return <p className="board-bar">{t('Select a cell to change it.')}</p>
+  if (cell === null) return <p className="board-entry">{t('Select a cell to change it.')}</p>
   const entryTerm = board[cell.server - 1]?.log[cell.index - 1]
   const { placeholderCount, shift } = getLogBoardNumbering(board)
   const entry = { server: getServerLabel(board, cell.server), index: cell.index + shift }
   const firstVisibleIndex = placeholderCount + 1
   const cellAfterRemoval = { ...cell, index: Math.max(firstVisibleIndex, cell.index - 1) }
   return (
-    <fieldset className="board-bar" aria-label={t('{server}’s entry at index {index}', entry)}>
+    <fieldset className="board-entry" aria-label={t('{server}’s entry at index {index}', entry)}>
       <span>{t('Term of {server}’s entry {index}', entry)}</span>
       <span className="board-terms">
         {termChoices(board, entryTerm ?? 1).map((choice) => (
@@ -93,8 +94,10 @@ function termChoices(board: LogBoardState, center: number): readonly number[] {
   return Array.from({ length: count }, (_, i) => first + i)
 }
 
-/** Menus for the current leader, its term and the commit index. All three may be left unspecified. */
-export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) {
+const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
+
+/** Menus for the number of servers and, optionally, the current leader, its term and the commit index. */
+export function ClusterEditor({ board, onChange }: Omit<Props, 'cell'>) {
   const leader = findLogBoardLeader(board)
   // In the menu, a commit index of 0 means "unspecified".
   const commitIndex = findLogBoardCommit(board)?.index ?? 0
@@ -106,7 +109,21 @@ export function LeaderAndCommitEditor({ board, onChange }: Omit<Props, 'cell'>) 
     (index) => index >= placeholderCount || index === commitIndex,
   )
   return (
-    <div className="board-tools board-claims">
+    <div className="board-cluster">
+      <label>
+        {t('Servers')}{' '}
+        <select
+          className="field"
+          value={board.length}
+          onChange={({ currentTarget: { value } }) =>
+            onChange(withLogBoardServerCount(board, Number(value)), null)
+          }
+        >
+          {CLUSTER_SIZES.map((size) => (
+            <option key={size}>{size}</option>
+          ))}
+        </select>
+      </label>
       <label>
         {t('Leader')}{' '}
         <select

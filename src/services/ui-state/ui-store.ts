@@ -60,6 +60,8 @@ export type DialogId =
   | 'shortcuts'
   | 'findViolation'
   | 'forceConfiguration'
+  /** Saving the log board as an image. */
+  | 'exportLogs'
   | null
 
 /** The options for a comparison, in which a second simulation plays in sync beside the main one. */

@@ -9,16 +9,18 @@ interface Props {
   readonly title: string
   /** Shown beside the title, such as links to the other pages of the same section. */
   readonly aside?: ReactNode
+  /** The page's main actions, which go in the site header. */
+  readonly actions?: ReactNode
   readonly children: ReactNode
 }
 
 /** The layout of a page that scrolls like a document: the site header, a title and the content. */
-export function PageLayout({ title, aside, children }: Props) {
+export function PageLayout({ title, aside, actions, children }: Props) {
   useFocusRecovery()
   usePageTitle(title)
   return (
     <div className="page">
-      <SiteHeader />
+      <SiteHeader>{actions}</SiteHeader>
       <main>
         <div className="page-top">
           <h1>{title}</h1>
