@@ -106,7 +106,8 @@ const Result = ({ item, onChoose }: { item: PaletteItem; onChoose: (item: Palett
         {item.shortcut}
       </span>
     )}
-    <span className="palette-category">{t(item.category)}</span>
+    {/* Most results are actions, so only the others say what they are. */}
+    {item.category !== 'Action' && <span className="palette-category">{t(item.category)}</span>}
     {item.detail && <span className="palette-detail">{item.detail}</span>}
     {item.excerpt && (
       <span className="palette-detail palette-excerpt">

@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { Fragment, useMemo } from 'react'
 import { useStore } from 'zustand'
 import { PRACTICE_KINDS, type PracticeKind } from '#analysis/practice/practice.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
@@ -25,6 +25,7 @@ const LESSON_CHOICES = COURSE_LESSONS.map((lesson) => ({
   id: lesson.id,
   title: lesson.title,
   detail: describeLesson(lesson, lesson.minutes),
+  ...(lesson.chapter !== null && { chapter: t(lesson.chapter) }),
 }))
 const CHALLENGE_CHOICES = COURSE_CHALLENGES.map(({ id, title, question }) => ({
   id,
@@ -166,7 +167,12 @@ function toOwnLessonChoice(text: string, savedLabel: string | undefined) {
 
 interface ChecklistProps {
   readonly legend: string
-  readonly choices: readonly { readonly id: string; readonly title: string; readonly detail: string }[]
+  readonly choices: readonly {
+    readonly id: string
+    readonly title: string
+    readonly detail: string
+    readonly chapter?: string
+  }[]
   readonly chosen: readonly string[]
   /** Gets the IDs in the order of `choices`, so that the link does not depend on the order of clicks. */
   readonly onChange: (chosen: readonly string[]) => void
@@ -180,13 +186,16 @@ function Checklist({ legend, choices, chosen, onChange }: ChecklistProps) {
   return (
     <fieldset>
       <legend>{legend}</legend>
-      {choices.map(({ id, title, detail }) => (
-        <label key={id} className="homework-choice">
-          <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
-          <span>
-            {title} <small>{detail}</small>
-          </span>
-        </label>
+      {choices.map(({ id, title, detail, chapter }, i) => (
+        <Fragment key={id}>
+          {chapter !== choices[i - 1]?.chapter && <p className="homework-chapter">{chapter}</p>}
+          <label className="homework-choice">
+            <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
+            <span>
+              {title} <small>{detail}</small>
+            </span>
+          </label>
+        </Fragment>
       ))}
     </fieldset>
   )

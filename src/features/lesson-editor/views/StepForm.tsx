@@ -253,11 +253,13 @@ function SubjectField({ step }: { readonly step: LessonStep }) {
   const isClickable = findCloseUp(step) === undefined || step.shows.some(isFigureId)
   return (
     <fieldset className="editor-field">
-      <legend>
-        {t('Subject')} {isClickable && <span>{t('Select a part of the picture to highlight it.')}</span>}
-      </legend>
+      <legend>{t('Subject')}</legend>
       <div className="editor-subject">
-        {targets.length === 0 && <span>{t('The whole picture')}</span>}
+        {targets.length === 0 && (
+          <span>
+            {isClickable ? t('Select a part of the picture to highlight it.') : t('The whole picture')}
+          </span>
+        )}
         {targets.map((target) => (
           <Button
             key={JSON.stringify(target)}
