@@ -7,6 +7,7 @@ import type { Frame } from '../../protocol/protocol.ts'
 import { isFrameAt } from '../schedule/frame-position.ts'
 import type { ViewingTime } from '../schedule/schedule.ts'
 import { arriveAt, createRequest, dropDestination, skipToDestination, stopHeading } from './commands.ts'
+import { hasDecisionsLeft } from './jump.ts'
 import type { PlaybackMoment } from './moment.ts'
 import {
   canPlayPastEnd,
@@ -182,7 +183,9 @@ function finishEvent(
 ): PlayerState {
   const from = getStartTime(state, shown, context)
   const to = addViewingTime(from, measureAdvance(state, from, elapsedMs, context), Infinity)
-  const isOver = getCursor(to).eventCount !== shown.frame.eventCount || !context.canDelayEdit()
+  const { eventCount, stage } = getCursor(to)
+  const isAllTold = stage !== shown.position.stage && !hasDecisionsLeft(shown, to.schedule)
+  const isOver = isAllTold || eventCount !== shown.frame.eventCount || !context.canDelayEdit()
   // The edit's request has been held back. With another intent, it is fetched.
   if (isOver) return stopHeading(state)
   return { ...state, shown: showTime(to, shown.wholeFrame, context, state) }

@@ -1,8 +1,9 @@
 // What a player shows and does when the frame of a jump arrives: after a seek, an edit, or the end of a step.
 
 import { compareCursors } from '#analysis/story/cursor.ts'
+import type { Stage } from '#core/scenario/stages.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import { getSteppingTelling, type ViewingTime } from '../schedule/schedule.ts'
+import { getSteppingTelling, type PlaybackSchedule, type ViewingTime } from '../schedule/schedule.ts'
 import { arriveAt } from './commands.ts'
 import type { PlaybackMoment } from './moment.ts'
 import {
@@ -58,15 +59,18 @@ function compareWithLimit(
 /** Whether an edit has added an action just after the event that is shown in part, and more is to be told of that. */
 function hasStagesLeft({ shown }: PlayerState, frame: Frame, context: PlaybackContext): boolean {
   if (shown?.position.stage === undefined || !context.canDelayEdit()) return false
-  if (frame.lastEventAt !== shown.now || frame.eventCount <= shown.frame.eventCount) return false
-  const schedule = context.getSchedule(shown.schedule.telling)
-  const endOfEvent = { ...shown.position, stage: undefined }
-  const left = schedule.beats.slice(
-    schedule.countBeatsUpTo(shown.position),
-    schedule.countBeatsUpTo(endOfEvent),
-  )
-  // Messages that are only being sent can be seen in flight afterward.
-  return left.some(({ stage }) => stage !== 'send')
+  const isJustAfter = frame.lastEventAt === shown.now && frame.eventCount > shown.frame.eventCount
+  return isJustAfter && hasDecisionsLeft(shown, context.getSchedule(shown.schedule.telling))
+}
+
+/** The stages whose results can be seen afterward, in flight or in the log, so that no action need wait for them. */
+const LASTING_STAGES: readonly (Stage | undefined)[] = ['send', 'copy', 'apply']
+
+/** Whether the rest of the shown event has a stage that must be told before an action is shown, such as a deletion. */
+export function hasDecisionsLeft({ position }: PlaybackMoment, schedule: PlaybackSchedule): boolean {
+  const endOfEvent = { ...position, stage: undefined }
+  const left = schedule.beats.slice(schedule.countBeatsUpTo(position), schedule.countBeatsUpTo(endOfEvent))
+  return left.some(({ stage }) => !LASTING_STAGES.includes(stage))
 }
 
 /** Puts off an edit's frame. It is fetched again when the event has finished, as a `load`, which is not put off. */

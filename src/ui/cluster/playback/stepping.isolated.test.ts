@@ -6,7 +6,7 @@ import { range } from 'd3-array'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { getTraits } from '#analysis/story/topics.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { micros, millis } from '#core/base/ids.ts'
+import { micros, millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
@@ -176,6 +176,28 @@ test.for([true, false])(
     ])
     expect([...shownMs.values()].filter((ms) => ms < 1000 || ms > 2000)).toEqual([])
     expect(isPlaying()).toBe(playsOn)
+  },
+)
+
+test.for([
+  ['roleChange', ['match', 'delete']],
+  ['delete', []],
+] as const)(
+  'an action at the stage %s of a repair waits for nothing after the deletion',
+  async ([stage, shown]) => {
+    await open(await loadReportedRun('for-slides'))
+    await run.simulateTo(millis(10_000), () => false)
+    const { schedule } = run.player
+    const { position } = schedule.beats.find((beat) => beat.stage === 'delete') ?? expect.unreachable()
+    await run.player.seek({ schedule, viewingMs: schedule.viewingTimeOf({ ...position, stage }) })
+    addIntervention(run, { kind: 'Crash', server: serverId(2) })
+    const stages = new Set<unknown>()
+    for (let ms = 0; getMoment().frame.servers[1]?.state === 'up' && ms < 10_000; ms += FRAME_MS) {
+      stages.add(getMoment().position.stage)
+      runStubbedAnimationFrames()
+      await new Promise((resolve) => setImmediate(resolve))
+    }
+    expect([...stages].filter((other) => other !== stage)).toEqual(shown)
   },
 )
 
