@@ -2,6 +2,7 @@
 // - `store`: stepping, which follows the selected server.
 // - `S2/store` and `any/store`: stepping that followed S2, or the story's own choice.
 // - `main/store`: Auto speed, where the stage may be part of a summary.
+// - `main-2/store`: the same, where the two beats since that stage were left out.
 
 import { serverId } from '../base/ids.ts'
 import { isJsonObject } from '../base/json.ts'
@@ -18,7 +19,8 @@ export function encodeBookmark<T extends Bookmark>({ stage, telling, ...fields }
   if (stage === undefined) return fields
   if (telling === undefined) return { ...fields, stage }
   const followed = telling.selected === null ? 'any' : `S${telling.selected}`
-  return { ...fields, stage: `${telling.level === 'main' ? 'main' : followed}/${stage}` }
+  const main = telling.untoldCount ? `main-${telling.untoldCount}` : 'main'
+  return { ...fields, stage: `${telling.level === 'main' ? main : followed}/${stage}` }
 }
 
 /**
@@ -27,9 +29,11 @@ export function encodeBookmark<T extends Bookmark>({ stage, telling, ...fields }
  */
 export function decodeBookmark(value: unknown): unknown {
   if (!isJsonObject(value) || typeof value['stage'] !== 'string') return value
-  const [, prefix, name = value['stage']] = /^(main|any|S[1-9])\/(.*)/.exec(value['stage']) ?? []
+  const [, prefix, untold, name = value['stage']] =
+    /^(main|any|S[1-9])(?:-(\d{1,6}))?\/(.*)/.exec(value['stage']) ?? []
   const stage = STAGES.find((known) => known === name) ?? 'unknown'
   if (prefix === undefined) return { ...value, stage }
   const selected = prefix.startsWith('S') ? serverId(Number(prefix.slice(1))) : null
-  return { ...value, stage, telling: { level: prefix === 'main' ? 'main' : 'detail', selected } }
+  const level = prefix === 'main' ? 'main' : 'detail'
+  return { ...value, stage, telling: { level, selected, ...(untold && { untoldCount: Number(untold) }) } }
 }

@@ -13,7 +13,14 @@ export interface Bookmark extends StoredPosition {
    * Whether `stage` is one that Auto speed tells (`main`) or that stepping does (`detail`), and which server stepping
    * followed. By default, it is stepping that follows the selected server.
    */
-  readonly telling?: { readonly level: 'main' | 'detail'; readonly selected: ServerId | null } | undefined
+  readonly telling?: StoredTelling | undefined
+}
+
+interface StoredTelling {
+  readonly level: 'main' | 'detail'
+  readonly selected: ServerId | null
+  /** How many of Auto speed's beats have passed since the stage, if they were left out while a click was waiting. */
+  readonly untoldCount?: number
 }
 
 /** Copies only a bookmark's own fields from a larger object, such as a view or a lesson's step. */

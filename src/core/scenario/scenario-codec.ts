@@ -408,9 +408,17 @@ const requiredViewFields: FieldCodecs<Omit<ScenarioViewState, 'stage' | 'telling
   selection: nullableCodec(selectionCodec),
 }
 const viewFieldsCodec = objectCodec(requiredViewFields)
+const tellingFields = {
+  level: enumCodec(['main', 'detail']),
+  selected: nullableCodec(serverIdCodec),
+  untoldCount: nonNegativeIntegerCodec,
+}
 const optionalViewFields = {
   stage: enumCodec(STAGES),
-  telling: objectCodec({ level: enumCodec(['main', 'detail']), selected: nullableCodec(serverIdCodec) }),
+  telling: {
+    ...objectCodec(tellingFields),
+    validate: (value: unknown) => validateFields(value, tellingFields, ['level', 'selected']),
+  },
 }
 
 /**

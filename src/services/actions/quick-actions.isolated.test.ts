@@ -255,6 +255,40 @@ describe('a split', () => {
     expect(sides.map(({ majorityStatus }) => majorityStatus)).toContain('majority')
   })
 
+  test.for([
+    ['before any timer has run out', 3, false],
+    ['before any timer has run out', 5, false],
+    ['amid the votes', 5, true],
+    ['amid the votes', 9, true],
+  ] as const)(
+    '%s, with %i servers, cuts off the first candidate at once',
+    async ([, servers, isAmidVotes]) => {
+      const findCandidate = ({ servers }: Frame) => servers.find(({ role }) => role === 'candidate')?.id
+      const [undisturbed, session] = [await openWithLeader({ servers }), await openWithLeader({ servers })]
+      await undisturbed.click('crashLeader')
+      while (findCandidate(undisturbed.frame()) === undefined) await undisturbed.jump(1)
+      const { run, frame, act, click, waiting, script } = session
+      await click('crashLeader')
+      if (isAmidVotes) await act(() => seekToTime(run, undisturbed.run.player.now))
+      await click('split')
+      expect(waiting()).toEqual([])
+      expect(script()[1]).toMatchObject({
+        groups: [expect.arrayContaining([findCandidate(undisturbed.frame())]), expect.anything()],
+      })
+      expect(findCutOffLeader(frame())).toBeNull()
+    },
+  )
+
+  test('during an election leaves one Send, which waits for the majority’s leader', async () => {
+    const { frame, press, jump, waitUntil, waiting } = await openWithLeader()
+    await press('crashLeader')
+    await press('split')
+    await press('send')
+    await waitUntil(() => waiting().length === 0)
+    await jump(100)
+    expect(frame().clients[0]?.done).toMatchObject([{ state: 'answered' }])
+  })
+
   test('of two servers offers no majority to write to, and heals at once', async () => {
     const { frame, click, wait, waitUntil } = await open({ servers: 2 })
     await click('split')

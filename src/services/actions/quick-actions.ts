@@ -1,13 +1,13 @@
 // The one-click actions, such as Send a command and Crash the leader. A user can click faster than the cluster elects a
-// leader or commits a write. So an action that needs either one waits in a queue, which is checked at each new frame.
-// Only then is the action added to the scenario's script.
+// leader or commits a write. So an action that needs either one waits in a queue, which is checked as playback moves.
+// Only then is the action added to the scenario's script. Meanwhile, playback tells only the outline.
 
 import { createStore } from 'zustand/vanilla'
 import { isWriteStranded } from '#analysis/queries/clients.ts'
 import { canServerReachQuorum, currentLeader } from '#analysis/queries/cluster.ts'
+import { isInOutline } from '#analysis/story/outline.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { factImportance } from '#core/simulation/history/notable-events.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -27,7 +27,7 @@ interface QuickActionTraits {
    * @param earlier The actions that are ahead of it in the queue.
    * @param isRequestedWhilePaused True at the click, if the run is paused. False at each later check of the queue.
    */
-  mustWait(frame: Frame, earlier: readonly QuickAction[], isRequestedWhilePaused: boolean): boolean
+  mustWait(frame: Frame, earlier: readonly QuickAction[], isRequestedWhilePaused: boolean, run: Run): boolean
   /** Edits the script, unless there is nothing to act on. */
   perform(run: Run, frame: Frame): void
 }
@@ -52,8 +52,9 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
       if (leader !== null) crashServers(run, [leader.id])
     },
   },
+  // Waits only for a run's first leader, because a split before that would leave no leader to cut off.
   split: {
-    mustWait: isAwaitingLeader,
+    mustWait: (frame, _earlier, _isPaused, run) => isAwaitingLeader(frame) && !hasHadLeader(run),
     perform(run, frame) {
       const minority = chooseMinority(frame)
       const others = frame.servers.map(({ id }) => id).filter((id) => !minority.includes(id))
@@ -84,7 +85,7 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
     if (frame.end !== null || (actions.includes(action) && !sendsNewCommand(action))) return
     const { mustWait, perform } = QUICK_ACTIONS[action]
     const isPaused = getPlaybackStatus(run) !== 'playing'
-    if (!mustWait(frame, actions, isPaused)) return perform(run, frame)
+    if (!mustWait(frame, actions, isPaused, run)) return perform(run, frame)
     // A retry goes to the front of the queue, because after a new command there may be nothing left to retry.
     store.setState({
       actions: action === 'retry' ? [action, ...actions] : [...actions, action],
@@ -129,12 +130,19 @@ interface WaitingActions {
 /** Returns the store of a run's waiting actions. Rewinding, undoing or opening a scenario drops them. */
 export const getWaitingActionsStore = memoizePerRun((run) => {
   const store = createStore<WaitingActions>(() => ({ actions: [], requestedAtEventCount: 0 }))
+  // Act in a microtask, because the player is still handling the frame that it has just published.
+  const check = () => {
+    if (store.getState().actions.length > 0) queueMicrotask(() => performNextWaitingAction(run))
+  }
+  run.player.onTick(check)
+  store.subscribe(({ actions }) => {
+    run.player.isClickWaiting = actions.length > 0
+  })
   run.state.subscribe((state, before) => {
     const { actions, requestedAtEventCount } = store.getState()
     if (actions.length === 0) return
     if (areActionsObsolete(state, before, requestedAtEventCount)) store.setState({ actions: [] })
-    // Act in a microtask, because the player is still handling the frame that it has just published.
-    else if (state.frame !== before.frame) queueMicrotask(() => performNextWaitingAction(run))
+    else if (state.frame !== before.frame) check()
   })
   return store
 })
@@ -157,25 +165,25 @@ function performNextWaitingAction(run: Run): void {
     const { actions } = store.getState()
     const isRequestedWhilePaused = false
     const index = actions.findIndex(
-      (action, i) => !QUICK_ACTIONS[action].mustWait(frame, actions.slice(0, i), isRequestedWhilePaused),
+      (action, i) => !QUICK_ACTIONS[action].mustWait(frame, actions.slice(0, i), isRequestedWhilePaused, run),
     )
     const next = actions[index]
-    if (next === undefined || mustShowLastEvent(frame, next)) return
+    if (next === undefined || mustShowOutcome(run, frame, next)) return
     store.setState({ actions: actions.toSpliced(index, 1) })
     QUICK_ACTIONS[next].perform(run, frame)
   })
 }
 
-/**
- * Whether to delay the `next` action so that the user first sees the latest event, such as the election that the action
- * waited for.
- */
-function mustShowLastEvent({ lastEvent }: Frame, next: QuickAction): boolean {
-  const facts = lastEvent?.facts ?? []
-  const hasJustSentCommand = facts.some(({ kind }) => kind === 'ClientSent')
-  // Commands that waited together are sent together. Any other action lets the user see the sending first.
-  if (hasJustSentCommand) return !sendsNewCommand(next)
-  return facts.some((fact) => factImportance(fact) === 'notable')
+/** The next caption may be due as soon as one has been read. An action comes this much sooner, so as to be first. */
+const HEAD_START_MS = 200
+
+/** Whether to delay the `next` action until the user has read an outcome, such as the victory that it waited for. */
+function mustShowOutcome(run: Run, { lastEvent }: Frame, next: QuickAction): boolean {
+  // Commands that waited together are sent together.
+  if (sendsNewCommand(next) && lastEvent?.facts.some(({ kind }) => kind === 'ClientSent')) return false
+  const { beat, viewingMs = 0 } = run.player.getMoment() ?? {}
+  const isOutcome = !!beat && (isInOutline(beat) || beat.topic === 'reply')
+  return isOutcome && viewingMs < beat.readMs - HEAD_START_MS
 }
 
 /**
@@ -210,6 +218,9 @@ function isAwaitingLeader(frame: Frame): boolean {
 function isAwaitingWorkingLeader(frame: Frame): boolean {
   return findWorkingLeader(frame) === null && canElectLeader(frame)
 }
+
+const hasHadLeader = ({ player }: Run): boolean =>
+  player.getMoment()?.facts.some(({ fact }) => fact.kind === 'BecameLeader') ?? false
 
 /** Whether a write of the user's is on its way to a server, or is with a leader that can commit it. */
 function isWriteUnderWay(frame: Frame): boolean {

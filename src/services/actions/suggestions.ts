@@ -87,16 +87,21 @@ export const findCutOffLeader = (cluster: ClusterSummary): ServerId | null =>
   )?.id ?? null
 
 /**
- * Chooses the smaller side of a split: the leader, or else the first running server, and the servers that
- * follow it in ID order, wrapping around. It is the largest minority that leaves the other side enough
- * running servers to elect a leader.
+ * Chooses the smaller side of a split: the leader, or else the server that is closest to leading, and the servers that
+ * follow it in ID order, wrapping around. It is the largest minority that leaves the other side enough running servers
+ * to elect a leader.
  */
-export function chooseMinority({ servers }: ClusterSummary): readonly ServerId[] {
+export function chooseMinority({ servers }: Frame): readonly ServerId[] {
   const members = clusterConfiguration(servers)
-  const running = servers
-    .filter(({ id, state }) => state === 'up' && isVoter(members, id))
-    .map(({ id }) => id)
-  const first = currentLeader(servers)?.id ?? running[0] ?? servers[0]?.id
+  const voters = servers.filter(({ id, state }) => state === 'up' && isVoter(members, id))
+  const running = voters.map(({ id }) => id)
+  const countVotes = ({ id, currentTerm }: Frame['servers'][number]) =>
+    voters.filter((voter) => voter.votedFor === id && voter.currentTerm === currentTerm).length
+  // Without a candidate, it is the server whose timer runs out first.
+  const [favorite] = voters.toSorted(
+    (a, b) => b.currentTerm - a.currentTerm || countVotes(b) - countVotes(a) || a.electionDue - b.electionDue,
+  )
+  const first = (currentLeader(servers) ?? favorite ?? servers[0])?.id
   if (first === undefined) return []
   const minority = [first]
   for (const next of [...running.filter((id) => id > first), ...running.filter((id) => id < first)]) {

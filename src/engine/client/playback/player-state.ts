@@ -37,7 +37,7 @@ export type Intent =
   | Playing
   | Stepping
   | Heading
-  /** The user has acted inside an event. Its remaining stages play, and only then is the action fetched and shown. */
+  /** The user has acted inside an event. The decisions that remain in it play, and only then is the action fetched and shown. */
   | { readonly kind: 'finishing'; readonly next: Paused | Playing }
   /** In *What if*, the second run has no clock of its own. It keeps up with the first, its *leader*. */
   | { readonly kind: 'following' }
@@ -151,6 +151,8 @@ export interface PlaybackContext {
   readonly autoRate: number
   /** Whether time stands still because the user is holding something. */
   readonly isFrozen: boolean
+  /** Whether a click of the user's waits for something to happen in the run, such as an election. */
+  readonly isClickWaiting: boolean
   readonly hasFailed: boolean
   /** The moving message that the user points at, if any. Playback slows down so that it can be clicked. */
   readonly pointedMessage: InFlightMessage | null

@@ -1,5 +1,7 @@
 // Converts between bookmarks, which are stored, and the cursors that playback works with.
 
+import { dequal } from 'dequal'
+import { isToldAt } from '#analysis/story/beat.ts'
 import { ALL_EVENTS, type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { Bookmark } from '#core/scenario/bookmark.ts'
@@ -30,6 +32,12 @@ export function resolveStage(bookmark: Bookmark, frame: Frame, context: Playback
   const { stage } = bookmark
   if (stage === undefined || stage === 'whole') return null
   const position = locate(bookmark, frame, context)
+  if (bookmark.telling?.untoldCount) {
+    const schedule = context.getSchedule(AUTO_TELLING)
+    const lastBeat = schedule.beats[schedule.countBeatsUpTo(position) - 1 - bookmark.telling.untoldCount]
+    const occurs = lastBeat !== undefined && isNamedBy(lastBeat, stage)
+    return occurs ? { cursor: position, telling: AUTO_TELLING, rest: null, lastBeat } : null
+  }
   for (const telling of listTellings(bookmark, frame, context)) {
     const schedule = context.getSchedule(telling)
     const cursor = findStageRest(schedule, position, stage)
@@ -90,6 +98,9 @@ export function toBookmark(moment: PlaybackMoment, selected: ServerId | null): B
 /** Returns what a bookmark must add to its position if the caption there is not the one that it would open on. */
 function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage' | 'telling'> {
   const { beat, phase, rest, schedule } = moment
+  const untoldCount = countUntoldBeats(moment)
+  if (beat !== null && untoldCount > 0)
+    return { stage: getRestStage(beat), telling: { level: 'main', selected: null, untoldCount } }
   // A caption outlasts its rest if the user has played on from a step, or has paused during one.
   const hasStepped = [beat, schedule].some((told) => told?.telling.level === 'detail')
   const isOnScreen = phase === 'new' || phase === 'stuck'
@@ -99,6 +110,18 @@ function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage'
     ? { stage: 'whole', telling: toStored(AUTO_TELLING) }
     : {}
 }
+
+/** Returns how many beats of Auto speed have passed since the caption on screen, because a click was waiting. */
+function countUntoldBeats({ beat, phase, position, schedule }: PlaybackMoment): number {
+  if (beat === null || phase !== 'new' || ![beat, schedule].every(({ telling }) => isAuto(telling))) return 0
+  const isSince = (other: Cursor) =>
+    compareCursors(beat.position, other) < 0 && compareCursors(other, position) <= 0
+  return schedule.story
+    .listBeatsFrom(beat.event)
+    .filter((other) => isToldAt('main', other) && isSince(other.position)).length
+}
+
+const isAuto = ({ level, unit }: Telling): boolean => level === 'main' && unit === 'stage'
 
 const toStored = ({ level, selected }: Telling): Bookmark['telling'] => ({
   level: level === 'detail' ? level : 'main',
@@ -118,7 +141,8 @@ function findStageAt({
   if (rest === 'stuck' || rest === 'heartbeats') return rest
   // Between two events, a bookmark without a stage shows the beats of Auto speed anyway.
   if (level === 'main' && position.at !== frame.lastEventAt) return undefined
-  if (beat?.telling !== schedule.telling) return undefined
+  if (beat?.telling.unit !== unit || !dequal(toStored(beat.telling), toStored(schedule.telling)))
+    return undefined
   const stage = getRestStage(beat)
   const cursor = findStageRest(schedule, position, stage)
   return cursor !== null && compareCursors(cursor, position) === 0 ? stage : undefined

@@ -1,6 +1,6 @@
 // Builds the moment to put on screen, either after a jump or as playback moves on.
 
-import type { Cursor } from '#analysis/story/cursor.ts'
+import { type Cursor, compareCursors } from '#analysis/story/cursor.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import {
   AUTO_TELLING,
@@ -114,5 +114,18 @@ function chooseTelling({ intent }: PlayerState, shown: PlaybackMoment, context: 
   if (intent.kind === 'heading' && intent.plan?.destination.rest) return intent.plan.destination.telling
   if (context.isPacedByLesson(shown.now)) return WHOLE_EVENTS
   const isReplay = intent.kind === 'heading' && intent.route.level === 'detail'
-  return isReplay ? getSteppingTelling(context.selectedServer) : AUTO_TELLING
+  return isReplay ? getSteppingTelling(context.selectedServer) : chooseAutoTelling(shown, context)
+}
+
+/**
+ * While a click waits, Auto speed tells only the outline. That is a part of one schedule, and not a switch to another,
+ * so the captions at both of its ends keep their reading time.
+ */
+function chooseAutoTelling({ schedule, position, beat }: PlaybackMoment, context: PlaybackContext): Telling {
+  const { outlined } = schedule.telling
+  const { after = position, until = position } = outlined ?? {}
+  if (context.isClickWaiting && context.autoRate === 1) return { ...AUTO_TELLING, outlined: { after } }
+  const isLastCaptionShown =
+    outlined && beat && compareCursors(beat.position, until) <= 0 && compareCursors(until, position) <= 0
+  return isLastCaptionShown ? { ...AUTO_TELLING, outlined: { after, until } } : AUTO_TELLING
 }

@@ -59,6 +59,8 @@ export class Player {
   isPacedByLesson: PlaybackContext['isPacedByLesson'] = () => false
   /** See `PlaybackContext`. The ring sets this. */
   pointedMessage: InFlightMessage | null = null
+  /** See `PlaybackContext`. The queue of one-click actions sets this. */
+  isClickWaiting = false
   private state = INITIAL_PLAYER_STATE
   private epoch = 0
   /** The player of the other run, while two are compared. */
@@ -393,6 +395,7 @@ export class Player {
       selectedServer: findSelectedServer(stored),
       autoRate: stored.autoRate,
       isFrozen: stored.isFrozen,
+      isClickWaiting: this.isClickWaiting,
       hasFailed: stored.status.kind === 'failed',
       pointedMessage: this.pointedMessage,
       canDelayEdit: () =>

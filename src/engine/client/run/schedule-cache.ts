@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { RunRecordsCache } from '../playback/record-cache.ts'
 import { PlaybackSchedule, type Telling } from '../schedule/schedule.ts'
@@ -22,9 +23,11 @@ export class ScheduleCache {
     const ofSameStory = this.schedules.filter(
       ({ telling: { unit, selected } }) => unit === telling.unit && selected === telling.selected,
     )
-    let schedule = ofSameStory.find((other) => other.telling.level === telling.level)
+    let schedule = ofSameStory.find((other) => dequal(other.telling, telling))
     if (schedule === undefined) {
       schedule = new PlaybackSchedule(settings, telling, ofSameStory[0]?.story)
+      // Each wait has a schedule of its own, so only the latest is kept.
+      if (telling.outlined) this.schedules = this.schedules.filter((other) => !other.telling.outlined)
       this.schedules.push(schedule)
     }
     schedule.extend(storySource)

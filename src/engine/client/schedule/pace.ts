@@ -30,6 +30,8 @@ const SPEEDUP_RANGE_MS = { from: 3500, to: 6500 } as const
 const MAX_SPEEDUP = 4
 /** The speedup rises in quarters: 1, 1.25, 1.5 and so on. */
 const SPEEDUP_DIVISIONS = 4
+/** While only the outline is told, no caption is about the messages and timers, so they move this many times faster. */
+const OUTLINE_SPEEDUP = 3
 
 /** A stretch of simulated time that passes at a constant rate, from `at` until the next stretch. Times are in µs. */
 export interface Stretch {
@@ -45,6 +47,8 @@ export interface Stretch {
  */
 export class Pace {
   private settings: PaceSettings
+  /** The simulated time in which only the outline is told, in µs. */
+  private readonly outlined: { readonly from: number; readonly to: number }
   /** Maps each upper limit on the rate to the simulated time at which it expires, as when a message arrives. */
   private readonly rateLimits = new Map<number, number>()
   /**
@@ -60,8 +64,9 @@ export class Pace {
   /** The viewing time spent under a rate limit since the last hold. */
   private trafficMs = 0
 
-  constructor(settings: PaceSettings) {
+  constructor(settings: PaceSettings, outlined = { from: Infinity, to: Infinity }) {
     this.settings = settings
+    this.outlined = outlined
     this.openingEndsAt = settings.electionTimeoutMin
     this.rate = this.rateForTimeout(IDLE_VIEWING_MS)
   }
@@ -120,7 +125,7 @@ export class Pace {
 
   /** Returns the stretches that follow if nothing more happens. The last one never ends. */
   forecast(): Stretch[] {
-    const copy = new Pace(this.settings)
+    const copy = new Pace(this.settings, this.outlined)
     for (const [rate, until] of this.rateLimits) copy.rateLimits.set(rate, until)
     copy.openingEndsAt = this.openingEndsAt
     copy.at = this.at
@@ -133,11 +138,13 @@ export class Pace {
   private chooseRate(): number {
     const isOpening = this.at < this.openingEndsAt
     let targetRate = this.rateForTimeout(isOpening ? OPENING_VIEWING_MS : IDLE_VIEWING_MS)
-    let until = isOpening ? this.openingEndsAt : Infinity
+    const { from, to } = this.outlined
+    const speedup = from <= this.at && this.at < to ? OUTLINE_SPEEDUP : 1
+    let until = Math.min(...[this.openingEndsAt, from, to].filter((at) => at > this.at))
     for (const [rate, expiresAt] of this.rateLimits) {
       if (expiresAt <= this.at) this.rateLimits.delete(rate)
       else {
-        targetRate = Math.min(targetRate, rate)
+        targetRate = Math.min(targetRate, rate * speedup)
         until = Math.min(until, expiresAt)
       }
     }

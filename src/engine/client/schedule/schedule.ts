@@ -52,6 +52,8 @@ export const STATUS_READING_MS = 4000
 /** Which of a run's beats playback shows, and how finely the run is divided into them. */
 export interface Telling extends StoryOptions {
   readonly level: Level
+  /** The part of the run in which only the outline is told, because a click is waiting. It has no end until that is over. */
+  readonly outlined?: { readonly after: Cursor; readonly until?: Cursor }
 }
 
 /** The telling of Auto speed. */
@@ -125,7 +127,8 @@ export class PlaybackSchedule {
   constructor(settings: Settings, telling = AUTO_TELLING, story = new Story(settings, telling)) {
     this.telling = telling
     this.story = story
-    this.pace = new Pace(settings)
+    const { after, until } = telling.outlined ?? {}
+    this.pace = new Pace(settings, { from: after?.at ?? Infinity, to: until?.at ?? Infinity })
     this.addForecast()
   }
 
@@ -299,8 +302,13 @@ export class PlaybackSchedule {
   /** Adds the wait before one of a beat's changes, and the hold after it. */
   private readChange(beat: Beat, position: Cursor, isLaterStage: boolean): void {
     this.travelTo(position.at)
-    const isTold = isToldAt(this.telling.level, beat)
-    if (isTold && (this.upcoming === null || position === beat.position)) this.waitForReader(beat, position)
+    const { level, outlined } = this.telling
+    const isOfLevel = isToldAt(level, beat)
+    const isTold = isOfLevel && !this.isLeftOut(beat, position)
+    // Up to the click, nothing may differ from the usual schedule, not even a wait for a beat that is then left out.
+    const waits = isTold || (isOfLevel && position.at === outlined?.after.at)
+    if (waits && (this.upcoming === null || position === beat.position)) this.waitForReader(beat, position)
+    if (isOfLevel && !isTold) this.upcoming = null
     for (const { event, fact } of isLaterStage ? beat.facts : [])
       if (event === position.eventCount - 1) this.delayedFacts.set(fact, this.endMs)
     if (!isTold) return this.passOver(beat, position)
@@ -310,6 +318,15 @@ export class PlaybackSchedule {
     if (holdMs === 0) return
     this.standStill({ ...position, isHold: true }, holdMs)
     this.pace.restartAfterHold()
+  }
+
+  /** Whether a change falls in the outlined part and is not told there. Of elections, that part tells only who wins. */
+  private isLeftOut({ level, topic }: Beat, position: Cursor): boolean {
+    if (level === 'outline' && !ELECTION_TOPICS.includes(topic)) return false
+    // A reply is news unless it follows the caption of its commit, which an action may have cut short.
+    if (topic === 'reply' && this.beats.at(-1)?.topic !== 'commit') return false
+    const { after, until = cursorAt(Infinity) } = this.telling.outlined ?? {}
+    return after !== undefined && compareCursors(after, position) < 0 && compareCursors(position, until) <= 0
   }
 
   /** An untold campaign makes the caption about an election obsolete, so it waits until that has been read. */

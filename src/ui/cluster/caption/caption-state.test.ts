@@ -26,7 +26,7 @@ import {
 } from './testing/story/cluster-state.ts'
 import { formatOmission, listOmissions, listUntoldChanges } from './testing/story/omissions.ts'
 import { listReadings, type Reading } from './testing/story/reading-times.ts'
-import { formatSequence, watchImpatientUser } from './testing/story/sequences.ts'
+import { formatSequence, pressImpatiently } from './testing/story/sequences.ts'
 import type { CaptionSample } from './testing/story/viewer.ts'
 import { watchRun } from './testing/watch-run.ts'
 
@@ -171,7 +171,8 @@ test(`${USER_COUNT} impatient users see each action at once, and a true, complet
   const failures: string[] = []
   const readings: Reading[] = []
   for (const seed of range((FUZZ_SEED - 1) * USER_COUNT, FUZZ_SEED * USER_COUNT)) {
-    const viewing = await watchImpatientUser(seed)
+    const { viewer, ...sequence } = await pressImpatiently(seed)
+    const viewing = { ...sequence, ...(await viewer.watchUntilRest()) }
     const { scenario, samples } = viewing
     checker.checkRun(formatSequence(viewing), scenario, {
       time: (scenario.script.at(-1)?.at ?? 0) + millis(400),

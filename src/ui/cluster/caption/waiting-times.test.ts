@@ -53,7 +53,7 @@ test.for([3, 5, 9])(
   },
 )
 
-test('a split, two writes and a heal, clicked straight through, reach the lost write in 53 s', async () => {
+test('a split, two writes and a heal, clicked straight through, reach the lost write in 42 s', async () => {
   const buttons = [
     { kind: 'split' },
     { kind: 'sendTo', server: serverId(3) },
@@ -62,7 +62,7 @@ test('a split, two writes and a heal, clicked straight through, reach the lost w
   ] as const
   const presses = buttons.map((button, i) => ({ afterMs: i === 0 ? FIRST_CLICK_MS : 1000, button }))
   const { samples } = await watchSequence({ servers: 5, presses })
-  expect(findMs(samples, 'commandWasLost') - FIRST_CLICK_MS).toBeLessThanOrEqual(53_000)
+  expect(findMs(samples, 'commandWasLost') - FIRST_CLICK_MS).toBeLessThanOrEqual(42_000)
 })
 
 test('five writes and a snapshot’s installation play in a minute', async () => {

@@ -98,6 +98,10 @@ const FORWARD_MOVES = {
     late.farMs = Math.max(late.farMs, Math.ceil(late.run.player.now / 1000)) + 2000 + n
     void late.run.player.playTo({ kind: 'time', at: millis(late.farMs) })
   },
+  /** A click begins or ceases to wait. */
+  wait({ run: { player } }: LateRun) {
+    player.isClickWaiting = !player.isClickWaiting
+  },
   select: ({ run }: LateRun, n: number) =>
     run.state.setState({ selection: n % 4 === 0 ? null : { kind: 'server', server: serverId(n % 4) } }),
 }

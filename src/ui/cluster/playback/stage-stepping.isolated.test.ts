@@ -258,7 +258,7 @@ test('a run that is compared with another never rests inside an event', async ()
   expect(rests.flatMap(({ moment }) => moment.position.stage ?? [])).toEqual([])
 })
 
-test('an action that is waiting does not change how the run is told', async () => {
+test('a run is still divided into stages while an action is waiting', async () => {
   const stepper = await openIdleCluster()
   const playOn = async () => {
     stepper.run.player.tick(16)

@@ -28,6 +28,8 @@ const PATTERN_STEPS: readonly Change['kind'][] = [
   'stepDown',
   'catchUp',
 ]
+/** The changes that need no caption while a click is waiting. */
+const LEFT_OUT_OF_WAITS: readonly Change['kind'][] = ['candidacy', 'withdrawal', 'splitVote', 'stepDown']
 const PATTERNS: readonly (Claim['id'] | undefined)[] = ['electionsRepeat', 'deposeEachOther']
 
 /** Something that the captions should have said from `atMs` on. */
@@ -72,6 +74,7 @@ function checkChange(change: Change, samples: readonly CaptionSample[]): Omissio
   if (COMMAND_OUTCOMES.includes(change.kind))
     return isInterrupted && isReadable(change, later) ? [] : [{ ...change, atMs }]
   if (isCutShort(change, timely, dueMs) || isSummedUp(change, timely)) return []
+  if (LEFT_OUT_OF_WAITS.includes(change.kind) && isAmidWait(change, samples)) return []
   if (change.repeatsEvent === undefined) return [{ ...change, atMs }]
 
   const summary = { kind: 'repeatedElections', atMs } as const
@@ -94,6 +97,13 @@ const isOnScreen = ({ kind, event }: Change, { eventCount, stage }: CaptionSampl
 /** Whether a step of an election happens under the steady caption that says why elections keep repeating. */
 const isSummedUp = ({ kind }: Change, [first]: readonly CaptionSample[]): boolean =>
   PATTERN_STEPS.includes(kind) && PATTERNS.includes(first?.claims[0]?.id)
+
+/** Whether a click is waiting as a change happens, or begins to before its caption is due. */
+function isAmidWait({ event }: Change, samples: readonly CaptionSample[]): boolean {
+  const index = samples.findIndex(({ eventCount }) => eventCount > event)
+  const dueMs = (samples[index]?.atMs ?? 0) + RIVALS_MS
+  return samples.slice(index - 1).some(({ atMs, isWaiting }) => isWaiting && atMs <= dueMs)
+}
 
 /** Whether the user's next action replaced the caption of a change, or left no time to read one. */
 function isCutShort(change: Change, samples: readonly CaptionSample[], changeMs: number): boolean {

@@ -69,7 +69,7 @@ export const watchSequence = async (sequence: PressSequence): Promise<Viewing> =
   (await pressAll(sequence)).watchUntilRest()
 
 /** Has a user press six random buttons, 0.3 to 3 s apart, with 3, 5 or 9 servers. *Send a command* is the favorite. */
-export async function watchImpatientUser(seed: number): Promise<Viewing & PressSequence> {
+export async function pressImpatiently(seed: number): Promise<PressSequence & { readonly viewer: Viewer }> {
   const random = new RandomSequence(seed, RandomPurpose.Search, 0)
   const servers = random.pick([3, 5, 9])
   const viewer = await Viewer.open(servers)
@@ -82,7 +82,7 @@ export async function watchImpatientUser(seed: number): Promise<Viewing & PressS
     await viewer.press(button)
     presses.push({ afterMs, button })
   }
-  return { servers, presses, ...(await viewer.watchUntilRest()) }
+  return { servers, presses, viewer }
 }
 
 /** Formats a sequence with the seconds before each press, as in `5 servers: 14 split, 0.7 sendTo S3`. */

@@ -6,6 +6,7 @@ import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { getWaitingActionsStore, type QuickAction } from '#services/actions/quick-actions.ts'
 import { type BarButton, pressBarButton } from '#services/commands/bar-buttons.ts'
 import { listOneClickButtons } from '#services/commands/testing/buttons.ts'
 import { chooseCaption } from '../../caption-text.ts'
@@ -31,6 +32,15 @@ export interface CaptionSample {
   readonly claims: readonly Claim[]
   /** Whether this is the instant just before one of the user's actions takes effect. */
   readonly isInterrupted: boolean
+  /** Whether a click is waiting, so that less is told. */
+  readonly isWaiting?: boolean
+}
+
+/** A click that has had to wait, and when it took effect. */
+export interface Wait {
+  readonly action: QuickAction
+  readonly fromMs: number
+  toMs: number
 }
 
 /** What a user saw, and the scenario that their actions made. */
@@ -41,7 +51,8 @@ export interface Viewing {
 
 /** A user who watches the first screen at Auto speed and presses the bar's buttons, without a browser. */
 export class Viewer {
-  private readonly run: Run
+  readonly run: Run
+  readonly waits: Wait[] = []
   private readonly samples: CaptionSample[] = []
   private nowMs = 0
 
@@ -59,6 +70,16 @@ export class Viewer {
       const eventCount = before.frame?.eventCount ?? 0
       const claims = this.samples.at(-1)?.claims ?? []
       this.samples.push({ atMs: this.nowMs, durationMs: 0, eventCount, claims, isInterrupted: true })
+    })
+    getWaitingActionsStore(this.run).subscribe(({ actions }) => {
+      const open = this.waits.filter(({ toMs }) => toMs === Infinity)
+      // Of several clicks on one button, the earliest takes effect first.
+      for (const action of actions) {
+        const index = open.findLastIndex((wait) => wait.action === action)
+        if (index === -1) this.waits.push({ action, fromMs: this.nowMs, toMs: Infinity })
+        else open.splice(index, 1)
+      }
+      for (const wait of open) wait.toMs = this.nowMs
     })
   }
 
@@ -108,9 +129,10 @@ export class Viewer {
       stage: this.moment.position.stage,
       claims: readCaption(this.moment),
       isInterrupted: false,
+      isWaiting: player.isClickWaiting,
     })
     this.nowMs += durationMs
-    await player.seek({ schedule: player.schedule, viewingMs: player.getViewingTime() + durationMs })
+    player.tick(durationMs)
     await this.settle()
   }
 
