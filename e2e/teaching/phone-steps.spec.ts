@@ -105,3 +105,15 @@ for (const lesson of SWEPT_LESSONS)
       if (isFirstUse(lesson, step)) problems.push(...(await checkStep(page, lesson, step)))
     expect(problems).toEqual([])
   })
+
+test('on a phone, the ring keeps its size between goals whose texts differ in length', async ({ page }) => {
+  const boxes = []
+  for (const number of [3, 4]) {
+    await openLesson(page, 'raft-in-ten-minutes', number)
+    await expect(page.locator('.lesson-count')).toContainText(`${number} /`)
+    await expect(page.locator('.goal-bar[data-phase=ready]')).toBeVisible()
+    await settled(page)
+    boxes.push(await page.locator('.lesson-ring').boundingBox())
+  }
+  expect(boxes[1]?.height).toBeCloseTo(boxes[0]?.height ?? 0, 0)
+})

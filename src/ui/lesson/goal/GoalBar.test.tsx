@@ -112,6 +112,20 @@ const TWO_LEADERS = buildGoal({
   solution: buildMoves(expireElectionTimer(1), expireElectionTimer(2)),
 })
 
+test('the instruction stays for the whole attempt, and the servers invite a click until a move', async () => {
+  const { click, actOnServer } = await renderGoal({ ...TWO_LEADERS, solution: [] })
+  const invitesClick = () => document.querySelector('[data-invites-click]') !== null
+  const instruction = screen.getByText('Select a server to make it time out.')
+  await click('Play')
+  expect([instruction.isConnected, invitesClick(), getStatus()]).toEqual([
+    true,
+    true,
+    sourceText('goalPaused'),
+  ])
+  await actOnServer(4)
+  expect([instruction.isConnected, invitesClick()]).toEqual([true, false])
+})
+
 test('moves that belong together but were made apart lead to a reset', { tags: 'slow' }, async () => {
   const { click, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await actOnServer(4)

@@ -23,7 +23,7 @@ import type { MenuItems } from '../../components/menu/menu-item.ts'
 import { useIsSmallScreen } from '../../hooks/browser.ts'
 import { useRun, useRunState, useThrottledRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '../../hooks/use-lesson-state.ts'
-import { mayNeedReset } from './attempt-moves.ts'
+import { listAttemptMoves, mayNeedReset } from './attempt-moves.ts'
 import {
   createGoalButton,
   createGoalLinkAction,
@@ -50,6 +50,7 @@ export function GoalBar() {
   const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
   const canMakeMoves = useLessonState(getOpenGoal) !== null
   const frame = useThrottledRunState((state) => state.frame)
+  const hasMoved = useLessonState((state) => listAttemptMoves(state).length > 0)
   // Until the attempt has been set up, the bar has no buttons.
   if (question?.kind !== 'goal' || phase === undefined || frame === null)
     return (
@@ -59,16 +60,17 @@ export function GoalBar() {
         )}
       </div>
     )
-  const isBetweenSimultaneousMoves = phase === 'trying' && !playing && needsSimultaneousMoves(question)
-  const awaitsMove = phase === 'ready' || isBetweenSimultaneousMoves
+  const isUsersTurn = phase === 'ready' || phase === 'trying'
+  const awaitsMove = isUsersTurn && (!hasMoved || (!playing && needsSimultaneousMoves(question)))
+  const instruction = isUsersTurn && joinSentences(...listGoalInstructions(question))
   return (
     <div
       className="action-bar goal-bar"
       data-phase={phase}
-      data-has-instruction={listGoalInstructions(question).length > 0 || undefined}
       aria-live="off"
       data-invites-click={(awaitsMove && hasServerControls(question)) || undefined}
     >
+      {instruction && <p className="goal-instruction">{instruction}</p>}
       <GoalStatus question={question} phase={phase} />
       {canMakeMoves ? (
         <GoalControls question={question} frame={frame} />
@@ -125,8 +127,7 @@ function useGoalPrompt(question: GoalQuestion, phase: GoalAttempt['phase']): str
   const advice = useGoalAdvice(question)
   if (isChoosing) return t('Choose an action.')
   // A tool, such as the one that splits the network, shows its own instructions.
-  if (hasTool) return ''
-  if (phase === 'ready') return joinSentences(...listGoalInstructions(question))
+  if (hasTool || phase === 'ready') return ''
   return playing ? t('Watch what happens…') : advice
 }
 
