@@ -33,12 +33,14 @@ export interface Spot {
   readonly box: Box
   /** How far it is from the node, in CSS pixels. */
   readonly gap: number
+  /** How much farther it is from the nearest other server. Negative if that server is nearer. */
+  readonly leadEm: number
   readonly cost: number
 }
 
 /**
  * What a label is for, which decides how its spots are ranked:
- * - `status`: a server's role or vote. It stays close to the server's home.
+ * - `status`: a server's role or vote. It stays close to the server's home, and only where it is clearly that server's.
  * - `tally`: a count, such as of votes. It stays close to the home too, unless it would lie across the server's links,
  * on which the replies arrive.
  * - `note`: a temporary label. It stays out of every home.
@@ -62,7 +64,13 @@ export function listSpots(
 }
 
 /** The cost of each link that a tally lies across. Shortening a label, in `label-space.ts`, costs less. */
-const TALLY_CROSSING_COST = 10
+const TALLY_CROSSING_COST = 20
+/** How much farther than its own server every other one must be from a status, and how much it should be. */
+const LEAD_EM = { min: 1, wanted: 3 } as const
+/** The cost of each em by which a status's lead is less than wanted. */
+const SHORT_LEAD_COST = 2
+/** The cost of a tally without the least lead, which is worse than lying across a few links. */
+const UNCLEAR_TALLY_COST = 80
 /** The cost of fully covering a reserved box: the home of another label, or the corner with the status chips. */
 const RESERVED_OVERLAP_COST = 6
 /** The cost of a label's distance from its home, per radius of a server's disc. */
@@ -86,11 +94,18 @@ function rankSpots(layout: RingLayout, node: number, size: Size, purpose: SpotPu
     const distanceFromHome = distanceBetween(centerOf(box), centerOf(home))
     return (HOME_DISTANCE_COST * distanceFromHome + SERVER_DISTANCE_COST * gap) / layout.radius
   }
+  // A status that could be another server's is better left out. A tally must be shown, so it only avoids such a spot.
+  const getLeadCost = ({ leadEm }: Spot) => {
+    if (purpose === 'note') return 0
+    if (purpose === 'tally') return leadEm < LEAD_EM.min ? UNCLEAR_TALLY_COST : 0
+    return SHORT_LEAD_COST * Math.max(0, LEAD_EM.wanted - leadEm)
+  }
   return listFreeSpots(layout, node, size)
+    .filter(({ leadEm }) => purpose !== 'status' || leadEm >= LEAD_EM.min)
     .map((spot) => {
       const coveringCost = RESERVED_OVERLAP_COST * sumOverlapPenalties(spot.box, reserved)
       const crossingCost = TALLY_CROSSING_COST * countCrossings(linksToAvoid, spot.box)
-      return { ...spot, cost: coveringCost + crossingCost + getPositionCost(spot) }
+      return { ...spot, cost: coveringCost + crossingCost + getLeadCost(spot) + getPositionCost(spot) }
     })
     .sort((a, b) => a.cost - b.cost)
 }
@@ -192,15 +207,15 @@ function listFreeSpots(layout: RingLayout, node: number, size: Size): Spot[] {
       if (gap <= 0 || !isClearOfLayout(layout, box)) continue
       if (crowns.some((crown) => boxesOverlap(box, crown))) continue
       // A label that is nearer to another server would be misread as that server's.
-      const isAmbiguous = otherServers.some(
-        (at) => distanceToBox(at, box) - getOuterRadius(radius) < gap + AMBIGUITY_MARGIN_PX,
-      )
+      const lead =
+        Math.min(...otherServers.map((at) => distanceToBox(at, box))) - getOuterRadius(radius) - gap
+      const isAmbiguous = lead < AMBIGUITY_MARGIN_PX
       // A link through the box counts twice. A link counts once if only its messages would touch the box.
       const crossings =
         countCrossings(links, box) + countCrossings(links, inflate(box, MESSAGE_REACH_EM * fontSize))
       const cost =
         (GAP_COST * gap) / fontSize + (isAmbiguous ? AMBIGUITY_COST : 0) + CROSSING_COST * crossings
-      spots.push({ box, gap, cost })
+      spots.push({ box, gap, leadEm: lead / fontSize, cost })
     }
   return spots
 }

@@ -16,7 +16,7 @@ import {
   shortRun,
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
-import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { playMoments, playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import {
   type Box,
   boxAround,
@@ -155,6 +155,40 @@ test.for<[string, Act[], string[]]>([
 ])('the labels of the sides %s', ([, acts, texts]) => {
   expect(listSideTexts(buildRingScene(getMomentAfter(5, split([1]), ...acts), PANES.desktop))).toEqual(texts)
 })
+
+test('in a partition, only a role other than follower has a label', () => {
+  const moment = playTo(60, createRun(5, [1, timeOut(4)], [50, crash(3), { kind: 'Isolate', server: 5 }]))
+  const { servers } = buildRingScene(moment, PANES.laptop)
+  expect(servers.flatMap(({ disc, status }) => (status ? disc.id : []))).toEqual([3, 4])
+})
+
+test.for(byTestSize({ quick: [5, 9], full: range(3, 10) }))(
+  'with %i servers, whole or split, each status is clearly nearest to its own server',
+  { tags: 'sized' },
+  (count) => {
+    const ids = range(1, count + 1)
+    // Every set of servers that is cut off, as bits, or a sample of them.
+    const stride = count > 6 ? byTestSize({ quick: 37, full: 7, long: 1 }) : byTestSize({ quick: 3, full: 1 })
+    for (const bits of range(0, 2 ** (count - 1), stride)) {
+      const side = ids.filter((id) => (bits >> (id - 1)) % 2 === 1)
+      const candidate = 1 + (bits % count)
+      const faults = [...(bits > 0 ? [split(side)] : []), crash(1 + (candidate % count))]
+      // The votes have been cast, and are on their way.
+      const moment = playTo(15, createRun(count, [1, ...faults, timeOut(candidate)]))
+      for (const pane of [PANES.laptop, PANES.phone, PANES['half a slide']]) {
+        const { servers, layout } = buildRingScene(moment, pane)
+        const name = `${side} cut off, ${pane.width} px wide`
+        expect(servers[candidate - 1]?.status, name).not.toBeNull()
+        for (const [i, { status }] of servers.entries()) {
+          if (status === null) continue
+          const distances = layout.servers.map((at) => distanceToBox(at, status.box))
+          const lead = Math.min(...distances.toSpliced(i, 1)) - (distances[i] as number)
+          expect(lead, `S${i + 1}, ${name}`).toBeGreaterThan(0.99 * layout.fontSize)
+        }
+      }
+    }
+  },
+)
 
 test('in a low pane, a client keeps its status in its box, on neither side', () => {
   const { clients, layout } = buildRingScene(getMomentAfter(5, split([1]), put()), PANES['lesson on a phone'])

@@ -228,7 +228,7 @@ interface StationaryInputs extends Pick<PlaybackMoment, 'facts'> {
   readonly leases: readonly boolean[]
 }
 
-/** A ring with more servers than this does not label its ordinary followers. */
+/** A ring with more servers than this does not label its ordinary followers. Nor do the small rings of a partition. */
 const MAX_UNCROWDED_SERVERS = 5
 
 /**
@@ -249,7 +249,8 @@ const placeStationaryParts = memoizeByObject((frame: Frame, inputs: StationaryIn
   const sides = placePartitionSides(frame, space, inputs.hidesMajority)
   const clientButton = clients[0] ? placeClientButton(clients[0].box, inputs.clientButton, space) : null
   const spaceOverStatuses = space.copy()
-  const shared = { showsLog: inputs.showsLogs, isCrowded: frame.servers.length > MAX_UNCROWDED_SERVERS }
+  const isCrowded = frame.servers.length > MAX_UNCROWDED_SERVERS || layout.sides.length > 0
+  const shared = { showsLog: inputs.showsLogs, isCrowded }
   // Gather what each server's status is written from, such as its role and membership.
   const statusSources = listServerLabelSources(frame).map((source, i) => ({
     ...source,

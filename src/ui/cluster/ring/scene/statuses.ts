@@ -83,6 +83,8 @@ const PITCH_EM = { large: 1.45, small: 1.05, upright: 0.8, tiny: 0.75 } as const
 /** A tally with more voters than this is long. Its dots are closer together, and it may stand upright. */
 const MAX_SHORT_TALLY_VOTERS = 5
 const LONG_TALLY_SCALE = 0.75
+/** With more voters, even a small tally reaches over to the next server, so it shrinks to the width of its caption. */
+const MAX_NARROW_TALLY_VOTERS = 7
 
 /** Returns the forms of a status that has a tally, from the largest to the smallest. Only the largest has `details`. */
 function listFormsWithCount(
@@ -92,13 +94,15 @@ function listFormsWithCount(
 ): Form[] {
   const large = listTallyRows(count, PITCH_EM.large)
   const small = listTallyRows(count, PITCH_EM.small)
+  const tiny = listTallyRows(count, PITCH_EM.tiny)
   const caption = describeCount(server, count) ?? heading
+  const isWide = count.tallies.some(({ voters }) => voters > MAX_NARROW_TALLY_VOTERS)
   return [
     [...large, ...caption, ...details],
-    [...small, ...caption],
+    [...(isWide ? tiny : small), ...caption],
     small,
     ...listUprightTally(count),
-    listTallyRows(count, PITCH_EM.tiny),
+    tiny,
   ]
 }
 
