@@ -5,7 +5,7 @@
 import { type CSSProperties, memo, type PointerEvent, useEffect, useId, useRef, useState } from 'react'
 import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { findSelectedServer, hasInterventionsAhead } from '#engine/client/run/state.ts'
+import { findSelectedServer } from '#engine/client/run/state.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
@@ -53,12 +53,9 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   const size = useElementSize(pane, { width: 560, height: 320 })
   const scenario = useRunState((state) => state.scenario)
   const rowCount = useRunState(({ frame }) => frame?.servers.length ?? scenario.servers)
-  const hasEnded = useRunState(({ frame }) => frame?.end != null)
   const ownScrollState = useState<number | null>(null)
   const scrollState = comparison?.position ?? ownScrollState
   const [scrollOffset] = scrollState
-  const invitesCommand =
-    !useRunState(hasInterventionsAhead) && run.capabilities.canEdit && comparison === undefined
   const label = comparison?.label ?? t('Logs')
   const options: LogsSceneOptions = {
     ...size,
@@ -74,7 +71,6 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
     scrollOffset,
-    emptyText: describeEmptyLogs({ hasEnded, invitesCommand }),
   }
   return (
     <section
@@ -87,17 +83,6 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
       <LiveLogs options={options} label={label} scrollState={scrollState} />
     </section>
   )
-}
-
-function describeEmptyLogs({
-  hasEnded,
-  invitesCommand,
-}: {
-  hasEnded: boolean
-  invitesCommand: boolean
-}): string {
-  if (hasEnded) return t('No entries were appended.')
-  return invitesCommand ? t('Send a command to add the first entry.') : t('No entries yet.')
 }
 
 /**

@@ -72,9 +72,9 @@ const gridAttributes = ({ rows, columns }: LogsScene) => ({
 
 const DECORATION_ATTRIBUTES = { className: 'logs-layer', 'aria-hidden': true } as const
 
-/** Whether a shape is background: shading, a guide line, or the dotted outline of an empty place in a log. */
+/** Whether a shape is background: shading, a guide line, or the outline of an empty place in a log. */
 function isBehindRows(shape: Shape): boolean {
-  if (shape.kind === 'rect') return ['column', 'card'].includes(shape.style)
+  if (shape.kind === 'rect') return ['column', 'card', 'slot'].includes(shape.style)
   if (shape.kind === 'path') return shape.style === 'guide'
   return shape.kind === 'entry' && shape.look === 'expected'
 }

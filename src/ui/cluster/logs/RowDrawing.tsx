@@ -352,7 +352,7 @@ const StateMachineDrawing = memo(function StateMachineDrawing({
   return (
     <g role="gridcell" className="logs-machine" aria-label={description}>
       <title>{description}</title>
-      <rect {...rect} />
+      <rect className={store?.length === 0 ? 'empty' : undefined} {...rect} />
       {highlight > 0 && <rect className="changed" {...rect} opacity={opacityAttribute(highlight)} />}
       <ShapeList shapes={texts} minFontSize={minFontSize} />
     </g>

@@ -35,6 +35,8 @@ export const opacityAttribute = (opacity: number): string | undefined =>
 export const cellCornerRadius = (height: number): number => Math.min(7, 0.2 * height)
 
 const MAX_RECT_RADIUS_PX = 9
+/** The corner radii that are not a quarter of the height: a `solid` rectangle is a pill, and a slot is square. */
+const RECT_ROUNDING: Partial<Record<string, number>> = { solid: 1 / 2, slot: 0 }
 const TEXT_ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const
 /** How far the baseline is below the top of a text's box, as a fraction of the box's height. */
 const BASELINE_RATIO = 0.86
@@ -64,12 +66,11 @@ function ShapeDrawing({ shape, minFontSize }: { readonly shape: Shape; readonly 
         />
       )
     case 'rect':
-      // Up to the largest radius, a `solid` rectangle has round ends like a pill. The others are rounded half as much.
       return (
         <rect
           className={`logs-rect ${shape.style}`}
           {...shape.box}
-          rx={Math.min(MAX_RECT_RADIUS_PX, shape.box.height / (shape.style === 'solid' ? 2 : 4))}
+          rx={Math.min(MAX_RECT_RADIUS_PX, shape.box.height * (RECT_ROUNDING[shape.style] ?? 1 / 4))}
           style={termColorStyle(shape.term)}
           opacity={opacity}
         />

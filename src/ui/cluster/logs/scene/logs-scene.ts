@@ -1,24 +1,22 @@
 import { dequal } from 'dequal'
-import { listLeaders } from '#analysis/queries/cluster.ts'
-import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Size } from '../../scene/geometry.ts'
 import type { LogColumns } from './columns.ts'
 import { buildForgottenCommit, type ForgottenCommit } from './forgotten-commit.ts'
 import { buildIndexes, buildTitles, type IndexHeading } from './header.ts'
-import { type LogsLayout, layOutLogs } from './layout.ts'
+import { layOutLogs } from './layout.ts'
 import { buildLostEntries } from './lost-entries.ts'
-import { hasNumbers, type LogsSceneOptions } from './options.ts'
+import type { LogsSceneOptions } from './options.ts'
 import {
   buildExpectedEntries,
   buildIndexMarkers,
-  buildLogTray,
   buildRowNote,
   buildRowShading,
   buildSurvivalNote,
 } from './row-marks.ts'
 import { buildRows, type LogRow } from './rows.ts'
-import { fitTextIn, type Shape } from './shapes.ts'
+import type { Shape } from './shapes.ts'
+import { buildSlots } from './slots.ts'
 import { buildCompaction, buildSnapshotCopy, buildSnapshotTransfer, type SnapshotCopy } from './snapshots.ts'
 import { buildStageMarks } from './stage-marks.ts'
 import { buildApplyArrow } from './state-machines.ts'
@@ -47,6 +45,8 @@ export interface LogsScene extends Size {
   readonly stageMarks: readonly Shape[]
   /** The title, the legend and the headings other than the indexes. */
   readonly titles: readonly Shape[]
+  /** The ruled, empty places after the end of each log. */
+  readonly slots: readonly Shape[]
   /** The markers, arrows and notes in and beside the rows. */
   readonly marks: readonly Shape[]
   /** For how many more milliseconds of playback the picture stays the same, unless an event comes first. */
@@ -87,11 +87,8 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
     })),
     titles: buildTitles(layout, rows),
     marks: [
-      ...buildEmptyNote(layout),
       ...frame.servers.flatMap((server) => [
         ...buildRowShading(layout, server.id),
-        // The background of a log without numbered columns.
-        ...buildLogTray(layout, server.id),
         ...buildExpectedEntries(layout, server),
         ...buildRowNote(layout, server),
         ...buildSurvivalNote(layout, server),
@@ -102,8 +99,10 @@ export function buildLogsScene(moment: PlaybackMoment, options: LogsSceneOptions
       ...buildIndexMarkers(layout),
     ],
   }
+  const marks = listShapeGroups({ ...scene, slots: [] }).flatMap(({ shapes }) => shapes)
+  const slots = rows.flatMap((row) => buildSlots(layout, row, marks))
   // `timing.steadyMs` is only complete once everything above has been built.
-  return { ...scene, steadyMs: timing.steadyMs }
+  return { ...scene, slots, steadyMs: timing.steadyMs }
 }
 
 /** Returns a memoized `buildLogsScene`, which returns the same object as long as the picture does not change. */
@@ -146,9 +145,12 @@ function canReuse(
 }
 
 /** Lists a scene's shapes in drawing order, in groups whose keys stay the same from one moment to the next. */
-export function listShapeGroups(scene: LogsScene): { key: string; shapes: readonly Shape[] }[] {
+export function listShapeGroups(
+  scene: Omit<LogsScene, 'steadyMs'>,
+): { key: string; shapes: readonly Shape[] }[] {
   return [
     { key: 'titles', shapes: scene.titles },
+    { key: 'slots', shapes: scene.slots },
     { key: 'marks', shapes: scene.marks },
     ...scene.tallies.map(({ shapes }, i) => ({ key: `tally ${i}`, shapes })),
     { key: 'forgotten commit', shapes: scene.forgottenCommit?.shapes ?? [] },
@@ -156,30 +158,4 @@ export function listShapeGroups(scene: LogsScene): { key: string; shapes: readon
     { key: 'stage', shapes: scene.stageMarks },
     { key: 'snapshot', shapes: scene.snapshotCopy?.shapes ?? [] },
   ]
-}
-
-/** Builds the note that fills the picture while all logs are empty and no client is waiting for a reply. */
-function buildEmptyNote({ frame, columns, rows, fontSize, minFontSize, options }: LogsLayout): Shape[] {
-  const hasEntries = frame.servers.some(
-    ({ lastIndex, unrecorded }) => lastIndex > 0 || unrecorded?.includes('log'),
-  )
-  if (
-    options.emptyText === undefined ||
-    hasEntries ||
-    frame.clients.some(({ pending }) => pending.length > 0)
-  )
-    return []
-  const showsTermsAndIndexes = hasNumbers(options)
-  if (!showsTermsAndIndexes) return []
-  const hasRunEnded = frame.end !== null
-  const isWaitingForLeader = !hasRunEnded && listLeaders(frame.servers).length === 0
-  const y = rows[0]?.y ?? 0
-  const area = {
-    x: columns.left,
-    y,
-    width: columns.right - columns.left,
-    height: (rows.at(-1)?.below.y ?? 0) - y,
-  }
-  const texts = [...(isWaitingForLeader ? [] : [options.emptyText]), t('No entries yet.')]
-  return fitTextIn(texts, area, { fontSize, minFontSize, style: 'note' })
 }

@@ -45,8 +45,6 @@ export interface LogsSceneOptions {
   readonly prefersWholeLogs?: boolean
   /** How many columns the user has scrolled out on the left, or `null` to scroll automatically. */
   readonly scrollOffset?: number | null
-  /** What to say while all logs are empty. A run that is still waiting for a leader says “No entries yet.” instead. */
-  readonly emptyText?: string
   /** Set if these are the logs of one of two runs that are shown side by side. */
   readonly comparison?: LogsComparison | undefined
 }

@@ -8,11 +8,11 @@ import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame, PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { centerOf, clamp, inflate, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
+import { centerOf, clamp, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { findCommittedEntry } from './copy-counts.ts'
-import { cellBox, type LogsLayout, outlineOf, prefixBox, rowOf } from './layout.ts'
-import { hasNumbers, omits } from './options.ts'
+import { cellBox, type LogsLayout, rowOf } from './layout.ts'
+import { omits } from './options.ts'
 import { anchorsBeside, expectedShape, pathShape, rectShape, type Shape, textShape } from './shapes.ts'
 import { buildSnapshotGap } from './snapshots.ts'
 import { nameEntry } from './tallies.ts'
@@ -25,8 +25,6 @@ const TRIANGLE_ASPECT = 1.5
 const MARKER_GAP_PX = 1
 /** How far a row's shading stays from its neighbors' space, above and below. */
 const SHADING_INSET_PX = 1
-/** The space between the trays (backgrounds) of two logs, if the rows are at least that far apart. */
-const TRAY_GAP_PX = 4
 
 /**
  * Builds the shading behind a row whose log is being repaired or has lost entries. It also covers the lane
@@ -45,19 +43,6 @@ export function buildRowShading(layout: LogsLayout, server: number): Shape[] {
   const bottom = below.y + below.height - SHADING_INSET_PX
   const box = { x, y, width: options.width - 2 * x, height: Math.max(0, bottom - y) }
   return [rectShape('card', box, { opacity: emphasis })]
-}
-
-/** Builds the tray, a background that shows where a log is while a lesson hides the numbered columns. */
-export function buildLogTray(layout: LogsLayout, server: number): Shape[] {
-  const row = rowOf(layout, server)
-  const hasNumberedColumns = hasNumbers(layout.options)
-  const box = hasNumberedColumns ? null : prefixBox(layout, row, layout.columns.lastVisibleIndex)
-  if (box === null) return []
-  // A tray has the same margin as an outline around its entries, or less if it would touch the next tray.
-  const maxMargin = Math.min(row.above.height, row.below.height) - TRAY_GAP_PX / 2
-  const outline = outlineOf(layout, box)
-  const outlineMargin = box.y - outline.y
-  return [rectShape('card', inflate(box, clamp(maxMargin, 0, outlineMargin)))]
 }
 
 /**

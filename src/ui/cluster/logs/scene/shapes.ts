@@ -89,6 +89,7 @@ interface RectShape extends Placed {
   readonly style:
     | 'column'
     | 'card'
+    | 'slot'
     | 'match'
     | 'mismatch'
     | 'envelope'
