@@ -7,10 +7,9 @@ import { msg } from '#core/i18n/translate.ts'
  * These captions are part of the page's startup bundle, while the text of all other captions is downloaded later.
  */
 export const OPENING_MESSAGES = {
-  fiveSurviveCrashes: msg('Five servers keep one log, even if some crash.'),
-  serversSurviveCrashes: msg('The servers keep one log, even if some crash.'),
+  serversSurviveCrashes: msg('Raft keeps servers in sync, even if some crash.'),
   everyServerIsNeeded: msg(
-    '{count, plural, one {A single server keeps the log.} other {Two servers keep one log. Both are needed.}}',
+    '{count, plural, one {Here, Raft runs on a single server.} other {Raft keeps two servers in sync, and needs both.}}',
   ),
   leads: msg(/* id: statusLeads */ '{server} leads the cluster.'),
 }

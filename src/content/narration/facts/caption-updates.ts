@@ -30,11 +30,14 @@ export const describeErasedMajority = ({ fact }: { readonly fact: Fact }): Claim
 export const describeAwaitedServers = (peers: readonly ServerId[]): Claim =>
   claim('changeAwaitsCatchUp', 'It is waiting for {peers} to catch up.', { peers })
 
-/** Says why these servers, and not the others, start the first election that random timeouts decide. */
+/**
+ * Says why these servers, and not the others, start the first election that random timeouts decide. It also tells a
+ * newcomer what the ring around a server is.
+ */
 export const describeFirstTimeouts = (servers: readonly ServerId[]): Claim =>
   claim(
     'randomTimeoutWasFirst',
-    '{count, plural, one {Its random timeout} other {Their random timeouts}} ran out first.',
+    '{count, plural, one {Its ring, a random timer,} other {Their rings, random timers,}} ran out.',
     { servers, count: servers.length },
   )
 

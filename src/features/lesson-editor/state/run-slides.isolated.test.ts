@@ -444,7 +444,7 @@ test('while there is room, the short slides show how a returning server got its 
     'Each election raises the term, so S1 has reached term 2, while S3 still leads term 1.',
   )
   expect(deck.slice(0, 4).map(({ step }) => step.title)).toEqual([
-    'Five servers keep one log, even if some crash',
+    'Raft keeps servers in sync, even if some crash',
     'S1 is isolated',
     'S1 raises its term to 2 and starts an election',
     'All servers can reach each other again',

@@ -16,7 +16,7 @@ interface OpeningClaim extends Claim {
 export function chooseOpening(serverCount: number, leader?: ServerId): OpeningClaim {
   if (leader !== undefined) return openingClaim('leads', { server: leader })
   if (serverCount <= 2) return openingClaim('everyServerIsNeeded', { count: serverCount })
-  return openingClaim(serverCount === 5 ? 'fiveSurviveCrashes' : 'serversSurviveCrashes')
+  return openingClaim('serversSurviveCrashes')
 }
 
 /** Translates an opening. The general `formatClaim` would bring every value's formatter into the main script. */

@@ -1,7 +1,8 @@
 // If a caption lacks time, shorten it. Failing that, raise its topic's `READING_MS` in `reading-time.ts`.
 
+import { range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
-import { type Claim, claim, remark } from '#content/narration/facts/claim.ts'
+import { type Claim, claim, formatClaim, remark } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { chooseOpening } from './opening.ts'
@@ -18,6 +19,19 @@ test('the opening and the first election can be read, with a candidate within th
   const shown = samples.map((sample) => (sample.claims.length > 0 ? sample : { ...sample, claims: opening }))
   expect(listHurriedCaptions(shown)).toEqual([])
   expect(samples.find(({ claims }) => claims[0]?.id === 'startsElection')?.atMs).toBeLessThan(3000)
+})
+
+test.for(range(1, 10))('with %i servers, the first captions name Raft and the timer in time', (servers) => {
+  const samples = watchRun({ ...FRESH_SCENARIO, servers }, { viewingMs: 10_000 })
+  const opening = chooseOpening(servers)
+  const shown = samples.map((sample) =>
+    sample.claims.length > 0 ? sample : { ...sample, claims: [opening] },
+  )
+  expect(listHurriedCaptions(shown)).toEqual([])
+  const text = listReadings(shown).flatMap(({ claims }) => claims.map(formatClaim))
+  expect(text[0]).toContain('Raft')
+  // A lone server has no race to win.
+  expect(text.filter((sentence) => /\bring.* timer/.test(sentence))).toHaveLength(servers === 1 ? 0 : 1)
 })
 
 test.each([

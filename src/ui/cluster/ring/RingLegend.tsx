@@ -21,7 +21,7 @@ const listItems = (): readonly LegendItem[] => [
   {
     label: { rows: [[{ kind: 'crown' }]], color: SAMPLE_TERM },
     text: joinSentences(
-      t('The leader wears a crown. The arc around any other server is its election timer.'),
+      t('The leader wears a crown. The ring around any other server is its election timer.'),
       t('A thin arc around the leader is its lease, and one inside it is its CheckQuorum timer.'),
     ),
   },

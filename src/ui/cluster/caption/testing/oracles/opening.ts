@@ -6,7 +6,6 @@ import { STATE_ORACLES } from './state.ts'
 
 /** The oracles of the captions before the first event. They crash each server in a copy of the run. */
 export const OPENING_ORACLES: Readonly<Record<OpeningClaimId, StateOracle>> = {
-  fiveSurviveCrashes: (_, run) => run.ids.length === 5 && run.ids.every((id) => commitsWithout(id, run)),
   serversSurviveCrashes: (_, run) => run.ids.every((id) => commitsWithout(id, run)),
   everyServerIsNeeded: ({ count }, run) =>
     count === run.ids.length && !run.ids.some((id) => commitsWithout(id, run)),
