@@ -32,6 +32,7 @@ import {
   currentBrowserNavigation,
   currentUrlFragment,
 } from '#services/routing/navigation.ts'
+import { keepOverlaysInHistory } from '#services/routing/overlay-history.ts'
 import { getScenarioLink, parseRoute, type ScenarioLink } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import {
@@ -51,6 +52,7 @@ export async function openInitialScenario(
   run: Run,
   { route, scenarioId, signal }: BrowserNavigation,
 ): Promise<void> {
+  keepOverlaysInHistory()
   try {
     if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
       return await restoreLinkedViews(run)

@@ -7,23 +7,20 @@ import { shouldOpenDefaultScenario } from '#services/persistence/startup.ts'
 import {
   keepAutoRateInTab,
   replaceScenarioHistoryEntry,
-  savePresentingFlag,
-  wasPresentingBeforeReload,
 } from '#services/persistence/tab-state.ts'
 import {
   cancelNavigation,
   currentBrowserNavigation,
   currentRoute,
   currentUrlFragment,
+  getHistoryEntryOverlay,
   onNavigation,
 } from '#services/routing/navigation.ts'
 import { getScenarioLink } from '#services/routing/routes.ts'
 import {
-  isPresenting,
   notifyChunkLoadError,
   showToast,
   startPresenting,
-  uiStore,
 } from '#services/ui-state/ui-store.ts'
 
 /**
@@ -42,7 +39,7 @@ export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
   // The URL names no scenario, and there is no record of one to resume.
   const looksLikeFirstVisit = shouldOpenDefaultScenario()
   if (looksLikeFirstVisit) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
-  if (wasPresentingBeforeReload()) startPresenting()
+  if (getHistoryEntryOverlay() === 'presentation') startPresenting()
   // Restore the playback speed that was last chosen in this tab.
   keepAutoRateInTab(run)
   enableAutosave(run)
@@ -76,9 +73,6 @@ function enableAutosave(run: Run): void {
   })
   document.addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'hidden') saveOpenScenario(run)
-  })
-  uiStore.subscribe((state, before) => {
-    if (isPresenting(state) !== isPresenting(before)) savePresentingFlag(isPresenting(state))
   })
 }
 

@@ -23,8 +23,6 @@ const PAGE_TITLE = t('Check your Raft')
 export function TracePage() {
   const check = useStore(traceCheckStore, (state) => state.check)
   usePasteTrace()
-  // Leave present mode, which this page lacks. It is still on if the user dropped the trace onto a presentation.
-  useEffect(() => stopPresenting(), [])
   if (check.kind === 'open' && check.playback !== null)
     return (
       <>

@@ -1,4 +1,4 @@
-// What one browser tab remembers across Back, Forward and a reload: its scenarios, whether it was presenting,
+// What one browser tab remembers across Back, Forward and a reload: its scenarios
 // and its playback speed. A browser history entry holds only the ID of a scenario, and sessionStorage holds
 // the scenario itself under that ID.
 
@@ -26,7 +26,6 @@ export interface SessionStorageScenario extends SavedScenario {
 /** A sessionStorage wrapper that never throws, and falls back to memory if storage is blocked or full. */
 export const safeSessionStorage = createSafeStorage(() => sessionStorage)
 const KEY_PREFIX = 'whitewater.'
-const PRESENTING_KEY = `${KEY_PREFIX}presenting`
 /** The sessionStorage key for the second run of a side-by-side (What if) comparison. */
 export const COMPARISON_STORAGE_KEY = `${KEY_PREFIX}beside`
 
@@ -80,16 +79,6 @@ export function loadScenarioFromSessionStorage(id: string): SessionStorageScenar
 /** Removes a scenario from sessionStorage, so that Back cannot restore it. */
 export const removeScenarioFromSessionStorage = (id: string): void =>
   safeSessionStorage.remove(KEY_PREFIX + id)
-
-/** Records in sessionStorage whether presentation mode is on, so that the mode survives a reload. */
-export function savePresentingFlag(presenting: boolean): void {
-  if (presenting) safeSessionStorage.set(PRESENTING_KEY, 'yes')
-  else safeSessionStorage.remove(PRESENTING_KEY)
-}
-
-/** Whether this tab was in presentation mode before it was reloaded. */
-export const wasPresentingBeforeReload = (): boolean =>
-  getHistoryEntryScenarioId() !== null && safeSessionStorage.get(PRESENTING_KEY) !== null
 
 /** The sessionStorage key of this tab's playback speed, as a multiple of Auto speed. */
 const AUTO_RATE_KEY = `${KEY_PREFIX}autoRate`

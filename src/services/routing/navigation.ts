@@ -1,6 +1,6 @@
 // Reads and writes the URL fragment and the browser's history. The fragment selects the page. A history
 // entry's state can also hold the ID of the open scenario, under the key `whitewater`, so that Back can
-// return to a scenario that has no URL of its own.
+// return to a scenario that has no URL of its own. Present mode and dialogs get entries too: see overlay-history.ts.
 //
 // A saved web page shows the short fragment `#/page` in place of its document's long one. This module converts between
 // the two, so the rest of the app sees only the long one.
@@ -20,6 +20,15 @@ export interface BrowserNavigation {
 
 type NavigationListener = (navigation: BrowserNavigation, hasFragmentChanged: boolean) => void
 
+/** What overlay-history.ts, which is not part of the main script, needs to hear from this module. */
+interface HistoryObserver {
+  /** Called after the current entry was written, or another one became current. */
+  onEntryChange(): void
+  /** Called first on `popstate`. Returns true if the page stays, so that there is no navigation to report. */
+  handlePopState(): boolean
+}
+
+let observer: HistoryObserver | undefined
 const listeners = new Set<NavigationListener>()
 let navigationAbortController = new AbortController()
 /** The fragment after the latest navigation or update, for detecting whether the next navigation changes it. */
@@ -44,7 +53,15 @@ export function getHistoryEntryScenarioId(): string | null {
 }
 
 /** Removes the scenario's ID from the current history entry, so that the next scenario reuses the entry. */
-export const clearHistoryEntryScenarioId = (): void => history.replaceState(null, '')
+export const clearHistoryEntryScenarioId = (): void => updateEntry({ whitewater: null })
+
+/** Returns what the current history entry shows over its page: `presentation`, a dialog's ID, or nothing. */
+export const getHistoryEntryOverlay = (): string | undefined => history.state?.overlay
+
+/** Sets the only observer of the browser's history. */
+export function observeHistory(newObserver: HistoryObserver): void {
+  observer = newObserver
+}
 
 /** Returns the text of the course search recorded in the current history entry, or an empty string. */
 export const getHistoryEntryQuery = (): string => String(history.state?.query ?? '')
@@ -54,7 +71,7 @@ export const getHistoryEntryQuery = (): string => String(history.state?.query ??
  * again, because Safari limits how often a history entry may change.
  */
 export function setHistoryEntryQuery(query: string): void {
-  if (query !== getHistoryEntryQuery()) history.replaceState({ ...history.state, query }, '')
+  if (query !== getHistoryEntryQuery()) updateEntry({ query })
 }
 
 /** Returns the route, scenario ID and abort signal of the current browser history entry. */
@@ -79,11 +96,32 @@ export function onNavigation(listener: NavigationListener): () => void {
 }
 
 function handlePopState(): void {
+  if (!observer?.handlePopState()) reportNavigation()
+}
+
+function reportNavigation(): void {
   cancelNavigation()
   const navigation = currentBrowserNavigation()
   const hasFragmentChanged = currentUrlFragment() !== lastFragment
-  lastFragment = currentUrlFragment()
+  noteEntryChange()
   for (const listener of listeners) listener(navigation, hasFragmentChanged)
+}
+
+function noteEntryChange(): void {
+  lastFragment = currentUrlFragment()
+  observer?.onEntryChange()
+}
+
+/** Changes some fields of the current entry's state, and its URL if one is given. */
+function updateEntry(fields: object, url?: string): void {
+  history.replaceState({ ...history.state, ...fields }, '', url)
+  // `lastFragment` stays, because the `popstate` of a navigation just before may be yet to come.
+  observer?.onEntryChange()
+}
+
+/** Adds an entry. It takes the place of an overlay's entry, so that Back does not open that overlay again. */
+function addEntry(state: object | null, fragment: string): void {
+  history[getHistoryEntryOverlay() ? 'replaceState' : 'pushState'](state, '', withFragment(fragment))
 }
 
 /** Aborts whatever the latest navigation is still loading. */
@@ -101,7 +139,13 @@ const withFragment = (fragment: string): string =>
 
 /** Navigates to a fragment. With `replace`, Back skips the current entry. */
 export function navigate(fragment: string, { replace = false } = {}): void {
-  if (replace) location.replace(withFragment(fragment))
+  if (getHistoryEntryOverlay()) {
+    // The browser would leave the overlay's entry behind, or drop the state that ties it to the entry below.
+    if (replace) history.replaceState({ ...history.state, whitewater: null }, '', withFragment(fragment))
+    else if (fragment !== currentUrlFragment()) addEntry(null, fragment)
+    else return
+    reportNavigation()
+  } else if (replace) location.replace(withFragment(fragment))
   else location.hash = shortenPageFragment(fragment)
 }
 
@@ -112,7 +156,7 @@ export const navigateBack = (): void => history.back()
 export function replaceUrlFragment(fragment: string): void {
   if (readAddressBar() !== shortenPageFragment(fragment))
     history.replaceState(history.state, '', withFragment(fragment))
-  lastFragment = currentUrlFragment()
+  noteEntryChange()
 }
 
 /** Pushes or replaces a browser history entry for a scenario, without notifying navigation listeners. */
@@ -121,9 +165,9 @@ export function writeBrowserHistoryEntry(
   scenarioId: string,
   fragment: string,
 ): void {
-  const method = mode === 'push' ? 'pushState' : 'replaceState'
-  history[method]({ whitewater: scenarioId }, '', withFragment(fragment))
-  lastFragment = currentUrlFragment()
+  if (mode === 'replace') updateEntry({ whitewater: scenarioId }, withFragment(fragment))
+  else addEntry({ whitewater: scenarioId }, fragment)
+  noteEntryChange()
 }
 
 /**

@@ -75,8 +75,6 @@ interface Props {
 /** Offers a lesson as a link, as a web page, as slides, as an embed and, unless it is built in, as a file. */
 export function ShareLessonDialog(props: Props) {
   const { text, mistake } = props
-  // Close the dialog when the user navigates, because the next view may not render it.
-  useEffect(() => onNavigation(closeDialog), [])
   const appLink = useAppLink(props)
   // Render again whenever the result of `findHostedPage` may have changed.
   useStore(hostedPagesStore)

@@ -27,8 +27,6 @@ interface LinkLimits {
  * @param props.link The encoded assignment, which becomes part of the URL.
  */
 export function ShareAssignmentDialog({ link: encodedAssignment }: { readonly link: string }) {
-  // Close on navigation. The next page does not render this dialog, so it would remain open in the store, unseen.
-  useEffect(() => onNavigation(closeDialog), [])
   // Renders again when the address that `buildPublicUrl` uses changes.
   useLinkReach()
   const [limits, setLimits] = useState<LinkLimits>()

@@ -104,5 +104,6 @@ function present(session: EditorSession): void {
   startPresenting()
   // The title slide has the index −1 and no address of its own. It covers step 1 when a presentation opens there.
   const stepIndex = Math.max(0, session.state.getState().draft?.index ?? 0)
-  navigate(lessonUrlFragment(id, stepIndex + 1))
+  // The lesson borrows the editor's history entry, and hands it back when the presentation ends.
+  navigate(lessonUrlFragment(id, stepIndex + 1), { replace: true })
 }

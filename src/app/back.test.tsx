@@ -1,0 +1,106 @@
+// The browser's Back and Forward, with present mode or a dialog open.
+
+import { act, screen } from '@testing-library/react'
+import { expect, test, vi } from 'vitest'
+import { renameScenario } from '#services/actions/edit.ts'
+import { addLesson } from '#services/lessons/saved-lessons.ts'
+import { currentRoute, navigate } from '#services/routing/navigation.ts'
+import { isPresenting, uiStore } from '#services/ui-state/ui-store.ts'
+import { clickButton } from './testing/controls.ts'
+import { click, press, renderApp, settled } from './testing/render-app.tsx'
+
+const LESSON = '---\ntitle: Two steps\n---\n\n## One\n> focus: text\n\n- a\n\n## Two\n> focus: text\n\n- b\n'
+
+// The editor's thumbnails use it.
+vi.stubGlobal('IntersectionObserver', class { observe() {} disconnect() {} })
+
+const nextPopState = () => new Promise((resolve) => addEventListener('popstate', resolve, { once: true }))
+
+async function go(by: number): Promise<void> {
+  history.go(by)
+  await act(nextPopState)
+  await settled()
+}
+
+/** Opens the app at Teach, and goes on to `fragment`. */
+async function visitAfterTeach(fragment: string) {
+  const run = await renderApp('#/teach')
+  act(() => navigate(fragment))
+  await settled()
+  return run
+}
+
+const readPage = () => [currentRoute().kind, isPresenting() ? 'presentation' : uiStore.getState().dialog]
+
+const OVERLAYS = [
+  ['presentation', () => press('p')],
+  ['scenarios', () => clickButton(/^Scenarios/)],
+] as const
+
+test.for(OVERLAYS)('Back closes the %s, and Forward opens it again', async ([overlay, open]) => {
+  await visitAfterTeach('#/')
+  await open()
+  await go(-1)
+  expect(readPage()).toEqual(['cluster', null])
+  await go(1)
+  expect(readPage()).toEqual(['cluster', overlay])
+  await go(-2)
+  expect(readPage()).toEqual(['teach', null])
+})
+
+test.for(OVERLAYS)('Escape leaves no entry of the %s behind', async ([, open]) => {
+  await visitAfterTeach('#/')
+  await open()
+  await press('{Escape}')
+  await go(-1)
+  expect(readPage()).toEqual(['teach', null])
+})
+
+test('Back keeps an edit that was made while presenting, and the address still drops the link', async () => {
+  const run = await visitAfterTeach('#/scenario/split-vote')
+  await press('p')
+  act(() => renameScenario(run, 'Mine'))
+  await go(-1)
+  expect([run.state.getState().scenario.name, location.hash]).toEqual(['Mine', ''])
+})
+
+test('a scenario that is chosen in the dialog takes the dialog’s entry', async () => {
+  const run = await visitAfterTeach('#/')
+  await clickButton(/^Scenarios/)
+  await click(screen.getByRole('button', { name: /^A split vote/ }))
+  await go(-1)
+  expect([...readPage(), run.state.getState().scenario.name]).toEqual(['cluster', null, 'Fresh cluster'])
+  await go(1)
+  expect([...readPage(), run.state.getState().scenario.name]).toEqual(['cluster', null, 'A split vote'])
+})
+
+test('Back from a presented lesson stays at the slide that was shown, even by way of another page', async () => {
+  await visitAfterTeach(`#/learn/${addLesson(LESSON)}/1`)
+  const first = location.hash
+  await press('p')
+  await press('{PageDown}')
+  const second = location.hash
+  expect(second).not.toBe(first)
+  await go(-1)
+  expect([...readPage(), location.hash]).toEqual(['lesson', null, second])
+  await go(1)
+  await press('{PageUp}')
+  act(() => navigate('#/learn'))
+  await settled()
+  expect(readPage()).toEqual(['course', null])
+  await go(-1)
+  expect([...readPage(), location.hash]).toEqual(['lesson', null, first])
+})
+
+test.for([
+  ['Back', () => go(-1)],
+  ['Escape', () => press('{Escape}')],
+] as const)('%s returns from a presentation to the editor, which keeps its one entry', async ([, end]) => {
+  await visitAfterTeach(`#/write/${addLesson(LESSON)}`)
+  await clickButton('Present')
+  expect(readPage()).toEqual(['lesson', 'presentation'])
+  await end()
+  expect(readPage()).toEqual(['lessonEditor', null])
+  await go(-1)
+  expect(readPage()).toEqual(['teach', null])
+})

@@ -1,0 +1,144 @@
+// Makes the browser's Back button close an overlay: present mode, or a dialog that covers the page.
+//
+// While an overlay is open, the page has a pair of history entries: its own, and above it one that names the overlay.
+// The two are one page. Whatever the app writes to either, such as a slide's address, holds for both, and moving between
+// them only opens or closes the overlay. Closing it in any other way goes back, so that no dead entry is left.
+
+import { trackWork } from '#engine/client/pending-work.ts'
+import { createSafeStorage } from '../storage/safe-storage.ts'
+import {
+  closeDialog,
+  type DialogId,
+  isPresenting,
+  isSideDialog,
+  openDialog,
+  startPresenting,
+  stopPresenting,
+  uiStore,
+} from '../ui-state/ui-store.ts'
+import {
+  type BrowserNavigation,
+  currentRoute,
+  getHistoryEntryOverlay,
+  observeHistory,
+  onNavigation,
+} from './navigation.ts'
+import type { Route } from './routes.ts'
+
+interface Entry {
+  readonly href: string
+  /** Both entries of a pair have the same random `pair`, and only the upper one has `overlay`. */
+  readonly state: { readonly pair?: number; readonly overlay?: string } | null
+}
+
+/** The dialogs that Forward opens again. Others depend on a state that may be gone, such as a selection. */
+const REOPENED_DIALOGS: readonly DialogId[] = ['scenarios', 'share', 'settings', 'rules', 'help', 'shortcuts']
+const PRESENTED_PAGES: readonly Route['kind'][] = ['cluster', 'lesson', 'practice', 'board', 'experiments', 'build']
+/** How long to wait for `history.back()`. A browser may drop it silently if the page navigates meanwhile. */
+const BACK_TIMEOUT_MS = 1000
+/** Followed by a `pair`, the sessionStorage key of whichever of its two entries was written last. */
+const LATEST_ENTRY_KEY = 'whitewater.history-entry.'
+
+const storage = createSafeStorage(() => sessionStorage)
+/** The entry that was current before a `popstate` event, which the browser does not tell. */
+let current: Entry
+/** Set while this module's own `history.back()` is under way. */
+let closing: { readonly pair: number; readonly finish: () => void } | null = null
+let isUpdateScheduled = false
+
+/** From now on, keeps the overlays and the browser's history in step. */
+export function keepOverlaysInHistory(): void {
+  observeHistory({ onEntryChange, handlePopState })
+  onNavigation(handleNavigation)
+  uiStore.subscribe(scheduleUpdate)
+  onEntryChange()
+}
+
+/** Returns the overlay that is open. A dialog in present mode is part of the presentation. */
+const getOpenOverlay = (): string | undefined => (isPresenting() ? 'presentation' : getCoveringDialog())
+
+/** Returns the open dialog, unless it is a drawer or the palette. Those cover the page only on a phone. */
+function getCoveringDialog(): NonNullable<DialogId> | undefined {
+  const { dialog } = uiStore.getState()
+  if (dialog === null) return undefined
+  const isSlight = dialog === 'palette' || isSideDialog(dialog)
+  return isSlight && !matchMedia('(max-width: 700px)').matches ? undefined : dialog
+}
+
+function onEntryChange(): void {
+  current = { href: location.href, state: history.state }
+  const pair = current.state?.pair
+  if (pair !== undefined) storage.set(LATEST_ENTRY_KEY + pair, JSON.stringify(current))
+  scheduleUpdate()
+}
+
+/** Waits for the rest of the user's action, which may close a dialog and then open a scenario or follow a link. */
+function scheduleUpdate(): void {
+  // A frame shares its history with the page around it, so going back might move that page instead.
+  const isFramed = window.parent !== window.self
+  if (isUpdateScheduled || isFramed || getOpenOverlay() === getHistoryEntryOverlay()) return
+  isUpdateScheduled = true
+  void trackWork(new Promise((resolve) => setTimeout(resolve)).then(updateHistory))
+}
+
+/** Adds, renames or leaves the overlay's entry, to match what is open. */
+function updateHistory(): void {
+  isUpdateScheduled = false
+  const overlay = getOpenOverlay()
+  if (closing !== null || overlay === getHistoryEntryOverlay()) return
+  if (overlay === undefined) return leaveOverlayEntry()
+  if (getHistoryEntryOverlay() === undefined) {
+    history.replaceState({ pair: Math.random(), ...history.state }, '')
+    history.pushState({ ...history.state, overlay }, '')
+  } else history.replaceState({ ...history.state, overlay }, '')
+  onEntryChange()
+}
+
+function leaveOverlayEntry(): void {
+  const arrival = new Promise<void>((resolve) => {
+    const finish = () => {
+      clearTimeout(timer)
+      closing = null
+      resolve()
+    }
+    const timer = setTimeout(finish, BACK_TIMEOUT_MS)
+    closing = { pair: history.state.pair, finish }
+  })
+  void trackWork(arrival)
+  history.back()
+}
+
+/** Brings an entry of a pair up to date. Returns true if the page stays, and at most its overlay changes. */
+function handlePopState(): boolean {
+  const { pair, overlay }: NonNullable<Entry['state']> = history.state ?? {}
+  const latest = storage.getJson(LATEST_ENTRY_KEY + pair) as Entry | null
+  if (!latest) return false
+  history.replaceState({ ...latest.state, overlay }, '', latest.href)
+  const isWithinPair = pair === current.state?.pair && overlay !== current.state?.overlay
+  if (closing !== null && closing.pair === pair) {
+    closing.finish()
+    // The app has opened another page since it asked to go back, and the browser has just left that page's entry.
+    if (!isWithinPair) history.pushState(current.state, '', current.href)
+  } else if (isWithinPair) showOverlay(overlay)
+  else return false
+  onEntryChange()
+  return true
+}
+
+/** An entry that was visited before gets its own overlay back. A presentation goes on in a new one, if it can. */
+function handleNavigation({ scenarioId }: BrowserNavigation): void {
+  const isNewEntry = scenarioId === null
+  if (!isNewEntry) showOverlay(getHistoryEntryOverlay())
+  else showOverlay(isPresenting() ? 'presentation' : undefined)
+}
+
+function showOverlay(overlay: string | undefined): void {
+  const dialog = REOPENED_DIALOGS.find((id) => id === overlay)
+  if (dialog !== undefined) openDialog(dialog)
+  else if (getCoveringDialog() !== undefined) closeDialog()
+  if (overlay === 'presentation' && hasPresentMode(currentRoute())) startPresenting()
+  else if (isPresenting()) stopPresenting()
+}
+
+const hasPresentMode = (route: Route): boolean =>
+  route.kind === 'assignment' ? route.item !== null : PRESENTED_PAGES.includes(route.kind)
