@@ -3,6 +3,7 @@
 // repository, neither of which runs an HTML file.
 
 import { isLocalAddress } from './local-address.ts'
+import { removeTrackingParameters } from './tracking-parameters.ts'
 
 /** The address at which a hosted copy or a saved web page opens, or why the text is not one. */
 export type ParsedHostedAddress =
@@ -93,12 +94,12 @@ const GITHUB_PATH =
 export const parseHostedAddress = (text: string): ParsedHostedAddress => parseAddress(text, getAppPath)
 
 /**
- * Like `parseHostedAddress`, for a saved web page. The path and query are kept as they are, because a host
- * may need both to find the file.
+ * Like `parseHostedAddress`, for a saved web page. The path and query are kept, because a host may need both to
+ * find the file. Only tracking parameters are removed.
  * @param appAddress The address of the app itself, which holds no document and is rejected.
  */
 export function parsePageAddress(text: string, appAddress = ''): ParsedHostedAddress {
-  const parsed = parseAddress(text, ({ pathname, search }) => pathname + search)
+  const parsed = parseAddress(text, ({ pathname, search }) => pathname + removeTrackingParameters(search))
   if (!parsed.ok) return parsed
   const appFolder = toFolder(appAddress)
   // If the app's own address names an HTML file, that file may well be the saved page, so it is accepted.

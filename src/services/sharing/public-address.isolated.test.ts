@@ -1,11 +1,13 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { parseHostedAddress } from './hosted-address.ts'
+import { setPageDocument } from '../routing/page-document.ts'
+import { parseHostedAddress, parsePageAddress } from './hosted-address.ts'
 import { buildPublicUrl, getLinkReach, setHostedAddress } from './public-address.ts'
 
 const HOSTED = 'https://example.org/raft/'
 
 afterEach(() => {
   setHostedAddress('')
+  setPageDocument(null)
   vi.unstubAllGlobals()
 })
 
@@ -37,11 +39,24 @@ test.each([
   ['https://127.0.0.1.example.org/', 'https://127.0.0.1.example.org/'],
   ['https://ann:secret@here/', 'https://here/'],
   ['https://here/?lang=zh-CN#/learn', 'https://here/'],
-  ['https://here/app.html?theme=dark&lang=en', 'https://here/app.html?theme=dark'],
+  ['https://here/app.html?theme=dark&lang=en', 'https://here/app.html'],
+  ['https://here/?fbclid=a&utm_source=b&never_heard_of=c#/learn', 'https://here/'],
 ])('links made at %s lead to %s, even if a hosted copy is known', (href, address) => {
   vi.stubGlobal('location', { href })
   setHostedAddress(HOSTED)
   expect(buildPublicUrl('#/teach')).toBe(`${address}#/teach`)
+})
+
+test.each([
+  ['?fbclid=a', ''],
+  ['?utm_source=a&id=7&gclid=b&UTM_Medium', '?id=7'],
+  ['?sig=a%20b+c/d&raw&msclkid=e', '?sig=a%20b+c/d&raw'],
+])('a saved web page at %s keeps what its host may need: "%s"', (query, kept) => {
+  const page = 'https://example.edu/week-7.html'
+  vi.stubGlobal('location', { href: page + query })
+  setPageDocument({ title: '', fragment: '#/learn/m1.abc' })
+  expect(buildPublicUrl('#/teach')).toBe(`${page}${kept}#/teach`)
+  expect(parsePageAddress(page + query)).toEqual({ ok: true, address: page + kept })
 })
 
 test('only a link for an audience takes the language to the hosted copy', () => {

@@ -3,10 +3,11 @@
 // whose address the user has entered or the build has set.
 
 import { createStore } from 'zustand/vanilla'
-import { PAGE_URL_FRAGMENT, shortenPageFragment } from '../routing/page-document.ts'
+import { getPageDocument, PAGE_URL_FRAGMENT, shortenPageFragment } from '../routing/page-document.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { LANGUAGE_PARAMETER } from '../ui-state/language.ts'
 import { isLocalAddress } from './local-address.ts'
+import { removeTrackingParameters } from './tracking-parameters.ts'
 
 declare global {
   interface ImportMetaEnv {
@@ -25,10 +26,21 @@ const HOSTED_ADDRESS_KEY = 'whitewater.hosted-address'
 export function buildPublicUrl(fragment: string, options: UrlOptions = {}): string {
   const reach = getLinkReach()
   return buildUrlAt(
-    reach.kind === 'hosted' ? reach.address : location.href,
+    reach.kind === 'hosted' ? reach.address : getOwnAddress(),
     reach.kind === 'public' ? shortenPageFragment(fragment) : fragment,
     options,
   )
+}
+
+/**
+ * Returns the running page's address without whatever its query has picked up on the way here. The site is a folder of
+ * static files, which needs no query. A single file keeps its query, because its host may need that to find the file.
+ */
+function getOwnAddress(): string {
+  if (import.meta.env.MODE === 'single-file' || getPageDocument() !== null) return location.href
+  const url = new URL(location.href)
+  url.search = ''
+  return url.href
 }
 
 /** The options for building a URL to share. */
@@ -40,13 +52,14 @@ export interface UrlOptions {
   readonly keepsLanguage?: boolean
 }
 
-/** Like `buildPublicUrl`, for the page at the absolute URL `address`. Any credentials in it are removed. */
+/** Like `buildPublicUrl`, for the page at the absolute URL `address`. Credentials and trackers are removed. */
 export function buildUrlAt(address: string, fragment: string, { keepsLanguage = false }: UrlOptions): string {
   const url = new URL(address)
   const language = new URL(location.href).searchParams.get(LANGUAGE_PARAMETER)
   url.hash = ''
   url.username = ''
   url.password = ''
+  url.search = removeTrackingParameters(url.search)
   if (keepsLanguage && language !== null) url.searchParams.set(LANGUAGE_PARAMETER, language)
   else if (url.searchParams.has(LANGUAGE_PARAMETER)) url.searchParams.delete(LANGUAGE_PARAMETER)
   // Leave out a bare `#/page`, because a page that was saved with a document opens it by default.
