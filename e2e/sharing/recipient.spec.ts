@@ -70,7 +70,7 @@ for (const way of ['hosted link', 'saved page'] as const) {
     await speedUp(recipient)
     await button(recipient, 'Play from the start').click()
     await expect(button(recipient, 'Next step')).toBeVisible()
-    await expect(button(recipient, 'Step through')).toBeVisible({ timeout: 30_000 })
+    await expect(button(recipient, 'Continue')).toBeVisible({ timeout: 30_000 })
     await settled(recipient)
     expect(await readDisplayedState(recipient)).toEqual(shown)
   })

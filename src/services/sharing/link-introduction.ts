@@ -65,6 +65,7 @@ export function stopAtSharedMoment(run: Run, sharedView: ScenarioViewState): voi
     if (current.frame === null || !run.isCurrentFrame(current.frame) || player.compareTo(limit) !== 0) return
     // Presses of › that are still waiting would go on from here.
     cancelQueuedMoves(run)
+    getLinkIntroductionStore(run).setState({ hasArrived: true })
     state.setState({ selection: sharedView.selection })
   })
 }

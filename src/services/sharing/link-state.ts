@@ -18,13 +18,15 @@ interface IntroductionState {
   readonly introduction: LinkIntroduction | null
   /** The shared position, or `null` if no walkthrough is offered. */
   readonly walkthroughEnd: ScenarioViewState | null
+  /** Whether playback has ever stopped at the shared position, as opposed to opening there. */
+  readonly hasArrived?: true
 }
 
 /** Returns the store with the introduction to show beside a run. Opening another scenario empties it. */
 export const getLinkIntroductionStore = memoizePerRun((run) => {
   const store = createStore<IntroductionState>(() => ({ introduction: null, walkthroughEnd: null }))
   run.state.subscribe(({ openCount }, before) => {
-    if (openCount !== before.openCount) store.setState(store.getInitialState())
+    if (openCount !== before.openCount) store.setState(store.getInitialState(), true)
   })
   return store
 })

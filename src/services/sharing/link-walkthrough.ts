@@ -1,6 +1,8 @@
 // Plays or steps through a link's walkthrough. The recipient uses the ordinary playback controls, and the player's limit
 // makes them stop at the shared position. The walkthrough is in progress for as long as that limit is set.
 
+import { withTelling } from '#core/scenario/bookmark.ts'
+import { findSelectedServer } from '#engine/client/run/state.ts'
 import { type Micros, millis } from '#core/base/ids.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -63,6 +65,15 @@ export function playWalkthrough(run: Run): void {
 /** Steps forward once, as the › button does. If the walkthrough is not in progress, it is started first. */
 export function advanceWalkthrough(run: Run): void {
   if (run.state.getState().limit !== null || rewindWalkthrough(run)) void stepPlayback(run, 1)
+}
+
+/** Whether playback has stopped at the walkthrough's end and is still there, in a run that goes on. */
+export function canContinuePastWalkthrough(run: Run): boolean {
+  const end = findWalkthroughEnd(run)
+  const { playing, limit, frame } = run.state.getState()
+  if (end === null || playing || limit !== null || frame?.end !== null) return false
+  const { hasArrived = false } = getLinkIntroductionStore(run).getState()
+  return hasArrived && run.player.compareTo(withTelling(end, findSelectedServer(end))) === 0
 }
 
 /** Seeks to the start of the run and begins the walkthrough. Returns false if there is none. */

@@ -92,15 +92,25 @@ test('the walkthrough plays from the start and pauses at the shared position, al
   expect(readTimeMs()).toBe(15)
 })
 
-test('stepping through the walkthrough ends at the shared position, and then starts over', async () => {
+test('the end of the walkthrough offers to continue, which plays on past the shared position', async () => {
+  await renderLink(ELECTION, 15)
+  expect(screen.queryByText('Continue')).toBeNull()
+  await click('Play from the start')
+  await playUntilPaused()
+  await click('Continue')
+  expect([isPlaying(), hasWalkthrough()]).toEqual([true, true])
+  expect(readTimeMs()).toBeGreaterThanOrEqual(15)
+})
+
+test('stepping through the walkthrough ends at the shared position, and can then start over', async () => {
   setReducedMotion(true)
   await renderLink(ELECTION, 15)
   const times: number[] = []
-  for (const label of ['Step through', 'Next step', 'Next step', 'Next step', 'Step through']) {
+  for (const label of ['Step through', 'Next step', 'Next step', 'Next step', 'Start over']) {
     await click(label)
     times.push(readTimeMs())
   }
-  expect(times).toEqual([1, 11, 11, 15, 1])
+  expect(times.map(Math.floor)).toEqual([1, 11, 11, 15, 0])
 })
 
 test('an edit withdraws the walkthrough, and Undo offers it again', async () => {

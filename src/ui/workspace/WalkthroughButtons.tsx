@@ -1,30 +1,44 @@
+import { resumePlayback } from '#services/actions/playback.ts'
 import { CornerUpLeft, Play } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { findWalkthroughEnd, hasLeftSharedRun } from '#services/sharing/link-state.ts'
-import { advanceWalkthrough, playWalkthrough } from '#services/sharing/link-walkthrough.ts'
+import { advanceWalkthrough, canContinuePastWalkthrough, playWalkthrough } from '#services/sharing/link-walkthrough.ts'
 import { returnToSharedRun } from '#services/sharing/open-link.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'
 import './walkthrough-buttons.css'
 
 /**
- * The buttons for a shared link's walkthrough. One button plays it, and the other advances it piece by piece. Once the
- * user edits the run, the way back takes their place.
+ * The buttons for a shared link's walkthrough. One button plays it, and the other advances it piece by piece. At its end,
+ * they offer to go on. Once the user edits the run, the way back takes their place.
  */
 export function WalkthroughButtons() {
   const run = useRun()
   const isOffered = useRunState(() => findWalkthroughEnd(run) !== null)
   const isFollowing = useRunState(({ limit }) => limit !== null)
+  const isPlaying = useRunState(({ playing }) => playing)
+  const canContinue = useRunState(() => canContinuePastWalkthrough(run))
   if (!isOffered)
     return (
       <div className="walkthrough-buttons">
         <BackToSharedRunButton />
       </div>
     )
+  if (canContinue)
+    return (
+      <div className="walkthrough-buttons">
+        <Button variant="primary" singleClick onClick={() => resumePlayback(run)}>
+          <Play aria-hidden="true" /> {t('Continue')}
+        </Button>
+        <Button variant="quiet" singleClick onClick={() => playWalkthrough(run)}>
+          {t('Start over')}
+        </Button>
+      </div>
+    )
   return (
     <div className="walkthrough-buttons">
       <Button
-        variant={isFollowing ? 'plain' : 'primary'}
+        variant={isFollowing || isPlaying ? 'plain' : 'primary'}
         title={t('Play from the start to the shared moment')}
         singleClick
         onClick={() => playWalkthrough(run)}
