@@ -79,7 +79,7 @@ for (const theme of ['light', 'dark'] as const) {
       await page.setViewportSize({ width: 1920, height: 1080 })
       await openApp(page, STATES[5][1])
       await press(page, 'p')
-      await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+      await expect(page.getByRole('button', { name: 'Exit present mode' })).toBeVisible()
       await shot(page, `${theme} present figure 7`)
     })
 

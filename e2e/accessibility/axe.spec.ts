@@ -28,7 +28,7 @@ test.describe('no axe violations in either theme', () => {
       await expectNoAxeViolations(page, `panel ${panel}`, '.panels')
     }
     await press(page, 'p')
-    await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Exit present mode' })).toBeVisible()
     await expectNoAxeViolations(page, 'present mode')
   })
 

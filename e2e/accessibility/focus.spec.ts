@@ -67,7 +67,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
     async (page) => {
       await activate(page, page.getByRole('button', { name: 'Present', exact: true }))
       await expect(ringPane(page)).toBeFocused()
-      await activate(page, page.getByRole('button', { name: 'Leave present mode' }))
+      await activate(page, page.getByRole('button', { name: 'Exit present mode' }))
     },
     (page) => page.getByRole('button', { name: 'Present', exact: true }),
   ],

@@ -132,7 +132,7 @@ test('the main workflow needs only a keyboard', async ({ page }) => {
     // The focus went back to the logs, which handle Home themselves.
     await serverButton(page, 1).focus()
     await press(page, 'p')
-    await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Exit present mode' })).toBeVisible()
     await press(page, 'Home')
     expect(await readTimeMs(page)).toBe(0)
     await press(page, 'PageDown')

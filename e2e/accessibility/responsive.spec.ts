@@ -328,7 +328,7 @@ test('the page does not scroll or overflow on large screens', async ({ page }) =
       await expectFitsWidth(page, width)
       expect(await scrolls()).toBe(false)
       await press(page, 'p')
-      await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+      await expect(page.getByRole('button', { name: 'Exit present mode' })).toBeVisible()
       expect(await scrolls()).toBe(false)
       await press(page, 'p')
       await expect(playbackControls(page)).toBeVisible()

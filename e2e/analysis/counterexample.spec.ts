@@ -136,7 +136,7 @@ test('in presentation mode, the steps use large text and follow a clicker', asyn
   await start(page)
   await expect(stepPanel(page)).toBeVisible(SEARCH_TIMEOUT)
   await press(page, 'p')
-  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Exit present mode' })).toBeVisible()
   const firstSlide = await readSlide(page)
   // The second press must come during the transition, which cannot end while the page's clock is paused.
   await page.clock.pauseAt(3_600_000)
@@ -153,7 +153,7 @@ test('in presentation mode, the steps use large text and follow a clicker', asyn
   const below = await stepText.boundingBox()
   const ring = await ringPane(page).boundingBox()
   expect((ring?.y ?? 0) + (ring?.height ?? 0)).toBeLessThanOrEqual((below?.y ?? 0) + 1)
-  await page.getByRole('button', { name: 'Leave present mode' }).click()
+  await page.getByRole('button', { name: 'Exit present mode' }).click()
   await expect(stepPanel(page).getByRole('button', { name: 'Close the steps' })).toBeVisible()
 
   await test.step('the last step has no axe violations', async () => {
@@ -161,7 +161,7 @@ test('in presentation mode, the steps use large text and follow a clicker', asyn
     await expect(page.getByText(sourceText('runStops'))).toBeVisible()
     await expectNoAxeViolations(page, 'the steps')
     await press(page, 'p')
-    await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Exit present mode' })).toBeVisible()
     await expectNoAxeViolations(page, 'the steps in present mode')
   })
 })

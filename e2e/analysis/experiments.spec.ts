@@ -171,7 +171,7 @@ test('the plot is exported as SVG and PNG, and presented in large text', async (
   await expect(page.getByRole('heading', { name: 'The measurement ends here' })).toBeVisible()
   await press(page, 'PageDown')
   await page.getByRole('button', { name: 'Back to the experiment' }).click()
-  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Exit present mode' })).toBeVisible()
   await expect(plot(page)).toBeVisible()
 })
 

@@ -216,7 +216,7 @@ test('a bug and its violation stay visible later on, on a phone and when present
     for (const chip of [rule, violation]) await expect(chip).toBeInViewport()
   }
   await press(page, 'p')
-  await expect(page.getByRole('button', { name: 'Leave present mode' })).toBeAttached()
+  await expect(page.getByRole('button', { name: 'Exit present mode' })).toBeAttached()
   for (const chip of [rule, violation]) await expect(chip).toBeInViewport()
 })
 

@@ -138,7 +138,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await use(button(page, 'Present'))
   await expect(page.getByRole('heading', { name: 'Two rules' })).toBeVisible()
   await expect(thumbnails(page)).toHaveCount(0)
-  await use(button(page, 'Leave present mode'))
+  await use(button(page, 'Exit present mode'))
 
   await use(button(page, 'Share'))
   await use(button(page, 'Copy link'))
@@ -389,7 +389,7 @@ test('images are pasted and dropped, scaled down, and reach another browser in t
   await press(other, 'PageDown', 'PageDown')
   await expect(other.getByRole('img', { name: 'Noise' })).toHaveJSProperty('naturalWidth', 1920)
   await reloadApp(other)
-  await click(button(other, 'Leave present mode'))
+  await click(button(other, 'Exit present mode'))
   await expect(thumbnails(other).nth(1)).toHaveAttribute('aria-current', 'step')
 })
 

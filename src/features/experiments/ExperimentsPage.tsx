@@ -1,3 +1,4 @@
+import { ExitPresentationButton } from '#ui/presentation/ExitPresentationButton.tsx'
 import { Link, Presentation, X } from 'lucide-react'
 import { useContext, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -88,9 +89,7 @@ export function ExperimentsPage({ route }: { route: RouteOfKind<'experiments'> }
       {presenting && (
         <footer className="experiment-presenter">
           <SetupButton isPressed={showsControlsWhilePresenting} onChange={setShowsControlsWhilePresenting} />
-          <CommandButton command="presentation.toggle" variant="quiet" label={t('Leave present mode')}>
-            <X aria-hidden="true" />
-          </CommandButton>
+          <ExitPresentationButton />
         </footer>
       )}
       {isBlank && <PresentationBlackout />}

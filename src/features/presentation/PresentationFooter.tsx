@@ -1,3 +1,4 @@
+import { ExitPresentationButton } from '#ui/presentation/ExitPresentationButton.tsx'
 import { ArrowLeft, ArrowRight, ChevronUp, X } from 'lucide-react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { endDetour, startDetour } from '#services/lesson-player/lesson-state.ts'
@@ -117,9 +118,7 @@ function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
         </>
       )}
       <ToolsMenu hasCluster={hasCluster} />
-      <CommandButton {...quiet} command="presentation.toggle" label={t('Leave present mode')}>
-        <X />
-      </CommandButton>
+      <ExitPresentationButton />
     </div>
   )
 }

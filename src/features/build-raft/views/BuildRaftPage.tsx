@@ -1,3 +1,4 @@
+import { ExitPresentationButton } from '#ui/presentation/ExitPresentationButton.tsx'
 import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
@@ -71,9 +72,7 @@ export function BuildRaftPage({ options, brief, header }: Props) {
               <RunBar onGoToLine={(line) => editor.current?.goToFault(line)} onShowCluster={showCluster}>
                 <ProgramMenu />
                 {presenting && (
-                  <Button variant="quiet" label={t('Leave present mode')} onClick={stopPresenting}>
-                    <X aria-hidden="true" />
-                  </Button>
+                  <ExitPresentationButton />
                 )}
               </RunBar>
             </div>
