@@ -68,7 +68,7 @@ for (const theme of ['light', 'dark'] as const) {
         for (const dialog of HEADER_DIALOGS) {
           const { title } = dialog
           await openHeaderDialog(page, dialog)
-          await save(dialog.tab ?? title)
+          await save(title)
           await press(page, 'Escape')
           await expect(dialogByTitle(page, title)).toBeHidden()
         }

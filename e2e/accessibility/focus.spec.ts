@@ -66,6 +66,7 @@ const FOCUS_LOSS_CASES: readonly [string, (page: Page) => Promise<void>, (page: 
     'present mode, and leaving it',
     async (page) => {
       await activate(page, page.getByRole('button', { name: 'Present', exact: true }))
+      await activate(page, page.getByRole('menuitem', { name: 'Present this run' }))
       await expect(ringPane(page)).toBeFocused()
       await activate(page, page.getByRole('button', { name: 'Exit present mode' }))
     },

@@ -192,7 +192,7 @@ test('Tab reaches every area of the page, and focus is always visible', async ({
 
 test('each dialog holds focus and restores it on close', async ({ page }) => {
   await openPaused(page)
-  for (const { title, button, item } of HEADER_DIALOGS.filter(({ tab }) => tab === undefined)) {
+  for (const { title, button, item } of HEADER_DIALOGS.filter(({ row }) => row === undefined)) {
     await test.step(title, async () => {
       const opener = page.getByRole('button', { name: button, exact: true })
       await opener.focus()

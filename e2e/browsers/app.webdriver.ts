@@ -466,6 +466,7 @@ test('saves slides as PowerPoint, with pictures', async () => {
   await open(`${site}#/scenario/figure-7`)
   await keepDownloads()
   await click('Share')
+  await click('PowerPoint or PDF')
   await click('PowerPoint')
   await expect.poll(savedFile, { timeout: 120_000 }).toMatch(/^data:application/)
   const { slides, problems } = readPowerPoint(Buffer.from((await savedFile())?.split(',')[1] ?? '', 'base64'))
@@ -531,6 +532,7 @@ test('opens a saved scenario from disk, and saves it again', async () => {
   await driver.executeScript(`
     URL.createObjectURL = (blob) => (void blob.text().then((text) => (window.savedPage = text)), '#')
     HTMLAnchorElement.prototype.click = () => {}`)
+  await click('Web page or file')
   await click('Save as a web page')
   await expect.poll(() => driver.executeScript('return "savedPage" in window')).toBe(true)
   writeFileSync(join(folder, 'again.html'), await driver.executeScript<string>('return window.savedPage'))

@@ -51,6 +51,7 @@ for (const [kind, addresses] of Object.entries(ADDRESSES))
       const present = page.getByRole('button', { name: /^Present\b/ }).first()
       if (!(await present.isVisible())) return
       await click(present)
+      if (await page.getByRole('menu').isVisible()) await click(page.getByRole('menuitem').first())
       await expectSameStyles(page)
       if (kind === 'lesson') await expectSameStyles(await openSpeakerWindow(page))
     })

@@ -10,6 +10,7 @@ import {
   findTextSmallerThan,
   openApp,
   openPaused,
+  openShareOption,
   press,
   readTimeMs,
   reloadApp,
@@ -91,6 +92,7 @@ test('exports have no link to a local address, and lead to the hosted copy once 
   const listPowerPointLinks = async () => {
     await openApp(page, `#/write/${id}`)
     await click(button(page, 'Share'))
+    await openShareOption(page, 'PowerPoint')
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'PowerPoint').click()])
     return readPowerPoint(await readFile(await file.path())).slides.flatMap(({ links }) => links)
   }

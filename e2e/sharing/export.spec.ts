@@ -13,7 +13,7 @@ import { expect, test } from '../support/test.ts'
 async function download(page: Page): Promise<Buffer> {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    dialogByTitle(page, 'Share').getByRole('button', { name: 'Save' }).click(),
+    dialogByTitle(page, 'Export').getByRole('button', { name: 'Save' }).click(),
   ])
   return readFile(await file.path())
 }

@@ -3,7 +3,16 @@ import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { CLASSROOM_URL } from '../support/addresses.ts'
-import { click, leaderButton, openApp, openPaused, press, reloadApp, settled } from '../support/app.ts'
+import {
+  click,
+  leaderButton,
+  openApp,
+  openPaused,
+  openShareOption,
+  press,
+  reloadApp,
+  settled,
+} from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, saveLesson, stepPanel } from '../support/lessons.ts'
 import { scanQrCode } from '../support/qr-code.ts'
@@ -118,6 +127,7 @@ test('a teacher’s links, codes and slides lead to the address of the web page,
   await page.getByText('Embed in slides or a web page').click()
   expect(await page.getByRole('dialog').getByLabel('Code').inputValue()).toContain(`src="${FOLDER}"`)
 
+  await openShareOption(page, 'PowerPoint')
   await click(button(page, 'Print / PDF'))
   await expect(page.getByRole('link', { name: /See it run$/ }).first()).toHaveAttribute('href', FOLDER)
   await expect(page.getByRole('link', { name: /See it run$/ }).last()).toHaveAttribute(
@@ -223,6 +233,7 @@ test('a hosted scenario shares and embeds the page’s address until it is edite
 test('a page with speaker notes is said to keep them until it is replaced', async ({ page }) => {
   await saveLesson(page, `${LECTURE}\n<!-- Slow down. -->\n`)
   await click(button(page, 'Share'))
+  await openShareOption(page, 'Web page')
   await page.getByLabel('Include speaker notes').check()
   await saveWebPage(page)
   await page.getByText('Enter its address').click()

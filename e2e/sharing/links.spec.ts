@@ -10,6 +10,7 @@ import {
   leaderButton,
   libraryScenarioWithoutSteps,
   openApp,
+  openShareOption,
   press,
   readShareLink,
   readTimeMs,
@@ -70,6 +71,7 @@ test('a link shows its title and note, and plays up to its moment', async ({ pag
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   const dialog = dialogByTitle(page, 'Share')
   const readLink = () => dialog.getByRole('textbox', { name: 'Link' }).inputValue()
+  await openShareOption(page, 'Add a title')
   await dialog.getByRole('textbox', { name: 'Title' }).fill('An election')
   await dialog.getByRole('textbox', { name: 'Note' }).fill('Watch <b>S3</b>.')
   await dialog.getByRole('checkbox').check()

@@ -5,6 +5,7 @@ import { sourceText } from '#tooling/testing/source-text.ts'
 import { CLASSROOM_URL, enterHostedAddress } from '../support/addresses.ts'
 import {
   click,
+  openShareOption,
   readDisplayedState,
   scenarioLinkAt,
   scenarioWithServers,
@@ -63,6 +64,7 @@ for (const way of ['hosted link', 'saved page'] as const) {
     await sender.open(await scenarioLinkAt(scenarioWithServers(3), 400))
     const shown = await readDisplayedState(page)
     await click(button(page, 'Share'))
+    await openShareOption(page, 'Add a title')
     await page.getByLabel('Note').fill('Who voted for the leader?')
     const recipient = await sender.send()
     await expect(recipient.getByText('Who voted for the leader?')).toBeVisible()

@@ -11,6 +11,7 @@ import {
   leaderButton,
   openApp,
   openPaused,
+  openShareOption,
   press,
   readDisplayedState,
   reloadApp,
@@ -85,6 +86,7 @@ test('a lesson that is too long for a link arrives with its image, and with its 
   await expect(figure(colleague)).toHaveAttribute('src', PIXEL)
   // The single file saves itself, and passes the notes on only if it is asked again.
   await chooseLessonOption(colleague, 'Share…')
+  await openShareOption(colleague, 'Web page')
   await expect(colleague.getByLabel('Include speaker notes')).toBeVisible()
   const passedOn = await saveWebPage(colleague)
   const html = await readFile(passedOn, 'utf8')
@@ -114,6 +116,7 @@ test('an uploaded page says that its links give away its speaker notes, if it ha
   )
   await openApp(page, '#/teach')
   await page.getByRole('region', { name: 'Your lessons' }).getByRole('button', { name: 'Share' }).click()
+  await openShareOption(page, 'Web page')
   await expect(page.getByText(sourceText('lessonFileHasNotes'))).toBeVisible()
   for (const includesNotes of [false, true]) {
     await page.getByLabel('Include speaker notes').setChecked(includesNotes)
@@ -273,6 +276,7 @@ test('saving shows progress, can be canceled, and says if the host lacks the sin
   await openPaused(page)
   await click(button(page, 'Share'))
   await page.route('**/whitewater.html', () => undefined)
+  await openShareOption(page, 'Web page')
   await button(page, 'Save as a web page').click()
   await expect(page.getByRole('progressbar', { name: 'Preparing the web page' })).toBeVisible()
   await page.getByRole('button', { name: 'Cancel' }).press('Enter')

@@ -270,11 +270,30 @@ export async function openTool(page: Page, name: string): Promise<void> {
   await click(page.getByRole('menuitem', { name }))
 }
 
-/** Opens the Share dialog at the tab that exports an image or a video, and returns the dialog. */
+/** Opens the dialog that exports an image or a video, by way of Share, and returns it. */
 export async function openExport(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Share', exact: true }).click()
-  await click(page.getByRole('tab', { name: 'Image or video' }))
-  return dialogByTitle(page, 'Share')
+  await click(page.getByRole('button', { name: 'Image or video' }))
+  return dialogByTitle(page, 'Export')
+}
+
+/** Expands the row of a Share dialog whose title starts with `title`, unless it is open already. */
+export async function openShareOption(
+  page: Page,
+  title: 'Add a title' | 'Web page' | 'PowerPoint',
+): Promise<void> {
+  await settled(page)
+  const row = page.locator('.share-option > button').filter({ hasText: new RegExp(`^\\s*${title}`) })
+  if ((await row.getAttribute('aria-expanded')) === 'false') await click(row)
+}
+
+/** Chooses an item of the simulator's Present menu. */
+export async function choosePresentOption(
+  page: Page,
+  item: 'Present this run' | 'Make slides…',
+): Promise<void> {
+  await page.getByRole('button', { name: 'Present', exact: true }).click()
+  await click(page.getByRole('menuitem', { name: item }))
 }
 
 /** Opens the Share dialog, which pauses playback, closes it again, and returns its URL. */
@@ -323,7 +342,8 @@ interface HeaderDialog {
   readonly title: string
   readonly button: string | RegExp
   readonly item?: string
-  readonly tab?: string
+  /** The row of the Share dialog that leads on to this one. */
+  readonly row?: string
 }
 
 /** The dialogs that the header leads to, in tab order. */
@@ -332,20 +352,17 @@ export const HEADER_DIALOGS: readonly HeaderDialog[] = [
   { title: 'Settings', button: 'Cluster options', item: 'Settings' },
   { title: 'Break a rule', button: 'Cluster options', item: 'Break a rule…' },
   { title: 'Share', button: 'Share' },
-  { title: 'Share', button: 'Share', tab: 'Image or video' },
+  { title: 'Export', button: 'Share', row: 'Image or video' },
 ]
 
 /** Opens one of `HEADER_DIALOGS` with the pointer, waits for its content and returns it. */
 export async function openHeaderDialog(
   page: Page,
-  { title, button, item, tab }: HeaderDialog,
+  { title, button, item, row }: HeaderDialog,
 ): Promise<Locator> {
   await click(page.getByRole('button', { name: button, exact: true }))
   if (item !== undefined) await click(page.getByRole('menuitem', { name: item }))
-  if (tab !== undefined) {
-    await click(page.getByRole('tab', { name: tab }))
-    await expect(page.getByRole('tabpanel', { name: tab })).not.toBeEmpty()
-  }
+  if (row !== undefined) await click(page.getByRole('button', { name: row }))
   await expect(dialogByTitle(page, title)).toBeVisible()
   return dialogByTitle(page, title)
 }

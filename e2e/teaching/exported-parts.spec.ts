@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
-import { click, openApp, press, settled } from '../support/app.ts'
+import { click, openApp, openShareOption, press, settled } from '../support/app.ts'
 import { chooseLessonOption } from '../support/lessons.ts'
 import { presentLesson } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
@@ -76,8 +76,9 @@ async function readPresentedSlides(page: Page) {
 async function savePowerPoint(page: Page) {
   await openApp(page, `#/learn/${LECTURE_ID}`)
   await chooseLessonOption(page, 'Share…')
+  await openShareOption(page, 'PowerPoint')
   const saving = page.waitForEvent('download', { timeout: 0 })
-  await click(page.getByRole('button', { name: 'PowerPoint' }))
+  await click(page.getByRole('button', { name: 'PowerPoint', exact: true }))
   return readPowerPoint(await readFile(await (await saving).path())).slides
 }
 

@@ -6,7 +6,17 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { SAMPLE_LESSON } from '#features/lesson-editor/testing/sample-lesson.ts'
 import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
-import { click, openApp, openPaused, press, reloadApp, serverButton, settled } from '../support/app.ts'
+import {
+  choosePresentOption,
+  click,
+  openApp,
+  openPaused,
+  openShareOption,
+  press,
+  reloadApp,
+  serverButton,
+  settled,
+} from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -48,6 +58,7 @@ async function openFile(page: Page, text: string): Promise<void> {
 async function downloadLesson(page: Page): Promise<string> {
   await click(button(page, 'Share'))
   const download = page.waitForEvent('download')
+  await openShareOption(page, 'Web page')
   await button(page, 'Save to file').click()
   await press(page, 'Escape')
   return readFile(await (await download).path(), 'utf8')
@@ -67,8 +78,8 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
     await click(target)
   }
   await openPaused(page, SPLIT_AND_HEAL, 1600)
-  await use(page.getByRole('button', { name: 'Share' }))
-  await use(button(page, 'Make a lesson from this run'))
+  await use(button(page, 'Present'))
+  await use(page.getByRole('menuitem', { name: 'Make slides…' }))
   const countSlides = async () =>
     Number.parseInt(await page.getByRole('dialog').getByRole('status').innerText(), 10)
   const slideCount = await countSlides()
@@ -170,9 +181,8 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
 }) => {
   test.slow()
   await openPaused(page, SPLIT_AND_HEAL, 1600)
-  await click(button(page, 'Share'))
-  await click(button(page, 'Add to a lesson or lecture…'))
-  await click(button(page, 'Next'))
+  await choosePresentOption(page, 'Make slides…')
+  await click(button(page, 'Add to a lesson…'))
   await click(button(page, /^Raft in 45 minutes/))
   // A click on a thumbnail must reach its radio button, also once the slide in it has been drawn.
   const place = page.locator('label', { has: page.getByText(/^27\. /) })
@@ -221,8 +231,8 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
 
 test('the stage before a slide’s is added before that slide', async ({ page }) => {
   await openPaused(page, await loadReportedRun('partition'), 1600)
-  for (const name of ['Share', 'Make a lesson from this run', 'Create lesson'])
-    await click(button(page, name))
+  await choosePresentOption(page, 'Make slides…')
+  await click(button(page, 'Create lesson'))
   await click(thumbnails(page).and(page.getByRole('button', { name: /both have entry 1/ })))
   await click(button(page, 'Step back'))
   await click(button(page, 'Add this moment'))

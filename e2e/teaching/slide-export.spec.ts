@@ -5,7 +5,7 @@ import { SAMPLE_LESSON_TEXT } from '#features/slide-export/testing/sample-lesson
 import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
 import { sourceText } from '#tooling/testing/source-text.ts'
 import { CLASSROOM_URL } from '../support/addresses.ts'
-import { click, dialogByTitle, openApp, press, settled } from '../support/app.ts'
+import { click, dialogByTitle, openApp, openShareOption, press, settled } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, saveLesson, stepPanel } from '../support/lessons.ts'
 import { encodeLessonId } from '../support/presentation.ts'
@@ -34,6 +34,7 @@ const printedSlides = (page: Page) => page.locator('.print-slide')
 
 async function savePowerPoint(page: Page): Promise<Download> {
   const saving = page.waitForEvent('download', { timeout: 60_000 })
+  await openShareOption(page, 'PowerPoint')
   await button(page, 'PowerPoint').click()
   return saving
 }
@@ -180,6 +181,7 @@ test('an export can be canceled, and ends with its dialog', async ({ page }) => 
   await openApp(page, '#/teach')
   for (const stop of [() => button(page, 'Cancel').click(), () => page.keyboard.press('Escape')]) {
     if (!(await dialog(page).isVisible())) await click(button(page, 'Share').last())
+    await openShareOption(page, 'PowerPoint')
     await button(page, 'PowerPoint').click()
     await expect(dialog(page).getByRole('progressbar')).not.toHaveAttribute('value', '0')
     await stop()
@@ -199,6 +201,7 @@ test.describe(() => {
     await page.keyboard.type('PowerPoint')
     await click(page.getByRole('option', { name: 'Share this lesson' }))
     await page.route('**/export-powerpoint-*.js', (route) => route.abort())
+    await openShareOption(page, 'PowerPoint')
     await button(page, 'PowerPoint').click()
     await expect(dialog(page).getByRole('status').last()).toHaveText(sourceText('powerPointFailed'))
     await expect(button(page, 'Print / PDF')).toBeVisible()
@@ -209,6 +212,7 @@ test('slides are printed one or several to a page, with or without answers', asy
   const id = await saveLesson(page, SAMPLE_LESSON_TEXT)
   await openApp(page, `#/learn/${id}`)
   await chooseLessonOption(page, 'Share…')
+  await openShareOption(page, 'PowerPoint')
   await button(page, 'Print / PDF').click()
   await expect(button(page, 'Print')).toBeEnabled({ timeout: 60_000 })
   expect(await printedSlides(page).locator('.slide-heading h2, .title-slide h2').allTextContents()).toEqual(
@@ -295,6 +299,7 @@ test('only text that would be cut off is shrunk', async ({ newIsolatedPage }) =>
 test('a scenario’s steps can be printed, and the address of a handout still opens', async ({ page }) => {
   await openApp(page, '#/scenario/figure-8')
   await click(button(page, 'Share'))
+  await openShareOption(page, 'PowerPoint')
   await click(button(page, 'Print / PDF'))
   await expect(printedSlides(page).first()).toContainText('Figure 8')
   await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
@@ -308,6 +313,7 @@ test('a scenario’s steps can be printed, and the address of a handout still op
 test('Back leads from the print page to where it was opened, even after a reload', async ({ page }) => {
   const printAndReturn = async () => {
     await click(button(page, 'Share'))
+    await openShareOption(page, 'PowerPoint')
     await click(button(page, 'Print / PDF'))
     await page.reload()
     await expect(button(page, 'Print')).toBeEnabled()

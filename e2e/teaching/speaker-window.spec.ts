@@ -29,7 +29,7 @@ import { expect, test } from '../support/test.ts'
 // The speaker window, which controls the presentation in the audience window.
 
 async function presentWithSpeakerWindow(page: Page): Promise<Page> {
-  await page.getByRole('button', { name: 'Present', exact: true }).click()
+  await press(page, 'p')
   const speaker = await openSpeakerWindow(page)
   await expect(speaker.locator('.speaker-slide .slide')).toBeVisible()
   return speaker

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { click, openApp, press, readTimeMs, serverButton } from '../support/app.ts'
+import { click, openApp, openShareOption, press, readTimeMs, serverButton } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, playToNextStep, saveLesson, stepPanel } from '../support/lessons.ts'
 import { encodeLessonId, openSpeakerWindow } from '../support/presentation.ts'
@@ -122,6 +122,7 @@ test('an embed and printed slides show text in place of a cluster', async ({ pag
 
   await openApp(page, link)
   await chooseLessonOption(page, 'Share…')
+  await openShareOption(page, 'PowerPoint')
   await click(page.getByRole('button', { name: 'Print / PDF' }))
   const slides = page.locator('.print-slide .slide')
   await expectAgenda(slides.first())

@@ -2,7 +2,7 @@
 // the timeline. If the open scenario has steps, the page is laid out as a lesson instead. Where the workbench cannot
 // use that layout, such as while the debugger is open, the steps take the caption's place.
 
-import { Presentation } from 'lucide-react'
+import { ChevronDown, GalleryVerticalEnd, Presentation } from 'lucide-react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -12,7 +12,10 @@ import { getLinkIntroductionStore, hasLeftSharedRun } from '#services/sharing/li
 import { debuggerVisibilityStore, isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
 import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
+import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
+import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
 import { useIsSmallScreen, usePageTitle } from '#ui/hooks/browser.ts'
 import { useRun, useRunState } from '#ui/hooks/run-context.ts'
@@ -20,7 +23,7 @@ import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { lazyComponent, lazyPane } from '#ui/lazy/lazy-component.tsx'
 import { STEP_BINDINGS } from '#ui/lesson/navigation/step-keys.ts'
-import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
+import { SiteHeader, useIsHeaderCrowded } from '#ui/workspace/SiteHeader.tsx'
 import { Workbench, type WorkbenchLayout } from '#ui/workspace/Workbench.tsx'
 import { DialogAndFileDropOverlays, DisplayModeRouter } from '#ui/workspace/Workspace.tsx'
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
@@ -88,18 +91,40 @@ const Header = () => (
         <ScenarioPicker />
       </PanelErrorBoundary>
     }
-    secondaryAction={
-      <CommandButton command="presentation.toggle" hideShortcut aria-label={t('Present')}>
-        <Presentation className="narrow-only" aria-hidden="true" />
-        <span className="wide-only">{t('Present')}</span>
-      </CommandButton>
-    }
+    secondaryAction={<PresentMenu />}
   >
     <CommandButton command="dialog.share" variant="primary">
       {t('Share')}
     </CommandButton>
   </SiteHeader>
 )
+
+/** Offers to present the run live, or to make slides of it. In a phone's menu, both are listed directly. */
+function PresentMenu() {
+  if (useIsHeaderCrowded())
+    return (
+      <>
+        <CommandButton command="presentation.toggle">
+          <Presentation aria-hidden="true" /> {t('Present')}
+        </CommandButton>
+        <CommandButton command="dialog.lessonFromRun">
+          <GalleryVerticalEnd aria-hidden="true" /> {t('Make slides…')}
+        </CommandButton>
+      </>
+    )
+  const trigger = (
+    <Button aria-label={t('Present')}>
+      <Presentation className="narrow-only" aria-hidden="true" />
+      <span className="wide-only">{t('Present')}</span>
+      <ChevronDown className="wide-only" aria-hidden="true" />
+    </Button>
+  )
+  const items: MenuItems = [
+    { kind: 'command', command: 'presentation.toggle', label: t('Present this run'), showsShortcut: true },
+    { kind: 'command', command: 'dialog.lessonFromRun', label: t('Make slides…') },
+  ]
+  return <DropdownMenu trigger={trigger} items={items} />
+}
 
 const ViolationBanner = lazyComponent(() =>
   import('#ui/cluster/safety/ViolationBanner.tsx').then((module) => module.ViolationBanner),

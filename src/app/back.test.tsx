@@ -12,7 +12,13 @@ import { click, press, renderApp, settled } from './testing/render-app.tsx'
 const LESSON = '---\ntitle: Two steps\n---\n\n## One\n> focus: text\n\n- a\n\n## Two\n> focus: text\n\n- b\n'
 
 // The editor's thumbnails use it.
-vi.stubGlobal('IntersectionObserver', class { observe() {} disconnect() {} })
+vi.stubGlobal(
+  'IntersectionObserver',
+  class {
+    observe() {}
+    disconnect() {}
+  },
+)
 
 const nextPopState = () => new Promise((resolve) => addEventListener('popstate', resolve, { once: true }))
 
@@ -102,5 +108,13 @@ test.for([
   await end()
   expect(readPage()).toEqual(['lessonEditor', null])
   await go(-1)
+  expect(readPage()).toEqual(['teach', null])
+})
+
+test('Teach offers slides from the run, in a dialog over the simulator', async () => {
+  await renderApp('#/teach')
+  await clickButton('Slides from your run')
+  expect(readPage()).toEqual(['cluster', 'lessonFromRun'])
+  await go(-2)
   expect(readPage()).toEqual(['teach', null])
 })

@@ -4,10 +4,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { getOpenScenarioId, saveOpenScenario } from '#services/persistence/open-scenario.ts'
 import { courseProgressStore, syncCourseProgress } from '#services/persistence/progress.ts'
 import { shouldOpenDefaultScenario } from '#services/persistence/startup.ts'
-import {
-  keepAutoRateInTab,
-  replaceScenarioHistoryEntry,
-} from '#services/persistence/tab-state.ts'
+import { keepAutoRateInTab, replaceScenarioHistoryEntry } from '#services/persistence/tab-state.ts'
 import {
   cancelNavigation,
   currentBrowserNavigation,
@@ -17,11 +14,7 @@ import {
   onNavigation,
 } from '#services/routing/navigation.ts'
 import { getScenarioLink } from '#services/routing/routes.ts'
-import {
-  notifyChunkLoadError,
-  showToast,
-  startPresenting,
-} from '#services/ui-state/ui-store.ts'
+import { notifyChunkLoadError, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
 
 /**
  * Downloads the code that reads links and saved work. Even a first visit, which does not wait for it, must request it:

@@ -40,7 +40,7 @@ let lastOptions: ExportOptions = {
 }
 
 /**
- * The Share dialog's "Image or video" tab. Opening it pauses playback and captures the displayed moment. The preview
+ * The content of the Export dialog. Opening it pauses playback and captures the displayed moment. The preview
  * and an SVG or PNG show that moment. A video or GIF shows a range of time, which by default ends or starts there.
  */
 export function ExportPanel() {

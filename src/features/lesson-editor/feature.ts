@@ -4,27 +4,19 @@ import { openDialog } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 
-const AddRunDialog = lazyDialog(() =>
-  import('./views/AddRunDialog.tsx').then((module) => module.AddRunDialog),
-)
 const LessonFromRunDialog = lazyDialog(() =>
   import('./views/LessonFromRunDialog.tsx').then((module) => module.LessonFromRunDialog),
 )
 
-/** Registers the commands that turn the simulator's run into lesson steps, and the labels of the editor's commands. */
+/** Registers the command that turns the simulator's run into lesson steps, and the labels of the editor's commands. */
 export const lessonEditorFeatureModule: FeatureModule = {
   commands: [
     {
       id: 'dialog.lessonFromRun',
-      label: t('Make a lesson from this run'),
+      label: t('Make slides from this run'),
+      keywords: [t('Add this run to a lesson or lecture')],
       enabled: isStandaloneSimulator,
       run: () => openDialog('lessonFromRun'),
-    },
-    {
-      id: 'dialog.addRun',
-      label: t('Add this run to a lesson or lecture'),
-      enabled: isStandaloneSimulator,
-      run: () => openDialog('addRun'),
     },
     // These have no `run` here. The editor supplies it while it is open (views/use-editor-commands.ts).
     { id: 'editor.cut', label: t('Cut steps') },
@@ -36,5 +28,5 @@ export const lessonEditorFeatureModule: FeatureModule = {
     { id: 'editor.assign', label: t('Assign this lesson') },
     { id: 'dialog.includeSteps', label: t('Add steps from the course') },
   ],
-  dialogs: { addRun: AddRunDialog, lessonFromRun: LessonFromRunDialog },
+  dialogs: { lessonFromRun: LessonFromRunDialog },
 }

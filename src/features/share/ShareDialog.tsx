@@ -1,18 +1,17 @@
 // The Share dialog. A link carries the whole scenario and the playback position in its URL fragment, so it can get too
-// long to send. The dialog therefore also offers a file and a standalone web page, as well as slides and embed code.
+// long to send. The dialog therefore also offers a file and a standalone web page, among its other ways to share.
 
 import { dequal } from 'dequal'
-import { Check, Copy, Download, GalleryVerticalEnd, ListPlus, QrCode } from 'lucide-react'
+import { Check, Copy, ImageIcon, MessageSquareText, QrCode } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { fitsShareUrlLimit, MAX_SHARE_URL_LENGTH } from '#core/scenario/link.ts'
+import { fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { isStandaloneSimulator } from '#services/routing/navigation.ts'
 import { SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { copyLink } from '#services/sharing/copy-link.ts'
 import { findPageScenario } from '#services/sharing/page-scenario.ts'
@@ -20,58 +19,28 @@ import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { encodeRunLink, type LinkIntroductionDraft, NO_INTRODUCTION } from '#services/sharing/share.ts'
 import { getSharedName } from '#services/sharing/shared-name.ts'
 import type { WebPageDocument } from '#services/sharing/web-page.ts'
-import { canOpenDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
 import { tRich } from '#ui/components/rich-message.ts'
-import { Tabs } from '#ui/components/Tabs.tsx'
-import { listUiCommandStates } from '#ui/extensions/command-table.ts'
 import { FeatureSlot } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
 import { EmbedSection } from '#ui/sharing/EmbedSection.tsx'
 import { LinkField } from '#ui/sharing/LinkField.tsx'
+import { ShareDialogOption, ShareOption } from '#ui/sharing/ShareOption.tsx'
 import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
 import { LinkIntroductionFields } from './LinkIntroductionFields.tsx'
-import './share-dialog.css'
 
-const SHARE_TABS = [
-  { id: 'share', label: t('Link') },
-  { id: 'export', label: t('Image or video') },
-] as const
-
-/**
- * Opens under two dialog IDs, `share` and `export`, and starts on the tab with that ID. Lessons and comparisons have
- * their own ways to share a link, so on their pages the dialog has only the export panel.
- */
-export function ShareDialog() {
-  const run = useRun()
-  const [tab, setTab] = useState<'share' | 'export'>(
-    uiStore.getState().dialog === 'export' ? 'export' : 'share',
-  )
-  const [hasLinkTab] = useState(() => tab === 'share' || isLinkSharingOffered(run))
-  const panel = tab === 'share' ? <LinkPanel /> : <FeatureSlot name="imageExport" />
-  return (
-    <DialogFrame title={hasLinkTab ? t('Share') : t('Export')} shape={tab === 'share' ? 'small' : 'wide'}>
-      {hasLinkTab ? (
-        <Tabs name={t('Share')} tabs={SHARE_TABS} open={tab} onOpen={setTab}>
-          {panel}
-        </Tabs>
-      ) : (
-        panel
-      )}
-    </DialogFrame>
-  )
-}
-
-/** Whether the current mode allows the Link tab, and the current page has the command that opens it. */
-const isLinkSharingOffered = (run: Run): boolean =>
-  canOpenDialog('share') && listUiCommandStates(run).some(({ id }) => id === 'dialog.share')
+/** The dialog that saves an image or a video, which lessons and comparisons have too. */
+export const ExportDialog = () => (
+  <DialogFrame title={t('Export')} shape="wide">
+    <FeatureSlot name="imageExport" />
+  </DialogFrame>
+)
 
 /** A link to the scenario at the current position, and other ways to pass the scenario on. */
-function LinkPanel() {
+export function ShareDialog() {
   const run = useRun()
   const [fragment, setFragment] = useState<string>()
   const [draft, setDraft] = useState(NO_INTRODUCTION)
@@ -91,25 +60,38 @@ function LinkPanel() {
     }
   }, [run, draft])
   return (
-    <>
-      <p className="share-description">
-        {draft.hasLeadIn
+    <DialogFrame
+      title={t('Share')}
+      description={
+        draft.hasLeadIn
           ? t('The link opens the same cluster and plays up to this moment.')
-          : t('The link opens the same cluster at the same moment.')}
-      </p>
-      <LinkIntroductionFields
-        draft={draft}
-        defaultTitle={getSharedTitle(run, NO_INTRODUCTION)}
-        onChange={setDraft}
-      />
-      <ScenarioLinkField url={url} />
+          : t('The link opens the same cluster at the same moment.')
+      }
+      shape="small"
+    >
+      <LinkField url={url}>
+        <CopyButton url={url} />
+      </LinkField>
       {isTooLong && <LongLinkWarning url={url} />}
-      <WebPageSection getDocument={() => createScenarioPage(run, draft)} isPreferred={isTooLong} />
+      <ShareOption icon={MessageSquareText} title={t('Add a title or note')}>
+        <LinkIntroductionFields
+          draft={draft}
+          defaultTitle={getSharedTitle(run, NO_INTRODUCTION)}
+          onChange={setDraft}
+        />
+      </ShareOption>
+      <WebPageSection
+        getDocument={() => createScenarioPage(run, draft)}
+        isPreferred={isTooLong}
+        onSaveFile={() => void downloadCurrentScenario(run, getSharedName(run))}
+      />
       {run.state.getState().scenario.steps.length > 0 && (
         <FeatureSlot name="slideExport" getSource={() => SIMULATOR_URL_FRAGMENT} />
       )}
-      {fragment !== undefined && <EmbedSection source={{ fragment }} title={getSharedTitle(run, draft)} />}
-    </>
+      <EmbedSection source={{ fragment: fragment ?? '' }} title={getSharedTitle(run, draft)} />
+      <ShareDialogOption icon={QrCode} title={t('QR code')} command="dialog.qrCode" />
+      <ShareDialogOption icon={ImageIcon} title={t('Image or video')} command="dialog.export" />
+    </DialogFrame>
   )
 }
 
@@ -138,41 +120,6 @@ async function createScenarioPage(run: Run, draft: LinkIntroductionDraft): Promi
     lessons: [],
   }
 }
-
-/** The link and the buttons below it. `url` is `undefined` while the link is being encoded. */
-function ScenarioLinkField({ url }: { url: string | undefined }) {
-  const run = useRun()
-  return (
-    <LinkField url={url} detail={url !== undefined && <LinkLength url={url} />}>
-      <CopyButton url={url} />
-      <Button onClick={() => void downloadCurrentScenario(run, getSharedName(run))}>
-        <Download aria-hidden="true" /> {t('Save to file')}
-      </Button>
-      <CommandButton command="dialog.qrCode" hideShortcut>
-        <QrCode aria-hidden="true" /> {t('QR code')}
-      </CommandButton>
-      {isStandaloneSimulator() && (
-        <>
-          <CommandButton command="dialog.lessonFromRun">
-            <GalleryVerticalEnd aria-hidden="true" /> {t('Make a lesson from this run')}
-          </CommandButton>
-          <CommandButton command="dialog.addRun">
-            <ListPlus aria-hidden="true" /> {t('Add to a lesson or lecture…')}
-          </CommandButton>
-        </>
-      )}
-    </LinkField>
-  )
-}
-
-const LinkLength = ({ url }: { url: string }) => (
-  <span className={fitsShareUrlLimit(url) ? 'share-length' : 'share-length long'}>
-    {t('{length} of {maxLength} characters', {
-      length: formatInteger(url.length),
-      maxLength: formatInteger(MAX_SHARE_URL_LENGTH),
-    })}
-  </span>
-)
 
 function CopyButton({ url }: { url: string | undefined }) {
   const [copiedUrl, setCopiedUrl] = useState<string | null>(null)

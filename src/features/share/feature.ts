@@ -8,6 +8,7 @@ import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
 import { CopiedLinkOverlay } from './CopiedLinkOverlay.tsx'
 
 const ShareDialog = lazyDialog(() => import('./ShareDialog.tsx').then((module) => module.ShareDialog))
+const ExportDialog = lazyDialog(() => import('./ShareDialog.tsx').then((module) => module.ExportDialog))
 
 const SHARING_KEYWORDS = [t('send to a friend, give to students, copy the URL')]
 
@@ -35,6 +36,6 @@ export const shareFeatureModule: FeatureModule = {
       keywords: ['PowerPoint', t('Print / PDF'), ...SHARING_KEYWORDS],
     },
   ],
-  dialogs: { share: ShareDialog, export: ShareDialog },
+  dialogs: { share: ShareDialog, export: ExportDialog },
   slots: { pageOverlay: CopiedLinkOverlay },
 }

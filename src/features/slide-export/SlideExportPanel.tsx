@@ -1,4 +1,4 @@
-import { Download, Printer } from 'lucide-react'
+import { GalleryVerticalEnd } from 'lucide-react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
@@ -9,6 +9,7 @@ import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
 import { useRun } from '#ui/hooks/run-context.ts'
 import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
 import { ExportSection, useExport } from '#ui/sharing/ExportSection.tsx'
+import { ShareOption } from '#ui/sharing/ShareOption.tsx'
 import { NO_LINKS_MESSAGE } from './no-links-message.ts'
 import { openPrintPage } from './print-navigation.ts'
 
@@ -43,25 +44,24 @@ export function SlideExportPanel({ getSource, hasHostedPage }: FeatureSlotProps[
     openPrintPage(getSource())
   }
   return (
-    <ExportSection
-      title={t('Slides')}
-      description={joinSentences(
-        t('A question and its answer are two slides. The PowerPoint file includes the speaker notes.'),
-        isLocal && !hasHostedPage ? NO_LINKS_MESSAGE : '',
-      )}
-      status={status}
-    >
-      {/* One button both starts and cancels, so that it keeps the focus. */}
-      <Button singleClick onClick={isWorking ? cancel : start}>
-        {!isWorking && <Download aria-hidden="true" />} {isWorking ? t('Cancel') : 'PowerPoint'}
-      </Button>
-      {isWorking ? (
-        <progress value={status.done} aria-label={t('Preparing the slides')} />
-      ) : (
-        <Button onClick={print}>
-          <Printer aria-hidden="true" /> {t('Print / PDF')}
+    <ShareOption icon={GalleryVerticalEnd} title={t('PowerPoint or PDF')}>
+      <ExportSection
+        description={joinSentences(
+          t('A question and its answer are two slides. The PowerPoint file includes the speaker notes.'),
+          isLocal && !hasHostedPage ? NO_LINKS_MESSAGE : '',
+        )}
+        status={status}
+      >
+        {/* One button both starts and cancels, so that it keeps the focus. */}
+        <Button singleClick onClick={isWorking ? cancel : start}>
+          {isWorking ? t('Cancel') : 'PowerPoint'}
         </Button>
-      )}
-    </ExportSection>
+        {isWorking ? (
+          <progress value={status.done} aria-label={t('Preparing the slides')} />
+        ) : (
+          <Button onClick={print}>{t('Print / PDF')}</Button>
+        )}
+      </ExportSection>
+    </ShareOption>
   )
 }

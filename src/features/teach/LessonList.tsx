@@ -1,4 +1,4 @@
-import { FolderOpen, Plus, Presentation } from 'lucide-react'
+import { FolderOpen, GalleryVerticalEnd, Plus, Presentation } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
@@ -20,9 +20,13 @@ import {
   watchSavedLessons,
 } from '#services/lessons/saved-lessons.ts'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
-import { navigate } from '#services/routing/navigation.ts'
-import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
-import { notifyChunkLoadError, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
+import { navigate, onNavigation } from '#services/routing/navigation.ts'
+import {
+  lessonEditorUrlFragment,
+  lessonUrlFragment,
+  SIMULATOR_URL_FRAGMENT,
+} from '#services/routing/routes.ts'
+import { notifyChunkLoadError, openDialog, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
@@ -50,6 +54,9 @@ export function LessonList({ onShare }: Props) {
         <div className="button-row">
           <Button variant="quiet" onClick={pickFile}>
             <FolderOpen aria-hidden="true" /> {t('Open file…')}
+          </Button>
+          <Button singleClick onClick={makeSlides}>
+            <GalleryVerticalEnd aria-hidden="true" /> {t('Slides from your run')}
           </Button>
           <Button variant="primary" singleClick onClick={() => navigate(lessonEditorUrlFragment())}>
             <Plus aria-hidden="true" /> {t('New lesson')}
@@ -89,6 +96,16 @@ export function LessonList({ onShare }: Props) {
       )}
     </section>
   )
+}
+
+/** Opens the dialog that makes slides, over the simulator, so that the user sees which run they are made from. */
+function makeSlides(): void {
+  // Wait for the navigation, which would close the dialog.
+  const stopWaiting = onNavigation(() => {
+    stopWaiting()
+    openDialog('lessonFromRun')
+  })
+  navigate(SIMULATOR_URL_FRAGMENT)
 }
 
 /** Opens a built-in or saved lesson in present mode. */

@@ -62,7 +62,7 @@ function StorageNote() {
       </p>
       <p>
         {t(
-          'To move a lesson or a scenario, choose “Share” and “Save to file” there, and then “Open file…” here. To grade an assignment here, paste its link under “Grade homework”.',
+          'To move a lesson or a scenario, choose “Share”, “Web page or file” and “Save to file” there, and then “Open file…” here. To grade an assignment here, paste its link under “Grade homework”.',
         )}
       </p>
     </details>

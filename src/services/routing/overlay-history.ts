@@ -33,7 +33,14 @@ interface Entry {
 
 /** The dialogs that Forward opens again. Others depend on a state that may be gone, such as a selection. */
 const REOPENED_DIALOGS: readonly DialogId[] = ['scenarios', 'share', 'settings', 'rules', 'help', 'shortcuts']
-const PRESENTED_PAGES: readonly Route['kind'][] = ['cluster', 'lesson', 'practice', 'board', 'experiments', 'build']
+const PRESENTED_PAGES: readonly Route['kind'][] = [
+  'cluster',
+  'lesson',
+  'practice',
+  'board',
+  'experiments',
+  'build',
+]
 /** How long to wait for `history.back()`. A browser may drop it silently if the page navigates meanwhile. */
 const BACK_TIMEOUT_MS = 1000
 /** Followed by a `pair`, the sessionStorage key of whichever of its two entries was written last. */

@@ -1,11 +1,11 @@
 // Plays or steps through a link's walkthrough. The recipient uses the ordinary playback controls, and the player's limit
 // makes them stop at the shared position. The walkthrough is in progress for as long as that limit is set.
 
-import { withTelling } from '#core/scenario/bookmark.ts'
-import { findSelectedServer } from '#engine/client/run/state.ts'
 import { type Micros, millis } from '#core/base/ids.ts'
+import { withTelling } from '#core/scenario/bookmark.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { findSelectedServer } from '#engine/client/run/state.ts'
 import { seekToStart, setPlaying, stepPlayback } from '../actions/playback.ts'
 import { activeComparison } from '../ui-state/ui-store.ts'
 import { stopAtSharedMoment } from './link-introduction.ts'

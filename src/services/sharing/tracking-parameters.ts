@@ -7,6 +7,10 @@ const TRACKING_PARAMETER =
  * a host may have signed.
  */
 export function removeTrackingParameters(search: string): string {
-  const kept = search.slice(1).split('&').filter((parameter) => !TRACKING_PARAMETER.test(parameter)).join('&')
+  const kept = search
+    .slice(1)
+    .split('&')
+    .filter((parameter) => !TRACKING_PARAMETER.test(parameter))
+    .join('&')
   return kept && `?${kept}`
 }

@@ -51,8 +51,7 @@ export type DialogId =
   | 'outline'
   /** Adding steps from the course to the user's own lesson. */
   | 'includeSteps'
-  /** Adding the current run to a lesson. */
-  | 'addRun'
+  /** Making slides from the current run, for a new lesson or an existing one. */
   | 'lessonFromRun'
   | 'shareLesson'
   | 'shareAssignment'

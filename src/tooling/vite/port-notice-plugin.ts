@@ -22,5 +22,5 @@ const describePortChange = (usualPort: number, port: number): string => `
 Saved work belongs to one browser and one address. Anything that you saved on
 port ${usualPort} is still there, but does not appear on port ${port}.
 To get it back, stop the program that uses port ${usualPort}, and start Whitewater again.
-To move it, choose Share > "Save to file" there, and Teach > "Open file…" here.
+To move it, choose Share > "Web page or file" > "Save to file" there, and Teach > "Open file…" here.
 `

@@ -16,7 +16,6 @@ import type { LessonPosition } from '#services/lesson-player/lesson-state.ts'
 import { embedStoredImages } from '#services/lessons/images.ts'
 import { loadLesson } from '#services/lessons/load-lesson.ts'
 import { downloadLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
-import { onNavigation } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { copyLink } from '#services/sharing/copy-link.ts'
 import { hasCompactPlayer } from '#services/sharing/embed-code.ts'
@@ -33,7 +32,7 @@ import {
 } from '#services/sharing/hosted-pages.ts'
 import { linkRevealsNotes } from '#services/sharing/link-notes.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
+import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
 import { DialogFrame } from '../components/DialogFrame.tsx'
 import { FeatureSlot } from '../extensions/registry.ts'
@@ -44,7 +43,6 @@ import { LinkField } from '../sharing/LinkField.tsx'
 import { SpeakerNotesWarning } from '../sharing/LocalLinkNotice.tsx'
 import { PageAddressField } from '../sharing/PageAddressField.tsx'
 import { WebPageSection } from '../sharing/WebPageSection.tsx'
-import '../sharing/link-field.css'
 
 /**
  * The lesson's ID in an app link, which opens it in any browser. It is `null` if the lesson is too long for a link,
@@ -80,20 +78,19 @@ export function ShareLessonDialog(props: Props) {
   useStore(hostedPagesStore)
   const page = findHostedPage(props.hostedPageKey)
   const linkDescription = page === null ? describeAppLink(appLink) : describePageLink(page)
-  const fileNotice = hasNotes(text)
-    ? t(/* id: lessonFileHasNotes */ '“Save to file” includes your speaker notes.')
-    : ''
   return (
     <DialogFrame
       title={t('Share this lesson')}
-      description={joinSentences(mistake ?? linkDescription, fileNotice)}
+      description={mistake === undefined ? linkDescription : joinSentences(mistake, describeFile(text))}
       shape="small"
     >
       {mistake === undefined ? (
         <WaysToShare {...props} appLink={appLink} page={page} />
       ) : (
         <div className="button-row">
-          <SaveButton text={text} variant="primary" />
+          <Button variant="primary" singleClick onClick={() => void downloadLesson(text ?? '')}>
+            <Download aria-hidden="true" /> {t('Save to file')}
+          </Button>
         </div>
       )}
     </DialogFrame>
@@ -112,7 +109,7 @@ const describePageLink = (page: HostedPage): string =>
 const hasEnteredAddress = (page: HostedPage): boolean => page.address !== location.href
 
 function WaysToShare(props: Props & { readonly appLink: AppLink; readonly page: HostedPage | null }) {
-  const { title, getLocalId, text, position, prefersStep = false, appLink, page } = props
+  const { title, getLocalId, position, prefersStep = false, appLink, page } = props
   const { url, lacksImages } = appLink
   // Saving a web page is the main button if the app link cannot hold the lesson, or the hosted page may be outdated.
   const shouldSavePage = page === null ? url === null || lacksImages : page.warning !== ''
@@ -121,21 +118,13 @@ function WaysToShare(props: Props & { readonly appLink: AppLink; readonly page: 
   // The compact player is `embed.html`, which a single-file copy of the app lacks.
   const embedsAppLinkWell = isAppLinkComplete && !worksOnlyOnThisComputer && hasCompactPlayer()
   const copyVariant = shouldSavePage ? 'plain' : 'primary'
-  const saveButton = <SaveButton text={text} variant="plain" />
 
   function renderLink(): ReactNode {
     if (page !== null)
       return (
-        <PageLinkField page={page} position={position} prefersStep={prefersStep} copyVariant={copyVariant}>
-          {saveButton}
-        </PageLinkField>
+        <PageLinkField page={page} position={position} prefersStep={prefersStep} copyVariant={copyVariant} />
       )
-    if (url === null) return <div className="button-row">{saveButton}</div>
-    return (
-      <AppLinkField appLink={appLink} position={position} copyVariant={copyVariant}>
-        {saveButton}
-      </AppLinkField>
-    )
+    return url !== null && <AppLinkField appLink={appLink} position={position} copyVariant={copyVariant} />
   }
 
   /** Embeds the app link, unless that works poorly and there is a hosted page to embed instead. */
@@ -162,17 +151,10 @@ function WaysToShare(props: Props & { readonly appLink: AppLink; readonly page: 
 
 interface LinkFieldProps extends Pick<Props, 'position'> {
   readonly copyVariant: 'plain' | 'primary'
-  /** The buttons after Copy link. */
-  readonly children: ReactNode
 }
 
 /** The link that opens a lesson in the app. */
-function AppLinkField({
-  appLink,
-  position,
-  copyVariant,
-  children,
-}: LinkFieldProps & { readonly appLink: AppLink }) {
+function AppLinkField({ appLink, position, copyVariant }: LinkFieldProps & { readonly appLink: AppLink }) {
   const [startsAtStep, setStartsAtStep] = useState(false)
   const step = position && startsAtStep ? getStepAddress(position.lesson, position.index) : undefined
   const url = appLink.id ? buildPublicUrl(lessonUrlFragment(appLink.id, step)) : undefined
@@ -182,7 +164,6 @@ function AppLinkField({
       <Button variant={copyVariant} disabled={url === undefined} onClick={() => void copyLink(url ?? '')}>
         <Link aria-hidden="true" /> {appLink.lacksImages ? t('Copy link without images') : t('Copy link')}
       </Button>
-      {children}
     </LinkField>
   )
 }
@@ -194,7 +175,7 @@ const StepChoice = ({
   isChecked: boolean
   onChange: (isChecked: boolean) => void
 }) => (
-  <label className="share-choice">
+  <label>
     <input type="checkbox" checked={isChecked} onChange={({ target }) => onChange(target.checked)} />
     {t('Start at this step')}
   </label>
@@ -206,7 +187,7 @@ interface PageLinkFieldProps extends LinkFieldProps {
 }
 
 /** The link to a lesson's hosted web page, with any warnings for the user who shares it. */
-function PageLinkField({ page, position, prefersStep, copyVariant, children }: PageLinkFieldProps) {
+function PageLinkField({ page, position, prefersStep, copyVariant }: PageLinkFieldProps) {
   const [startsAtStep, setStartsAtStep] = useState(prefersStep)
   const step = position === undefined ? null : findPageStep(page, position.lesson, position.index)
   const url = buildPageUrl(page, startsAtStep ? step : null)
@@ -238,12 +219,11 @@ function PageLinkField({ page, position, prefersStep, copyVariant, children }: P
           <ExternalLink aria-hidden="true" /> {t('Test link')}
         </a>
       )}
-      {children}
     </LinkField>
   )
 }
 
-/** Saves the lesson as a web page. Its author can also say where that page is hosted. */
+/** Saves the lesson as a web page or, unless it is built in, as a file. Its author can say where the page is hosted. */
 function LessonWebPageSection({
   title,
   getLocalId,
@@ -293,20 +273,15 @@ function LessonWebPageSection({
       hasNotes={hasNotes(text)}
       isPreferred={isPreferred}
       onSaved={(options) => void trackWork(recordPage(options)).catch(notifyChunkLoadError)}
+      onSaveFile={text === undefined ? undefined : () => void downloadLesson(text)}
+      fileNotice={describeFile(text)}
       footer={addressField}
     />
   )
 }
 
-/** Renders nothing for a built-in lesson, which has no `text`. */
-function SaveButton({ text, variant }: Pick<Props, 'text'> & { readonly variant: 'plain' | 'primary' }) {
-  if (text === undefined) return null
-  return (
-    <Button variant={variant} singleClick onClick={() => void downloadLesson(text)}>
-      <Download aria-hidden="true" /> {t('Save to file')}
-    </Button>
-  )
-}
+const describeFile = (text: string | undefined): string =>
+  hasNotes(text) ? t(/* id: lessonFileHasNotes */ '“Save to file” includes your speaker notes.') : ''
 
 const hasNotes = (text = ''): boolean => removeSpeakerNotes(text) !== text
 

@@ -1,4 +1,4 @@
-import { Check, Copy } from 'lucide-react'
+import { Check, Code, Copy } from 'lucide-react'
 import { useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { buildEmbedCode, buildEmbedUrl, hasCompactPlayer } from '#services/sharing/embed-code.ts'
@@ -6,8 +6,8 @@ import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
 import { useLinkReach } from '../hooks/use-link-reach.ts'
+import { ShareOption } from './ShareOption.tsx'
 import './embed-section.css'
-import '../components/dialog.css'
 
 interface Props {
   /** The URL fragment of the scenario or lesson, or the absolute URL of a hosted web page to embed instead. */
@@ -20,18 +20,13 @@ interface Props {
 
 /** A collapsed part of a Share dialog, with the HTML that embeds a scenario or lesson, and a live preview. */
 export function EmbedSection(props: Props) {
-  const [isOpen, setOpen] = useState(false)
   const isLocal = useLinkReach().kind === 'local'
   // No website can embed a file on disk, so offer nothing if the code would point at a local single-file build.
   if (import.meta.env.MODE === 'single-file' && isLocal && 'fragment' in props.source) return null
   return (
-    <details
-      className="dialog-section embed-section"
-      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
-    >
-      <summary>{t('Embed in slides or a web page')}</summary>
-      {isOpen && <EmbedPreview {...props} />}
-    </details>
+    <ShareOption icon={Code} title={t('Embed in slides or a web page')}>
+      <EmbedPreview {...props} />
+    </ShareOption>
   )
 }
 
@@ -50,7 +45,7 @@ function EmbedPreview({ source, title }: Props) {
       )
   }
   return (
-    <>
+    <div className="embed-section">
       {'fragment' in source && (
         <>
           {hasCompactPlayer() && <iframe title={t('Preview')} src={`./embed.html${source.fragment}`} />}
@@ -76,6 +71,6 @@ function EmbedPreview({ source, title }: Props) {
         {isCopied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}{' '}
         {isCopied ? t('Copied') : t('Copy code')}
       </Button>
-    </>
+    </div>
   )
 }

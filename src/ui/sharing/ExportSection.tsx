@@ -2,7 +2,6 @@ import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import './export-section.css'
-import '../components/dialog.css'
 
 type ExportStatus =
   | { readonly kind: 'idle' }
@@ -11,7 +10,6 @@ type ExportStatus =
   | { readonly kind: 'saved' | 'failed'; readonly message: string }
 
 interface Props {
-  readonly title: string
   readonly description: string
   readonly status: ExportStatus
   /** The buttons. */
@@ -20,10 +18,9 @@ interface Props {
   readonly footer?: ReactNode
 }
 
-/** A part of a Share dialog that makes a file, and says how that went. */
-export const ExportSection = ({ title, description, status, children, footer }: Props) => (
-  <section className="dialog-section export-section">
-    <h2>{title}</h2>
+/** The content of a `ShareOption` that makes a file, and says how that went. */
+export const ExportSection = ({ description, status, children, footer }: Props) => (
+  <div className="export-section">
     <p>{description}</p>
     <div className="button-row" aria-busy={status.kind === 'working'}>
       {children}
@@ -32,7 +29,7 @@ export const ExportSection = ({ title, description, status, children, footer }: 
       {'message' in status && status.message}
     </p>
     {footer}
-  </section>
+  </div>
 )
 
 /**

@@ -6,8 +6,9 @@ import './link-field.css'
 interface Props {
   /** Undefined while the link is being created, and empty if there is none yet. */
   readonly url: string | undefined
+  /** Shown above the field. A Share dialog needs none. */
   readonly label?: string
-  /** Shown opposite the label. */
+  /** An option of the link, shown below it. */
   readonly detail?: ReactNode
   /** Called when the user copies the link out of the field. */
   readonly onCopy?: () => void
@@ -18,31 +19,26 @@ interface Props {
 }
 
 /** Shows a link to share, and says where it works. */
-export function LinkField({
-  url,
-  label = t('Link'),
-  detail,
-  onCopy,
-  notice = <LocalLinkNotice />,
-  children,
-}: Props) {
+export function LinkField({ url, label, detail, onCopy, notice = <LocalLinkNotice />, children }: Props) {
   const id = useId()
   return (
     <div className="share-link">
-      <div className="share-label">
-        <label htmlFor={id}>{label}</label>
-        {detail}
+      <label htmlFor={id} className={label === undefined ? 'visually-hidden' : undefined}>
+        {label ?? t('Link')}
+      </label>
+      <div className="button-row">
+        <input
+          id={id}
+          className="field mono"
+          readOnly
+          value={url ?? t('Creating link…')}
+          onFocus={({ currentTarget }) => currentTarget.select()}
+          onCopy={onCopy}
+        />
+        {children}
       </div>
-      <input
-        id={id}
-        className="field mono"
-        readOnly
-        value={url ?? t('Creating link…')}
-        onFocus={({ currentTarget }) => currentTarget.select()}
-        onCopy={onCopy}
-      />
+      {detail}
       {notice}
-      <div className="button-row">{children}</div>
     </div>
   )
 }

@@ -15,7 +15,7 @@ interface Props {
   /** The line to show while links work only on this computer. The default refers to the link above it. */
   readonly message?: string
   readonly startsOpen?: boolean
-  /** Whether a Save as a web page button follows, as it does by default. */
+  /** Whether the offer to save a web page follows, as it does by default. */
   readonly offersWebPage?: boolean
 }
 
@@ -82,9 +82,7 @@ function WaysToReachOthers({ offersWebPage, onSaved }: { offersWebPage: boolean;
           { command: 'npm start -- --host' },
         )}
       </li>
-      {offersWebPage && (
-        <li>{tRich('<b>No host at all.</b> Choose <i>Save as a web page</i>, and send the file.')}</li>
-      )}
+      {offersWebPage && <li>{tRich('<b>No host at all.</b> Save it as a web page, and send the file.')}</li>}
     </ul>
   )
 }

@@ -1,5 +1,6 @@
-import { Globe } from 'lucide-react'
+import { Download } from 'lucide-react'
 import { type ReactNode, useState } from 'react'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { loadSingleFile } from '#services/sharing/single-file.ts'
@@ -7,6 +8,7 @@ import { buildWebPage, type WebPageDocument } from '#services/sharing/web-page.t
 import { explainLoadFailure } from '#services/ui-state/load-failure.ts'
 import { Button } from '../components/Button.tsx'
 import { ExportSection, useExport } from './ExportSection.tsx'
+import { ShareOption } from './ShareOption.tsx'
 
 interface Props {
   /**
@@ -19,6 +21,9 @@ interface Props {
   readonly isPreferred?: boolean
   readonly disabledReason?: string | null
   readonly onSaved?: (options: { includesNotes: boolean }) => void
+  /** Saves the document alone, for opening in the app. `fileNotice` says what else the user should know of that. */
+  readonly onSaveFile?: (() => void) | undefined
+  readonly fileNotice?: string
   /** Follows the buttons. */
   readonly footer?: ReactNode
 }
@@ -36,6 +41,8 @@ export function WebPageSection({
   isPreferred,
   disabledReason = null,
   onSaved,
+  onSaveFile,
+  fileNotice = '',
   footer,
 }: Props) {
   const [includesNotes, setIncludesNotes] = useState(false)
@@ -50,34 +57,47 @@ export function WebPageSection({
   })
   const isWorking = status.kind === 'working'
   return (
-    <ExportSection
-      title={t('Web page')}
-      description={t(
-        /* id: webPageDescription */ 'One file to mail or upload. It runs offline, but phones may need it hosted.',
-      )}
-      status={status}
-      footer={footer}
+    <ShareOption
+      icon={Download}
+      title={onSaveFile ? t('Web page or file') : t('Web page')}
+      isPreferred={isPreferred}
     >
-      {/* One button both starts and cancels, so that it keeps the focus. */}
-      <Button
-        variant={isPreferred && !isWorking ? 'primary' : 'plain'}
-        singleClick
-        disabledReason={disabledReason}
-        onClick={isWorking ? cancel : start}
+      <ExportSection
+        description={joinSentences(
+          t(
+            /* id: webPageDescription */ 'A web page is one file to mail or upload. It runs offline, but phones may need it hosted.',
+          ),
+          fileNotice,
+        )}
+        status={status}
+        footer={footer}
       >
-        {!isWorking && <Globe aria-hidden="true" />} {isWorking ? t('Cancel') : t('Save as a web page')}
-      </Button>
-      {isWorking && <progress value={status.done} aria-label={t('Preparing the web page')} />}
-      {hasNotes && !isWorking && (
-        <label>
-          <input
-            type="checkbox"
-            checked={includesNotes}
-            onChange={({ target }) => setIncludesNotes(target.checked)}
-          />
-          {t('Include speaker notes')}
-        </label>
-      )}
-    </ExportSection>
+        {/* One button both starts and cancels, so that it keeps the focus. */}
+        <Button
+          variant={isPreferred && !isWorking ? 'primary' : 'plain'}
+          singleClick
+          disabledReason={disabledReason}
+          onClick={isWorking ? cancel : start}
+        >
+          {isWorking ? t('Cancel') : t('Save as a web page')}
+        </Button>
+        {isWorking && <progress value={status.done} aria-label={t('Preparing the web page')} />}
+        {hasNotes && !isWorking && (
+          <label>
+            <input
+              type="checkbox"
+              checked={includesNotes}
+              onChange={({ target }) => setIncludesNotes(target.checked)}
+            />
+            {t('Include speaker notes')}
+          </label>
+        )}
+        {onSaveFile && !isWorking && (
+          <Button singleClick onClick={onSaveFile}>
+            {t('Save to file')}
+          </Button>
+        )}
+      </ExportSection>
+    </ShareOption>
   )
 }

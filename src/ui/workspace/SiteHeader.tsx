@@ -30,12 +30,15 @@ interface Props {
   readonly toolbar?: ReactNode
 }
 
+/** Whether a header with a subject is so narrow that its `secondaryAction` is in the menu. */
+export const useIsHeaderCrowded = (): boolean => useMediaQuery('(max-width: 560px)')
+
 /** The header of every page: the logo, links to the sections of the site, Search, Help and toasts. */
 export function SiteHeader({ children, subject, secondaryAction, toolbar }: Props) {
   const isSmallScreen = useIsSmallScreen()
   const hasSubject = subject !== undefined
   const hasToolbar = toolbar !== undefined
-  const isCrowded = useMediaQuery('(max-width: 560px)') && hasSubject
+  const isCrowded = useIsHeaderCrowded() && hasSubject
   const classWithoutSubject = hasToolbar ? 'header with-toolbar' : 'header'
   return (
     <header className={hasSubject ? 'header with-subject' : classWithoutSubject}>

@@ -1,8 +1,12 @@
-import { resumePlayback } from '#services/actions/playback.ts'
 import { CornerUpLeft, Play } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
+import { resumePlayback } from '#services/actions/playback.ts'
 import { findWalkthroughEnd, hasLeftSharedRun } from '#services/sharing/link-state.ts'
-import { advanceWalkthrough, canContinuePastWalkthrough, playWalkthrough } from '#services/sharing/link-walkthrough.ts'
+import {
+  advanceWalkthrough,
+  canContinuePastWalkthrough,
+  playWalkthrough,
+} from '#services/sharing/link-walkthrough.ts'
 import { returnToSharedRun } from '#services/sharing/open-link.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun, useRunState } from '../hooks/run-context.ts'

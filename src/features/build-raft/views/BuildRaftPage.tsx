@@ -1,18 +1,16 @@
-import { ExitPresentationButton } from '#ui/presentation/ExitPresentationButton.tsx'
-import { X } from 'lucide-react'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
-import { isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { SINGLE_EVENT_BINDINGS } from '#ui/cluster/playback/step-commands.ts'
-import { Button } from '#ui/components/Button.tsx'
 import { smoothScrollIntoView } from '#ui/components/dom.ts'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { usePageTitle } from '#ui/hooks/browser.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useFocusRecovery } from '#ui/keyboard/focus.ts'
 import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
+import { ExitPresentationButton } from '#ui/presentation/ExitPresentationButton.tsx'
 import { usePointerTrail } from '#ui/presentation/pointer-trail.ts'
 import { type BuildRaftOptions, ProgramSession } from '../state/program-session.ts'
 import { CodeEditor, type CodeEditorHandle } from './CodeEditor.tsx'
@@ -71,9 +69,7 @@ export function BuildRaftPage({ options, brief, header }: Props) {
               <CodeEditor ref={editor} />
               <RunBar onGoToLine={(line) => editor.current?.goToFault(line)} onShowCluster={showCluster}>
                 <ProgramMenu />
-                {presenting && (
-                  <ExitPresentationButton />
-                )}
+                {presenting && <ExitPresentationButton />}
               </RunBar>
             </div>
             <ProgramClusterView ref={cluster} />

@@ -8,7 +8,6 @@ import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatBuiltInCopy } from '../model/built-in-copy.ts'
 import { addRunToLesson } from '../state/add-run.ts'
-import { EpisodeChoices, SlideCount, useRunChoice } from './EpisodeChoices.tsx'
 import { type LessonChoice, LessonChoices, readChosenLesson, useOwnLessonChoices } from './LessonChoices.tsx'
 import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
 import './lesson-editor.css'
@@ -22,37 +21,13 @@ const LECTURE_COPIES: readonly (LessonChoice & LessonText)[] = READY_LECTURES.ma
   text: formatBuiltInCopy(lecture),
 }))
 
-/** Asks which episodes of the simulator's run to add to a lesson, and then where. */
-export function AddRunDialog() {
-  const { choice, setChoice, steps } = useRunChoice()
-  const [hasChosen, setHasChosen] = useState(false)
-  if (hasChosen) return <PlaceDialog steps={steps} onBack={() => setHasChosen(false)} />
-  return (
-    <DialogFrame
-      title={t('Add this run to a lesson or lecture')}
-      description={t('Choose the episodes that become slides.')}
-      shape="small"
-      footer={
-        <>
-          {choice && <SlideCount count={steps.length} />}
-          <Button variant="primary" disabled={steps.length === 0} onClick={() => setHasChosen(true)}>
-            {t('Next')}
-          </Button>
-        </>
-      }
-    >
-      <EpisodeChoices choice={choice} onChange={setChoice} />
-    </DialogFrame>
-  )
-}
-
-interface PlaceDialogProps {
+interface Props {
   readonly steps: readonly LessonStep[]
   readonly onBack: () => void
 }
 
-/** Offers the user's own lessons, followed by the built-in lectures. */
-function PlaceDialog({ steps, onBack }: PlaceDialogProps) {
+/** Asks where a run's slides go. It offers the user's own lessons, followed by the built-in lectures. */
+export function AddRunDialog({ steps, onBack }: Props) {
   const ownLessons = useOwnLessonChoices()
   const [pickedId, setPickedId] = useState<string>()
   const [place, setPlace] = useState<{ readonly lessonId: string; readonly index: number }>()
