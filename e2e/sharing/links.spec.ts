@@ -126,3 +126,35 @@ test('a stage arrives on a phone in Chinese, survives a reload, and plays from t
   await page.getByRole('button', { name: 'Play from the start' }).click()
   await expect(caption(page)).toContainText('starts an election')
 })
+
+test('a shared run’s captions are whole in a zoomed window', async ({ page }) => {
+  await openApp(page, await scenarioLinkAt(await loadReportedRun('partition'), 1600))
+  await expect(page.getByRole('button', { name: 'Play from the start' })).toBeVisible()
+  const caption = page.locator('.live-caption-text')
+  for (const [width, height] of [
+    [640, 360],
+    [320, 256],
+  ] as const) {
+    await page.setViewportSize({ width, height })
+    for (let step = 0; step < 4; step++) {
+      await press(page, 'ArrowLeft')
+      const [shownWidth, hiddenHeight] = await caption.evaluate((box) => [
+        box.clientWidth,
+        (box.firstElementChild?.scrollHeight ?? 0) - box.clientHeight,
+      ])
+      expect(shownWidth).toBeGreaterThan(200)
+      expect(hiddenHeight).toBeLessThanOrEqual(1)
+    }
+  }
+})
+
+test('present mode survives a reload, and Back then returns to the run', async ({ page }) => {
+  await openApp(page, validLink)
+  await press(page, 'p')
+  await reloadApp(page)
+  const exit = page.getByRole('button', { name: 'Exit present mode' })
+  await expect(exit).toBeVisible()
+  await page.goBack()
+  await expect(exit).toBeHidden()
+  expect(await readTimeMs(page)).toBe(900)
+})

@@ -14,7 +14,8 @@ export function PresentationBlackout() {
     pausePlayback(run)
     const endBlackout = (event: KeyboardEvent) => {
       if (isModifierKey(event.key)) return
-      event.preventDefault()
+      // The browser keeps its own shortcuts, such as those that zoom.
+      if (!event.ctrlKey && !event.metaKey) event.preventDefault()
       event.stopImmediatePropagation()
       toggleBlankScreen()
     }
