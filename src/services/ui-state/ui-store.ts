@@ -186,7 +186,7 @@ export const notifyComparisonOpen = (): void =>
   showToast(t(/* id: comparisonStillOpen */ 'First choose which run to keep, or close the comparison.'))
 
 /** Whether a dialog is allowed in the current mode. */
-export const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)
+const canOpenDialog = (dialog: DialogId): boolean => allowsDialog(store.getState().mode, dialog)
 
 const SIDE_DIALOGS: readonly DialogId[] = ['settings', 'sites', 'links', 'inspect', 'rules', 'findViolation']
 
