@@ -64,7 +64,7 @@ export function PaletteDialog() {
               <Search aria-hidden="true" />
               <Autocomplete.Input
                 aria-label={t('Search')}
-                placeholder={t('Search actions, settings, scenarios, lessons and terms')}
+                placeholder={t('Search actions, lessons and more')}
               />
               <DialogCloseButton />
             </div>

@@ -1,4 +1,4 @@
-import { FolderOpen, GalleryVerticalEnd, Plus, Presentation } from 'lucide-react'
+import { Plus, Presentation } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
@@ -53,10 +53,10 @@ export function LessonList({ onShare }: Props) {
         <h2>{t('Your lessons')}</h2>
         <div className="button-row">
           <Button variant="quiet" onClick={pickFile}>
-            <FolderOpen aria-hidden="true" /> {t('Open file…')}
+            {t('Open file…')}
           </Button>
           <Button singleClick onClick={makeSlides}>
-            <GalleryVerticalEnd aria-hidden="true" /> {t('Slides from your run')}
+            {t('Slides from your run')}
           </Button>
           <Button variant="primary" singleClick onClick={() => navigate(lessonEditorUrlFragment())}>
             <Plus aria-hidden="true" /> {t('New lesson')}

@@ -227,7 +227,7 @@ test('a message’s actions keep their place when it arrives', async () => {
   await waitFor(() => expect(enabledLabels()).toContain('Drop'))
   await seekTo(400)
   await waitFor(() => expect(enabledLabels()).not.toContain('Drop'))
-  expect(labels()[0]).toBe('Drop')
+  expect(labels()[1]).toBe('Drop')
 })
 
 test('Restart offers every crashed server, and keeps the focus', { tags: 'slow' }, async () => {

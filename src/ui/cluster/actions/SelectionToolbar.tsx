@@ -34,11 +34,14 @@ interface Props {
   readonly children: ReactNode
 }
 
-/** Lays out a toolbar: the title, the action buttons (`children`), an optional Details button, and Deselect. */
+/** Lays out a toolbar: Deselect and the title, the action buttons (`children`), and an optional Details button. */
 export function SelectionToolbar({ label, title, subtitle, hasDetails = false, children }: Props) {
   const run = useRun()
   return (
     <div className="action-row selection-toolbar" role="toolbar" aria-label={label}>
+      <Button variant="quiet" label={t('Deselect')} hotkey="Esc" onClick={() => setSelection(run, null)}>
+        <X aria-hidden="true" />
+      </Button>
       {title !== undefined && (
         <b>
           {title} {subtitle !== undefined && <small>{subtitle}</small>}
@@ -57,9 +60,6 @@ export function SelectionToolbar({ label, title, subtitle, hasDetails = false, c
           <span>{t('Details')}</span>
         </Button>
       )}
-      <Button variant="quiet" label={t('Deselect')} hotkey="Esc" onClick={() => setSelection(run, null)}>
-        <X aria-hidden="true" />
-      </Button>
     </div>
   )
 }

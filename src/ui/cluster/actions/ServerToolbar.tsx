@@ -1,11 +1,10 @@
 import { ChevronDown } from 'lucide-react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { healAllLinks, isServerIsolated } from '#services/actions/cluster.ts'
 import { Button } from '../../components/Button.tsx'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
-import type { ServerAction } from '../../extensions/registry.ts'
 import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
+import { ActionButton } from './ActionButton.tsx'
 import { SelectionToolbar } from './SelectionToolbar.tsx'
 import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
 import { toMenuItems } from './server-menu.ts'
@@ -29,39 +28,29 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
       <ChevronDown aria-hidden="true" />
     </Button>
   )
-  // An isolated server's own button heals the network.
-  const offersHeal = frame?.end === null && frame.cuts.length > 0 && !isServerIsolated(frame, id)
   return (
     <SelectionToolbar label={name} title={name} hasDetails={hasDetails}>
-      {buttonActions.map((action) => (
-        <div key={action.kind} className="action-slot" data-kind={action.kind}>
-          <ServerButton {...action} />
-          {action.kind === 'isolate' && offersHeal && (
-            <Button
-              variant="quiet"
-              className="needs-wide-bar"
-              aria-label={t('Heal the network')}
-              onClick={() => healAllLinks(run)}
-            >
-              {t('Heal')}
-            </Button>
-          )}
-        </div>
+      {buttonActions.map(({ kind, label, fullLabel = label, hotkey, disabledReason, onSelect }) => (
+        <Button
+          key={kind}
+          variant="quiet"
+          aria-label={fullLabel}
+          title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
+          disabledReason={disabledReason}
+          // `onSelect` can also be the items of a submenu, but only actions in the menu have those.
+          onClick={typeof onSelect === 'function' ? onSelect : undefined}
+        >
+          {label}
+        </Button>
       ))}
       <DropdownMenu key={id} trigger={moreButton} items={toMenuItems(menuActions)} side="top" />
+      {/* Healing is what usually follows, and the toolbar has taken its button's place. */}
+      <ActionButton
+        variant="quiet"
+        className="needs-wide-bar"
+        button={{ kind: 'heal' }}
+        disabledReason={frame?.cuts.length ? null : t('No link is cut.')}
+      />
     </SelectionToolbar>
   )
 }
-
-const ServerButton = ({ label, fullLabel = label, hotkey, disabledReason, onSelect }: ServerAction) => (
-  <Button
-    variant="quiet"
-    aria-label={fullLabel}
-    title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
-    disabledReason={disabledReason}
-    // `onSelect` can also be the items of a submenu, but only actions in the menu have those.
-    onClick={typeof onSelect === 'function' ? onSelect : undefined}
-  >
-    {label}
-  </Button>
-)

@@ -38,6 +38,7 @@ export function formatLabels(button: BarButton): ButtonLabels {
  */
 export function formatWaitingLabels({ kind }: BarButton, count: number, isNarrow: boolean): ButtonLabels {
   const short = count > 1 ? t('{count} queued', { count }) : t('Waiting…')
-  if (count > 1 || isNarrow) return [short, short]
-  return [kind === 'heal' ? t('Healing after the write…') : t('Waiting for a leader…'), short]
+  if (count > 1 || kind === 'retry') return [short, short]
+  if (kind === 'heal') return [t('Healing after the write…'), short]
+  return [isNarrow ? t('Awaiting leader…') : t('Waiting for a leader…'), short]
 }

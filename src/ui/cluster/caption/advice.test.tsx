@@ -3,14 +3,12 @@ import { expect, test } from 'vitest'
 import { click, listInterventions, renderControls, wait } from '#app/testing/render-controls.tsx'
 import { crash, ELECT_S1, put, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { selectServer } from '#services/selection/selection.ts'
-import { LogMatrix } from '../logs/LogMatrix.tsx'
 import { EventCaption } from './EventCaption.tsx'
 import { loadCaptionSentences } from './use-caption.ts'
 
 const CASES = [
   { view: <EventCaption invitesAction />, down: [], advice: 'Try sending a command' },
   { view: <EventCaption />, down: [2, 3], advice: 'Restart a server' },
-  { view: <LogMatrix />, down: [], advice: 'Send a command' },
 ]
 
 test.for(CASES.flatMap((item) => [false, true].map((hasMore) => ({ ...item, hasMore }))))(

@@ -22,7 +22,6 @@ export const RetryButton = memo(function RetryButton({ button, space: { text, bo
       button={button}
       labels={[text, text]}
       title={formatLabels(button)[0]}
-      isNarrow
     />
   )
 })
