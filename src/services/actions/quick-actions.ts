@@ -2,12 +2,14 @@
 // leader or commits a write. So an action that needs either one waits in a queue, which is checked as playback moves.
 // Only then is the action added to the scenario's script. Meanwhile, playback tells only the outline.
 
+import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
-import { isWriteStranded } from '#analysis/queries/clients.ts'
+import { isWriteStranded, listUserOperations } from '#analysis/queries/clients.ts'
 import { canServerReachQuorum, currentLeader } from '#analysis/queries/cluster.ts'
 import { isInOutline } from '#analysis/story/outline.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -41,8 +43,12 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   retry: {
     mustWait: (frame, earlier) => mustCommandWait(frame, earlier) || isAwaitingWorkingLeader(frame),
     perform(run, frame) {
-      const command = findCommandToRetry(frame)
-      if (command !== null) sendCommand(run, chooseRecipient(frame), command)
+      const { commandToRetry } = getWaitingActionsStore(run).getState()
+      // A reply may have come during the wait.
+      const latest = listUserOperations(frame.clients).findLast(({ command }) =>
+        dequal(command, commandToRetry),
+      )
+      if (commandToRetry && !latest?.result) sendCommand(run, chooseRecipient(frame), commandToRetry)
     },
   },
   crashLeader: {
@@ -72,7 +78,8 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   },
 }
 
-const sendsNewCommand = (action: QuickAction): boolean => action === 'send' || action === 'sendToMajority'
+/** Whether an action sends a command that has not been sent before. */
+export const sendsNewCommand = (action: string): boolean => action === 'send' || action === 'sendToMajority'
 
 /**
  * Performs a one-click action as an undoable edit. If it is too early, the action is queued, and a paused run
@@ -83,10 +90,11 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
   run.withSettledFrame((frame) => {
     const { actions } = store.getState()
     if (frame.end !== null || (actions.includes(action) && !sendsNewCommand(action))) return
+    if (action === 'retry') store.setState({ commandToRetry: findCommandToRetry(frame) })
     const { mustWait, perform } = QUICK_ACTIONS[action]
     const isPaused = getPlaybackStatus(run) !== 'playing'
     if (!mustWait(frame, actions, isPaused, run)) return perform(run, frame)
-    // A retry goes to the front of the queue, because after a new command there may be nothing left to retry.
+    // A retry goes to the front of the queue, because its command is older than any that waits.
     store.setState({
       actions: action === 'retry' ? [action, ...actions] : [...actions, action],
       requestedAtEventCount: frame.eventCount,
@@ -103,6 +111,12 @@ function playOrOfferToPlay(run: Run): void {
     label: t('Play'),
     run: () => resumePlayback(run),
   })
+}
+
+/** Returns the command that Retry stands for: the one whose retry is waiting, or else the next to retry, or `null`. */
+export function findOfferedRetry(run: Run, frame: Frame): KeyValueCommand | null {
+  const { actions, commandToRetry = null } = getWaitingActionsStore(run).getState()
+  return actions.includes('retry') ? commandToRetry : findCommandToRetry(frame)
 }
 
 /** Drops the actions that are waiting, and returns whether there were any. */
@@ -125,6 +139,8 @@ interface WaitingActions {
   readonly actions: readonly QuickAction[]
   /** The number of events that had happened when the newest one was requested. */
   readonly requestedAtEventCount: number
+  /** The command that Retry offered when it was last pressed. It may offer another by the time that it is performed. */
+  readonly commandToRetry?: KeyValueCommand | null
 }
 
 /** Returns the store of a run's waiting actions. Rewinding, undoing or opening a scenario drops them. */
@@ -219,8 +235,10 @@ function isAwaitingWorkingLeader(frame: Frame): boolean {
   return findWorkingLeader(frame) === null && canElectLeader(frame)
 }
 
-const hasHadLeader = ({ player }: Run): boolean =>
-  player.getMoment()?.facts.some(({ fact }) => fact.kind === 'BecameLeader') ?? false
+/** A run that is too long for all its records to be kept counts as having had one. */
+const hasHadLeader = ({ player, records }: Run): boolean =>
+  records.completeFromEvent > 0 ||
+  (player.getMoment()?.facts ?? []).some(({ fact }) => fact.kind === 'BecameLeader')
 
 /** Whether a write of the user's is on its way to a server, or is with a leader that can commit it. */
 function isWriteUnderWay(frame: Frame): boolean {

@@ -14,9 +14,10 @@ import type { Shortcut } from './keys.ts'
 export type UiCommandId =
   | `time.${'play' | 'stepForward' | 'stepBack' | 'nextEvent' | 'previousEvent'}`
   | `time.${'slower' | 'faster' | 'autoSpeed' | 'start' | 'walkthrough' | 'end' | 'goTo' | 'why' | 'clearBreakpoints'}`
+  | 'time.replayRepair'
   | `time.${'next' | 'previous'}${'Election' | 'Commit' | 'Intervention'}`
   | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`
-  | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner'}`
+  | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner' | 'retry'}`
   | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split' | 'selectMessage' | 'dropMessage'}`
   | `edit.${'variables' | 'log' | 'timer' | 'message'}`
   | `sites.${keyof typeof SITE_PRESETS}`

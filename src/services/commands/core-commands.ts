@@ -1,6 +1,7 @@
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import {
   addServerToCluster,
   crashAllServers,
@@ -22,7 +23,8 @@ import {
   stepPlaybackByEvent,
   togglePlayback,
 } from '../actions/playback.ts'
-import { cancelWaitingActions, requestQuickAction } from '../actions/quick-actions.ts'
+import { cancelWaitingActions, findOfferedRetry, requestQuickAction } from '../actions/quick-actions.ts'
+import { findRepairToReplay, replayEpisode } from '../actions/replay.ts'
 import { closeWhy, isWhyOpen, toggleWhy } from '../actions/why.ts'
 import { goToAdjacentStep } from '../lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '../lesson-player/questions.ts'
@@ -98,6 +100,15 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       run: (run) => pauseAtTime(run, run.records.simulatedTo),
     },
     {
+      id: 'time.replayRepair',
+      label: t('Replay the repair'),
+      enabled: (run) => findInFrame(run, findRepairToReplay) !== null,
+      run(run) {
+        const repair = findInFrame(run, findRepairToReplay)
+        if (repair !== null) void replayEpisode(run, repair)
+      },
+    },
+    {
       id: 'time.why',
       label: t('Why? Show the rule and the reason'),
       keys: ['y'],
@@ -169,6 +180,12 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       run: dropSelectedMessage,
     },
     createQuickCommand('send', t('Send a command')),
+    {
+      id: 'cluster.retry',
+      label: t('Retry the unanswered command'),
+      enabled: (run) => canEditRun(run) && findInFrame(run, findOfferedRetry) !== null,
+      run: (run) => requestQuickAction(run, 'retry'),
+    },
     createQuickCommand('crashLeader', t('Crash the leader')),
     {
       id: 'cluster.crashLeaderAndDrop',
@@ -270,6 +287,12 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   { id: 'step.back', label: t('Previous step'), keys: ['ArrowLeft', 'PageUp'] },
   { id: 'step.goTo', label: t('Go to a step'), keyboardOnly: true, keys: [...'123456789'] },
 ]
+
+/** Looks for something in the frame that a run shows. Returns `null` while there is no frame. */
+function findInFrame<T>(run: Run, find: (run: Run, frame: Frame) => T | null): T | null {
+  const { frame } = run.state.getState()
+  return frame && find(run, frame)
+}
 
 function createQuickCommand(action: 'send' | 'crashLeader' | 'split', label: string): UiCommand {
   return {

@@ -61,7 +61,7 @@ test.each<[string, number, Partial<Scenario>, string[]]>([
     'a leader that is cut off',
     300,
     { script: isolateS3 },
-    ['Send to S3', 'Send to majority', 'Crash the leader', 'Heal the network'],
+    ['Send to majority', 'Send to S3', 'Crash the leader', 'Heal the network'],
   ],
   [
     'the loss of the majority',
@@ -90,7 +90,7 @@ test('with two leaders, a write to either is sent once', {
   const { run, click } = await renderAt(1000, { script: isolateS3 })
   const lastCommand = () =>
     run.state.getState().scenario.script.findLast(({ act }) => act.kind === 'Command')?.act
-  const other = labels()[1] ?? ''
+  const other = labels()[0] ?? ''
   expect(other).toMatch(/^Send to S[1245]$/)
   await click('Send to S3')
   expect(lastCommand()).toEqual({ kind: 'Command', server: 3, command: expect.anything(), once: true })

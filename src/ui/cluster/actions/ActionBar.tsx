@@ -9,6 +9,7 @@ import { canEditRun } from '#services/actions/edit.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { resetRingTool } from '#services/selection/selection.ts'
 import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
+import { useCountAsActionBar } from '../../hooks/free-play.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { QuickActions } from './QuickActions.tsx'
@@ -42,6 +43,7 @@ export function ActionBar({ hasDetails = true }: Props) {
     if (event.detail > 1 && button !== lastClicked.current) event.stopPropagation()
     lastClicked.current = button
   }
+  useCountAsActionBar(canEditRun(run))
   if (!canEditRun(run)) return null
   return (
     <div className="action-bar" onClickCapture={ignoreStrayClick}>

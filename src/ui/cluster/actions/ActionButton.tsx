@@ -1,7 +1,11 @@
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { cancelWaitingAction, getWaitingActionsStore } from '#services/actions/quick-actions.ts'
+import {
+  cancelWaitingAction,
+  getWaitingActionsStore,
+  sendsNewCommand,
+} from '#services/actions/quick-actions.ts'
 import { type BarButton, pressBarButton } from '#services/commands/bar-buttons.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
 import { useRun } from '../../hooks/run-context.ts'
@@ -11,7 +15,8 @@ import './action-bar.css'
 /** Returns one item for each press of a button whose action is still waiting to be performed. */
 export function useWaitingActions(kind: BarButton['kind']) {
   const { actions } = useStore(getWaitingActionsStore(useRun()))
-  return actions.filter((action) => action === kind)
+  // A command keeps waiting when the slot of Send divides or joins.
+  return actions.filter((action) => action === kind || [action, kind].every(sendsNewCommand))
 }
 
 interface Props extends Partial<ButtonProps> {
@@ -39,7 +44,7 @@ export function ActionButton({
   const run = useRun()
   const waitingActions = useWaitingActions(button.kind)
   const [waitingAction] = waitingActions
-  const isSend = button.kind === 'send' || button.kind === 'sendTo' || button.kind === 'sendToMajority'
+  const isSend = sendsNewCommand(button.kind) || button.kind === 'sendTo'
   const [full, short] = waitingAction ? formatWaitingLabels(button, waitingActions.length, isNarrow) : labels
   return (
     <Button

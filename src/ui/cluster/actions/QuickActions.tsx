@@ -7,12 +7,12 @@
 
 import { ChevronDown } from 'lucide-react'
 import { useMemo } from 'react'
-import { useStore } from 'zustand'
 import { useShallow } from 'zustand/shallow'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { findRepairToReplay, replayEpisode } from '#services/actions/replay.ts'
-import { findCommandToRetry, findWorkingLeader } from '#services/actions/suggestions.ts'
+import { findOfferedRetry } from '#services/actions/quick-actions.ts'
+import { findRepairToReplay } from '#services/actions/replay.ts'
+import { findWorkingLeader } from '#services/actions/suggestions.ts'
 import {
   type BarButton,
   type BarSlots,
@@ -25,7 +25,6 @@ import { Button } from '../../components/Button.tsx'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { useFrameAtLastIntervention, useRun, useThrottledRunState } from '../../hooks/run-context.ts'
-import { getDrawnSidesStore } from '../scene/drawn-sides.ts'
 import { ActionButton, useWaitingActions } from './ActionButton.tsx'
 import { formatLabels } from './button-labels.ts'
 import { orderBySide } from './send-order.ts'
@@ -67,12 +66,11 @@ const SLOTS_WHILE_LOADING: BarSlots = {
 function useBarSlots(): BarSlots {
   const run = useRun()
   const frame = useFrameAtLastIntervention()
-  const { sides } = useStore(getDrawnSidesStore(run))
   return useMemo(() => {
     if (frame === null) return SLOTS_WHILE_LOADING
     const slots = fillBarSlots(frame, run.state.getState().scenario)
-    return { ...slots, commands: orderBySide(slots.commands, frame, sides) }
-  }, [run, frame, sides])
+    return { ...slots, commands: orderBySide(slots.commands, frame, run.player.getMoment()?.facts ?? []) }
+  }, [run, frame])
 }
 
 interface SlotButtonProps {
@@ -125,8 +123,10 @@ const toMenuItem = (run: Run, button: BarButton): MenuItem => ({
 function MoreMenu() {
   const run = useRun()
   const { canEditServers } = run.capabilities
-  const repair = useThrottledRunState(useShallow(({ frame }) => frame && findRepairToReplay(run, frame)))
-  const command = useThrottledRunState(useShallow(({ frame }) => frame && findCommandToRetry(frame)))
+  const hasRepair = useThrottledRunState(
+    ({ frame }) => frame !== null && findRepairToReplay(run, frame) !== null,
+  )
+  const command = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(run, frame)))
   const presenting = useUiState(isPresenting)
   const trigger = (
     <Button aria-label={t('More actions')}>
@@ -136,11 +136,7 @@ function MoreMenu() {
   )
   const items: MenuItems = [
     // The menu opens upward, so these two go at the top, where they can appear without moving the other items.
-    repair !== null && {
-      kind: 'action',
-      label: t('Replay the repair'),
-      onSelect: () => void replayEpisode(run, repair),
-    },
+    hasRepair && { kind: 'command', command: 'time.replayRepair' },
     command !== null && toMenuItem(run, { kind: 'retry', command }),
     { kind: 'command', command: 'tool.command', label: t('Type a command…'), showsShortcut: true },
     { kind: 'command', command: 'tool.crash', label: t('Crash or restart servers…'), showsShortcut: true },

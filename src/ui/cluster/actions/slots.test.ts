@@ -68,8 +68,8 @@ function expectLabelsToFit(buttons: readonly BarButton[]): void {
 function expectSendButtonsOnTheirSides(buttons: readonly BarButton[], moment: PlaybackMoment): void {
   const leader = findCutOffLeader(moment.frame)
   if (leader === null) return
-  const { servers, sides, walls } = buildRingScene(moment, { width: 614, height: 490, isAtRest: true }).layout
-  const index = orderBySide(buttons, moment.frame, sides).findIndex(({ kind }) => kind === 'sendTo')
+  const { servers, walls } = buildRingScene(moment, { width: 614, height: 490, isAtRest: true }).layout
+  const index = orderBySide(buttons, moment.frame, moment.facts).findIndex(({ kind }) => kind === 'sendTo')
   expect(index).toBe((servers[leader - 1]?.x ?? NaN) < (walls[0]?.a.x ?? NaN) ? 0 : 1)
 }
 

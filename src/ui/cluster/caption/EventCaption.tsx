@@ -3,7 +3,7 @@
 
 import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
-import { addInterventions, canEditRun } from '#services/actions/edit.ts'
+import { addInterventions } from '#services/actions/edit.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { buttonProps } from '../../components/button-props.ts'
@@ -11,6 +11,7 @@ import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { estimateTextWidthEm } from '../../components/text-width.ts'
 import { FeatureSlot } from '../../extensions/registry.ts'
 import { useIsDebuggerOpen } from '../../hooks/debugger-context.ts'
+import { useCanActFreely } from '../../hooks/free-play.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import type { Advice, CaptionText } from './caption-text.ts'
 import { chooseOpening, formatOpening } from './opening.ts'
@@ -101,7 +102,8 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
 /** The sentences after the headline. A click on the one that gives advice follows it, whatever the action bar shows. */
 function Detail({ text, advice }: { readonly text: string; readonly advice: Advice | undefined }) {
   const run = useRun()
-  if (advice === undefined || !canEditRun(run)) return <span>{text}</span>
+  const canActFreely = useCanActFreely()
+  if (advice === undefined || !canActFreely) return <span>{text}</span>
   const follow = () => {
     if (advice.needsCommand) requestQuickAction(run, 'send')
     addInterventions(run, advice.interventions)

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { click, listInterventions, renderControls, wait } from '#app/testing/render-controls.tsx'
 import { crash, ELECT_S1, put, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { selectServer } from '#services/selection/selection.ts'
+import { ActionBar } from '../actions/ActionBar.tsx'
 import { EventCaption } from './EventCaption.tsx'
 import { loadCaptionSentences } from './use-caption.ts'
 
@@ -41,8 +42,22 @@ test.for([
 
 test('a click on advice follows it, whatever is selected', async () => {
   await loadCaptionSentences()
-  const run = await renderControls(<EventCaption />, 2001, shortRun({}, ELECT_S1, [50, crash(2), crash(3)]))
+  const run = await renderControls(
+    <>
+      <EventCaption />
+      <ActionBar />
+    </>,
+    2001,
+    shortRun({}, ELECT_S1, [50, crash(2), crash(3)]),
+  )
   act(() => selectServer(run, 1))
   await click('Restart a server to restore the majority.')
   expect(listInterventions(run).slice(-2)).toEqual([crash(3), restart(2)])
+})
+
+test('advice is only text in a view without an action bar, such as an embed', async () => {
+  await loadCaptionSentences()
+  await renderControls(<EventCaption />, 2001, shortRun({}, ELECT_S1, [50, crash(2), crash(3)]))
+  expect(document.body.textContent).toContain('Restart a server')
+  expect(document.querySelector('.caption-advice')).toBeNull()
 })

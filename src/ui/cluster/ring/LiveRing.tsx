@@ -4,7 +4,7 @@ import { useShallow } from 'zustand/react/shallow'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
-import { findCommandToRetry } from '#services/actions/suggestions.ts'
+import { findOfferedRetry } from '#services/actions/quick-actions.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import {
@@ -20,12 +20,12 @@ import {
   isPickingHighlights,
 } from '#services/selection/selection.ts'
 import { reducedMotionQuery } from '../../hooks/browser.ts'
+import { useCanActFreely } from '../../hooks/free-play.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { useCurrentStep, useIsAtStep, useLessonState } from '../../hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../lazy/lazy-component.tsx'
 import { formatLabels } from '../actions/button-labels.ts'
 import { openAndScrollToStateTab } from '../panels/show-panel.ts'
-import { getDrawnSidesStore } from '../scene/drawn-sides.ts'
 import { NO_SUBJECT, type PictureSubject } from '../scene/subject.ts'
 import { usePlaybackMoment } from '../scene/use-moment.ts'
 import { useIsAtRest, usePointedSubject, useSubject } from '../scene/use-subject.ts'
@@ -53,8 +53,6 @@ interface Props {
   readonly preview: RingPreviewStore
   readonly options: RingOptions
   readonly isLesson: boolean
-  /** Whether the user can act freely on the cluster. The client then offers to retry an unanswered command. */
-  readonly isEditable: boolean
   readonly sideBySide: SideBySideRingOptions | null
   /** The link that a click would select. */
   readonly hoveredLink: RunState['selectedLink']
@@ -63,8 +61,7 @@ interface Props {
 }
 
 /** Draws the current run's ring in every animation frame, with its selection and highlights. */
-export function LiveRing(props: Props) {
-  const { options, isLesson, isEditable, sideBySide, hoveredLink, sceneRef, preview } = props
+export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef, preview }: Props) {
   const selection = useRunState((state) => state.selection)
   const selectedLink = useRunState((state) => (state.selection === null ? state.selectedLink : null))
   const playbackSubject = useSubject()
@@ -86,10 +83,12 @@ export function LiveRing(props: Props) {
   const learnersServer = question?.kind === 'decide' ? question.server : null
   // Retry, like the label of a side that has a majority, could give away the answer to an open question.
   const hidesHints = isAnswerWithheld(lessonState)
+  const offersRetry = useCanActFreely() && !hidesHints
+  const run = useRun()
   const command = useRunState(
-    useShallow(({ frame }) => (isEditable && frame?.end === null ? findCommandToRetry(frame) : null)),
+    useShallow(({ frame }) => (offersRetry && frame?.end === null ? findOfferedRetry(run, frame) : null)),
   )
-  const retry = command === null || hidesHints ? null : ({ kind: 'retry', command } as const)
+  const retry = command && ({ kind: 'retry', command } as const)
   const sceneOptions: RingOptions = {
     ...options,
     subject: {
@@ -160,9 +159,6 @@ function AnimatedRing({ glides, options, sceneRef, preview, draw }: AnimatedRing
   useLayoutEffect(() => {
     sceneRef.current = scene
   })
-  const drawnSides = getDrawnSidesStore(useRun())
-  const sides = (built?.destination ?? built?.layout)?.sides
-  useLayoutEffect(() => drawnSides.setState({ sides: sides ?? [] }), [drawnSides, sides])
   return scene && draw(apply?.(scene) ?? { scene })
 }
 

@@ -125,7 +125,6 @@ function RingPaneContent(props: Props) {
         <LiveRing
           options={{ width, height, minFontSize, showsLogs, chips: chips.height > 0 ? chips : null }}
           isLesson={isLesson}
-          isEditable={isEditable}
           sideBySide={sideBySide}
           hoveredLink={hoveredLink}
           sceneRef={scene}

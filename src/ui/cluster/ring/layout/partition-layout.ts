@@ -9,7 +9,7 @@
 //
 // The *whole* ring is the layout without the partition.
 
-import { cumsum, greatest, least, mean, pairs, range, sum } from 'd3-array'
+import { cumsum, greatest, least, pairs, range, sum } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import {
@@ -22,6 +22,7 @@ import {
   rightOf,
   type Size,
 } from '../../scene/geometry.ts'
+import { orderFromLeft, toThousandths } from '../../selectors/side-order.ts'
 import { getChipsBox, isClearOfChips } from './chips.ts'
 import { type CenteredBox, CROWN_RADII, getOuterRadius, SERVER_DISC_RADIUS } from './glyph-metrics.ts'
 import { cornerAt, measureSpacing, pointOnCircle } from './polygon.ts'
@@ -62,7 +63,7 @@ export function layOutPartition(
 ): { layout: RingLayout; slots: Point[][] } {
   const chipsBox = chips && getChipsBox(whole, chips)
   const area = chooseArea(whole, contents.length > MAX_SIDES_BESIDE_CHIPS ? chipsBox : null)
-  const { sides, walls } = divideArea(area, orderFromLeft(contents, earlierSides, whole), whole)
+  const { sides, walls } = divideArea(area, orderFromLeft(contents, earlierSides, whole.ring), whole)
   const { radius, centers } = shrinkToFit(sides, whole, chipsBox)
   const slots = sides.map((side, i) => rotateToMatchWholeRing(centers[i] ?? [], side, whole))
   const clockwiseIds = sides.flatMap((side) => side.ring)
@@ -118,34 +119,6 @@ function chooseArea(
 /** Returns a server's place on the whole ring, as a point on the unit circle. */
 const getPlaceOnWholeRing = (id: number, { ring }: RingLayout): Point =>
   pointOnCircle(ring.indexOf(id) / ring.length)
-
-/** Rounds to whole thousandths, so that a floating-point error cannot decide between two symmetric choices. */
-const toThousandths = (value = 0): number => Math.round(1000 * value)
-
-/**
- * Sorts the sides by how far left their servers were: in the previous partition, and then on the whole ring. So two
- * sides do not swap places when a server moves from one to the other.
- */
-function orderFromLeft(
-  sides: readonly SideContents[],
-  earlierSides: readonly Sides[],
-  whole: RingLayout,
-): SideContents[] {
-  const compareAfter = (previous: Sides) => {
-    // Each previous side counts by the share of its servers that are on this one.
-    const getRank = (servers: readonly ServerId[]) => {
-      const shares = previous.map((side) => side.filter((id) => servers.includes(id)).length / side.length)
-      return toThousandths(sum(shares, (share, rank) => share * rank) / (sum(shares) || 1))
-    }
-    const getX = (servers: readonly ServerId[]) =>
-      toThousandths(mean(servers, (id) => getPlaceOnWholeRing(id, whole).x))
-    return (a: readonly ServerId[], b: readonly ServerId[]) => getRank(a) - getRank(b) || getX(a) - getX(b)
-  }
-  const compare = compareAfter(
-    earlierSides.reduce((previous, next) => next.toSorted(compareAfter(previous)), []),
-  )
-  return sides.toSorted((a, b) => compare(a.servers, b.servers))
-}
 
 /** The width of the gap that a wall runs in. */
 const GAP_EM = { withTwoSides: 3, withMoreSides: 1.6, betweenRows: 2.6 } as const

@@ -16,6 +16,7 @@ import { CLIENT_IDS, type ClientPlace, type Site, type Topology } from '#core/si
 import { estimateTextWidthEm } from '../../../components/text-width.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
 import { type Box, centerOf, directionTo, distanceBetween, moveBy } from '../../scene/geometry.ts'
+import { listSlotIds, listWholeRingSlotIds } from '../../selectors/side-order.ts'
 import { type Bounds, FreeSpace } from './free-space.ts'
 import { type CenteredBox, getCrownBox, getOuterRadius, MIN_FONT_SIZE_PX } from './glyph-metrics.ts'
 import { layOutPartition } from './partition-layout.ts'
@@ -123,13 +124,6 @@ interface ServerLayout {
   readonly bounds: Bounds
 }
 
-/** Takes the place of a server ID in the slot of a site that has no servers. */
-const EMPTY_SLOT = 0
-
-/** Lists the server ID in each slot, clockwise. */
-const listSlotIds = (sites: readonly Site[]): number[] =>
-  sites.flatMap<number>(({ servers }) => (servers.length > 0 ? servers : [EMPTY_SLOT]))
-
 /**
  * Gives each side of a partition its own ring. Sites without servers go with the side that has the most servers outside
  * disconnected sites.
@@ -185,7 +179,7 @@ const SITE_MARGIN_PX = 2
 function layOutServers({ serverCount, topology }: RingContents, pane: PaneSize): ServerLayout {
   const hasSites = topology.sites.length > 0
   const ids = range(1, serverCount + 1)
-  const slotIds = hasSites ? listSlotIds(topology.sites) : ids
+  const slotIds = listWholeRingSlotIds(serverCount, topology)
   const client = getSmallClientSize(computeRingLayout(slotIds.length, pane).fontSize)
   const hasGutter = hasSites && CLIENT_IDS.some((id) => topology.clients[id] === undefined)
   const gutter = hasGutter ? client.width + GUTTER_EXTRA_WIDTH_PX : 0

@@ -1,7 +1,6 @@
 import { dequal } from 'dequal'
 import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import type { Sides } from '#core/simulation/cluster/partition.ts'
 import { type FactRecord, isOneLinkChange } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -10,6 +9,7 @@ import { boxesOverlap, smoothstep } from '../../scene/geometry.ts'
 import { memoizeByObject } from '../../scene/memoize.ts'
 import { NO_SUBJECT, type PictureSubject } from '../../scene/subject.ts'
 import { findBeatInView } from '../../selectors/ballots.ts'
+import { listEarlierSides } from '../../selectors/side-order.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox, MIN_FONT_SIZE_PX } from '../layout/glyph-metrics.ts'
 import {
@@ -300,20 +300,6 @@ const getContents = memoizeByObject(
     return { serverCount: frame.servers.length, topology: frame.topology, sides, earlierSides }
   },
 )
-
-/** Lists the partitions that were drawn since the network was whole. One change of several links counts once. */
-function listEarlierSides(facts: readonly FactRecord[]): Sides[] {
-  const earlierSides: Sides[] = []
-  let sides: Sides | undefined
-  for (let i = facts.length - 1; i >= 0; i--) {
-    sides = facts[i]?.sidesBefore ?? sides
-    if (sides === undefined || isOneLinkChange(facts[i - 1], facts[i])) continue
-    if (sides.length === 0) break
-    earlierSides.unshift(sides)
-    sides = undefined
-  }
-  return earlierSides
-}
 
 /**
  * Returns the contents before the latest event, which differ if that event added a server or changed a partition. In a
