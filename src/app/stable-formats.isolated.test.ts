@@ -1,4 +1,4 @@
-// What versions 1.0 to 1.5 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
+// What versions 1.0 to 1.6 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'
@@ -235,9 +235,12 @@ test('the stages of version 1.4’s slides show the same servers', async () => {
   }
 })
 
-test.for(Object.entries<string>(JSON.parse(read('links.json', '1.5'))))(
-  'the link of version 1.5 to “%s” opens there',
-  async ([headline, fragment]) => {
+const listLinks = (version: string) =>
+  Object.entries<string>(JSON.parse(read('links.json', version))).map((link) => [version, ...link] as const)
+
+test.for(['1.5', '1.6'].flatMap(listLinks))(
+  'the link of version %s to “%s” opens there',
+  async ([, headline, fragment]) => {
     const link = await decodeScenarioLink(fragment)
     const stepper = await Stepper.open(link.ok ? link.scenario : expect.unreachable())
     onTestFinished(() => stepper.run.close())
