@@ -216,7 +216,7 @@ test.describe('messages', () => {
     await page.mouse.click(...point)
     await page.clock.resume()
     await expectPaused(page)
-    await expect(toolbar(page, 'Message')).toContainText('S1 → S2 RequestVote')
+    await expect(toolbar(page, 'Message')).toContainText('RequestVote S1 → S2')
     for (const name of ['Drop', 'Hold', 'Duplicate', 'Deliver'])
       await expect(page.getByRole('button', { name, exact: true })).toHaveCount(1)
     await expectNoAxeViolations(page, 'a selected message', '.ring-pane, .action-bar')
@@ -238,7 +238,7 @@ test.describe('messages', () => {
     await page.clock.runFor(240)
     await page.mouse.click(x + 10, y + 10, { button: 'right' })
     await page.clock.resume()
-    await expect(page.getByRole('menu', { name: 'S1 → S2 RequestVote' })).toBeVisible()
+    await expect(page.getByRole('menu', { name: 'RequestVote S1 → S2' })).toBeVisible()
     await expectPaused(page)
     await expect(page.getByRole('menuitem')).toHaveText([
       'Drop',
@@ -347,6 +347,7 @@ test.describe('on a phone', () => {
     expect(tools?.height).toBeLessThanOrEqual(56)
     await serverButton(page, 2).tap()
     await expect(toolbar(page, 'S2').getByRole('button')).toHaveText([
+      '',
       'Crash',
       'Pause',
       'Time out',
@@ -354,7 +355,6 @@ test.describe('on a phone', () => {
       'Command',
       'More',
       'Details',
-      '',
     ])
     await expect(page.getByRole('button', { name: 'Crash' })).toHaveCount(1)
     expect(await toolbar(page, 'S2').boundingBox()).toEqual(tools)
@@ -384,7 +384,7 @@ test.describe('on a phone', () => {
   test('a message’s title is whole, and its details leave no part of the table in view', async ({ page }) => {
     await openPaused(page, election, 20)
     await page.touchscreen.tap(...(await pointOnLink(page, 1, 2)))
-    const title = toolbar(page, 'Message').getByText('S1 → S2 RequestVote')
+    const title = toolbar(page, 'Message').getByText('RequestVote S1 → S2')
     expect(await title.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0)
     await toolbar(page, 'Message').getByRole('button', { name: 'Details' }).tap()
     await expect(page.locator('.side-panel')).toBeInViewport({ ratio: 0.99 })

@@ -29,7 +29,7 @@ test('the simulator’s tools work in present mode', async ({ page }) => {
   await expect(page.locator('.ring-message').filter({ hasText: 'Vote for S3?' }).first()).toBeVisible()
 
   await test.step('a selected message is dropped', async () => {
-    await expect(actionBar(page).getByText('S3 → S1 RequestVote')).toBeVisible()
+    await expect(actionBar(page).getByText('RequestVote S3 → S1')).toBeVisible()
     await actionBar(page).getByRole('button', { name: 'Drop', exact: true }).click()
     await expect(page.getByRole('region', { name: 'What happened' })).toContainText(
       sourcePattern('messageDroppedSummary'),

@@ -6,7 +6,7 @@
 //   [Send to majority] [Send to S3] [Crash the leader] [Restart S1] [Heal the network] [More]
 
 import { ChevronDown } from 'lucide-react'
-import { useMemo } from 'react'
+import { type MouseEvent, useMemo } from 'react'
 import { useShallow } from 'zustand/shallow'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -106,12 +106,19 @@ function RestartButton({ button }: Pick<SlotButtonProps, 'button'>) {
   const choices = downServers.map(({ id }) => toMenuItem(run, { kind: 'restart', server: id }))
   const hasMenu = choices.length > 1
   const trigger = (
-    <ActionButton button={button} {...(hasMenu && { labels: [t('Restart'), t('Restart')] })}>
+    <ActionButton
+      button={button}
+      {...(hasMenu ? { labels: [t('Restart'), t('Restart')] } : { onClickCapture: focusNeighbor })}
+    >
       {hasMenu && <ChevronDown aria-hidden="true" />}
     </ActionButton>
   )
   return <DropdownMenu trigger={trigger} items={hasMenu ? choices : null} side="top" />
 }
+
+/** Restarting the last server removes its button, so the focus moves to the other one in the slot. */
+const focusNeighbor = ({ currentTarget }: MouseEvent) =>
+  (currentTarget.previousElementSibling as HTMLElement | null)?.focus()
 
 const toMenuItem = (run: Run, button: BarButton): MenuItem => ({
   kind: 'action',
