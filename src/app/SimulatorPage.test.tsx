@@ -281,7 +281,8 @@ describe('scenarios', () => {
     await clickButton(/^Show the harm/)
     const step = () => region('Current step')
     const harm = sourcePattern('demonstratedViolation', { property: 'Leader Completeness' })
-    setPlaybackSpeed(run, 8)
+    // At a higher speed, a caption could come and go between two checks.
+    setPlaybackSpeed(run, 2)
     await playUntil(() => step().textContent.includes('S1 breaks a rule'))
     expect(step().textContent).not.toMatch(harm)
     await playUntil(() => !run.state.getState().playing)

@@ -56,11 +56,17 @@ beforeEach(async () => {
 })
 afterEach(() => run.close())
 
+async function drawFrame(): Promise<void> {
+  await new Promise((resolve) => setImmediate(resolve))
+  await port.respondToAll()
+  runStubbedAnimationFrames(1)
+}
+
 async function advance(rounds = 3): Promise<void> {
   for (let i = 0; i < rounds; i++) {
-    await new Promise((resolve) => setImmediate(resolve))
-    await port.respondToAll()
-    runStubbedAnimationFrames(1)
+    // The first step downloads some code.
+    await vi.dynamicImportSettled()
+    await drawFrame()
   }
 }
 
@@ -80,7 +86,7 @@ async function open(ms: number, scenario?: Scenario): Promise<void> {
 const isFollowing = () => run.state.getState().limit !== null
 
 async function playOut(): Promise<void> {
-  for (let i = 0; i < 10_000 && run.state.getState().playing; i++) await advance(1)
+  for (let i = 0; i < 10_000 && run.state.getState().playing; i++) await drawFrame()
   await advance()
 }
 
@@ -178,10 +184,10 @@ test.for(['from the start', 'from inside it'])(
     await open(110, { ...DEFAULT_SCENARIO, ...shortRun({}, ELECT_S1, [100, put()]) })
     const isAtAppend = () => run.state.getState().stage === 'append'
     playWalkthrough(run)
-    for (let i = 0; i < 10_000 && !isAtAppend(); i++) await advance(1)
+    for (let i = 0; i < 10_000 && !isAtAppend(); i++) await drawFrame()
     if (start === 'from inside it') void seekToViewingTime(run, run.player.getViewingTime())
     let shownMs = 0
-    for (; isAtAppend(); shownMs += 16) await advance(1)
+    for (; isAtAppend(); shownMs += 16) await drawFrame()
     expect(shownMs).toBeGreaterThan(MIN_CAPTION_MS)
     await playOut()
     expectPausedAt(110)
@@ -286,7 +292,7 @@ describe('a link to the stage before a vote', () => {
     run.player.onTick(() => void votes.add(run.player.getMoment()?.frame.servers[0]?.votedFor))
     do {
       await move()
-      await advance(1)
+      await drawFrame()
     } while (isFollowing())
     await playOut()
     expect(encodeBookmark(getViewStateToSave(run))).toMatchObject({ at: view.at, skip: view.skip, stage })

@@ -152,7 +152,7 @@ test('the marks are one tab stop, and the arrow keys move between them', async (
     'Election',
     'Repair',
     'x←8',
-    'Repair',
+    'Replay the repair',
   ])
   const listTabStops = () => marks.flatMap((mark, i) => (mark.tabIndex === 0 ? i : []))
   expect(listTabStops()).toEqual([3])

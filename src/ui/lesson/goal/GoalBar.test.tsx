@@ -92,7 +92,8 @@ async function renderGoal(
     /** Selects a server, and presses its first action. */
     async actOnServer(id: number) {
       await clickServer(id)
-      const [action = expect.unreachable()] = within(
+      // The first button is Deselect.
+      const [, action = expect.unreachable()] = within(
         screen.getByRole('toolbar', { name: `S${id}` }),
       ).getAllByRole('button')
       await perform(() => fireEvent.click(action))
@@ -241,7 +242,7 @@ test('only the allowed actions are offered, and the cluster reacts to each', { t
     'trying',
   ])
   await clickServer(3)
-  expect(listButtons()).toEqual(['Crash', 'Time out', '', 'Hint'])
+  expect(listButtons()).toEqual(['', 'Crash', 'Time out', 'Hint'])
   await click('Crash')
   expect(getStatus()).toBe(sourceText('goalReached'))
 })
