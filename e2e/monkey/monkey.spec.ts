@@ -123,14 +123,18 @@ async function readCpuTimeMs(devtools: CDPSession): Promise<number> {
 
 /**
  * Asserts that playback advances, unless it is paused. The simulated time stands still while the stages of an event are
- * shown, which takes many seconds at a low speed, so a move of the seek bar's playhead counts too.
+ * shown, which takes many seconds at a low speed, so a move of the seek bar's playhead counts too. So does the progress
+ * of a long seek.
  */
 async function expectClockAdvances(page: Page): Promise<void> {
   const clock = () =>
     evaluateWithRetry(page, () => {
       const isPlaying = document.querySelector('.transport-play')?.getAttribute('aria-label') === 'Pause'
       const slider = document.querySelector<HTMLElement>('.seek-bar-slider')
-      return isPlaying ? `${slider?.ariaValueNow} ms, ${slider?.style.getPropertyValue('--now')}` : null
+      const progress = document.querySelector('.simulating')?.textContent
+      return isPlaying
+        ? [slider?.ariaValueNow, slider?.style.getPropertyValue('--now'), progress].join()
+        : null
     })
   const before = await clock()
   if (before === null) return
