@@ -13,7 +13,7 @@ import {
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { BeatContent } from './beat.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
-import { findCategory } from './topics.ts'
+import { findCategory, isFaultTopic } from './topics.ts'
 
 type Candidacy = RecordOf<'BecameCandidate'>
 type Ballot = RecordOf<'VoteGranted' | 'VoteRefused' | 'PreVoteRefused'>
@@ -31,6 +31,8 @@ export class ElectionStages {
   /** By server, its latest campaign, and its candidacy if that has yet to get an outcome. */
   private readonly campaigns = new Map<number, FactRecord>()
   private readonly undecided = new Map<number, Candidacy>()
+  /** The index of the latest event that was a fault, after which every candidacy is news again. */
+  private faultEvent = -1
   /** By candidate, the latest term in which a voter has found its log to be behind. */
   private readonly refusedTerms = new Map<number, number>()
   /** The victory whose first heartbeat has yet to arrive. */
@@ -46,6 +48,8 @@ export class ElectionStages {
    */
   read(event: RecordedEvent, ahead: readonly RecordedEvent[], roundMicros: number): BeatContent[] {
     const { facts } = event
+    const topic = findCategory(facts)?.topic
+    if (topic !== undefined && isFaultTopic(topic)) this.faultEvent = event.event
     const [victory, split] = [findRecord(facts, 'BecameLeader'), findRecord(facts, 'VoteSplit')]
     this.decidedTerm = Math.max(this.decidedTerm, (victory ?? split)?.fact.term ?? 0)
     const hasRunOutOfTime = this.undecided.has(findRecord(facts, 'BecameCandidate')?.fact.server ?? 0)
@@ -77,7 +81,10 @@ export class ElectionStages {
     const previous = this.campaigns.get(fact.server)
     const isRetry = record.cause === previous?.event
     // The campaign of a candidate that is still in the same minority says all that there is to say.
-    const isFutileAgain = record.minority !== undefined && dequal(record.minority, previous?.minority)
+    const isFutileAgain =
+      previous?.minority !== undefined &&
+      previous.event > this.faultEvent &&
+      dequal(record.minority, previous.minority)
     if (fact.kind === 'BecameCandidate' && !isFutileAgain)
       this.undecided.set(fact.server, record as Candidacy)
     this.campaigns.set(fact.server, record)

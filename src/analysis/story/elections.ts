@@ -2,6 +2,7 @@
 
 import { isElectionStage } from '#core/scenario/stages.ts'
 import { findRecord } from '#core/simulation/history/records.ts'
+import { isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { Beat, Hindsight } from './beat.ts'
 import {
   type Category,
@@ -62,6 +63,7 @@ export class ElectionPicker {
     const isFutile =
       !isOutcome && beat.topic !== 'splitVote' && listServers(beat).every((id) => this.inMinority.has(id))
     for (const { minority = [] } of beat.facts) for (const id of minority) this.inMinority.add(id)
+    if (beat.facts.some(({ fact }) => isForcedTimeout(fact))) return true
     if (isFutile && !(isCampaign(beat) && beat.facts.every(({ minority }) => !minority))) return false
     return !isBallot(beat) || this.isNews(beat, hindsight)
   }
@@ -92,7 +94,9 @@ function nameTurn(beat: Beat, { listAhead }: Hindsight): string | null {
     candidate !== undefined && findRecord(next.facts, 'BecameLeader')?.fact.server === candidate
   if (listAhead(2).some(wins)) return null
   // The stages of a refusal do not say that the voter has withdrawn its own candidacy, but a summary does.
-  const ofEvent = [beat, ...listAhead(0)].filter((other) => other.position.eventCount === position.eventCount)
+  const ofEvent = [beat, ...listAhead(0)].filter(({ changes }) =>
+    changes.some(({ eventCount }) => eventCount === position.eventCount),
+  )
   if (ofEvent.some(needsCaption)) return null
   if (stage === 'compare') return kind === 'VoteGranted' ? null : stage
   return reason === 'LogBehind' ? reason : null

@@ -321,8 +321,10 @@ export class PlaybackSchedule {
   }
 
   /** Whether a change falls in the outlined part and is not told there. Of elections, that part tells only who wins. */
-  private isLeftOut({ level, topic }: Beat, position: Cursor): boolean {
+  private isLeftOut({ level, topic, stage }: Beat, position: Cursor): boolean {
     if (level === 'outline' && !ELECTION_TOPICS.includes(topic)) return false
+    // The copying is how the repair that the story follows ends.
+    if (stage === 'copy') return false
     // A reply is news unless it follows the caption of its commit, which an action may have cut short.
     if (topic === 'reply' && this.beats.at(-1)?.topic !== 'commit') return false
     const { after, until = cursorAt(Infinity) } = this.telling.outlined ?? {}

@@ -10,6 +10,7 @@ import { millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import type { ScriptItem } from '#core/simulation/model/script.ts'
 import {
   type Act,
   crash,
@@ -86,11 +87,16 @@ function tell(scenario: Scenario, level: Level) {
 
 function listMissing(scenario: Scenario, level: Level): string[] {
   const { states, captions, statuses } = tell(scenario, level)
+  // Timing out a server that is down does nothing.
+  const isFault = ({ at, act }: ScriptItem) =>
+    act.kind === 'TimeOut'
+      ? states.findLast((state) => state.at <= at)?.servers[act.server - 1]?.role !== 'down'
+      : act.kind !== 'Command'
   return listMissingOutcomes(
     states,
     captions,
     statuses,
-    scenario.script.flatMap(({ at, act }) => (act.kind === 'Command' ? [] : at)),
+    scenario.script.filter(isFault).map(({ at }) => at),
   )
 }
 
@@ -123,6 +129,18 @@ test('a write whose leader loses its majority after appending it is stuck', () =
   expect(listTexts(toScenario(5, [50, send(1, 1)], [62, split(1, 2)]), 'outline')).toContain(
     'S1 cannot commit x←1 without a majority. It has counted 2 copies and needs 3. S3, S4 and S5 are cut off from S1.',
   )
+})
+
+test('a server that is cut off once more is told to be short of votes once more', () => {
+  // In this run, S3 campaigns alone, is refused after a heal, and is then cut off again.
+  expect(listTexts(createOverlappingRun(413), 'outline')).toContainEqual(
+    expect.stringMatching(/^S3 has 1 of the 3 votes/),
+  )
+})
+
+test('a timeout that the user forces is told, even in a minority that keeps timing out', () => {
+  const run = toScenario(3, [50, split(3)], [60, timeOut(3)], [70, timeOut(3)])
+  expect(listTexts(run, 'main').filter((text) => text.startsWith('S3 starts an'))).toHaveLength(2)
 })
 
 test('a held vote request that is refused keeps its reason', () => {

@@ -78,7 +78,12 @@ function checkChange(change: Change, samples: readonly CaptionSample[]): Omissio
   if (change.repeatsEvent === undefined) return [{ ...change, atMs }]
 
   const summary = { kind: 'repeatedElections', atMs } as const
-  return isInterrupted || isReadable(summary, listSamplesAfter(change.repeatsEvent, samples)) ? [] : [summary]
+  const series = listSamplesAfter(change.repeatsEvent, samples)
+  // The user's next action can come before the summary, while the first defeats are still being told.
+  const isEndedAtDefeat = later.some(
+    (sample) => sample.isInterrupted && makesStatement(sample.claims, { kind: 'defeat' }),
+  )
+  return isInterrupted || isEndedAtDefeat || isReadable(summary, series) ? [] : [summary]
 }
 
 /** The stages of its event during which the picture does not show a change yet. */

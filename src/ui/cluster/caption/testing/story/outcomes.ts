@@ -91,7 +91,12 @@ function listUntoldWrites(states: readonly ClusterState[], captions: readonly To
   const changes = listChanges(states, 0)
   return (states.at(-1) as ClusterState).requests.flatMap(({ command }) => {
     const isTold = (kind: Statement['kind']) =>
-      captions.some(({ claims }) => makesStatement(claims, { kind, command }))
+      captions.some(
+        ({ claims, eventCount }) =>
+          makesStatement(claims, { kind, command }) ||
+          (kind === 'stuckWrite' &&
+            claims.some((claim) => isStuckByIndex(claim, command, states[eventCount]))),
+      )
     const due: Statement['kind'][] = [
       ...(wasStuck(command, states) ? (['stuckWrite'] as const) : []),
       ...changes.filter((change) => change.command === command).map(({ kind }) => kind),
@@ -105,6 +110,16 @@ function listUntoldWrites(states: readonly ClusterState[], captions: readonly To
           : ['anything']
     return missing.map((kind) => `${command}: ${kind}`)
   })
+}
+
+/** Whether a claim says that a range of entries is stuck, too many to name, and a write is one of them. */
+function isStuckByIndex({ id, values }: Claim, command: string, state: ClusterState | undefined): boolean {
+  const { first = 0, last = 0 } = values.contents ?? {}
+  const { log = [] } = state?.servers[(values.leader ?? 0) - 1] ?? {}
+  return (
+    id === 'writeIsStuck' &&
+    log.some((entry) => entry.command === command && entry.index >= first && entry.index <= last)
+  )
 }
 
 /** Whether the leader that appended a write was without a majority for a while, before it could commit it. */
