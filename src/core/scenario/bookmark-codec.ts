@@ -19,7 +19,7 @@ export function encodeBookmark<T extends Bookmark>({ stage, telling, ...fields }
   if (stage === undefined) return fields
   if (telling === undefined) return { ...fields, stage }
   const followed = telling.selected === null ? 'any' : `S${telling.selected}`
-  const main = telling.untoldCount ? `main-${telling.untoldCount}` : 'main'
+  const main = telling.untoldCount === undefined ? 'main' : `main-${telling.untoldCount}`
   return { ...fields, stage: `${telling.level === 'main' ? main : followed}/${stage}` }
 }
 

@@ -32,7 +32,7 @@ export function resolveStage(bookmark: Bookmark, frame: Frame, context: Playback
   const { stage } = bookmark
   if (stage === undefined || stage === 'whole') return null
   const position = locate(bookmark, frame, context)
-  if (bookmark.telling?.untoldCount) {
+  if (bookmark.telling?.untoldCount !== undefined) {
     const schedule = context.getSchedule(AUTO_TELLING)
     const lastBeat = schedule.beats[schedule.countBeatsUpTo(position) - 1 - bookmark.telling.untoldCount]
     const occurs = lastBeat !== undefined && isNamedBy(lastBeat, stage)
@@ -99,7 +99,7 @@ export function toBookmark(moment: PlaybackMoment, selected: ServerId | null): B
 function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage' | 'telling'> {
   const { beat, phase, rest, schedule } = moment
   const untoldCount = countUntoldBeats(moment)
-  if (beat !== null && untoldCount > 0)
+  if (beat !== null && untoldCount !== null)
     return { stage: getRestStage(beat), telling: { level: 'main', selected: null, untoldCount } }
   // A caption outlasts its rest if the user has played on from a step, or has paused during one.
   const hasStepped = [beat, schedule].some((told) => told?.telling.level === 'detail')
@@ -111,14 +111,19 @@ function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage'
     : {}
 }
 
-/** Returns how many beats of Auto speed have passed since the caption on screen, because a click was waiting. */
-function countUntoldBeats({ beat, phase, position, schedule }: PlaybackMoment): number {
-  if (beat === null || phase !== 'new' || ![beat, schedule].every(({ telling }) => isAuto(telling))) return 0
+/**
+ * Returns how many beats of Auto speed have passed since the caption on screen, because a click was waiting. Even with
+ * none, a wait passes faster, and so keeps a caption for longer. Returns `null` if no wait has kept this one.
+ */
+function countUntoldBeats({ beat, phase, position, schedule }: PlaybackMoment): number | null {
+  if (beat === null || phase !== 'new' || ![beat, schedule].every(({ telling }) => isAuto(telling)))
+    return null
   const isSince = (other: Cursor) =>
     compareCursors(beat.position, other) < 0 && compareCursors(other, position) <= 0
-  return schedule.story
+  const count = schedule.story
     .listBeatsFrom(beat.event)
     .filter((other) => isToldAt('main', other) && isSince(other.position)).length
+  return count > 0 || schedule.telling.outlined ? count : null
 }
 
 const isAuto = ({ level, unit }: Telling): boolean => level === 'main' && unit === 'stage'

@@ -156,5 +156,5 @@ test('a link that is shared during a wait opens on the sender’s caption', { ta
       await viewer.watch(200)
     }
   }
-  expect([...untoldCounts]).toEqual(expect.arrayContaining([undefined, 1, 2]))
+  expect([...untoldCounts]).toEqual(expect.arrayContaining([0, 1, 2]))
 })
