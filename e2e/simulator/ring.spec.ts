@@ -238,7 +238,7 @@ test.describe('messages', () => {
     await page.clock.runFor(240)
     await page.mouse.click(x + 10, y + 10, { button: 'right' })
     await page.clock.resume()
-    await expect(page.getByRole('menu', { name: 'RequestVote S1 → S2' })).toBeVisible()
+    await expect(page.getByRole('menu', { name: 'S1 → S2 RequestVote' })).toBeVisible()
     await expectPaused(page)
     await expect(page.getByRole('menuitem')).toHaveText([
       'Drop',
