@@ -208,7 +208,8 @@ test.runIf(engine === 'firefox')(
     await driver.execute(new Command(Name.ACTIONS).setParameter('actions', [finger]))
     await settled()
     await expectShown('[role=menu]')
-    expect(await read(SERVERS)).toEqual(servers)
+    // The server that was held is drawn last until it has dropped back into its place.
+    await expect.poll(() => read(SERVERS)).toEqual(servers)
   },
 )
 
