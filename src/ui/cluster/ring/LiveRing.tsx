@@ -121,7 +121,6 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef,
     )
     return (
       <>
-        {' '}
         <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
           <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
           <MessageOutlines messages={scene.messages} names={selectedMessages} className="message-selected" />

@@ -1,4 +1,3 @@
-import { memo } from 'react'
 import type { BarButton } from '#services/commands/bar-buttons.ts'
 import { ActionButton } from '../actions/ActionButton.tsx'
 import { formatLabels } from '../actions/button-labels.ts'
@@ -14,7 +13,7 @@ interface Props {
 }
 
 /** The button beside the client that sends its unanswered command again. */
-export const RetryButton = memo(function RetryButton({ button, space: { text, box }, fontSize }: Props) {
+export function RetryButton({ button, space: { text, box }, fontSize }: Props) {
   return (
     <ActionButton
       className="retry-button presenter-only"
@@ -24,4 +23,4 @@ export const RetryButton = memo(function RetryButton({ button, space: { text, bo
       title={formatLabels(button)[0]}
     />
   )
-})
+}
