@@ -111,6 +111,12 @@ test('a button says at once that its action is waiting', async () => {
   expect(lastAct()).toBeUndefined()
 })
 
+test('a waiting button stops asking for a leader once there is one', async () => {
+  const { run } = await renderAt(300)
+  act(() => getWaitingActionsStore(run).setState({ actions: ['send'] }))
+  expect(labels()[0]).toBe('Waiting…')
+})
+
 test('another click adds a waiting command, and cancels any other action unless it is a double click', {
   tags: 'slow',
 }, async () => {

@@ -6,9 +6,10 @@ import {
   getWaitingActionsStore,
   sendsNewCommand,
 } from '#services/actions/quick-actions.ts'
+import { findWorkingLeader } from '#services/actions/suggestions.ts'
 import { type BarButton, pressBarButton } from '#services/commands/bar-buttons.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
-import { useRun } from '../../hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '../../hooks/run-context.ts'
 import { type ButtonLabels, formatLabels, formatWaitingLabels } from './button-labels.ts'
 import './action-bar.css'
 
@@ -45,7 +46,9 @@ export function ActionButton({
   const waitingActions = useWaitingActions(button.kind)
   const [waitingAction] = waitingActions
   const isSend = sendsNewCommand(button.kind) || button.kind === 'sendTo'
-  const [full, short] = waitingAction ? formatWaitingLabels(button, waitingActions.length, isNarrow) : labels
+  const hasLeader = useThrottledRunState(({ frame }) => frame !== null && findWorkingLeader(frame) !== null)
+  const wait = { count: waitingActions.length, hasLeader, isNarrow }
+  const [full, short] = waitingAction ? formatWaitingLabels(button, wait) : labels
   return (
     <Button
       // If the servers run the user's own program, the page's primary action is to run that code, not to send.
@@ -60,7 +63,7 @@ export function ActionButton({
       {...props}
       {...(waitingAction && {
         'data-waiting': true,
-        title: isSend ? t('Waiting for a leader. Press Esc to cancel.') : t('Select it again to cancel'),
+        title: isSend ? t('Press Esc to cancel') : t('Select it again to cancel'),
       })}
     >
       <span className="action-label" data-short={short}>

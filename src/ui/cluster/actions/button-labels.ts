@@ -31,14 +31,19 @@ export function formatLabels(button: BarButton): ButtonLabels {
   }
 }
 
-/**
- * Returns the labels of a button whose action is waiting.
- * @param count How often it was pressed.
- * @param isNarrow Whether the button is only wide enough for two short words.
- */
-export function formatWaitingLabels({ kind }: BarButton, count: number, isNarrow: boolean): ButtonLabels {
+interface Wait {
+  /** How often the button was pressed. */
+  readonly count: number
+  /** Whether there is a working leader. An action still waits then, until the victory's caption has been read. */
+  readonly hasLeader: boolean
+  /** Whether the button is only wide enough for two short words. */
+  readonly isNarrow: boolean
+}
+
+/** Returns the labels of a button whose action is waiting. */
+export function formatWaitingLabels({ kind }: BarButton, { count, hasLeader, isNarrow }: Wait): ButtonLabels {
   const short = count > 1 ? t('{count} queued', { count }) : t('Waiting…')
-  if (count > 1 || kind === 'retry') return [short, short]
   if (kind === 'heal') return [t('Healing after the write…'), short]
+  if (count > 1 || hasLeader || kind === 'retry') return [short, short]
   return [isNarrow ? t('Awaiting leader…') : t('Waiting for a leader…'), short]
 }

@@ -57,8 +57,9 @@ function countLines(label: string, widthEm: number): number {
 
 function expectLabelsToFit(buttons: readonly BarButton[]): void {
   const isNarrow = buttons.length > 1
+  const wait = { count: 1, hasLeader: false, isNarrow }
   for (const button of buttons)
-    for (const [label] of [formatLabels(button), formatWaitingLabels(button, 1, isNarrow)])
+    for (const [label] of [formatLabels(button), formatWaitingLabels(button, wait)])
       expect(countLines(label, PHONE_LABEL_EM[isNarrow ? 'half' : 'whole']), label).toBeLessThanOrEqual(
         MAX_LINES,
       )
