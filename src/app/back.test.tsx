@@ -113,7 +113,7 @@ test.for([
 
 test('Teach offers slides from the run, in a dialog over the simulator', async () => {
   await renderApp('#/teach')
-  await clickButton('Slides from your run')
+  await clickButton('Make slides from your run')
   expect(readPage()).toEqual(['cluster', 'lessonFromRun'])
   await go(-2)
   expect(readPage()).toEqual(['teach', null])

@@ -1,4 +1,4 @@
-import { Plus, Presentation } from 'lucide-react'
+import { FolderOpen, Plus, Presentation } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
@@ -28,6 +28,7 @@ import {
 } from '#services/routing/routes.ts'
 import { notifyChunkLoadError, openDialog, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { tRich } from '#ui/components/rich-message.ts'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { SavedRow, Warning } from './SavedRow.tsx'
@@ -53,11 +54,13 @@ export function LessonList({ onShare }: Props) {
         <h2>{t('Your lessons')}</h2>
         <div className="button-row">
           <Button variant="quiet" onClick={pickFile}>
-            {t('Open file…')}
+            <FolderOpen aria-hidden="true" /> {t('Open file…')}
           </Button>
-          <Button singleClick onClick={makeSlides}>
-            {t('Slides from your run')}
-          </Button>
+          {rows.length > 0 && (
+            <Button variant="quiet" singleClick onClick={makeSlides}>
+              {t('Slides from your run')}
+            </Button>
+          )}
           <Button variant="primary" singleClick onClick={() => navigate(lessonEditorUrlFragment())}>
             <Plus aria-hidden="true" /> {t('New lesson')}
           </Button>
@@ -73,7 +76,18 @@ export function LessonList({ onShare }: Props) {
       {all !== null && rows.length === 0 && !isPartial && (
         <p className="teach-empty">
           <b>{t('No lessons yet')}</b>
-          {t('Make slides from a running cluster, and add text, questions and steps from the course.')}
+          <span>
+            {tRich(
+              '<link>Make slides from your run</link>, and add text, questions and steps from the course.',
+              {
+                link: (text) => (
+                  <button type="button" className="text-button" onClick={makeSlides}>
+                    {text}
+                  </button>
+                ),
+              },
+            )}
+          </span>
         </p>
       )}
       {isPartial && (
