@@ -156,10 +156,13 @@ test.for<[string, Act[], string[]]>([
   expect(listSideTexts(buildRingScene(getMomentAfter(5, split([1]), ...acts), PANES.desktop))).toEqual(texts)
 })
 
-test('in a partition, only a role other than follower has a label', () => {
-  const moment = playTo(60, createRun(5, [1, timeOut(4)], [50, crash(3), { kind: 'Isolate', server: 5 }]))
+test.for([
+  { cutOff: [4, 5], labeled: [1, 2, 3, 4, 5] },
+  { cutOff: [5], labeled: [3, 4] },
+])('followers have labels unless a side is crowded: $cutOff cut off', ({ cutOff, labeled }) => {
+  const moment = playTo(60, createRun(5, [1, timeOut(4)], [50, crash(3), split(cutOff)]))
   const { servers } = buildRingScene(moment, PANES.laptop)
-  expect(servers.flatMap(({ disc, status }) => (status ? disc.id : []))).toEqual([3, 4])
+  expect(servers.flatMap(({ disc, status }) => (status ? disc.id : []))).toEqual(labeled)
 })
 
 test.for(byTestSize({ quick: [5, 9], full: range(3, 10) }))(

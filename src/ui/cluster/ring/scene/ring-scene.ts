@@ -228,8 +228,8 @@ interface StationaryInputs extends Pick<PlaybackMoment, 'facts'> {
   readonly leases: readonly boolean[]
 }
 
-/** A ring with more servers than this does not label its ordinary followers. Nor do the small rings of a partition. */
-const MAX_UNCROWDED_SERVERS = 5
+/** With more servers than this in the cluster, or on a side of a partition, ordinary followers are not labeled. */
+const MAX_UNCROWDED_SERVERS = { cluster: 5, side: 3 } as const
 
 /**
  * Places the parts that do not move between events: clients, sides, servers and link labels. Also returns two
@@ -249,7 +249,9 @@ const placeStationaryParts = memoizeByObject((frame: Frame, inputs: StationaryIn
   const sides = placePartitionSides(frame, space, inputs.hidesMajority)
   const clientButton = clients[0] ? placeClientButton(clients[0].box, inputs.clientButton, space) : null
   const spaceOverStatuses = space.copy()
-  const isCrowded = frame.servers.length > MAX_UNCROWDED_SERVERS || layout.sides.length > 0
+  const isCrowded =
+    frame.servers.length > MAX_UNCROWDED_SERVERS.cluster ||
+    layout.sides.some(({ servers }) => servers.length > MAX_UNCROWDED_SERVERS.side)
   const shared = { showsLog: inputs.showsLogs, isCrowded }
   // Gather what each server's status is written from, such as its role and membership.
   const statusSources = listServerLabelSources(frame).map((source, i) => ({
