@@ -11,6 +11,7 @@ test.for([
   ['main/store', { level: 'main', selected: null }],
   ['main-0/store', { level: 'main', selected: null, untoldCount: 0 }],
   ['main-2/store', { level: 'main', selected: null, untoldCount: 2 }],
+  ['any-2/store', { level: 'detail', selected: null, untoldCount: 2 }],
 ] as const)('the stored stage %s is read and written', ([stage, telling]) => {
   const bookmark = { ...POSITION, stage: 'store', telling } as const
   expect(encodeBookmark(bookmark)).toEqual({ ...POSITION, stage })

@@ -2,7 +2,7 @@
 // - `store`: stepping, which follows the selected server.
 // - `S2/store` and `any/store`: stepping that followed S2, or the story's own choice.
 // - `main/store`: Auto speed, where the stage may be part of a summary.
-// - `main-2/store`: the same, where the two beats since that stage were left out.
+// - `main-2/store`, `S2-2/store`: the same, where Auto speed's two beats since that stage were left out.
 
 import { serverId } from '../base/ids.ts'
 import { isJsonObject } from '../base/json.ts'
@@ -19,8 +19,8 @@ export function encodeBookmark<T extends Bookmark>({ stage, telling, ...fields }
   if (stage === undefined) return fields
   if (telling === undefined) return { ...fields, stage }
   const followed = telling.selected === null ? 'any' : `S${telling.selected}`
-  const main = telling.untoldCount === undefined ? 'main' : `main-${telling.untoldCount}`
-  return { ...fields, stage: `${telling.level === 'main' ? main : followed}/${stage}` }
+  const untold = telling.untoldCount === undefined ? '' : `-${telling.untoldCount}`
+  return { ...fields, stage: `${telling.level === 'main' ? 'main' : followed}${untold}/${stage}` }
 }
 
 /**

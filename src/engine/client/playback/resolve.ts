@@ -32,9 +32,10 @@ export function resolveStage(bookmark: Bookmark, frame: Frame, context: Playback
   const { stage } = bookmark
   if (stage === undefined || stage === 'whole') return null
   const position = locate(bookmark, frame, context)
-  if (bookmark.telling?.untoldCount !== undefined) {
+  const untoldCount = bookmark.telling?.untoldCount
+  if (untoldCount !== undefined && bookmark.telling?.level === 'main') {
     const schedule = context.getSchedule(AUTO_TELLING)
-    const lastBeat = schedule.beats[schedule.countBeatsUpTo(position) - 1 - bookmark.telling.untoldCount]
+    const lastBeat = schedule.beats[schedule.countBeatsUpTo(position) - 1 - untoldCount]
     const occurs = lastBeat !== undefined && isNamedBy(lastBeat, stage)
     return occurs ? { cursor: position, telling: AUTO_TELLING, rest: null, lastBeat } : null
   }
@@ -46,8 +47,8 @@ export function resolveStage(bookmark: Bookmark, frame: Frame, context: Playback
     if (bookmark.telling?.selected !== telling.selected) continue
     const told = schedule.beats.slice(0, schedule.countBeatsUpTo(position))
     const lastBeat = told.findLast((beat) => isNamedBy(beat, stage))
-    // Playing on would have replaced that caption at the next beat of Auto speed.
-    const played = context.getSchedule(AUTO_TELLING).findBeat(position)
+    // Playing on would have replaced that caption at the next beat of Auto speed, unless that was left out.
+    const played = untoldCount ? null : context.getSchedule(AUTO_TELLING).findBeat(position)
     if (lastBeat !== undefined && (played === null || compareCursors(played.position, lastBeat.rest) <= 0))
       return { cursor: position, telling, rest: null, lastBeat }
   }
@@ -100,7 +101,7 @@ function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage'
   const { beat, phase, rest, schedule } = moment
   const untoldCount = countUntoldBeats(moment)
   if (beat !== null && untoldCount !== null)
-    return { stage: getRestStage(beat), telling: { level: 'main', selected: null, untoldCount } }
+    return { stage: getRestStage(beat), telling: { ...toStored(beat.telling), untoldCount } }
   // A caption outlasts its rest if the user has played on from a step, or has paused during one.
   const hasStepped = [beat, schedule].some((told) => told?.telling.level === 'detail')
   const isOnScreen = phase === 'new' || phase === 'stuck'
@@ -116,19 +117,20 @@ function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage'
  * none, a wait passes faster, and so keeps a caption for longer. Returns `null` if no wait has kept this one.
  */
 function countUntoldBeats({ beat, phase, position, schedule }: PlaybackMoment): number | null {
-  if (beat === null || phase !== 'new' || ![beat, schedule].every(({ telling }) => isAuto(telling)))
-    return null
+  if (beat?.telling.unit !== 'stage' || phase !== 'new' || !isAuto(schedule.telling)) return null
   const isSince = (other: Cursor) =>
     compareCursors(beat.position, other) < 0 && compareCursors(other, position) <= 0
   const count = schedule.story
     .listBeatsFrom(beat.event)
     .filter((other) => isToldAt('main', other) && isSince(other.position)).length
-  return count > 0 || schedule.telling.outlined ? count : null
+  const hasWaited = schedule.telling.outlined !== undefined
+  const isKept = isAuto(beat.telling) ? count > 0 || hasWaited : count > 0 && hasWaited
+  return isKept ? count : null
 }
 
 const isAuto = ({ level, unit }: Telling): boolean => level === 'main' && unit === 'stage'
 
-const toStored = ({ level, selected }: Telling): Bookmark['telling'] => ({
+const toStored = ({ level, selected }: Telling): NonNullable<Bookmark['telling']> => ({
   level: level === 'detail' ? level : 'main',
   selected: selected as ServerId | null,
 })

@@ -228,6 +228,7 @@ test('a stored bookmark shows the same position and caption in another run', { t
     [9182, parseMoves('scrub seek:25 step watch:13 watch:9'), []],
     [5739, parseMoves('playFar watch:5 step watch:13'), []],
     [3263, parseMoves('play scrub:1'), parseMoves('wait watch:17 watch:53 watch:57')],
+    [3411, parseMoves('seek:53 wait step'), parseMoves('watch:57 playFar watch:69 watch:9')],
   ),
 )
 
