@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
-import { millis } from '#core/base/ids.ts'
+import { millis, serverId } from '#core/base/ids.ts'
 import { scenarioFromJson } from '#core/scenario/file.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { isolateServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
+import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import { BUILT_IN_LESSONS, listRestingPictures } from '../../testing/resting-pictures.ts'
 import { getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
 import { layOutLabel } from './label.ts'
@@ -35,6 +38,24 @@ test('writes to a leader that was deposed are shown to have had no reply', () =>
   expect(moment?.frame.servers[0]?.role).toBe('follower')
   expect(client?.label.rows[1]).toMatchObject([{ text: '2 earlier: no reply', color: 'warning' }])
   expect(client?.tether).toBeNull()
+})
+
+test('a retry does not hide the other writes that have had no reply', () => {
+  const put = (ms: number, key: string) =>
+    scriptItemAtMs(ms, {
+      kind: 'Command',
+      server: serverId(3),
+      command: { kind: 'Put', key, value: '1' },
+      once: true,
+    })
+  const scenario = {
+    ...FRESH_SCENARIO,
+    settings: { ...FRESH_SCENARIO.settings, clientPatience: millis(100) },
+    script: [scriptItemAtMs(200, isolateServer(3)), put(210, 'a'), put(220, 'b'), put(400, 'a')],
+  }
+  const moment = playTo(450, scenario)
+  const parts = buildRingScene(moment, { width: 620, height: 480 }).clients[0]?.label.rows.flat() ?? []
+  expect(parts).toContainEqual(expect.objectContaining({ text: 'b←1: no reply' }))
 })
 
 test('a write that its client has given up is shown beside a later one, until the next is issued', () => {

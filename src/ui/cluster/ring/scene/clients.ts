@@ -2,7 +2,7 @@
 // "x←1: done". The status is worded in several forms, and the longest one that fits in the box is used.
 
 import { greatest } from 'd3-array'
-import { isWriteStranded } from '#analysis/queries/clients.ts'
+import { isWriteStranded, listUnansweredCommands } from '#analysis/queries/clients.ts'
 import { describeClientPlace } from '#content/narration/sites.ts'
 import { type ClientId, formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -121,14 +121,12 @@ function chooseActivity(
   const last = finished.at(-1)
   const staleRead = last !== undefined && isStaleRead(facts, id, last) ? last : null
   const { shown, others } = pickShownOperation(pending, finished)
-  // A write that was given up or lost since the latest command was issued is still news.
-  const failed = finished.filter(
-    (write) =>
-      write !== shown &&
-      write.once &&
-      write.result === null &&
-      Math.max(write.cause, write.lostIn ?? 0) > (shown?.issuedIn ?? 0),
-  )
+  // The client lists the failed commands that Retry offers, so that the two agree.
+  const failed = finished.some(({ once, result }) => once && result === null)
+    ? listUnansweredCommands([{ pending, done: finished }]).filter(
+        (write) => write !== shown && write.once && finished.includes(write),
+      )
+    : []
   return { id, pending, staleRead, shown, others: [...failed, ...others] }
 }
 
