@@ -37,3 +37,17 @@ for (const language of ['en', 'zh-CN'])
       await press(page, 'Escape', 'Control+z', 'Control+z')
     }
   })
+
+for (const language of ['en', 'zh-CN'])
+  test(`a server’s toolbar fits at every width, and offers Heal, in ${language}`, async ({ page }) => {
+    await openApp(page, `?lang=${language}${await scenarioLinkAt(FRESH_SCENARIO, 300)}`)
+    await click(page.locator('[data-action=split]'))
+    await click(page.locator('.server').first())
+    const toolbar = page.locator('.selection-toolbar')
+    for (const width of [320, 390, 480, 600, 700, 800, 950, 1024, 1100, 1180, 1280, 1366]) {
+      await page.setViewportSize({ width, height: 700 })
+      await settled(page)
+      await expect(toolbar.locator('[data-action=heal]'), `at ${width} px`).toBeVisible()
+      expect(await toolbar.evaluate((row) => row.scrollWidth - row.clientWidth), `at ${width} px`).toBe(0)
+    }
+  })

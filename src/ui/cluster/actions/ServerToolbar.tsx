@@ -20,7 +20,8 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
   const server = frame?.servers[id - 1]
   const actions = frame === null || server === undefined ? [] : listServerActions(run, frame, server)
   const buttonActions = actions.slice(0, SERVER_TOOLBAR_ACTION_COUNT)
-  const menuActions = actions.slice(SERVER_TOOLBAR_ACTION_COUNT)
+  // A narrow bar has no space for Pause, so the menu has it too.
+  const menuActions = actions.filter(({ kind }, i) => i >= SERVER_TOOLBAR_ACTION_COUNT || kind === 'pause')
   const name = formatNodeName(id)
   const moreButton = (
     <Button variant="quiet" aria-label={t('More for {server}', { server: name })}>
@@ -34,6 +35,7 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
         <Button
           key={kind}
           variant="quiet"
+          className={kind === 'pause' ? 'needs-wide-bar' : undefined}
           aria-label={fullLabel}
           title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
           disabledReason={disabledReason}
@@ -47,7 +49,6 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
       {/* Healing is what usually follows, and the toolbar has taken its button's place. */}
       <ActionButton
         variant="quiet"
-        className="needs-wide-bar"
         button={{ kind: 'heal' }}
         disabledReason={frame?.cuts.length ? null : t('No link is cut.')}
       />
