@@ -268,7 +268,9 @@ function describeVictory({ record }: FactSubject, moment: PlaybackMoment): Claim
 function summarizeVictory({ record, neighbors }: FactSubject, moment: PlaybackMoment): Claim[] | null {
   const { fact } = record
   if (fact.kind !== 'BecameLeader' || !doGuaranteesHold(moment.frame)) return null
-  const [headline] = listCurrentClaims(record, moment.frame)
+  const [headline, reason] = listCurrentClaims(record, moment.frame)
+  // A lone server's candidacy and victory are one event.
+  if (headline && reason && moment.frame.servers.length === 1) return [headline, reason]
   const [surprise] = listSurprises(fact, moment)
   const isOnlyNews = neighbors.every((other) => other === record || !isEssentialFact(other.fact))
   return headline && surprise && isOnlyNews ? [headline, surprise] : null

@@ -27,3 +27,9 @@ test.for<[string, SimulationConfig, string[]]>([
     listReadings(samples).filter(({ claims, missingMs }) => missingMs > 0 && claims.some(isAboutChance)),
   ).toEqual([])
 })
+
+test('a lone server’s victory gives its reason, and not the candidacy before it', () => {
+  const samples = watchRun(shortRun({ servers: 1 }), { viewingMs: 10_000 })
+  const victory = samples.find(({ claims }) => claims[0]?.id === 'isLeader')
+  expect(victory?.claims.map(({ id }) => id)).toEqual(['isLeader', 'isOnlyMember'])
+})
