@@ -148,7 +148,7 @@ function useGoalAdvice(question: GoalQuestion): string {
       : t(/* id: goalFrozen */ 'Time stands still. Make your next move.')
   return suggestsReset
     ? t(/* id: goalNotYet */ 'Not there yet. If you are stuck, reset and try again.')
-    : t(/* id: goalPaused */ 'Time is paused. Make your next move, or press Play.')
+    : t(/* id: goalPaused */ 'Paused. Make your next move, or press Play.')
 }
 
 interface ControlsProps {
