@@ -52,7 +52,8 @@ const RUNS: readonly NamedRun[] = [
     quick: ['split-vote', 'figure-7', 'minority-leader'],
     full: ALL_LIBRARY_IDS,
   }).map(libraryRun),
-  ...range(byTestSize({ quick: 0, full: 20, long: 300 })).map((seed) => ({
+  // In run 146, the ring is so crowded that a card has to lie on a reply's track.
+  ...byTestSize({ quick: [146], full: range(20), long: range(300) }).map((seed) => ({
     name: `random run ${seed}`,
     scenario: { ...FRESH_SCENARIO, ...createRandomRun(seed) },
   })),

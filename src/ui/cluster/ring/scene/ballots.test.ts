@@ -109,7 +109,7 @@ function createRivalries(seed: number, servers: number): Scenario {
 /** Lists the ballots in a caption, such as `1 grants 4`. A refusal whose candidate is not named is just `1 refuses`. */
 function readBallots(caption: string): string[] {
   const sentences = caption.matchAll(
-    /((?:S\d(?:,? and |, )?)+) (?:(?:would |do |does )?(not )?(?:votes?|repeats? \w+ votes?) for S(\d)|(refuses?) )/g,
+    /((?:S\d(?:,? and |, )?)+) (?:(?:would |do |does )?(not )?(?:vote[sd]?|repeats? \w+ votes?) for S(\d)|(refuses?) )/g,
   )
   return [...sentences].flatMap(([, voters = '', not, candidate = '', refuses]) =>
     (voters.match(/\d/g) ?? []).map(
@@ -130,10 +130,17 @@ function listFaults(
   { beat }: PlaybackMoment,
 ): string[] {
   const isNamed = (name: string) => named.some((ballot) => name.startsWith(ballot))
-  // The same answer may still be under way from an earlier term.
+  // A voter's answer may still be under way from an earlier term, or from an earlier caption about another candidate.
   const isOfBeat = ({ flight: { message } }: SceneMessage) =>
     'requestTerm' in message &&
-    beat?.facts.some(({ fact }) => 'candidate' in fact && 'term' in fact && fact.term === message.requestTerm)
+    beat?.facts.some(
+      ({ fact }) =>
+        'candidate' in fact &&
+        'term' in fact &&
+        fact.term === message.requestTerm &&
+        fact.server === message.from &&
+        fact.candidate === message.to,
+    )
   const cardFaults = decisions.flatMap(({ server, label }) =>
     named.some((ballot) => ballot.startsWith(`${server} ${label.color === 'granted' ? 'grants' : 'refuses'}`))
       ? []

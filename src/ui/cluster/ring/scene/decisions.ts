@@ -70,7 +70,11 @@ export function placeDecisions(
 ): SceneDecision[] {
   const { subject, beat } = options
   const ballots = listNamedBallots(beat).map(({ fact }) => fact)
-  const spaceOverStatuses = keepRepliesClear(options.spaceOverStatuses, ballots, 'track')
+  // As a last resort, a card lies on a reply's track.
+  const findOverStatuses = (server: ServerId, cards: readonly Label[]) =>
+    (['track', 'start'] as const).flatMap((extent) =>
+      keepRepliesClear(options.spaceOverStatuses, ballots, extent).find([server], cards, 'note'),
+    )[0]
   const maxCards = isRoomy(space.layout) ? MAX_CARDS.roomy : MAX_CARDS.cramped
   const spaceWithoutCards = keepRepliesClear(space, ballots, 'track')
   const placed: SceneDecision[] = []
@@ -96,7 +100,7 @@ export function placeDecisions(
       placed.length === 0 && (subject.isChosenByLesson || isUserStepping(subject) || moment.request !== null)
     const card =
       placements.find(({ box }) => space.isFree(box)) ??
-      (mayCoverStatus ? spaceOverStatuses.find([server], longestFirst, 'note')[0] : undefined)
+      (mayCoverStatus ? findOverStatuses(server, longestFirst) : undefined)
     if (card === undefined) continue
     space.take(card.box)
     hasBallot ||= isAlike(fact)
