@@ -38,6 +38,7 @@ import {
   type Shape,
   textShape,
 } from './shapes.ts'
+import { buildSnapshotGap } from './snapshots.ts'
 import type { LogStageInView } from './stages.ts'
 import { findAppliedIndex } from './state-machines.ts'
 
@@ -307,10 +308,12 @@ function placeInRow(layout: LogsLayout, note: Note): Shape[] {
   const { frame, columns, options, fontSize } = layout
   const { kind, follower, index, record } = note.stage
   const row = rowOf(layout, follower)
-  const { lastIndex } = frame.servers[follower - 1] as ServerViewModel
+  const server = frame.servers[follower - 1] as ServerViewModel
+  const { lastIndex } = server
   const isLogScrolledOut = lastIndex !== 0 && lastIndex < columns.firstVisibleIndex
-  // The arrow to the state machine, or the note about a log that has scrolled out, takes the rest of the row.
-  if (kind === 'apply' || isLogScrolledOut) return []
+  // The rest of the row may be taken: by the arrow to the state machine, by the note about a log that has scrolled
+  // out, or by the place for a snapshot.
+  if (kind === 'apply' || isLogScrolledOut || buildSnapshotGap(layout, server).length > 0) return []
   const lastDeletedIndex = findRemoval(record)?.entries.at(-1)?.index ?? 0
   const lastDrawnIndex = Math.max(lastIndex, index, lastDeletedIndex)
   const [, afterEntries] = anchorsBeside(cellBox(layout, row, lastDrawnIndex), fontSize)
