@@ -136,10 +136,11 @@ const covers = ({ start, end }: Episode, event: number) => start.event <= event 
 
 function checkAgainstOracle({ seen, episodes, ofWholeEvents }: ReturnType<typeof observe>): void {
   checkEpisodes(seen, episodes)
-  checkEpisodes(seen, ofWholeEvents)
+  checkEpisodes(seen, ofWholeEvents, false)
 }
 
-function checkEpisodes(seen: Observations, episodes: readonly Episode[]): void {
+/** @param tellsRejections False for whole events, which leave out a rejection that closely follows another beat. */
+function checkEpisodes(seen: Observations, episodes: readonly Episode[], tellsRejections = true): void {
   for (const { start, end } of episodes) expect(start.event <= end.event && start.at <= end.at).toBe(true)
 
   const won = episodes.flatMap((episode) =>
@@ -185,10 +186,13 @@ function checkEpisodes(seen: Observations, episodes: readonly Episode[]): void {
   for (const { follower, leader, event, erases } of seen.mismatches) {
     // Of a leader's followers, the story tells the rejections of one. The others appear once they delete or catch up.
     const isSummedUp = catchUps.some(
-      (it) => it.leader === leader && !it.isComplete && it.followers.some((id) => id !== follower),
+      (it) =>
+        it.leader === leader &&
+        (!it.isComplete || covers(it, event)) &&
+        it.followers.some((id) => id !== follower),
     )
     const repairs = [...find('repair', follower, event), ...find('snapshot', follower, event)]
-    if (erases || !isSummedUp)
+    if (erases || (tellsRejections && !isSummedUp))
       expect(
         repairs.map((repair) => repair.leader),
         `event ${event}`,
@@ -200,7 +204,8 @@ function checkEpisodes(seen: Observations, episodes: readonly Episode[]): void {
     expect(episode.followers).toContain(seen.refills.get(episode.end.event))
   for (const episode of catchUps.filter(({ kind }) => kind === 'repair')) {
     const first = seen.mismatches.find(
-      ({ event, leader }) => leader === episode.leader && covers(episode, event),
+      ({ event, leader, follower }) =>
+        leader === episode.leader && covers(episode, event) && find('snapshot', follower, event).length === 0,
     )
     if (first !== undefined && episode.followers.length === 1 && episode.followers[0] === first.follower)
       expect(episode.start.event).toBeLessThanOrEqual(first.sentIn)
@@ -266,6 +271,7 @@ describe('the episodes of the library', () => {
 })
 
 test.for([
+  { seed: 38, situation: 'the entries that complete a repair have no beat' },
   { seed: 372, situation: 'a repair begins with a hurried message' },
   { seed: 521, situation: 'a client gives up an unsent request while an equal one is open' },
   { seed: 611, situation: 'the message that deposes a leader overtakes the first probe' },

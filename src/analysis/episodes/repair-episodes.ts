@@ -42,6 +42,9 @@ export function listRepairs(
     stepDowns.delete(repair.follower)
   }
   const lastEvent = told.at(-1)?.event ?? 0
+  // The story has read ahead, so it knows of repairs that are not complete by the last of these beats.
+  const findCompletion = ({ completion }: Repair) =>
+    completion && completion.event <= lastEvent ? completion : null
   return groups(
     spans.values(),
     ({ repair }) => repair.round,
@@ -52,9 +55,9 @@ export function listRepairs(
       leader,
       followers: [...new Set(part.map(({ repair }) => repair.follower))].sort((a, b) => a - b),
       start: findFirst(part.map(({ start }) => start)),
-      end: (greatest(part, ({ end }) => end.event) as Span).end,
-      // The story has read ahead, so it knows of repairs that are not complete by the last of these beats.
-      isComplete: repairs.every(({ completeIn = Infinity }) => completeIn <= lastEvent),
+      // Under load, a repair's completion may have no beat.
+      end: findLast(part.flatMap(({ repair, end }) => [end, findCompletion(repair) ?? end])),
+      isComplete: repairs.every(findCompletion),
     })),
   )
 }
@@ -68,6 +71,9 @@ function chooseKind(spans: readonly Span[]): 'catchUp' | 'repair' | 'snapshot' {
 
 const findFirst = (boundaries: readonly EpisodeBoundary[]) =>
   least(boundaries, ({ event }) => event) as EpisodeBoundary
+
+const findLast = (boundaries: readonly EpisodeBoundary[]) =>
+  toEpisodeBoundary(greatest(boundaries, ({ event }) => event) as EpisodeBoundary)
 
 /** Returns the event that sent the message behind a fact, or the fact's own event if that is not on record. */
 function findSending(record: FactRecord, messages: readonly MessageRecord[]): EpisodeBoundary {

@@ -22,8 +22,8 @@ export interface Repair {
   deletes: boolean
   /** The event in which it first deletes entries. */
   deletesIn?: number
-  /** The event that completes it, if it is complete. */
-  completeIn?: number | undefined
+  /** A fact of the event that completes it, if it is complete. */
+  completion?: FactRecord | undefined
   /** The last index of the snapshot that the follower has installed, if any. */
   snapshotIndex?: number
   /** A repair is interrupted if its follower stops, loses touch with its leader or moves on to another term. */
@@ -213,7 +213,7 @@ export class RepairTracker {
     const stages = listStages(facts, repair)
     repair.hasRequestStage ||= stages[0]?.stage === 'request'
     for (const { fact } of facts) noteProgress(repair, fact)
-    repair.completeIn = repair.status === 'complete' ? (repair.completeIn ?? repair.lastEvent) : undefined
+    repair.completion = repair.status === 'complete' ? (repair.completion ?? facts[0]) : undefined
     if (facts.some(({ fact }) => fact.kind === 'EntriesAppended' || fact.kind === 'SnapshotInstalled'))
       this.needs = this.needs.filter(({ follower }) => follower !== repair.follower)
     return { repair, stages }
