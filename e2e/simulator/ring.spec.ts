@@ -349,7 +349,6 @@ test.describe('on a phone', () => {
     await expect(toolbar(page, 'S2').getByRole('button')).toHaveText([
       '',
       'Crash',
-      'Pause',
       'Time out',
       'Isolate',
       'Command',
@@ -359,6 +358,9 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('button', { name: 'Crash' })).toHaveCount(1)
     expect(await toolbar(page, 'S2').boundingBox()).toEqual(tools)
     expect(await serverCenter(page, 4)).toEqual(s4)
+    await page.getByRole('button', { name: 'More for S2' }).tap()
+    await menuItem(page, 'Pause').tap()
+    await expect(serverButton(page, 2, 'paused')).toBeVisible()
   })
 
   test('a long press opens a menu without a contextmenu event, and its release chooses nothing', async ({
