@@ -11,7 +11,8 @@ import { DIST_DIR, expect, test } from '../support/test.ts'
 
 const LIGHT = 'rgb(246, 247, 249)'
 const DARK = 'rgb(15, 18, 24)'
-const FIRST_KILOBYTES = 10_000
+/** What a host can send in its first round trip (RFC 6928). */
+const FIRST_KILOBYTES = 14_000
 
 const placeholder = (page: Page) => page.locator('#placeholder')
 

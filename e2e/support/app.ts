@@ -284,7 +284,11 @@ export async function openShareOption(
 ): Promise<void> {
   await settled(page)
   const row = page.locator('.share-option > button').filter({ hasText: new RegExp(`^\\s*${title}`) })
-  if ((await row.getAttribute('aria-expanded')) === 'false') await click(row)
+  // A row opens by itself if the link turns out too long. If that comes just before the click, the click closes it.
+  await expect(async () => {
+    if ((await row.getAttribute('aria-expanded')) === 'false') await click(row)
+    expect(await row.getAttribute('aria-expanded')).toBe('true')
+  }).toPass()
 }
 
 /** Chooses an item of the simulator's Present menu. */
