@@ -3,7 +3,7 @@
 
 import { dequal } from 'dequal'
 import type { ClientId, Micros } from '#core/base/ids.ts'
-import { isKeyValueCommand } from '#core/raft/model/commands.ts'
+import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { ClusterSummary } from './cluster.ts'
 
@@ -73,6 +73,27 @@ export function listUnansweredCommands(clients: Clients): ClientOperation[] {
       failureEventIndex !== null && newCommandEventIndexes.some((index) => index > failureEventIndex)
     return !hasUserMovedOn
   })
+}
+
+/**
+ * Returns the command that the Retry action sends, or `null`. That is the oldest unanswered command that needs
+ * a retry. Its entry may have survived, in which case a retry applies the command twice (§8).
+ */
+export function findCommandToRetry(
+  cluster: ClusterWithClients & { readonly clients: Clients },
+): KeyValueCommand | null {
+  const offered = listUnansweredCommands(cluster.clients).find((operation) => needsRetry(operation, cluster))
+  return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
+}
+
+/** Whether a command's entry is known to be lost, or the command was sent once and no reply is coming. */
+function needsRetry(operation: ClientOperation, cluster: ClusterWithClients): boolean {
+  const { lostIn, once, state, session } = operation
+  if (lostIn !== undefined) return true
+  // Offer no retry within a session: the user's retry gets a new serial number, so the session would not
+  // recognize it as a duplicate (Thesis §6.3).
+  if (!once || session !== null) return false
+  return state === 'given up' || isWriteStranded(operation, cluster)
 }
 
 /** Returns the index of the event in which the command was lost or the client gave up, or else `null`. */

@@ -191,6 +191,10 @@ export const areConnected = (cluster: ClusterSummary, a: ServerId, b: ServerId):
 export const canServerReachQuorum = (cluster: ClusterSummary, { id, members }: ServerLogSummary): boolean =>
   isQuorum(countVotersTowardQuorum(members, cluster.settings, (peer) => areConnected(cluster, id, peer)))
 
+/** Whether some running server can reach a quorum, so that an election may succeed. */
+export const canElectLeader = (cluster: ClusterSummary): boolean =>
+  cluster.servers.some((server) => canServerReachQuorum(cluster, server))
+
 /**
  * Lists the voters and leaders that can exchange messages with a quorum of the cluster's current membership. Unlike
  * `canServerReachQuorum`, this does not trust the outdated configuration of a server that has missed a change (§6).

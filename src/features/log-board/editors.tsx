@@ -9,11 +9,11 @@ import {
   type LogBoardServer,
   type LogBoardState,
 } from '#analysis/logs/board.ts'
+import { clamp } from '#core/base/clamp.ts'
 import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { clamp } from '#ui/cluster/scene/geometry.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { termColor } from '#ui/components/format.ts'
 import {

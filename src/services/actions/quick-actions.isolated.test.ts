@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { findCommandToRetry } from '#analysis/queries/clients.ts'
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { getSides, listPartitionSides } from '#analysis/queries/partition.ts'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -40,13 +41,7 @@ import {
 import { findRepairToReplay } from './replay.ts'
 import { sendCommand } from './send-command.ts'
 import { changeRunSettings } from './settings.ts'
-import {
-  findCommandToRetry,
-  findCutOffLeader,
-  findServerToRestart,
-  findWorkingLeader,
-  suggestCommand,
-} from './suggestions.ts'
+import { findCutOffLeader, findServerToRestart, findWorkingLeader, suggestCommand } from './suggestions.ts'
 
 stubAnimationFrames()
 

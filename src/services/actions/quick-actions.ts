@@ -4,8 +4,8 @@
 
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
-import { isWriteStranded, listUserOperations } from '#analysis/queries/clients.ts'
-import { canServerReachQuorum, currentLeader } from '#analysis/queries/cluster.ts'
+import { findCommandToRetry, isWriteStranded, listUserOperations } from '#analysis/queries/clients.ts'
+import { canElectLeader, currentLeader } from '#analysis/queries/cluster.ts'
 import { isInOutline } from '#analysis/story/outline.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -18,7 +18,7 @@ import { crashServers } from './cluster.ts'
 import { addIntervention } from './edit.ts'
 import { getPlaybackStatus, resumePlayback } from './playback.ts'
 import { sendCommand } from './send-command.ts'
-import { chooseMinority, findCommandToRetry, findWorkingLeader } from './suggestions.ts'
+import { chooseMinority, findWorkingLeader } from './suggestions.ts'
 
 /** A one-click action that may have to wait. */
 export type QuickAction = 'send' | 'sendToMajority' | 'retry' | 'crashLeader' | 'split' | 'heal'
@@ -222,10 +222,6 @@ function sendNewCommand(run: Run, frame: Frame): void {
 
 /** `null` leaves the choice to the client. */
 const chooseRecipient = ({ servers }: Frame): ServerId | null => currentLeader(servers)?.id ?? null
-
-/** Whether some running server can reach a quorum, so that an election may succeed. */
-export const canElectLeader = (frame: Frame): boolean =>
-  frame.servers.some((server) => canServerReachQuorum(frame, server))
 
 function isAwaitingLeader(frame: Frame): boolean {
   return currentLeader(frame.servers) === null && canElectLeader(frame)

@@ -1,9 +1,8 @@
 // What the one-click actions suggest in a given frame: which command to send and to whom, which servers to cut off,
-// which server to restart, and which command to retry.
+// and which server to restart.
 //
 // A command that is "sent once" is one that the client does not resend by itself.
 
-import { isWriteStranded, listUnansweredCommands } from '#analysis/queries/clients.ts'
 import {
   type ClusterSummary,
   canSendMessage,
@@ -13,10 +12,9 @@ import {
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
+import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 
@@ -112,9 +110,6 @@ export function chooseMinority({ servers }: Frame): readonly ServerId[] {
   return minority.sort((a, b) => a - b)
 }
 
-/** Whether no server has a command's entry, and it can no longer be committed. */
-const isLost = ({ lostIn }: ClientOperation): boolean => lostIn !== undefined
-
 /** Returns the crashed server that went down last, or `null` if none is down. */
 export function findServerToRestart(
   { servers, interventionCount }: Frame,
@@ -126,23 +121,4 @@ export function findServerToRestart(
     .slice(0, interventionCount)
     .flatMap(({ act }) => (act.kind === 'Crash' ? [act.server] : []))
   return crashed.findLast((id) => down.includes(id)) ?? down[0] ?? null
-}
-
-/**
- * Returns the command that the Retry action sends, or `null`. That is the oldest unanswered command that needs
- * a retry. Its entry may have survived, in which case a retry applies the command twice (§8).
- */
-export function findCommandToRetry(frame: Frame): KeyValueCommand | null {
-  const offered = listUnansweredCommands(frame.clients).find((operation) => needsRetry(operation, frame))
-  return offered !== undefined && isKeyValueCommand(offered.command) ? offered.command : null
-}
-
-/** Whether a command's entry is known to be lost, or the command was sent once and no reply is coming. */
-function needsRetry(operation: ClientOperation, frame: Frame): boolean {
-  if (isLost(operation)) return true
-  const { once, state, session } = operation
-  // Offer no retry within a session: the user's retry gets a new serial number, so the session would not
-  // recognize it as a duplicate (Thesis §6.3).
-  if (!once || session !== null) return false
-  return state === 'given up' || isWriteStranded(operation, frame)
 }

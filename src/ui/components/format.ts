@@ -41,3 +41,10 @@ export const formatEntryTerm = (term: number): string =>
 /** Returns the CSS color for a Raft term. Term 0 is gray. */
 export const termColor = (term: number): string =>
   term === 0 ? 'var(--edge)' : `var(--${termColorToken(term)})`
+
+/** Formats a key-value store on one line. */
+export const formatStore = (store: Iterable<readonly [string, string]>): string =>
+  [...store].map(([key, value]) => `${key} = ${value}`).join(', ') || t('empty')
+
+/** Stands for a variable without a value, such as a votedFor that is null. */
+export const NO_VALUE = '–'

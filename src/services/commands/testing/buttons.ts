@@ -1,6 +1,6 @@
+import { findCommandToRetry } from '#analysis/queries/clients.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { findCommandToRetry } from '../../actions/suggestions.ts'
 import { type BarButton, fillBarSlots } from '../bar-buttons.ts'
 
 /** Lists the buttons that act on the cluster with one click: those of the action bar, and Retry at the client. */

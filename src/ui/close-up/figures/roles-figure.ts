@@ -5,6 +5,7 @@
 //
 // Sizes are in pixels unless their name says ems.
 
+import { clamp } from '#core/base/clamp.ts'
 import { formatList, joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -13,7 +14,6 @@ import type { Point, Size } from '../../cluster/scene/geometry.ts'
 import {
   type Box,
   centerOf,
-  clamp,
   estimateLabelWidth,
   inflate,
   lerp,

@@ -5,6 +5,7 @@
 // Sizes are in pixels unless their name says ems.
 
 import { sum } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -13,7 +14,7 @@ import { fitText } from '../../cluster/logs/scene/shapes.ts'
 import type { EventTime } from '../../cluster/logs/scene/timing.ts'
 import { listTermStarts } from '../../cluster/playback/seek-bar-layout.ts'
 import type { Band, Size } from '../../cluster/scene/geometry.ts'
-import { type Box, centerOf, clamp, lerp, rightOf } from '../../cluster/scene/geometry.ts'
+import { type Box, centerOf, lerp, rightOf } from '../../cluster/scene/geometry.ts'
 import { ROLE_NAMES } from '../../cluster/selectors/roles.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'

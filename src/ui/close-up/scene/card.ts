@@ -2,6 +2,7 @@
 // name as a heading above its value. A field that the lesson highlights gets a *tie*, a curve to what it refers to,
 // such as from prevLogIndex to that entry in a log. Sizes are in pixels unless their name says ems.
 
+import { clamp } from '#core/base/clamp.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
@@ -16,7 +17,6 @@ import {
 import {
   type Box,
   centerOf,
-  clamp,
   estimateLabelWidth,
   inflate,
   rightOf,

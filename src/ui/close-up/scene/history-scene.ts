@@ -5,13 +5,14 @@
 //   C2: request  ·····█████████ reply
 //                ─────────────────> time
 
+import { clamp } from '#core/base/clamp.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog, formatCommandResult } from '#core/raft/model/format-command.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { pathShape, rectShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
-import { clamp, estimateLabelWidth, lerp, truncateLabel } from '../../cluster/scene/geometry.ts'
+import { estimateLabelWidth, lerp, truncateLabel } from '../../cluster/scene/geometry.ts'
 import type { CloseUpScene } from './scene.ts'
 import { type CloseUpOptions, combineScenes, fitFontSize, MARGIN_EM } from './scene.ts'
 

@@ -3,6 +3,7 @@
 // unless their name says ems.
 
 import { range } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import { logIndex } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -20,14 +21,7 @@ import {
   textShape,
 } from '../../cluster/logs/scene/shapes.ts'
 import type { Band } from '../../cluster/scene/geometry.ts'
-import {
-  type Box,
-  centerOf,
-  clamp,
-  estimateLabelWidth,
-  inflate,
-  rightOf,
-} from '../../cluster/scene/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, inflate, rightOf } from '../../cluster/scene/geometry.ts'
 import { formatServerName } from '../../components/format.ts'
 import type { CloseUpScene } from './scene.ts'
 import { type CloseUpOptions, isBlank, MARGIN_EM } from './scene.ts'

@@ -5,6 +5,7 @@
 // Sizes are in pixels unless their name says ems.
 
 import { formatMessageTitle } from '#content/narration/messages.ts'
+import { clamp } from '#core/base/clamp.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PeerMessage } from '#core/raft/model/messages.ts'
 import { CLOSE_UP_FIELDS, type CloseUpField, PAPER_MESSAGE_FIELDS } from '#core/scenario/close-up-fields.ts'
@@ -12,10 +13,8 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { listMessageFields } from '../../cluster/inspector/message-fields.ts'
 import { pathShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { Band, Box } from '../../cluster/scene/geometry.ts'
-import { clamp } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
-import { formatStore } from '../../cluster/selectors/storage.ts'
-import { formatServerName } from '../../components/format.ts'
+import { formatServerName, formatStore } from '../../components/format.ts'
 import {
   buildCard,
   type CardField,

@@ -1,11 +1,11 @@
 // What all close-ups share. All sizes are in CSS pixels unless their name says that they are in ems.
 
+import { clamp } from '#core/base/clamp.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Shape } from '../../cluster/logs/scene/shapes.ts'
 import type { Size } from '../../cluster/scene/geometry.ts'
-import { clamp } from '../../cluster/scene/geometry.ts'
 import type { SkipTest } from '../../cluster/selectors/skipped-commands.ts'
 
 /** A close-up, or a part of one. */

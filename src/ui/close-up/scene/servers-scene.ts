@@ -4,13 +4,13 @@
 //
 // Sizes are in pixels unless their name says ems.
 
+import { clamp } from '#core/base/clamp.ts'
 import { listPersistentVariables } from '#core/bugs/bugs.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { pathShape, rectShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
 import type { Band } from '../../cluster/scene/geometry.ts'
-import { clamp } from '../../cluster/scene/geometry.ts'
 import { getLastIndexOnDisk } from '../../cluster/selectors/storage.ts'
 import { buildIndexLabels, buildLog, buildNameDisc, indexBox, NAME_WIDTH_EM } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'

@@ -3,10 +3,11 @@
 // pixels unless their name says ems.
 
 import { sum } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { rectShape, type Shape, textShape } from '../../cluster/logs/scene/shapes.ts'
-import { centerOf, clamp } from '../../cluster/scene/geometry.ts'
+import { centerOf } from '../../cluster/scene/geometry.ts'
 import { formatServerName } from '../../components/format.ts'
 import { buildIndexLabels, buildLog, describeRow, type LogGrid, nameShape } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'

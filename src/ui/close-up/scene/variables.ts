@@ -9,6 +9,7 @@
 // Sizes are in pixels unless their name says ems.
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
+import { clamp } from '#core/base/clamp.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
@@ -23,11 +24,9 @@ import {
   textShape,
 } from '../../cluster/logs/scene/shapes.ts'
 import type { Band } from '../../cluster/scene/geometry.ts'
-import { type Box, centerOf, clamp, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, truncateLabel } from '../../cluster/scene/geometry.ts'
 import { formatCompactConfiguration } from '../../cluster/selectors/members.ts'
-import { formatStore } from '../../cluster/selectors/storage.ts'
-import { NO_VALUE } from '../../cluster/variables/table-model.ts'
-import { formatServerName } from '../../components/format.ts'
+import { formatServerName, formatStore, NO_VALUE } from '../../components/format.ts'
 import { INDEX_ZERO_WIDTH_EM, indexBox, type LogGrid, NAME_WIDTH_EM } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
 import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isHighlighted, MARGIN_EM } from './scene.ts'

@@ -1,6 +1,7 @@
 import { CornerDownLeft } from 'lucide-react'
 import type { FormEvent } from 'react'
 import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
+import { clamp } from '#core/base/clamp.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
@@ -8,9 +9,7 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { sendCommand } from '#services/actions/send-command.ts'
 import { suggestCommand } from '#services/actions/suggestions.ts'
 import { useRun, useRunState } from '../../hooks/run-context.ts'
-import { clamp } from '../scene/geometry.ts'
-import './clients.css'
-import '../panels/panels.css'
+import './command-box.css'
 
 /** Previously sent commands, oldest first. Shared by all command boxes. */
 const commandHistory: string[] = []
@@ -69,7 +68,7 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
     replaceText(commandHistory[commandHistory.length - historyOffset.current] ?? '')
   }
   return (
-    <form className="clients-command" onSubmit={send}>
+    <form className="command-box" onSubmit={send}>
       <input
         ref={input}
         className="field mono"
@@ -96,7 +95,7 @@ export function CommandBox({ server, name, submitLabel = t('Send'), onEscape }: 
       </button>
       <p
         id={helpId}
-        className={error === null ? 'clients-help' : 'panel-error'}
+        className={error === null ? 'command-box-help' : 'command-box-error'}
         role={error === null ? undefined : 'alert'}
       >
         {error ?? t('put x 3 · get x · delete x · cas x 3 5; ↑ recalls the last command')}

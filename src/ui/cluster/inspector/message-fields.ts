@@ -4,8 +4,8 @@ import { t } from '#core/i18n/translate.ts'
 import { describeMembershipRefusal, formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { ClientReply, Message } from '#core/raft/model/messages.ts'
 import type { Snapshot } from '#core/raft/model/state-machine.ts'
+import { formatStore } from '../../components/format.ts'
 import { formatCompactConfiguration } from '../selectors/members.ts'
-import { formatStore } from '../selectors/storage.ts'
 
 /** A message field formatted for display. `note` is a short explanation, shown after the value. */
 export interface MessageField {

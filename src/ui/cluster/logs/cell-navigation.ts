@@ -3,6 +3,7 @@
 // cell. The DOM focus stays on the grid, which points to that cell with `aria-activedescendant`.
 
 import { type KeyboardEvent, type MouseEvent, useState } from 'react'
+import { clamp } from '#core/base/clamp.ts'
 import { logIndex, serverId } from '#core/base/ids.ts'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -12,7 +13,6 @@ import { seekToLogEntryAppend } from '#services/actions/playback.ts'
 import { pickHighlight, selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { listFeatureModules } from '../../extensions/registry.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import { clamp } from '../scene/geometry.ts'
 import { type LogCellPosition, logCellElementId } from './cell-position.ts'
 import type { LogsScene } from './scene/logs-scene.ts'
 

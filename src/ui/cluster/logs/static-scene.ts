@@ -3,9 +3,10 @@
 // ems: multiples of a font size, which is the one from `chooseSizes` unless another is named.
 
 import { range } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { EntryLook } from '../scene/EntryGlyph.tsx'
-import { type Box, clamp, estimateLabelWidth, type Size, truncateLabel } from '../scene/geometry.ts'
+import { type Box, estimateLabelWidth, type Size, truncateLabel } from '../scene/geometry.ts'
 import { CROWN_WIDTH_EM, DISC_GAP_EM, DISC_TEXT_RATIO, NOTE_LINE_HEIGHT_EM } from './NameGlyph.tsx'
 import type { CellOutline } from './scene/rows.ts'
 import { type NameDisc, type NameShape, type TextShape, textShape } from './scene/shapes.ts'

@@ -3,8 +3,8 @@
 
 import type { RefObject } from 'react'
 import { useCallback, useLayoutEffect, useRef } from 'react'
+import { clamp } from '#core/base/clamp.ts'
 import { isPresenting } from '#services/ui-state/ui-store.ts'
-import { clamp } from '../scene/geometry.ts'
 import type { LogColumns } from './scene/columns.ts'
 
 /**

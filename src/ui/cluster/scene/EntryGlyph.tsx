@@ -1,7 +1,8 @@
 import { memo } from 'react'
+import { clamp } from '#core/base/clamp.ts'
 import { formatEntryTerm, termColor } from '../../components/format.ts'
 import type { Size } from './geometry.ts'
-import { centeredBaseline, clamp, estimateLabelWidth, truncateLabel } from './geometry.ts'
+import { centeredBaseline, estimateLabelWidth, truncateLabel } from './geometry.ts'
 import './scene.css'
 
 /**

@@ -2,6 +2,7 @@
 // are in CSS pixels, and y grows downward. Text widths are estimated, so that a picture can be laid out
 // without a DOM.
 
+import { clamp } from '#core/base/clamp.ts'
 import { estimateTextWidthEm } from '../../components/text-width.ts'
 
 /** A point in CSS pixels. */
@@ -34,9 +35,6 @@ export const lerpPoint = (a: Point, b: Point, fraction: number): Point => ({
   x: lerp(a.x, b.x, fraction),
   y: lerp(a.y, b.y, fraction),
 })
-
-/** Limits a value to a range. The lower limit wins if they conflict. */
-export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
 
 /** Returns the x coordinate of a box's right edge. */
 export const rightOf = ({ x, width }: Box): number => x + width

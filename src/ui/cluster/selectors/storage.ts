@@ -1,4 +1,3 @@
-import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /**
@@ -18,7 +17,3 @@ export const isCoveredBySnapshot = (
   { snapshot }: Pick<ServerViewModel, 'snapshot'>,
   index: number,
 ): boolean => index <= (snapshot?.lastIncludedIndex ?? 0)
-
-/** Formats a key-value store on one line. */
-export const formatStore = (store: Iterable<readonly [string, string]>): string =>
-  [...store].map(([key, value]) => `${key} = ${value}`).join(', ') || t('empty')

@@ -2,8 +2,8 @@
 // playhead in one of three ways: it scrolls smoothly, it scrolls a page at a time if the user prefers reduced motion,
 // or it zooms out to keep the whole run in view ("auto-fit", for present mode).
 
+import { clamp } from '#core/base/clamp.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
-import { clamp } from '../scene/geometry.ts'
 
 /** The timeline's scale when fully zoomed in, in simulated µs per CSS pixel. */
 const MIN_MICROS_PER_PIXEL = 10

@@ -1,4 +1,5 @@
-import { clamp, type Point } from '../scene/geometry.ts'
+import { clamp } from '#core/base/clamp.ts'
+import type { Point } from '../scene/geometry.ts'
 
 /** Callbacks for gestures on the timeline. Coordinates are in CSS pixels from its top left corner. */
 export interface TimelineGestureHandlers {

@@ -1,9 +1,9 @@
 // The playhead is the vertical line on the timeline at the current simulated time. It is drawn on the canvas, and an
 // invisible slider element on top of it serves the keyboard and screen readers.
 
+import { clamp } from '#core/base/clamp.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { updateSliderAriaTime } from '../playback/time-slider.ts'
-import { clamp } from '../scene/geometry.ts'
 import { timelineCamera } from './camera.ts'
 
 /** The distance beyond the timeline's edge at which the playhead is fully hidden. */

@@ -8,7 +8,7 @@ import { listPersistentVariables } from '#core/bugs/bugs.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LeaderVariableName, ServerVariableName } from '#core/simulation/history/variables.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { formatServerName } from '../../components/format.ts'
+import { formatServerName, NO_VALUE } from '../../components/format.ts'
 
 /** What the table needs of a frame. `changes` lists what the last event changed. */
 export type TableSource = Pick<Frame, 'servers' | 'changes' | 'settings'>
@@ -25,8 +25,6 @@ export interface StateCell {
   readonly isUnwritten?: boolean
 }
 
-/** Stands for a votedFor that is null. */
-export const NO_VALUE = '–'
 /** Stands for volatile state on a crashed server. */
 const LOST = t('lost')
 /** Stands for a value that a recorded trace does not show. */

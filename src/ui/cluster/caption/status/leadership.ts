@@ -1,4 +1,5 @@
 import {
+  canElectLeader,
   canServerReachQuorum,
   findRunningVoterShortage,
   listLeaders,
@@ -9,7 +10,6 @@ import {
 } from '#analysis/queries/cluster.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { canElectLeader } from '#services/actions/quick-actions.ts'
 import { describeLoss } from './election-causes.ts'
 import { describeLogs } from './log-differences.ts'
 import {

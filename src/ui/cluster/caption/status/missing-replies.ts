@@ -1,12 +1,11 @@
 import { groups, least } from 'd3-array'
 import { dequal } from 'dequal'
-import { isInFlight } from '#analysis/queries/clients.ts'
+import { findCommandToRetry, isInFlight } from '#analysis/queries/clients.ts'
 import { stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { findCommandToRetry } from '#services/actions/suggestions.ts'
 import { type Cluster, type Explanation, listCommands, listUnanswered, nameCommands } from './problem.ts'
 import { type CommandOutcome, getCommandOutcome } from './unsettled.ts'
 

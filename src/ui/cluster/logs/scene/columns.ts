@@ -9,11 +9,12 @@
 //
 // A lesson knows how long its logs will get, so the columns are sized for that *planned* length from the start.
 
+import { clamp } from '#core/base/clamp.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isLeaderAppend } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { clamp, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
+import { estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
 import { ERASED_LIFETIME_MS, findRemoval } from './losses.ts'
 import { isSlide, type LogsSceneOptions, omits } from './options.ts'
 import { EASE_MS, type SceneTiming } from './timing.ts'

@@ -10,10 +10,11 @@
 // Those three x coordinates are in `layout.columns`.
 
 import { range } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { boxesOverlap, clamp, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
+import { boxesOverlap, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import type { LogsLayout } from './layout.ts'
 import { hasNumbers, omits } from './options.ts'

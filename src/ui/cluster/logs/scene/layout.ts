@@ -10,9 +10,10 @@
 
 import { sum } from 'd3-array'
 import { listLeaders } from '#analysis/queries/cluster.ts'
+import { clamp } from '#core/base/clamp.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Band, Box } from '../../scene/geometry.ts'
-import { clamp, enclose, inflate, lerp } from '../../scene/geometry.ts'
+import { enclose, inflate, lerp } from '../../scene/geometry.ts'
 import {
   columnX,
   type LogColumns,

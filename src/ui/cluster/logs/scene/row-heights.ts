@@ -2,7 +2,8 @@
 // rows shrink as gutters open. All sizes are in CSS pixels.
 
 import { sum } from 'd3-array'
-import { type Band, clamp, lerp } from '../../scene/geometry.ts'
+import { clamp } from '#core/base/clamp.ts'
+import { type Band, lerp } from '../../scene/geometry.ts'
 import type { Gutter, Gutters } from './gutters.ts'
 
 /** Where one server's row is. `emphasis` is the opacity of the shading behind the row and its gutters. */

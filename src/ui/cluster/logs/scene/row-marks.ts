@@ -4,11 +4,12 @@
 
 import { sum } from 'd3-array'
 import { dequal } from 'dequal'
+import { clamp } from '#core/base/clamp.ts'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Frame, PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { centerOf, clamp, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
+import { centerOf, lerp, rightOf, truncateLabel } from '../../scene/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { findCommittedEntry } from './copy-counts.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'

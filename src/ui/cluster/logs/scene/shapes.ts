@@ -2,13 +2,14 @@
 // that build and place them. A shape is plain data, which `ShapeDrawing` renders as SVG. The lessons' other
 // diagrams use the same shapes. All sizes are in CSS pixels.
 
+import { clamp } from '#core/base/clamp.ts'
 import type { EntryPayload } from '#core/raft/model/commands.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import type { EntryLook } from '../../scene/EntryGlyph.tsx'
 import type { Point, Size } from '../../scene/geometry.ts'
-import { type Box, centerOf, clamp, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, rightOf } from '../../scene/geometry.ts'
 import { type LabelTone, measureLabel } from '../../scene/LabelGlyph.tsx'
 import type { Tally } from '../../scene/TallyGlyph.tsx'
 import { measureTally } from '../../scene/TallyGlyph.tsx'

@@ -1,11 +1,12 @@
 // Lays out the text on a snapshot's block in the logs picture: a title such as “snapshot of entries 1–8”, and
 // a small copy of the state that those entries produced (§7). Both shorten or disappear as the block shrinks.
 
+import { clamp } from '#core/base/clamp.ts'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import type { Size } from '../../scene/geometry.ts'
-import { type Box, centerOf, clamp, estimateLabelWidth } from '../../scene/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth } from '../../scene/geometry.ts'
 import type { TextShape } from './shapes.ts'
 import { boxAt, textShape } from './shapes.ts'
 import { listStoreAbbreviations } from './state-machines.ts'

@@ -3,6 +3,7 @@
 // that block instead. The copy moves into the lane. Only the transfer of the first of `layout.transfers`, the follower in
 // focus, is drawn there.
 
+import { clamp } from '#core/base/clamp.ts'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InstallSnapshot } from '#core/raft/model/messages.ts'
@@ -10,15 +11,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import {
-  type Box,
-  centerOf,
-  clamp,
-  estimateLabelWidth,
-  inflate,
-  lerpBox,
-  rightOf,
-} from '../../scene/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, inflate, lerpBox, rightOf } from '../../scene/geometry.ts'
 import { columnOpacity, columnX } from './columns.ts'
 import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
 import { PUSH_PHASE } from './losses.ts'

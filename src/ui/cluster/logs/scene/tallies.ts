@@ -6,12 +6,13 @@
 //
 // Each such line draws one `CopyCount`. `copy-counts.ts` decides which entries get one.
 
+import { clamp } from '#core/base/clamp.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { EntryPayload } from '#core/raft/model/commands.ts'
 import { formatServerName } from '../../../components/format.ts'
 import type { Point } from '../../scene/geometry.ts'
-import { centerOf, clamp, estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
+import { centerOf, estimateLabelWidth, truncateLabel } from '../../scene/geometry.ts'
 import { measureTally } from '../../scene/TallyGlyph.tsx'
 import { formatCompactConfiguration } from '../../selectors/members.ts'
 import { getLastIndexOnDisk } from '../../selectors/storage.ts'

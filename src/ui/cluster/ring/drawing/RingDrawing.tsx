@@ -1,10 +1,11 @@
 // The order of the SVG elements is their stacking order, bottom first.
 
 import { memo, type ReactNode } from 'react'
+import { clamp } from '#core/base/clamp.ts'
 import { t } from '#core/i18n/translate.ts'
 import { buttonProps, DECORATIVE } from '../../../components/button-props.ts'
 import type { Box } from '../../scene/geometry.ts'
-import { clamp, directionTo, moveBy } from '../../scene/geometry.ts'
+import { directionTo, moveBy } from '../../scene/geometry.ts'
 import { getOuterRadius } from '../layout/glyph-metrics.ts'
 import { formatPath } from '../layout/message-paths.ts'
 import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'

@@ -3,11 +3,11 @@
 // A node is a server or a client, given by its address.
 
 import { least, sum } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
   boxAround,
   boxesOverlap,
-  clamp,
   distanceBetween,
   formatPoint,
   lerp,

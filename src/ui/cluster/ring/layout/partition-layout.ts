@@ -10,12 +10,12 @@
 // The *whole* ring is the layout without the partition.
 
 import { cumsum, greatest, least, pairs, range, sum } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import {
   type Box,
   centerOf,
-  clamp,
   distanceBetween,
   enclose,
   type Point,

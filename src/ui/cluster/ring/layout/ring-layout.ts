@@ -5,13 +5,13 @@
 // Lengths are in CSS pixels, unless their name says ems (font sizes) or radii (of a server's disc).
 
 import { greatest } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { ClientPlace, Site } from '#core/simulation/model/topology.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
   type Box,
   boxAround,
-  clamp,
   distanceBetween,
   distanceToBox,
   formatPoint,

@@ -4,13 +4,13 @@
 //
 // Each server has a *home*: the box reserved for its status.
 
+import { clamp } from '#core/base/clamp.ts'
 import type { Point, Size } from '../../scene/geometry.ts'
 import {
   type Box,
   boxAround,
   boxesOverlap,
   centerOf,
-  clamp,
   distanceBetween,
   distanceToBox,
   inflate,

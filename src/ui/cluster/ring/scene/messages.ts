@@ -6,6 +6,7 @@
 // any labels is a small dot.
 
 import { least } from 'd3-array'
+import { clamp } from '#core/base/clamp.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
@@ -19,7 +20,6 @@ import {
   boxAround,
   boxesOverlap,
   centerOf,
-  clamp,
   distanceBetween,
   distanceToBox,
   inflate,

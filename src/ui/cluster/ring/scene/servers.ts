@@ -2,6 +2,7 @@
 // leads, has just stopped leading or is about to take over.
 
 import { findServerWithCurrentMembership } from '#analysis/queries/cluster.ts'
+import { clamp } from '#core/base/clamp.ts'
 import type { ServerId, Term } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -9,7 +10,7 @@ import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { centeredBaseline, clamp, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
+import { centeredBaseline, estimateLabelWidth, smoothstep } from '../../scene/geometry.ts'
 import { getMembershipStatus, type MembershipStatus } from '../../selectors/members.ts'
 import { serversInViolation } from '../../selectors/violations.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'

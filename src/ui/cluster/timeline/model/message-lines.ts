@@ -2,10 +2,10 @@
 // lane to the recipient's, or ends between them if the message is lost. Clients have no lane, so their messages are
 // short lines ("stubs") above a server's lane.
 
+import { clamp } from '#core/base/clamp.ts'
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
-import { clamp } from '../../scene/geometry.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from './layout.ts'
 import type { MessageIntervalIndex } from './message-index.ts'
 
