@@ -1,24 +1,24 @@
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { BUILD_CHECKS, compiledContentPlugin } from './src/tooling/bundle/bundle.mjs'
-import { TEST_TAGS } from './src/tooling/test-sizes/tags.ts'
-import { catalogPlugin } from './src/tooling/vite/catalog-plugin.ts'
-import { CHUNK_GROUPS, nameChunkFile } from './src/tooling/vite/chunks.ts'
-import { contentReloadPlugin } from './src/tooling/vite/content-reload-plugin.ts'
-import { hostedAddressPlugin } from './src/tooling/vite/hosted-address-plugin.ts'
-import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/tooling/vite/html-plugins.ts'
-import { createLicensePlugins, FONT_PACKAGES } from './src/tooling/vite/license-plugin.ts'
-import { markdownPlugin } from './src/tooling/vite/markdown-plugin.ts'
-import { placeholderPlugin } from './src/tooling/vite/placeholder-plugin.ts'
-import { portNoticePlugin } from './src/tooling/vite/port-notice-plugin.ts'
-import { preloadPlugin } from './src/tooling/vite/preload-plugin.ts'
+import { BUILD_CHECKS, compiledContentPlugin } from './src/dev/bundle/bundle.mjs'
+import { TEST_TAGS } from './src/dev/test-sizes/tags.ts'
+import { catalogPlugin } from './src/dev/vite/catalog-plugin.ts'
+import { CHUNK_GROUPS, nameChunkFile } from './src/dev/vite/chunks.ts'
+import { contentReloadPlugin } from './src/dev/vite/content-reload-plugin.ts'
+import { hostedAddressPlugin } from './src/dev/vite/hosted-address-plugin.ts'
+import { contentSecurityPolicyPlugin, linkPreviewPlugin } from './src/dev/vite/html-plugins.ts'
+import { createLicensePlugins, FONT_PACKAGES } from './src/dev/vite/license-plugin.ts'
+import { markdownPlugin } from './src/dev/vite/markdown-plugin.ts'
+import { placeholderPlugin } from './src/dev/vite/placeholder-plugin.ts'
+import { portNoticePlugin } from './src/dev/vite/port-notice-plugin.ts'
+import { preloadPlugin } from './src/dev/vite/preload-plugin.ts'
 import {
   browserSupportPlugin,
   embedScriptPlugin,
   serviceWorkerPlugin,
-} from './src/tooling/vite/script-plugins.ts'
-import { singleFileCopyPlugin } from './src/tooling/vite/single-file-copy-plugin.ts'
-import { splitCatalogPlugin, workerStringsPlugin } from './src/tooling/vite/split-catalog-plugin.ts'
+} from './src/dev/vite/script-plugins.ts'
+import { singleFileCopyPlugin } from './src/dev/vite/single-file-copy-plugin.ts'
+import { splitCatalogPlugin, workerStringsPlugin } from './src/dev/vite/split-catalog-plugin.ts'
 
 const ISOLATED_TESTS = ['src/**/*.isolated.test.ts', 'src/**/*.test.tsx']
 /** A project inherits `maxWorkers`, which would override `--maxWorkers`. With 0, it uses the value of the whole run. */
@@ -118,7 +118,7 @@ export default defineConfig({
           name: 'isolated',
           include: ISOLATED_TESTS,
           environment: 'jsdom',
-          setupFiles: 'src/tooling/testing/isolate-file.ts',
+          setupFiles: 'src/dev/testing/isolate-file.ts',
         },
       },
     ],

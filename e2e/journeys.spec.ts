@@ -3,7 +3,7 @@
 
 import { getLesson, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#dev/testing/source-text.ts'
 import {
   actionBar,
   click,

@@ -3,8 +3,8 @@ import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
 import { partitionNetwork } from '#core/simulation/model/script-builders.ts'
-import { compileCatalog } from '#tooling/i18n/catalog.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { compileCatalog } from '#dev/i18n/catalog.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { ScreenWalker, WALKS } from './languages/screens.ts'
 import {
   dialogByTitle,

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import {
   actionBar,
   currentEventRows,

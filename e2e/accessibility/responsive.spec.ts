@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { createDeposedLeaderRun } from '#ui/cluster/testing/deposed-leader.ts'
 import { REPORTED_LINKS } from '#ui/cluster/testing/reported-runs.ts'
 import {

@@ -1,4 +1,4 @@
-import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
+import { inOrder, sourceText } from '#dev/testing/source-text.ts'
 import {
   debuggerPanel,
   libraryScenarioWithoutSteps,

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import {
   click,
   clickLastStep,

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
-import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { anyOf, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import {
   clickLastStep,
   openApp,

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { inOrder, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import {
   chooseClusterOption,
   click,

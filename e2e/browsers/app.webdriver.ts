@@ -14,20 +14,20 @@ import { EXPECTED_CORPUS_STATE_HASHES } from '#core/check/testing/expected-hashe
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { describeProgramFault } from '#features/build-raft/model/stages/faults.ts'
-import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
-import { generateExampleTrace } from '#features/trace/worker/example-trace.ts'
-import { buildWebPage } from '#services/sharing/web-page.ts'
-import { compileCatalog } from '#tooling/i18n/catalog.ts'
-import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
+import { compileCatalog } from '#dev/i18n/catalog.ts'
+import { readPowerPoint } from '#dev/testing/read-powerpoint.ts'
 import {
   anyOf,
   messageToPattern,
   sourceMessage,
   sourcePattern,
   sourceText,
-} from '#tooling/testing/source-text.ts'
-import { bundleClassicScript } from '#tooling/vite/script-plugins.ts'
+} from '#dev/testing/source-text.ts'
+import { bundleClassicScript } from '#dev/vite/script-plugins.ts'
+import { describeProgramFault } from '#features/build-raft/model/stages/faults.ts'
+import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
+import { generateExampleTrace } from '#features/trace/worker/example-trace.ts'
+import { buildWebPage } from '#services/sharing/web-page.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { hasSettled } from '../support/settled.ts'
 import { launchWebDriver } from './driver.ts'

@@ -2,7 +2,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { cp, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Page } from '@playwright/test'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { debuggerToggle, press, serverButton, settled, waitForCluster } from '../support/app.ts'
 import { expectBuildRaftToRun } from '../support/build-raft-smoke.ts'
 import { chromiumLaunchOptions } from '../support/chromium.mjs'

@@ -2,9 +2,9 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { compileCatalog } from '#tooling/i18n/catalog.ts'
-import { listContentMessages } from '#tooling/i18n/content-messages.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { compileCatalog } from '#dev/i18n/catalog.ts'
+import { listContentMessages } from '#dev/i18n/content-messages.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import {
   libraryScenarioWithoutSteps,
   openApp,

@@ -7,9 +7,9 @@ import { isLiteralElement, type MessageFormatElement, parse } from '@formatjs/ic
 import type { Page, Route } from '@playwright/test'
 import type { CatalogFile } from '#content/locales/languages.ts'
 import { GLOSSARY } from '#content/narration/glossary.ts'
-import { compileCatalog } from '#tooling/i18n/catalog.ts'
-import { listContentMessages } from '#tooling/i18n/content-messages.ts'
-import { extractAllMessages } from '#tooling/i18n/extract.ts'
+import { compileCatalog } from '#dev/i18n/catalog.ts'
+import { listContentMessages } from '#dev/i18n/content-messages.ts'
+import { extractAllMessages } from '#dev/i18n/extract.ts'
 import { DIST_DIR, expect, test } from '../support/test.ts'
 import { ScreenWalker, WALKS } from './screens.ts'
 

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import {
   click,
   crashServers,

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
+import { anyOf, sourceText } from '#dev/testing/source-text.ts'
 import {
   crashServers,
   libraryScenarioWithoutSteps,

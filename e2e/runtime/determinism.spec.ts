@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import { EXPECTED_CORPUS_STATE_HASHES } from '#core/check/testing/expected-hashes.ts'
-import { bundleClassicScript } from '#tooling/vite/script-plugins.ts'
+import { bundleClassicScript } from '#dev/vite/script-plugins.ts'
 import { expect, test } from '../support/test.ts'
 
 test('history hashes from a browser worker match the values recorded in Node', async ({ page }) => {

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import {
   actionBar,
   click,

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { getStepFragment } from '#content/lessons/testing/lesson-text.ts'
-import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { readPowerPoint } from '#dev/testing/read-powerpoint.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { CLASSROOM_URL, enterHostedAddress } from '../support/addresses.ts'
 import {
   click,

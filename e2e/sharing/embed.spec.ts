@@ -6,7 +6,7 @@ import type { FrameLocator, Page } from '@playwright/test'
 import { getScenarioStepText, getStepText } from '#content/lessons/testing/lesson-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import {
   dialogByTitle,
   expectStable,

@@ -1,7 +1,7 @@
 // What is shared must open for someone with a fresh profile, at another origin, after the sender's server has stopped.
 import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { CLASSROOM_URL, enterHostedAddress } from '../support/addresses.ts'
 import {
   click,

@@ -3,8 +3,8 @@ import { readFile, stat } from 'node:fs/promises'
 import { basename, dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Frame, Locator, Page } from '@playwright/test'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { SINGLE_FILE_BYTES } from '#services/sharing/single-file.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { CLASSROOM_HOST } from '../support/addresses.ts'
 import {
   click,

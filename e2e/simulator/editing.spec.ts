@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import {
   actionBar,
   chooseClusterOption,

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { RAFT_FAQ } from '#content/lessons/faq.ts'
 import { getStepFragment } from '#content/lessons/testing/lesson-text.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import {
   dialogByTitle,
   openApp,

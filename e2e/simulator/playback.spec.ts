@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#dev/testing/source-text.ts'
 import { createDeposedLeaderRun } from '#ui/cluster/testing/deposed-leader.ts'
 import {
   click,

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#dev/testing/source-text.ts'
 import {
   actionBar,
   decodeStateHash,

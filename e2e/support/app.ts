@@ -5,7 +5,7 @@ import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
-import { anyOf, sourceText } from '#tooling/testing/source-text.ts'
+import { anyOf, sourceText } from '#dev/testing/source-text.ts'
 import { hasSettled } from './settled.ts'
 import { expect } from './test.ts'
 

@@ -1,7 +1,7 @@
 // The shortest ways through Build Raft, for the suites that cover every page.
 
 import type { Page } from '@playwright/test'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { serverButton } from './app.ts'
 import { expect } from './test.ts'
 

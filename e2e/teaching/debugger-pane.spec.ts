@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { getStepText } from '#content/lessons/testing/lesson-text.ts'
-import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
+import { inOrder, sourceText } from '#dev/testing/source-text.ts'
 import {
   findTextSmallerThan,
   logGrid,

@@ -4,7 +4,7 @@
 import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { findLesson } from '#content/built-in/find-lesson.ts'
-import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
+import { readPowerPoint } from '#dev/testing/read-powerpoint.ts'
 import { click, openApp, openShareOption, press, settled } from '../support/app.ts'
 import { chooseLessonOption } from '../support/lessons.ts'
 import { presentLesson } from '../support/presentation.ts'

@@ -7,7 +7,7 @@ import {
   listLessonSteps,
 } from '#content/lessons/testing/lesson-text.ts'
 import { millis } from '#core/base/ids.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { CLASSROOM_URL } from '../support/addresses.ts'
 import {
   click,

@@ -3,9 +3,9 @@ import type { Page } from '@playwright/test'
 import { findLesson } from '#content/built-in/find-lesson.ts'
 import { BLANK_STEP } from '#content/lessons/lesson.ts'
 import { getLesson, getStepText, listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { SAVED_WORK } from '#services/compatibility/testing/saved-work.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { enterHostedAddress } from '../support/addresses.ts'
 import {
   click,

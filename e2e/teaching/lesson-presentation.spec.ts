@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { listLessonSteps } from '#content/lessons/testing/lesson-text.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#dev/testing/source-text.ts'
 import {
   actionBar,
   click,

@@ -3,8 +3,8 @@ import type { Locator, Page } from '@playwright/test'
 import { getLesson } from '#content/lessons/testing/lesson-text.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { SAMPLE_LESSON } from '#features/lesson-editor/testing/sample-lesson.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
 import {
   choosePresentOption,

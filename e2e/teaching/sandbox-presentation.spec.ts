@@ -1,5 +1,5 @@
 import { millis, serverId } from '#core/base/ids.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import {
   actionBar,
   findTextSmallerThan,

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { findQuestionStep } from '#content/lessons/testing/lesson-text.ts'
-import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
+import { inOrder, sourceText } from '#dev/testing/source-text.ts'
 import {
   actionBar,
   click,

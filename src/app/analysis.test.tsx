@@ -7,13 +7,13 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
+import { anyOf, inOrder, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
 import type {
   ViolationSearchRequest,
   ViolationSearchWorkerMessage,
 } from '#features/counterexample/worker/search-messages.ts'
 import { startComparison } from '#services/ui-state/ui-store.ts'
-import { anyOf, inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { clickButton, expectText, pageTitle, region, runCommand } from './testing/controls.ts'
 import { playUntil, press, renderScenario } from './testing/render-app.tsx'
 import { libraryScenario } from './testing/simulator.ts'

@@ -20,7 +20,7 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import { setDiskLatency } from '#core/simulation/testing/intervention-builders.ts'
-import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { inOrder, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { button, clickButton, expectText, region, server } from './testing/controls.ts'
 import { click, playUntil, press, renderScenario } from './testing/render-app.tsx'
 import {

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { describeMissingStep, UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { click, press, renderApp } from './testing/render-app.tsx'
 
 const TRUNCATED_ERROR = sourceText('linkIncomplete')

@@ -19,12 +19,12 @@ import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { LOG_PUZZLES, puzzleProgressId } from '#content/practice/log-puzzles.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
+import { anyOf, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { type GradedQuestion, listGradedQuestions } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { puzzleUrlFragment } from '#services/routing/routes.ts'
-import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import {
   button,
   clickButton,

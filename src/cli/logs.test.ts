@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
 import { World } from '#core/simulation/world.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { runCli } from './testing/run-cli.ts'
 
 function logs(...args: string[]) {

@@ -9,7 +9,7 @@ import { term } from '#core/base/ids.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { decodeScenarioLink, encodeScenarioLink } from '#core/scenario/link.ts'
 import { describeOlderEngine, ENGINE_VERSION, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
+import { sourcePattern } from '#dev/testing/source-text.ts'
 import type { RunVerdict } from './run-verdict.ts'
 import { runCli } from './testing/run-cli.ts'
 

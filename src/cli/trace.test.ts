@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { runCli } from './testing/run-cli.ts'
 
 const START = [1, 2, 3].map(

@@ -1,5 +1,5 @@
 // The types of the `#compiled/…` modules, which hold the Markdown content as data, in English. They are implemented
-// in src/tooling/content and evaluated when the app is built, so the page does not need a parser to show them.
+// in src/dev/content and evaluated when the app is built, so the page does not need a parser to show them.
 
 /** From `#compiled/course`: the lessons, in order. */
 export const lessons: readonly import('./lessons/lesson.ts').Lesson[]

@@ -38,7 +38,7 @@ import {
   expireElectionTimer,
 } from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { analyzeClusterProgress, analyzeEntryCommit } from './ask.ts'
 import { forecastElections } from './elections.ts'
 import { type ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'

@@ -17,7 +17,7 @@ import {
 } from '#core/simulation/model/script-builders.ts'
 import { ELECT_S1, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { World } from '#core/simulation/world.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { COMMIT_BEFORE_LONGER_LOG_WINS, TWO_COMMANDS_IN_ONE_ENTRY } from '../causes/testing/cases.ts'
 import { getEntryCommitOutcome } from '../queries/world.ts'
 import { analyzeClusterProgress, analyzeEntryCommit, simulateElection } from './ask.ts'

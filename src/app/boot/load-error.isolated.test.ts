@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { showAppLoadError } from './load-error.ts'
 
 test('a saved page that cannot start because it was cut short says so', () => {

@@ -1,7 +1,7 @@
 // Keeps some built-in steps as SVG files, so that a change to a picture can be seen in a review.
 
 import { expect, test } from 'vitest'
-import { renderSvgFile } from '#tooling/testing/svg-file.ts'
+import { renderSvgFile } from '#dev/testing/svg-file.ts'
 import { drawStep } from './testing/draw-step.tsx'
 
 test.for([

@@ -1,7 +1,7 @@
 import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 
-const RUN = fileURLToPath(new URL('../../tooling/bundle/run.mjs', import.meta.url))
+const RUN = fileURLToPath(new URL('../../dev/bundle/run.mjs', import.meta.url))
 const BUNDLES = new URL('../../../node_modules/.cache/whitewater/cli/', import.meta.url)
 const bundled = new Set<string>()
 

@@ -7,7 +7,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { SafetyChecker } from '#core/check/safety-checker.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
-import { anyOf, inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { anyOf, inOrder, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { formatEventSentenceAsText } from '../narration/sentence.ts'
 import { captionCausalEvents } from './captions.ts'
 

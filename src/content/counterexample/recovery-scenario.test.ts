@@ -8,7 +8,7 @@ import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { crashServer, expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { restartWithDataLoss } from '#core/simulation/testing/intervention-builders.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { buildRecoveryScenario } from './recovery-scenario.ts'
 
 function build(changes: Partial<Settings>, script: readonly ScriptItem[] = [], options?: RecoveryOptions) {

@@ -1,7 +1,7 @@
 import { assert, expect, test } from 'vitest'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { upgradeScenario } from '#core/scenario/upgrade.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { assertionsSyntax } from '../lessons/markdown/conditions.ts'
 import { formatLesson } from '../lessons/markdown/format-lesson.ts'
 import { findLessonProblems } from '../lessons/markdown/testing/lesson-problems.ts'

@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { LIBRARY_LESSONS } from '../built-in/library-lessons.ts'
 import { READY_LECTURES } from '../lectures/ready-lectures.ts'
 import { formatLesson } from '../lessons/markdown/format-lesson.ts'

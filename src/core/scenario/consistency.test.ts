@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { millis, serverId } from '../base/ids.ts'
 import { initialDiskState } from '../simulation/model/script-builders.ts'
 import type { Scenario } from './scenario.ts'

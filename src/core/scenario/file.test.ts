@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { BASIC_CLUSTER_SETTINGS } from '../simulation/model/settings.ts'
 import { parseScenarioFile, serializeScenario } from './file.ts'
 import { DEFAULT_SCENARIO, ENGINE_VERSION, type Scenario } from './scenario.ts'

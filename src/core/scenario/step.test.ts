@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { logIndex, millis, serverId } from '../base/ids.ts'
 import { parseScenarioFile, serializeScenario } from './file.ts'
 import { decodeScenarioLink, encodeScenarioLink } from './link.ts'

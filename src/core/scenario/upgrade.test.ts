@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { scenarioFromJson } from './file.ts'
 import { decodeScenarioLink } from './link.ts'
 import { describeOlderEngine, FRESH_SCENARIO } from './scenario.ts'

@@ -1,8 +1,8 @@
 // @module-tag slow
 import { fireEvent, render, screen } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { loadCatalogForChunk } from '#services/ui-state/language.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { CourseSearch } from './CourseSearch.tsx'
 
 vi.spyOn(await import('#services/ui-state/language.ts'), 'loadCatalogForChunk')

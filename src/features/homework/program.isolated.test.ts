@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import type { ProgramVerdict } from '../build-raft/model/stages/check-program.ts'
 import { checkProgramInWorker } from '../build-raft/state/program-workers.ts'
 import { listEarlierPrograms, loadProgram, saveProgram } from '../build-raft/state/saved-programs.ts'

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react'
 import { assert, expect, test } from 'vitest'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
 import { gradeFile } from './data/grading.ts'

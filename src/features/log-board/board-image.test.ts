@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { boxesOverlap } from '#ui/cluster/scene/geometry.ts'
 import { type BoardImage, layOutBoardImage } from './board-image.ts'
 import { analyzeLogBoard } from './model/analyze.ts'

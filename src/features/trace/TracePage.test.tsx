@@ -3,7 +3,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, expect, test } from 'vitest'
 import { clickButton, clickLink, expectText, region, server } from '#app/testing/controls.ts'
 import { click, renderApp, settled } from '#app/testing/render-app.tsx'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { startTraceCheck, unloadTraceFile } from './state/trace-check.ts'
 
 afterEach(() => act(unloadTraceFile))

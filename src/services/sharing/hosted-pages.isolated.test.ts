@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import type { Lesson } from '#content/lessons/lesson.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { encodeLesson } from '../lessons/lesson-links.ts'
 import { loadLesson, resolveLessonStep } from '../lessons/load-lesson.ts'
 import { addLesson, updateLesson } from '../lessons/saved-lessons.ts'

@@ -10,13 +10,13 @@ import {
   FRESH_SCENARIO,
 } from '#core/scenario/scenario.ts'
 import { MAX_LINK_NOTE_LENGTH } from '#core/scenario/scenario-codec.ts'
+import { sourcePattern } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { sourcePattern } from '#tooling/testing/source-text.ts'
 import { resumePlayback, seekToStart, seekToTime } from '../actions/playback.ts'
 import { listEpisodes } from '../actions/replay.ts'
 import { parseScenarioLink } from '../routing/routes.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { PLACEHOLDER_HTML } from '../ui-state/placeholder.ts'
 import { buildWebPage, DOCUMENT_ELEMENT_ID, parseWebPageDocument, readWebPageFile } from './web-page.ts'
 

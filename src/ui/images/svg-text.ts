@@ -101,7 +101,7 @@ type GlyphOutline = readonly (number | string)[]
 /** The outlines by font face, such as `Inter 500`, and then by character. */
 const FACES: Readonly<Record<string, Readonly<Record<string, GlyphOutline>>>> = OUTLINES as never
 
-/** The weights that have outlines (see src/tooling/fonts/outline-fonts.mjs). Other weights use the nearer one. */
+/** The weights that have outlines (see src/dev/fonts/outline-fonts.mjs). Other weights use the nearer one. */
 const FACE_WEIGHTS = {
   Inter: { regular: 500, bold: 650 },
   'JetBrains Mono': { regular: 500, bold: 700 },

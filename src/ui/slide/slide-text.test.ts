@@ -6,7 +6,7 @@ import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { serverId } from '#core/base/ids.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { getSlideText, type SlideState } from './slide-text.ts'
 
 const SCENARIO = '```scenario\nservers: 3\nscript:\n  - 5 ms: time-out S3\n```'

@@ -9,7 +9,7 @@ import {
   RecordingTestSimulation,
   scriptItemAt,
 } from '#core/simulation/testing/observed-run.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import {
   type ClusterQuestionAnswerText,
   explainHowEntryCanCommit,

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { ProgramSession } from './program-session.ts'
 import { openProgramFile, replaceCode } from './replace-code.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { InvalidExperimentError, resolveExperiment } from './definition.ts'
 import {
   decodeExperimentLink,

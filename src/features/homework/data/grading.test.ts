@@ -5,7 +5,7 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { serializeScenario } from '#core/scenario/file.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import {
   type AssignmentDefinition,
   decodeAssignmentLink,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
-import { sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
+import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { SAMPLE_LESSON } from '../testing/sample-lesson.ts'
 import { listProblems } from './problems.ts'
 

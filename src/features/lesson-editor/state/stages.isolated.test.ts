@@ -10,8 +10,8 @@ import {
   crashServer,
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { Stepper } from '#ui/cluster/testing/stepper.ts'
 import { getShownStep, updateStep } from '../model/edits.ts'
 import { getCaptionPosition, getPlayheadPosition } from './moments.ts'

@@ -2,6 +2,7 @@ import { act, cleanup, render, renderHook, screen, waitFor } from '@testing-libr
 import { afterEach, expect, test, vi } from 'vitest'
 import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import {
@@ -11,7 +12,6 @@ import {
   updateLesson,
 } from '#services/lessons/saved-lessons.ts'
 import { recordSavedPage, setPageAddress } from '#services/sharing/hosted-pages.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '#ui/hooks/run-context.ts'
 import { useElectionForecasts } from '#ui/hooks/use-election-forecasts.ts'
 import { SpeakerNotes } from './SpeakerNotes.tsx'

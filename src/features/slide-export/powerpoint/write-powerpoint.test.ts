@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readPowerPoint } from '#tooling/testing/read-powerpoint.ts'
+import { readPowerPoint } from '#dev/testing/read-powerpoint.ts'
 import type { PowerPointSlide, Shape, TextRun } from './shapes.ts'
 import { MAX_URL_LENGTH } from './usable-url.ts'
 import { writePowerPoint } from './write-powerpoint.ts'

@@ -16,7 +16,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { byTestSize } from '#core/base/testing/test-size.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { listTraceFindings } from './testing/trace-builders.ts'
 
 const SNIPPETS_DIR = fileURLToPath(new URL('testing/snippets/', import.meta.url))

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { generateExampleTrace } from './example-trace.ts'
 import type { TraceCheckResult } from './protocol.ts'
 import { buildTraceCheckResult, checkTraceAsync, parseTraceFiles } from './trace-file.ts'

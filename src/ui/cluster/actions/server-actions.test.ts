@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import type { ServerAction } from '../../extensions/registry.ts'
 import { listServerActions } from './server-actions.ts'
 

@@ -15,9 +15,9 @@ import {
 } from '#core/simulation/model/script-builders.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { changeSettingsIntervention } from '#core/simulation/testing/intervention-builders.ts'
+import { inOrder, sourceText } from '#dev/testing/source-text.ts'
 import { PROGRAM, TRACE } from '#engine/client/run/capabilities.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { inOrder, sourceText } from '#tooling/testing/source-text.ts'
 import { buildCaptionText } from './caption-text.ts'
 import { findCaptionSubject } from './subject/caption-subject.ts'
 

@@ -4,7 +4,7 @@ import { activateDisplayFormat } from '#core/base/display-format.ts'
 import { type Micros, serverId, term, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { buildEventListSlice, type EventListFilter, findServerLeadershipTermAtEvent } from './rows.ts'
 
 const crashed = (server: number): Fact => ({

@@ -24,8 +24,8 @@ import {
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
+import { listMessagesInFile, listPrintedMessages } from '#dev/testing/id-catalog.ts'
 import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
-import { listMessagesInFile, listPrintedMessages } from '#tooling/testing/id-catalog.ts'
 import { describeRequiredMajority } from '../selectors/members.ts'
 import { describeLeadership } from './ClusterStatusChips.tsx'
 import {
@@ -60,7 +60,7 @@ const ANSWER_FILES = await vi.hoisted(async () => {
   const files = ['futures/answers.ts', 'futures/election-forecasts.ts', 'quorum.ts'].map(
     (name) => `content/narration/${name}`,
   )
-  const { activateIdCatalog } = await import('#tooling/testing/id-catalog.ts')
+  const { activateIdCatalog } = await import('#dev/testing/id-catalog.ts')
   activateIdCatalog([...files, 'ui/cluster/selectors/members.ts'])
   return files
 })

@@ -14,6 +14,7 @@ import {
   expireElectionTimer,
   restartServer,
 } from '#core/simulation/model/script-builders.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -28,7 +29,6 @@ import {
 } from '#services/lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { applyRingToolToServer, type PictureTarget, selectTarget } from '#services/selection/selection.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { GoalBar } from './GoalBar.tsx'
 import { GoalTask } from './GoalTask.tsx'

@@ -6,6 +6,7 @@ import { findLesson } from '#content/built-in/find-lesson.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -24,7 +25,6 @@ import {
 import { submitAnswer } from '#services/lesson-player/questions.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'
 import { resolveLessonStep } from '#services/lessons/load-lesson.ts'
-import { sourceText } from '#tooling/testing/source-text.ts'
 import { RunContext } from '../../hooks/run-context.ts'
 import { useLessonState } from '../../hooks/use-lesson-state.ts'
 import { DecisionFeedback } from './DecisionFeedback.tsx'

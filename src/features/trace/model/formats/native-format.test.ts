@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { computeCausalOrder } from '../order/causal-order.ts'
 import { pairSendsWithReceives } from '../order/message-pairing.ts'
 import { type ParsedTrace, TraceParser } from '../parsing/parser.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { TraceParser } from '../parsing/parser.ts'
 import { listTraceFindings } from '../testing/trace-builders.ts'
 

@@ -1,6 +1,6 @@
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
-import { sourceText } from '#tooling/testing/source-text.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import {
   acceptLine,
   appendEntries,

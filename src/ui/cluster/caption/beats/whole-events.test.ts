@@ -16,8 +16,8 @@ import {
   shortRun,
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
+import { inOrder, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { inOrder, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { buildCaptionText, chooseCaption } from '../caption-text.ts'
 import { findCaptionSubject } from '../subject/caption-subject.ts'
 import { RARE_CAPTION_SCENARIOS } from '../testing/rare-caption-scenarios.ts'

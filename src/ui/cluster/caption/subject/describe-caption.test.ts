@@ -13,10 +13,10 @@ import {
   ELECT_S1_SCRIPT,
   scriptItemAt,
 } from '#core/simulation/testing/observed-run.ts'
+import { anyOf, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame, RunRecordsDelta } from '#engine/protocol/protocol.ts'
 import { buildFrame } from '#engine/worker/frame.ts'
-import { anyOf, sourcePattern, sourceText } from '#tooling/testing/source-text.ts'
 import { buildCaptionText } from '../caption-text.ts'
 import { findCaptionFact } from './caption-subject.ts'
 

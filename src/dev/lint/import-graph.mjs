@@ -20,7 +20,7 @@ import { parseSync, Visitor } from 'rolldown/utils'
  */
 
 /** The top-level folders of `src`, earliest layer first. */
-const LAYERS = 'core analysis content engine services ui features app cli tooling'.split(' ')
+const LAYERS = 'core analysis content engine services ui features app cli dev'.split(' ')
 const DETERMINISTIC_LAYERS = ['core', 'analysis', 'content']
 const TEST_CODE = /\.test\.|\/testing\//
 const WORKER_CODE = /worker(\/|\.ts$)/
@@ -46,7 +46,7 @@ const imports = importsWithTests.filter(({ from }) => !TEST_CODE.test(from))
 for (const edge of importsWithTests) checkLayers(edge)
 for (const edge of imports) {
   checkFeatures(edge)
-  if (TEST_CODE.test(edge.to) && !edge.from.startsWith('tooling/')) report('Import of test code', [edge])
+  if (TEST_CODE.test(edge.to) && !edge.from.startsWith('dev/')) report('Import of test code', [edge])
 }
 checkWorkers()
 checkCycles()
@@ -83,8 +83,8 @@ function isAllowedLayer({ from, to }) {
   const isDeterministic = DETERMINISTIC_LAYERS.includes(target)
   // Any test may use the built-in scenarios and the narration.
   if (TEST_CODE.test(from) && isDeterministic) return true
-  // A test file may also use the test helpers of the late layers `tooling` and `app`.
-  if (/\.test\./.test(from) && /^(tooling|app)\/testing\//.test(to)) return true
+  // A test file may also use the test helpers of the late layers `dev` and `app`.
+  if (/\.test\./.test(from) && /^(dev|app)\/testing\//.test(to)) return true
   // Headless code needs no browser. The features' models and the CLI are limited to it.
   const isHeadless = isDeterministic || FEATURE_MODEL.test(to)
   if (FEATURE_MODEL.test(from)) return isHeadless

@@ -1,6 +1,6 @@
 // Lets Node run the project's TypeScript, and compiles its Markdown content at build time.
 //
-// The modules `tooling/content/*.compiled.ts` read lessons and other content from Markdown files. The app imports them
+// The modules `dev/content/*.compiled.ts` read lessons and other content from Markdown files. The app imports them
 // as `#compiled/…`. A page cannot read those files, so `compiledContentPlugin` runs each such module during the build,
 // and replaces its code with the data that it exports.
 
@@ -75,7 +75,7 @@ function contentFolderPlugin() {
   return {
     name: 'whitewater-content-folder',
     transform: {
-      filter: { id: /tooling[\\/]content[\\/]files\.ts$/ },
+      filter: { id: /[\\/]dev[\\/]content[\\/]files\.ts$/ },
       handler: (code, id) => ({
         code: code.replace('import.meta.url', JSON.stringify(pathToFileURL(id))),
         map: null,
@@ -135,7 +135,7 @@ export function compiledContentPlugin(root) {
         // This is a `.compiled` module. Run it, and write out its exports.
         const { loaders = {}, ...exports } = await importFreshModule(
           root,
-          `tooling/content/${basename(id, '.ts')}`,
+          `dev/content/${basename(id, '.ts')}`,
         )
         Object.assign(loadersByKey, loaders)
         // `Object(…)` is only for the type checker, to which a module's exports are `unknown`.

@@ -6,7 +6,7 @@ const RUN = fileURLToPath(new URL('../bundle/run.mjs', import.meta.url))
 
 // No other check runs the benchmark, so an import that cannot be bundled would go unnoticed.
 test('the benchmark starts, and explains its usage', { tags: 'slow' }, () => {
-  const { stderr } = spawnSync(process.execPath, [RUN, 'tooling/bench/bench', 'nothing'], {
+  const { stderr } = spawnSync(process.execPath, [RUN, 'dev/bench/bench', 'nothing'], {
     encoding: 'utf8',
   })
   expect(stderr).toContain('Usage: npm run bench')

@@ -15,7 +15,7 @@ type Files = Record<string, string>
 function runOn(files: Files, ...args: string[]) {
   const cwd = mkdtempSync(join(tmpdir(), 'lint-'))
   onTestFinished(() => rmSync(cwd, { recursive: true }))
-  for (const path of ['biome.json', 'src/tooling/test-sizes/vitest-rules.grit'])
+  for (const path of ['biome.json', 'src/dev/test-sizes/vitest-rules.grit'])
     cpSync(resolve(`../../../${path}`), join(cwd, path))
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(join(cwd, 'src', dirname(path)), { recursive: true })
@@ -70,7 +70,7 @@ describe('the import graph check', () => {
     ['type', typeImport],
     ['dynamic', (path: string) => `await import('${path}')`],
   ])('rejects exactly the %s imports that break the order of layers', (_, importOf) => {
-    const layers = 'core analysis content engine services ui features app cli tooling'.split(' ')
+    const layers = 'core analysis content engine services ui features app cli dev'.split(' ')
     const files: Files = {}
     const rejected: string[] = []
     for (const from of layers)

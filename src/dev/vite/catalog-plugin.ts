@@ -15,7 +15,7 @@ export const catalogPlugin = (): Plugin => ({
     if (!id.endsWith('.po')) return null
     const root = process.cwd()
     if (this.meta.watchMode) for (const path of listMarkdownPaths(root)) this.addWatchFile(path)
-    const { listContentMessages } = await importFreshModule(root, 'tooling/i18n/content-messages')
+    const { listContentMessages } = await importFreshModule(root, 'dev/i18n/content-messages')
     const locale = basename(id, '.po')
     const content = (listContentMessages as (locale: string) => ContentMessage[])(locale)
     const contentTranslations = content.flatMap(({ key, translation }) =>

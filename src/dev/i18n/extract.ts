@@ -23,7 +23,7 @@ const MESSAGE_FUNCTIONS = new Set([
   'claim',
   'remark',
 ])
-const NOT_SHIPPED = /\.(test|d)\.|\/testing\/|^tooling\//
+const NOT_SHIPPED = /\.(test|d)\.|\/testing\/|^dev\//
 /** The comment that gives a message an ID. It stands just before the message, inside the call. */
 const ID_COMMENT = /\/\* id: ([\w-]+) \*\//
 

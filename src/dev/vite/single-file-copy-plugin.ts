@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import type { Plugin } from 'vite'
 
 const VITE = fileURLToPath(new URL('bin/vite.js', import.meta.resolve('vite/package.json')))
-const CONFIG = 'src/tooling/vite/single-file.config.ts'
+const CONFIG = 'src/dev/vite/single-file.config.ts'
 
 /**
  * Adds the single-file build to the site as `whitewater.html`, which *Save as a web page* downloads. A child process
