@@ -62,7 +62,7 @@ export default defineConfig({
     rolldownOptions: { checks: BUILD_CHECKS, output: { codeSplitting: false } },
   },
   // The development server does not scan workers, and reloads the page when it meets a new dependency.
-  optimizeDeps: { entries: ['*.html', 'src/features/build-raft/worker/main.ts'] },
+  optimizeDeps: { entries: ['*.html', 'src/tools/build-raft/worker/main.ts'] },
   // With `npm start -- --host`, the room may know this computer by any name. Only the built app is served.
   preview: { allowedHosts: true },
   build: {

@@ -2,11 +2,11 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
-import { DEFAULT_EXPERIMENT, figure16Variation } from '#features/experiments/model/built-in.ts'
-import { type ExperimentDefinition, resolveExperiment } from '#features/experiments/model/definition.ts'
-import { summarizeSeries } from '#features/experiments/model/experiment.ts'
-import { encodeExperimentLink, parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
-import { measureSeries } from '#features/experiments/model/testing/measure.ts'
+import { DEFAULT_EXPERIMENT, figure16Variation } from '#tools/experiments/model/built-in.ts'
+import { type ExperimentDefinition, resolveExperiment } from '#tools/experiments/model/definition.ts'
+import { summarizeSeries } from '#tools/experiments/model/experiment.ts'
+import { encodeExperimentLink, parseExperimentFile } from '#tools/experiments/model/experiment-file.ts'
+import { measureSeries } from '#tools/experiments/model/testing/measure.ts'
 import {
   clickLastStep,
   findTextSmallerThan,

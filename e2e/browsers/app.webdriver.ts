@@ -24,10 +24,10 @@ import {
   sourceText,
 } from '#dev/testing/source-text.ts'
 import { bundleClassicScript } from '#dev/vite/script-plugins.ts'
-import { describeProgramFault } from '#features/build-raft/model/stages/faults.ts'
 import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
-import { generateExampleTrace } from '#features/trace/worker/example-trace.ts'
 import { buildWebPage } from '#services/sharing/web-page.ts'
+import { describeProgramFault } from '#tools/build-raft/model/stages/faults.ts'
+import { generateExampleTrace } from '#tools/trace/worker/example-trace.ts'
 import { startStaticServer } from '../support/serve.mjs'
 import { hasSettled } from '../support/settled.ts'
 import { launchWebDriver } from './driver.ts'

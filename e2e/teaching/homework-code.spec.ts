@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
-import { SOLUTION_PROGRAM } from '#features/build-raft/model/stages/programs.ts'
+import { SOLUTION_PROGRAM } from '#tools/build-raft/model/stages/programs.ts'
 import { openApp, press } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { expect, test } from '../support/test.ts'

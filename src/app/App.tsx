@@ -55,14 +55,14 @@ const PracticePage = lazyPage(() =>
 )
 const TeachPage = lazyPage(() => import('#features/teach/TeachPage.tsx').then((module) => module.TeachPage))
 const LogBoardPage = lazyPage(() =>
-  import('#features/log-board/LogBoardPage.tsx').then((module) => module.LogBoardPage),
+  import('#tools/log-board/LogBoardPage.tsx').then((module) => module.LogBoardPage),
 )
 const ExperimentsPage = lazyPage(() =>
-  import('#features/experiments/ExperimentsPage.tsx').then((module) => module.ExperimentsPage),
+  import('#tools/experiments/ExperimentsPage.tsx').then((module) => module.ExperimentsPage),
 )
-const TracePage = lazyPage(() => import('#features/trace/TracePage.tsx').then((module) => module.TracePage))
+const TracePage = lazyPage(() => import('#tools/trace/TracePage.tsx').then((module) => module.TracePage))
 const BuildRaftRoute = lazyPage(() =>
-  import('#features/build-raft/BuildRaftRoute.tsx').then((module) => module.BuildRaftRoute),
+  import('#tools/build-raft/BuildRaftRoute.tsx').then((module) => module.BuildRaftRoute),
 )
 const LessonEditorRoute = lazyPage(() =>
   import('#features/lesson-editor/LessonEditorRoute.tsx').then((module) => module.LessonEditorRoute),

@@ -1,7 +1,6 @@
 import { clusterQuestionsFeatureModule } from '#features/ask/feature.ts'
 import { counterexampleFeatureModule } from '#features/counterexample/feature.ts'
 import { editStateFeatureModule } from '#features/edit-state/feature.ts'
-import { experimentsFeatureModule } from '#features/experiments/feature.ts'
 import { exportFeatureModule } from '#features/export/feature.ts'
 import { forcedConfigurationFeatureModule } from '#features/forced-configuration/feature.ts'
 import { helpFeatureModule } from '#features/help/feature.ts'
@@ -14,6 +13,7 @@ import { settingsFeatureModule } from '#features/settings/feature.ts'
 import { shareFeatureModule } from '#features/share/feature.ts'
 import { slideExportFeatureModule } from '#features/slide-export/feature.ts'
 import { whatIfFeatureModule } from '#features/what-if/feature.ts'
+import { experimentsFeatureModule } from '#tools/experiments/feature.ts'
 import type { FeatureModule } from '#ui/extensions/registry.ts'
 
 /**

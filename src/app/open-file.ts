@@ -5,8 +5,6 @@ import { MAX_LESSON_FILE_BYTES } from '#content/lessons/image-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '#core/scenario/file.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#features/trace/state/is-trace-file.ts'
-import { checkTraceFiles } from '#features/trace/state/trace-check.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { isRetiredLectureFile, RETIRED_LECTURE_MESSAGE } from '#services/compatibility/retired-lectures.ts'
 import { saveImages, takeImages } from '#services/lessons/images.ts'
@@ -16,6 +14,8 @@ import { clearHistoryEntryScenarioId, currentRoute, navigate } from '#services/r
 import { parseRoute, SIMULATOR_URL_FRAGMENT, TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { readWebPageFile } from '#services/sharing/web-page.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
+import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#tools/trace/state/is-trace-file.ts'
+import { checkTraceFiles } from '#tools/trace/state/trace-check.ts'
 
 /**
  * Opens a scenario, lesson, experiment or trace file, or a saved web page. Resolves to whether that worked.
@@ -118,7 +118,7 @@ const loadLessonOpener = async () =>
   (await import('#services/lessons/open-lesson.ts').catch(notifyChunkLoadError)) ?? undefined
 
 async function openExperiment(text: string): Promise<boolean> {
-  const experiments = await import('#features/experiments/state/persistence.ts').catch(notifyChunkLoadError)
+  const experiments = await import('#tools/experiments/state/persistence.ts').catch(notifyChunkLoadError)
   return experiments?.openExperimentFile(text) ?? false
 }
 

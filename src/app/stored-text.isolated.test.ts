@@ -3,8 +3,8 @@ import { importInChinese } from '#content/locales/testing/chinese.ts'
 
 async function loadPage() {
   return {
-    ...(await import('#features/experiments/model/experiment-file.ts')),
-    ...(await import('#features/experiments/model/built-in.ts')),
+    ...(await import('#tools/experiments/model/experiment-file.ts')),
+    ...(await import('#tools/experiments/model/built-in.ts')),
     ...(await import('#content/library/library.ts')),
     ...(await import('#core/scenario/file.ts')),
     ...(await import('#core/scenario/link.ts')),

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
-import { SOLUTION_PROGRAM } from '#features/build-raft/model/stages/programs.ts'
+import { SOLUTION_PROGRAM } from '#tools/build-raft/model/stages/programs.ts'
 import { runCli } from './testing/run-cli.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'whitewater-'))

@@ -8,9 +8,9 @@ import {
   checkStages,
   type ProgramVerdict,
   type Watchdog,
-} from '#features/build-raft/model/stages/check-program.ts'
-import { describePassedRuns } from '#features/build-raft/model/stages/passed-runs.ts'
-import { BUILD_RAFT_STAGES } from '#features/build-raft/model/stages/stages.ts'
+} from '#tools/build-raft/model/stages/check-program.ts'
+import { describePassedRuns } from '#tools/build-raft/model/stages/passed-runs.ts'
+import { BUILD_RAFT_STAGES } from '#tools/build-raft/model/stages/stages.ts'
 import { messageOf, parseArguments, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: build-raft FILE... [--json]

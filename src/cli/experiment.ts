@@ -7,25 +7,25 @@ import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { describeOlderEngine, type Scenario } from '#core/scenario/scenario.ts'
-import { BUILT_IN_EXPERIMENTS, findBuiltInExperiment } from '#features/experiments/model/built-in.ts'
+import { BUILT_IN_EXPERIMENTS, findBuiltInExperiment } from '#tools/experiments/model/built-in.ts'
 import {
   type ExperimentDefinition,
   InvalidExperimentError,
   resolveExperiment,
-} from '#features/experiments/model/definition.ts'
+} from '#tools/experiments/model/definition.ts'
 import {
   type Experiment,
   findRunAtQuantile,
   type SeriesSummary,
   summarizeSeries,
-} from '#features/experiments/model/experiment.ts'
-import { parseExperimentFile } from '#features/experiments/model/experiment-file.ts'
-import { loadExperimentSource } from '#features/experiments/model/experiment-source.ts'
-import { explainRun } from '#features/experiments/model/explain-run.ts'
-import { findPaperResult, isFigure16Setup } from '#features/experiments/model/figure-16.ts'
-import { getWorstQuantile, METRIC_TEXT } from '#features/experiments/model/metric-text.ts'
-import { METRICS, type Measurement } from '#features/experiments/model/metrics.ts'
-import { TrialMeasurer } from '#features/experiments/model/trial-measurer.ts'
+} from '#tools/experiments/model/experiment.ts'
+import { parseExperimentFile } from '#tools/experiments/model/experiment-file.ts'
+import { loadExperimentSource } from '#tools/experiments/model/experiment-source.ts'
+import { explainRun } from '#tools/experiments/model/explain-run.ts'
+import { findPaperResult, isFigure16Setup } from '#tools/experiments/model/figure-16.ts'
+import { getWorstQuantile, METRIC_TEXT } from '#tools/experiments/model/metric-text.ts'
+import { METRICS, type Measurement } from '#tools/experiments/model/metrics.ts'
+import { TrialMeasurer } from '#tools/experiments/model/trial-measurer.ts'
 import { parseArguments, printError, printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: experiment NAME|FILE|LINK [--json]

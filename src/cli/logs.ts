@@ -7,29 +7,29 @@ import { getLogBoardNumbering, getServerLabel, type LogBoardState } from '#analy
 import { serverId } from '#core/base/ids.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
-import { analyzeLogBoard, type LogBoardAnalysis } from '#features/log-board/model/analyze.ts'
-import { findServersWithEntry, listLogEntryOverwritePlans } from '#features/log-board/model/entry-loss.ts'
-import type { LargerCluster } from '#features/log-board/model/larger-cluster.ts'
+import { analyzeLogBoard, type LogBoardAnalysis } from '#tools/log-board/model/analyze.ts'
+import { findServersWithEntry, listLogEntryOverwritePlans } from '#tools/log-board/model/entry-loss.ts'
+import type { LargerCluster } from '#tools/log-board/model/larger-cluster.ts'
 import {
   findServerByName,
   formatClusterLogs,
   parseClusterLogs,
-} from '#features/log-board/model/notation/board-text.ts'
-import { decodeClusterLogsFromUrl } from '#features/log-board/model/notation/board-url.ts'
+} from '#tools/log-board/model/notation/board-text.ts'
+import { decodeClusterLogsFromUrl } from '#tools/log-board/model/notation/board-url.ts'
 import {
   askWhetherEntryIsSafe,
   describeEarlierEntries,
   describeElectionResultFromLogs,
   describeWhetherEntryIsSafe,
   formatVerdict,
-} from '#features/log-board/model/text/answers.ts'
-import { describeWhetherLogsCanOccur } from '#features/log-board/model/text/reachability.ts'
+} from '#tools/log-board/model/text/answers.ts'
+import { describeWhetherLogsCanOccur } from '#tools/log-board/model/text/reachability.ts'
 import {
   buildScenarioProducingLogs,
   buildScenarioStartingFromLogs,
   describeSimulatorDifferences,
-} from '#features/log-board/model/text/scenarios.ts'
-import { holdsForAnyClusterSize } from '#features/log-board/model/unreachable.ts'
+} from '#tools/log-board/model/text/scenarios.ts'
+import { holdsForAnyClusterSize } from '#tools/log-board/model/unreachable.ts'
 import { printOutput, runCliCommand, UsageError } from './command.ts'
 
 const USAGE = `Usage: logs LOG…|LINK [--down SERVERS] [--json]

@@ -4,22 +4,22 @@
 
 import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { escapeControlChars } from '#core/base/visible.ts'
-import { parseTraceMapping, type TraceMapping } from '#features/trace/model/normalize/conventions.ts'
-import { locateTraceLine, type ParsedTrace, TraceParser } from '#features/trace/model/parsing/parser.ts'
-import { readTraceFiles } from '#features/trace/model/parsing/read-files.ts'
+import { parseTraceMapping, type TraceMapping } from '#tools/trace/model/normalize/conventions.ts'
+import { locateTraceLine, type ParsedTrace, TraceParser } from '#tools/trace/model/parsing/parser.ts'
+import { readTraceFiles } from '#tools/trace/model/parsing/read-files.ts'
 import {
   buildTraceReport,
   type ReportedTraceProblem,
   type TraceProblemSummary,
   type TraceReport,
-} from '#features/trace/model/text/report.ts'
-import type { ReportedProgress } from '#features/trace/model/text/run-progress.ts'
+} from '#tools/trace/model/text/report.ts'
+import type { ReportedProgress } from '#tools/trace/model/text/run-progress.ts'
 import {
   describeTraceConventions,
   formatTraceLines,
   getTraceOutcome,
   TRACE_OUTCOME_TEXT,
-} from '#features/trace/model/text/summary.ts'
+} from '#tools/trace/model/text/summary.ts'
 import {
   formatCount,
   messageOf,

@@ -10,7 +10,7 @@ import type { Micros } from '#core/base/ids.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { SimulationWorkerSession } from '#engine/worker/session.ts'
-import { measureRun } from '#features/experiments/model/testing/measure.ts'
+import { measureRun } from '#tools/experiments/model/testing/measure.ts'
 
 test.for<{ id: string; scenario: Scenario }>([
   ...SCENARIO_LIBRARY,

@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test'
 import { World } from '#core/simulation/world.ts'
-import { type ExperimentDefinition, resolveExperiment } from '#features/experiments/model/definition.ts'
-import { buildRunScenario } from '#features/experiments/model/experiment.ts'
-import { encodeExperimentLink } from '#features/experiments/model/experiment-file.ts'
-import { METRICS } from '#features/experiments/model/metrics.ts'
+import { type ExperimentDefinition, resolveExperiment } from '#tools/experiments/model/definition.ts'
+import { buildRunScenario } from '#tools/experiments/model/experiment.ts'
+import { encodeExperimentLink } from '#tools/experiments/model/experiment-file.ts'
+import { METRICS } from '#tools/experiments/model/metrics.ts'
 
 /** Runs an experiment on this thread, and returns the number of events and the seconds that it took. */
 export function runExperimentHeadless(definition: ExperimentDefinition): {

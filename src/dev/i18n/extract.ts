@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { type ESTree, parseSync, Visitor } from 'rolldown/utils'
 import { messageKey } from '#core/i18n/translate.ts'
-import { MARKDOWN_MESSAGE_CONTEXT } from '#features/trace/markdown-section.ts'
+import { MARKDOWN_MESSAGE_CONTEXT } from '#tools/trace/markdown-section.ts'
 import { listMarkdownMessages } from './markdown.ts'
 
 /**

@@ -1,5 +1,5 @@
 import { lexer, type MarkedToken } from 'marked'
-import type { MarkdownBlock, MarkdownSection } from '#features/trace/markdown-section.ts'
+import type { MarkdownBlock, MarkdownSection } from '#tools/trace/markdown-section.ts'
 
 /** A section that contains this comment is neither shipped nor translated. */
 const OMIT_COMMENT = '<!-- This section is not shown in the app. -->'

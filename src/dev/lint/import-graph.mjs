@@ -1,6 +1,6 @@
 // Checks the import rules of CONTRIBUTING.md in `src` of the working directory, as part of `npm run lint`:
 // - Each top-level folder is a layer, which may import only from itself and earlier layers.
-// - Features do not import each other, apart from a few listed entry files.
+// - A tool or feature imports another only through a few listed entry files.
 // - Shipped code does not import test code.
 // - A worker imports nothing dynamically but its `main.ts`.
 // - There are no cycles between files or between folders.
@@ -20,19 +20,19 @@ import { parseSync, Visitor } from 'rolldown/utils'
  */
 
 /** The top-level folders of `src`, earliest layer first. */
-const LAYERS = 'core analysis content engine services ui features app cli dev'.split(' ')
+const LAYERS = 'core analysis content engine services ui tools features app cli dev'.split(' ')
 const DETERMINISTIC_LAYERS = ['core', 'analysis', 'content']
 const TEST_CODE = /\.test\.|\/testing\//
 const WORKER_CODE = /worker(\/|\.ts$)/
-const FEATURE = /^features\/[^/]+/
-const FEATURE_MODEL = /^features\/[^/]+\/model\//
+const TOOL_OR_FEATURE = /^(tools|features)\/[^/]+/
+const MODEL = /^(tools|features)\/[^/]+\/model\//
 /**
- * The only imports between features: the entry files that each may use.
+ * The only imports between tools and features: the entry files that each may use.
  * @type {Readonly<Record<string, string[]>>}
  */
-const FEATURE_DEPENDENCIES = {
-  'features/build-raft': ['features/trace/model/index.ts'],
-  'features/homework': ['features/build-raft/index.ts', 'features/build-raft/views/index.ts'],
+const ALLOWED_ENTRY_FILES = {
+  'tools/build-raft': ['tools/trace/model/index.ts'],
+  'features/homework': ['tools/build-raft/index.ts', 'tools/build-raft/views/index.ts'],
   'features/teach': ['features/homework/index.ts'],
 }
 
@@ -45,20 +45,21 @@ const imports = importsWithTests.filter(({ from }) => !TEST_CODE.test(from))
 
 for (const edge of importsWithTests) checkLayers(edge)
 for (const edge of imports) {
-  checkFeatures(edge)
+  checkEntryFiles(edge)
   if (TEST_CODE.test(edge.to) && !edge.from.startsWith('dev/')) report('Import of test code', [edge])
 }
 checkWorkers()
 checkCycles()
 
 /**
- * Reports an import from another feature, unless `FEATURE_DEPENDENCIES` allows it.
+ * Reports an import from another tool or feature, unless `ALLOWED_ENTRY_FILES` allows it.
  * @param {Import} edge
  */
-function checkFeatures(edge) {
-  const [source, target] = [edge.from, edge.to].map((path) => FEATURE.exec(path)?.[0])
+function checkEntryFiles(edge) {
+  const [source, target] = [edge.from, edge.to].map((path) => TOOL_OR_FEATURE.exec(path)?.[0])
   if (source === undefined || target === undefined || source === target) return
-  if (!FEATURE_DEPENDENCIES[source]?.includes(edge.to)) report('Import between features', [edge])
+  if (!ALLOWED_ENTRY_FILES[source]?.includes(edge.to))
+    report('Import that is not a listed entry file', [edge])
 }
 
 /**
@@ -85,9 +86,9 @@ function isAllowedLayer({ from, to }) {
   if (TEST_CODE.test(from) && isDeterministic) return true
   // A test file may also use the test helpers of the late layers `dev` and `app`.
   if (/\.test\./.test(from) && /^(dev|app)\/testing\//.test(to)) return true
-  // Headless code needs no browser. The features' models and the CLI are limited to it.
-  const isHeadless = isDeterministic || FEATURE_MODEL.test(to)
-  if (FEATURE_MODEL.test(from)) return isHeadless
+  // Headless code needs no browser. The models and the CLI are limited to it.
+  const isHeadless = isDeterministic || MODEL.test(to)
+  if (MODEL.test(from)) return isHeadless
   if (source === 'cli') return isHeadless || target === 'cli'
   return LAYERS.indexOf(target) <= LAYERS.indexOf(source)
 }

@@ -43,7 +43,7 @@ describe('Biome', () => {
       'core/destructured.ts': 'export const { random } = Math',
       'core/global.ts': 'globalThis.Math.random()',
       'analysis/clock.ts': 'Date.now()',
-      'features/a/model/clock.ts': 'Date.now()',
+      'tools/a/model/clock.ts': 'Date.now()',
       'content/inexact.ts': 'Math.log(2)',
     }
     const allowed = { 'core/exact.ts': 'Math.floor(1.5)', 'ui/clock.ts': 'Math.sin(Date.now())' }
@@ -70,7 +70,7 @@ describe('the import graph check', () => {
     ['type', typeImport],
     ['dynamic', (path: string) => `await import('${path}')`],
   ])('rejects exactly the %s imports that break the order of layers', (_, importOf) => {
-    const layers = 'core analysis content engine services ui features app cli dev'.split(' ')
+    const layers = 'core analysis content engine services ui tools features app cli dev'.split(' ')
     const files: Files = {}
     const rejected: string[] = []
     for (const from of layers)
@@ -87,12 +87,13 @@ describe('the import graph check', () => {
     ['Import from a later layer', { 'core/x.test.ts': "import '#engine/y.ts'" }],
     ['Relative import instead of #core/…', { 'ui/x.ts': "import '../core/y.ts'" }],
     ['Subpath import within a layer', { 'ui/x.ts': "import '#ui/y.ts'" }],
-    ['Import between features', { 'features/a/deep/x.tsx': typeImport('../../b/y.ts') }],
-    ['Import between features', { 'features/homework/x.ts': "import '../build-raft/state/y.ts'" }],
-    ['Import between features', { 'features/a/x.ts': "import '../build-raft/index.ts'" }],
-    ['Import from a later layer', { 'features/a/model/x.ts': "import '#engine/y.ts'" }],
-    ['Import from a later layer', { 'features/a/model/x.ts': "import '../y.ts'" }],
-    ['Import from a later layer', { 'ui/x.ts': "import '#features/a/model/y.ts'" }],
+    ['not a listed entry file', { 'features/a/deep/x.tsx': typeImport('../../b/y.ts') }],
+    ['not a listed entry file', { 'features/homework/x.ts': "import '#tools/build-raft/state/y.ts'" }],
+    ['not a listed entry file', { 'features/a/x.ts': "import '#tools/build-raft/index.ts'" }],
+    ['not a listed entry file', { 'tools/a/x.ts': "import '../b/y.ts'" }],
+    ['Import from a later layer', { 'tools/a/model/x.ts': "import '#engine/y.ts'" }],
+    ['Import from a later layer', { 'tools/a/model/x.ts': "import '../y.ts'" }],
+    ['Import from a later layer', { 'ui/x.ts': "import '#tools/a/model/y.ts'" }],
     ['Import of test code', { 'core/x.ts': "import './testing/y.ts'" }],
     ['Cycle (ui/x.ts, ui/y.ts)', { 'ui/x.ts': "import './y.ts'", 'ui/y.ts': typeImport('./x.ts') }],
     ['Cycle (ui/a, ui/*)', { 'ui/a/x.ts': "import '../y.css'", 'ui/z.ts': "import('./a/w.ts')" }],
@@ -116,8 +117,8 @@ describe('the import graph check', () => {
     const files = {
       'features/a/x.ts': "import './deep/y.ts'; import('#ui/z.ts')",
       'features/a/x.test.ts': "import './testing/y.ts'",
-      'features/homework/x.ts': "import '../build-raft/index.ts'",
-      'cli/x.ts': "import '#features/a/model/y.ts'",
+      'features/homework/x.ts': "import '#tools/build-raft/index.ts'",
+      'cli/x.ts': "import '#tools/a/model/y.ts'",
       'core/x.test.ts': "import '#content/y.ts'",
     }
     expect(check(files)).toMatchObject({ status: 0, stderr: '' })

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
-import type { ProgramVerdict } from '../build-raft/model/stages/check-program.ts'
-import { checkProgramInWorker } from '../build-raft/state/program-workers.ts'
-import { listEarlierPrograms, loadProgram, saveProgram } from '../build-raft/state/saved-programs.ts'
+import type { ProgramVerdict } from '#tools/build-raft/model/stages/check-program.ts'
+import { checkProgramInWorker } from '#tools/build-raft/state/program-workers.ts'
+import { listEarlierPrograms, loadProgram, saveProgram } from '#tools/build-raft/state/saved-programs.ts'
 import { decodeAssignmentLink, encodeAssignmentLink, resolveAssignment } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
 import { type GradedFile, gradeFile, readResultFile } from './data/grading.ts'
@@ -12,7 +12,7 @@ import { describeIrregularities, describeProgramCheck, formatGradesAsCsv } from 
 import { serializeResultFile } from './data/result-file.ts'
 import { getProgramId, importSubmission, loadSubmission, saveCheckedProgram } from './state/storage.ts'
 
-vi.spyOn(await import('../build-raft/state/program-workers.ts'), 'checkProgramInWorker')
+vi.spyOn(await import('#tools/build-raft/state/program-workers.ts'), 'checkProgramInWorker')
 
 const choices = { title: 'Lab', lessons: [], practice: [], challenges: [] }
 const assignment = resolveAssignment({ ...choices, lastStage: 5 })

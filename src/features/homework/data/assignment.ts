@@ -26,7 +26,7 @@ import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { CHALLENGE_REPLACEMENTS } from '#services/compatibility/removed-challenges.ts'
 import { listLessonPoints } from '#services/lessons/grading.ts'
 import { peekLessonTitle } from '#services/lessons/saved-lessons.ts'
-import { BUILD_RAFT_STAGES } from '../../build-raft/index.ts'
+import { BUILD_RAFT_STAGES } from '#tools/build-raft/index.ts'
 import { type AssignedLesson, assignBuiltInLesson, assignOwnLesson } from './assigned-lesson.ts'
 
 /** The maximum length of an assignment's title or a student's name, in UTF-16 code units. */

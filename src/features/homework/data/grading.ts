@@ -3,7 +3,7 @@ import { solvesChallenge } from '#content/challenges/replay.ts'
 import { PRACTICE_KIND_LABELS } from '#content/practice/kind-labels.ts'
 import { t } from '#core/i18n/translate.ts'
 import { gradeLesson, isCorrectAnswer } from '#services/lessons/grading.ts'
-import { BUILD_RAFT_STAGES, type ProgramVerdict } from '../../build-raft/index.ts'
+import { BUILD_RAFT_STAGES, type ProgramVerdict } from '#tools/build-raft/index.ts'
 import { type Assignment, PROGRAM_ITEM_ID } from './assignment.ts'
 import { createProgramChecker, getPassedStage } from './program.ts'
 import {

@@ -1,5 +1,5 @@
 import { isJsonObject } from '#core/base/json.ts'
-import { checkProgramInWorker, type ProgramVerdict } from '../../build-raft/index.ts'
+import { checkProgramInWorker, type ProgramVerdict } from '#tools/build-raft/index.ts'
 import { type Assignment, stageCodec } from './assignment.ts'
 
 /** The code that a student hands in for Build Raft. */

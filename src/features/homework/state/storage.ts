@@ -13,7 +13,7 @@ import {
   type ProgramVerdict,
   replaceProgram,
   saveProgramStage,
-} from '../../build-raft/index.ts'
+} from '#tools/build-raft/index.ts'
 import {
   type Assignment,
   type AssignmentDefinition,

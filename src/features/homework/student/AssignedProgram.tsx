@@ -2,15 +2,15 @@ import { ArrowLeft } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { Button } from '#ui/components/Button.tsx'
-import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import {
   type BuildRaftOptions,
   BuildRaftPage,
   STARTER_PROGRAM,
   useProgramSession,
   useProgramState,
-} from '../../build-raft/views/index.ts'
+} from '#tools/build-raft/views/index.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import type { SubmittedProgram } from '../data/program.ts'
 import '#ui/workspace/header.css'
 
