@@ -2,8 +2,8 @@ import type { Page } from '@playwright/test'
 import { millis, serverId } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
-import { createDeposedLeaderRun } from '#ui/cluster/testing/deposed-leader.ts'
-import { REPORTED_LINKS } from '#ui/cluster/testing/reported-runs.ts'
+import { createDeposedLeaderRun } from '#narrator/testing/deposed-leader.ts'
+import { REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
 import {
   actionBar,
   chooseAction,

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { sourcePattern } from '#dev/testing/source-text.ts'
-import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
 import {
   clickPlay,
   dialogByTitle,

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourcePattern } from '#dev/testing/source-text.ts'
-import { createDeposedLeaderRun } from '#ui/cluster/testing/deposed-leader.ts'
+import { createDeposedLeaderRun } from '#narrator/testing/deposed-leader.ts'
 import {
   click,
   expectPaused,

@@ -5,7 +5,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import { SAMPLE_LESSON } from '#features/lesson-editor/testing/sample-lesson.ts'
-import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
 import {
   choosePresentOption,
   click,

@@ -15,6 +15,8 @@ import { World } from '#core/simulation/world.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { decodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { gradeFile } from '#features/homework/data/grading.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
 import { imageStore, takeImages } from '#services/lessons/images.ts'
 import { expandPageFragment, setPageDocument } from '#services/routing/page-document.ts'
 import { parseRoute, type Route, type RouteOfKind } from '#services/routing/routes.ts'
@@ -26,8 +28,6 @@ import { parseExperimentFile } from '#tools/experiments/model/experiment-file.ts
 import { loadExperimentSource } from '#tools/experiments/model/experiment-source.ts'
 import { decodeClusterLogsFromUrl } from '#tools/log-board/model/notation/board-url.ts'
 import { checkTrace, TraceParser } from '#tools/trace/model/index.ts'
-import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
-import { Stepper } from '#ui/cluster/testing/stepper.ts'
 
 stubAnimationFrames()
 

@@ -11,12 +11,12 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { isRepairStage } from '#core/scenario/stages.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { put } from '#core/simulation/testing/short-scripts.ts'
+import { type SeenRest, Stepper } from '#narrator/testing/stepper.ts'
 import { LogsDrawing } from '#ui/cluster/logs/LogsDrawing.tsx'
 import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
 import { RingDrawing } from '#ui/cluster/ring/drawing/RingDrawing.tsx'
 import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
 import { BUILT_IN_LESSONS, listRestingPictures } from '#ui/cluster/testing/resting-pictures.ts'
-import { type SeenRest, Stepper } from '#ui/cluster/testing/stepper.ts'
 
 function digestPictures({ moment, subject }: Pick<SeenRest, 'moment' | 'subject'>): string {
   const options = { width: 800, height: 500, subject, isAtRest: true }

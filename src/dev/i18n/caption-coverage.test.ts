@@ -7,7 +7,7 @@ import { extractAllMessages } from './extract.ts'
 // `caption-state.test.ts` does both for the captions about the state of the cluster, which have no fact to sample.
 test('every caption sentence in the source has a sample (if not, add one to a *-fact-samples.ts)', () => {
   const sentences = extractAllMessages()
-    .filter(({ file }) => !file.includes('caption/status/'))
+    .filter(({ file }) => !file.includes('narrator/status/'))
     .filter(({ callee, file }) => callee === 'claim' || callee === 'remark' || file.endsWith('facts/bugs.ts'))
   expect(new Set(sentences.map(({ message }) => message))).toEqual(
     new Set(SAMPLE_CLAIMS.map(({ message }) => message)),

@@ -20,8 +20,14 @@ import { parseSync, Visitor } from 'rolldown/utils'
  */
 
 /** The top-level folders of `src`, earliest layer first. */
-const LAYERS = 'core analysis content engine services ui tools features app cli dev'.split(' ')
+const LAYERS = 'core analysis content engine narrator services ui tools features app cli dev'.split(' ')
 const DETERMINISTIC_LAYERS = ['core', 'analysis', 'content']
+/**
+ * The latest layer that a layer's tests may import, if that is not their own. Tests of playback act as a user does, and
+ * those of the narrator also compare a caption with its picture.
+ * @type {Readonly<Record<string, string>>}
+ */
+const LAST_LAYER_OF_TESTS = { engine: 'services', narrator: 'ui' }
 const TEST_CODE = /\.test\.|\/testing\//
 const WORKER_CODE = /worker(\/|\.ts$)/
 const TOOL_OR_FEATURE = /^(tools|features)\/[^/]+/
@@ -90,7 +96,8 @@ function isAllowedLayer({ from, to }) {
   const isHeadless = isDeterministic || MODEL.test(to)
   if (MODEL.test(from)) return isHeadless
   if (source === 'cli') return isHeadless || target === 'cli'
-  return LAYERS.indexOf(target) <= LAYERS.indexOf(source)
+  const last = TEST_CODE.test(from) ? (LAST_LAYER_OF_TESTS[source] ?? source) : source
+  return LAYERS.indexOf(target) <= LAYERS.indexOf(last)
 }
 
 /**

@@ -70,7 +70,7 @@ describe('the import graph check', () => {
     ['type', typeImport],
     ['dynamic', (path: string) => `await import('${path}')`],
   ])('rejects exactly the %s imports that break the order of layers', (_, importOf) => {
-    const layers = 'core analysis content engine services ui tools features app cli dev'.split(' ')
+    const layers = 'core analysis content engine narrator services ui tools features app cli dev'.split(' ')
     const files: Files = {}
     const rejected: string[] = []
     for (const from of layers)

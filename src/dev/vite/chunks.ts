@@ -12,7 +12,7 @@ const LINK_MODULES = {
   // Both modules below import this one. Without a chunk of its own, it would join that of the captions, and a lesson
   // would have to wait for them.
   'one-way-links': 'content/narration/one-way-links.ts',
-  'caption-text': 'ui/cluster/caption/caption-text.ts',
+  'caption-text': 'narrator/caption-text.ts',
   lesson: 'features/course/LessonRoute.tsx',
 }
 

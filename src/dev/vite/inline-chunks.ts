@@ -9,7 +9,7 @@ import { listChunksOf, listStartupChunks, withStaticImports } from './chunks.ts'
 const DOCUMENT_MODULES = [
   'app/saved-page.ts',
   'app/scenario-loader.ts',
-  'ui/cluster/caption/caption-text.ts',
+  'narrator/caption-text.ts',
   'features/course/LessonRoute.tsx',
   'services/lessons/lesson-links.ts',
   'content/lectures/ready-lectures.ts',

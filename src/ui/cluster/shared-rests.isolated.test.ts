@@ -11,6 +11,8 @@ import { afterEventsAt, beforeEventsAt, toRunPosition } from '#core/simulation/h
 import { buildPutCommand, clientRequest, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
 import { renameScenario } from '#services/actions/edit.ts'
 import { seekToViewingTime } from '#services/actions/playback.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
@@ -19,8 +21,6 @@ import { getQrCodeTargetForRun } from '#services/sharing/qr-target.ts'
 import { encodeRunLink } from '#services/sharing/share.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { buildRingScene } from './ring/scene/ring-scene.ts'
-import { loadReportedRun } from './testing/reported-runs.ts'
-import { Stepper } from './testing/stepper.ts'
 
 stubAnimationFrames()
 

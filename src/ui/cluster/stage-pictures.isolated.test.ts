@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
+import { loadReportedRun, type REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { buildRingScene } from './ring/scene/ring-scene.ts'
-import { loadReportedRun, type REPORTED_LINKS } from './testing/reported-runs.ts'
-import { Stepper } from './testing/stepper.ts'
 
 stubAnimationFrames()
 

@@ -12,13 +12,13 @@ import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { crash } from '#core/simulation/testing/short-scripts.ts'
 import { TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { chooseCaption } from './caption/caption-text.ts'
-import { findCaptionSubject } from './caption/subject/caption-subject.ts'
+import { chooseCaption } from '#narrator/caption-text.ts'
+import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
+import { createDeposedLeaderRun } from '#narrator/testing/deposed-leader.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
+import { findEntry, watchEvents } from '#narrator/testing/stages/stage-oracle.ts'
 import { buildLogsScene } from './logs/scene/logs-scene.ts'
 import { buildRingScene } from './ring/scene/ring-scene.ts'
-import { createDeposedLeaderRun } from './testing/deposed-leader.ts'
-import { loadReportedRun } from './testing/reported-runs.ts'
-import { findEntry, watchEvents } from './testing/stage-oracle.ts'
 
 const PANE = { width: 620, height: 490 }
 

@@ -3,8 +3,8 @@ import { explainDemonstration } from '#content/algorithm/demonstrations/explain-
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
 import { getLessonStore, goToAdjacentStep, isAtStep } from '#services/lesson-player/lesson-state.ts'
-import { Stepper } from '../cluster/testing/stepper.ts'
 
 const TICK_MS = 250
 

@@ -12,6 +12,8 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { getRestStage } from '#engine/client/schedule/stage-rests.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
 import {
@@ -20,8 +22,6 @@ import {
   isAtStep,
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
-import { loadReportedRun } from '../cluster/testing/reported-runs.ts'
-import { Stepper } from '../cluster/testing/stepper.ts'
 
 stubAnimationFrames()
 

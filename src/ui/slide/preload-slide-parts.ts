@@ -6,7 +6,7 @@ export const preloadSlideParts = (): Promise<unknown> =>
   Promise.allSettled([
     import('../close-up/CloseUp.tsx'),
     import('../close-up/Figure.tsx'),
-    import('../cluster/caption/caption-text.ts'),
+    import('#narrator/caption-text.ts'),
     import('../cluster/decision/DecisionBoard.tsx'),
     import('../cluster/playback/EditableClock.tsx'),
     import('../cluster/ring/BugsChip.tsx'),

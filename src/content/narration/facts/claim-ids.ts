@@ -4,7 +4,7 @@
 // Some IDs come in two tenses, such as `stepsDown` and `steppedDown`. The present tense is for a caption's summary, and
 // the past tense is for its statement.
 //
-// Each ID has an oracle in `src/ui/cluster/caption/testing/oracles`. Listing an ID here without one is a type error.
+// Each ID has an oracle in `src/narrator/testing/oracles`. Listing an ID here without one is a type error.
 
 import type { BugId } from '#core/bugs/bugs.ts'
 

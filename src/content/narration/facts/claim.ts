@@ -80,7 +80,7 @@ export const stateClaim = (id: StateClaimId, values: ClaimValues = {}): Claim =>
 })
 
 /**
- * The messages about beats lie beside the code that chooses them. `ui/cluster/caption/beats` adds their tables here.
+ * The messages about beats lie beside the code that chooses them. `narrator/beats` adds their tables here.
  * @public
  */
 // biome-ignore lint/suspicious/noEmptyInterface: other modules extend it

@@ -1,7 +1,7 @@
 // The caption sentences that describe the state of the cluster, as opposed to one event: who leads, what is wrong, and
 // what the user can do about it. A caption often pairs two of them, so "it" refers to the sentence before.
 //
-// Tests check each sentence against the run by its ID, in `src/ui/cluster/caption/testing/oracles`. They check a piece
+// Tests check each sentence against the run by its ID, in `src/narrator/testing/oracles`. They check a piece
 // of advice by following it in a copy of the run.
 
 import { msg } from '#core/i18n/translate.ts'

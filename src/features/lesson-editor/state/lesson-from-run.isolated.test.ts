@@ -6,7 +6,7 @@ import { applyEditOperation } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { Stepper } from '#ui/cluster/testing/stepper.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
 import { listChosenSteps, prepareRunChoice } from './lesson-from-run.ts'
 
 stubAnimationFrames()

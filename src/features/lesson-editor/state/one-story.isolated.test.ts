@@ -18,13 +18,13 @@ import {
   runStubbedAnimationFrames,
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
+import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
+import { createRandomRun, dropInvalidActs } from '#narrator/testing/fault-runs.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
-import { findCaptionSubject } from '#ui/cluster/caption/subject/caption-subject.ts'
-import { createRandomRun, dropInvalidActs } from '#ui/cluster/caption/testing/fault-runs.ts'
 import { ALL_LIBRARY_IDS, libraryRun, randomRun } from '#ui/cluster/logs/testing/logs-runs.ts'
-import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
-import { Stepper } from '#ui/cluster/testing/stepper.ts'
 import { toScene } from './moments.ts'
 import { listSlides, makeRunSlides } from './run-slides.ts'
 

@@ -38,16 +38,12 @@ import {
 } from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
-import { STATE_ORACLES } from '#ui/cluster/caption/testing/oracles/state.ts'
-import {
-  type StatedValues,
-  StateEvidence,
-  type StateOracle,
-} from '#ui/cluster/caption/testing/state-evidence.ts'
-import { makesStatement, type Statement } from '#ui/cluster/caption/testing/story/statements.ts'
+import { STATE_ORACLES } from '#narrator/testing/oracles/state.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
+import { type StatedValues, StateEvidence, type StateOracle } from '#narrator/testing/state-evidence.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
+import { makesStatement, type Statement } from '#narrator/testing/story/statements.ts'
 import { libraryRun } from '#ui/cluster/logs/testing/logs-runs.ts'
-import { loadReportedRun } from '#ui/cluster/testing/reported-runs.ts'
-import { Stepper } from '#ui/cluster/testing/stepper.ts'
 import { POINTS } from './deck-point.ts'
 import { chooseCover } from './lesson-from-run.ts'
 import { toScene } from './moments.ts'

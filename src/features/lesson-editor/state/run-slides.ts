@@ -17,8 +17,8 @@ import { findAdjacentRest } from '#engine/client/run/find-rest.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { toSeekPosition } from '#engine/client/schedule/frame-position.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { findCaptionSubject, toCaptionSubject } from '#narrator/subject/caption-subject.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
-import { findCaptionSubject, toCaptionSubject } from '#ui/cluster/caption/subject/caption-subject.ts'
 import { divideRests, getFirstRest, getLastRest, type RestOutline, type RunPart } from './episode-rests.ts'
 import {
   createClosingSlide,

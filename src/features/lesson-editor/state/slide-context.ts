@@ -8,8 +8,8 @@ import { msg } from '#core/i18n/translate.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { explainByRandomTimeouts } from '#ui/cluster/caption/beats/timeouts.ts'
-import type { CaptionSubject } from '#ui/cluster/caption/subject/caption-subject.ts'
+import { explainByRandomTimeouts } from '#narrator/beats/timeouts.ts'
+import type { CaptionSubject } from '#narrator/subject/caption-subject.ts'
 
 export const CONTEXT_MESSAGES = {
   nobodyWon: msg('Nobody won {count, plural, one {term {term}} other {terms {oldTerm} to {term}}}.'),

@@ -12,7 +12,7 @@ import {
 } from '#core/simulation/model/script-builders.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
-import { Stepper } from '#ui/cluster/testing/stepper.ts'
+import { Stepper } from '#narrator/testing/stepper.ts'
 import { getShownStep, updateStep } from '../model/edits.ts'
 import { getCaptionPosition, getPlayheadPosition } from './moments.ts'
 import { listProblems } from './problems.ts'

@@ -10,6 +10,7 @@ import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { AppendEntries } from '#core/raft/model/messages.ts'
 import { applyKeyValueCommand } from '#core/raft/model/state-machine.ts'
+import { createSkipTest } from '#engine/client/playback/skipped-commands.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getEntryLook } from '../../cluster/logs/scene/rows.ts'
 import {
@@ -35,7 +36,6 @@ import {
   smoothstep,
 } from '../../cluster/scene/geometry.ts'
 import { messageProgressFraction } from '../../cluster/selectors/messages.ts'
-import { createSkipTest } from '../../cluster/selectors/skipped-commands.ts'
 import { formatServerName } from '../../components/format.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
 import { buildClients, measureClients } from './clients.ts'

@@ -3,10 +3,10 @@
 import { clamp } from '#core/base/clamp.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
+import type { SkipTest } from '#engine/client/playback/skipped-commands.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Shape } from '../../cluster/logs/scene/shapes.ts'
 import type { Size } from '../../cluster/scene/geometry.ts'
-import type { SkipTest } from '../../cluster/selectors/skipped-commands.ts'
 
 /** A close-up, or a part of one. */
 export interface CloseUpScene<S = Shape> {

@@ -7,6 +7,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { getLastIndexOnDisk } from '#engine/protocol/storage.ts'
 import {
   addMembershipRequest,
   crashOrRestartServer,
@@ -28,7 +29,6 @@ import { formatDurationMs } from '../../components/format.ts'
 import { getShortcutHint } from '../../extensions/command-table.ts'
 import { listFeatureModules, type ServerAction } from '../../extensions/registry.ts'
 import { getLatestVoterIds } from '../selectors/members.ts'
-import { getLastIndexOnDisk } from '../selectors/storage.ts'
 
 /** The number of server actions that get their own toolbar button. The rest go in the overflow menu. */
 export const SERVER_TOOLBAR_ACTION_COUNT = 5

@@ -8,12 +8,12 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { hasInterventionsAhead } from '#engine/client/run/state.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
+import type { CaptionText, RunSource } from '#narrator/caption-text.ts'
+import { type CaptionSubject, findCaptionSubject } from '#narrator/subject/caption-subject.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../hooks/run-context.ts'
-import type { CaptionText, RunSource } from './caption-text.ts'
-import { type CaptionSubject, findCaptionSubject } from './subject/caption-subject.ts'
 
 /** What the caption describes, and its text. Both are `null` until something worth a caption happens. */
 interface Caption {
@@ -32,14 +32,14 @@ interface Caption {
 const LOADING_CAPTION: Caption = { record: null, firstEvent: null, text: null, isLoading: true }
 
 /** The module that words captions, once it has been downloaded. */
-let wordingModule: typeof import('./caption-text.ts') | undefined
+let wordingModule: typeof import('#narrator/caption-text.ts') | undefined
 
 /**
  * Downloads the sentences that describe events, which are too many for the main script. Creating the first
  * caption store calls this function, but a page can call it earlier. A failure is shown in a toast.
  */
 export async function loadCaptionSentences(): Promise<void> {
-  wordingModule ??= await import('./caption-text.ts').catch(() => void notifyChunkLoadError())
+  wordingModule ??= await import('#narrator/caption-text.ts').catch(() => void notifyChunkLoadError())
 }
 
 /** Returns the current run's caption, and renders the component again when it changes. */

@@ -19,15 +19,15 @@ import {
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { createDeposedLeaderRun } from '#narrator/testing/deposed-leader.ts'
+import { SCRIPTED_RUNS } from '#narrator/testing/fault-runs.ts'
+import { type SeenRest, Stepper } from '#narrator/testing/stepper.ts'
 import { crashServers } from '#services/actions/cluster.ts'
 import { resumePlayback, setPausedStatusSource, stepPlaybackByEvent } from '#services/actions/playback.ts'
 import { type QuickAction, requestQuickAction } from '#services/actions/quick-actions.ts'
 import { sendCommand } from '#services/actions/send-command.ts'
-import { SCRIPTED_RUNS } from '../caption/testing/fault-runs.ts'
 import { libraryRun } from '../logs/testing/logs-runs.ts'
 import { buildRingScene } from '../ring/scene/ring-scene.ts'
-import { createDeposedLeaderRun } from '../testing/deposed-leader.ts'
-import { type SeenRest, Stepper } from '../testing/stepper.ts'
 
 stubAnimationFrames()
 

@@ -19,6 +19,10 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { chooseCaption } from '#narrator/caption-text.ts'
+import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
+import { createRandomRun, SCRIPTED_RUNS } from '#narrator/testing/fault-runs.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import {
   isPlayingOn,
@@ -31,11 +35,7 @@ import {
 } from '#services/actions/playback.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { listEpisodes } from '#services/actions/replay.ts'
-import { chooseCaption } from '../caption/caption-text.ts'
-import { findCaptionSubject } from '../caption/subject/caption-subject.ts'
-import { createRandomRun, SCRIPTED_RUNS } from '../caption/testing/fault-runs.ts'
 import { getCaptionStore, loadCaptionSentences } from '../caption/use-caption.ts'
-import { loadReportedRun } from '../testing/reported-runs.ts'
 
 const FRAME_MS = 16
 let run: Run

@@ -4,7 +4,7 @@ import type { DecisionQuestion, HighlightTarget, ScenarioStep } from '#core/scen
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import { type CaptionSubject, listDescribedFacts } from '../caption/subject/caption-subject.ts'
+import { type CaptionSubject, listDescribedFacts } from '#narrator/subject/caption-subject.ts'
 
 /**
  * The servers, entries, messages, links and decisions that a picture is about. The ring and the logs give the subject

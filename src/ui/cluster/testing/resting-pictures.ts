@@ -14,7 +14,7 @@ import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/playba
 import { toSeekPosition } from '#engine/client/schedule/frame-position.ts'
 import { findStageRest } from '#engine/client/schedule/stage-rests.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { findCaptionSubject } from '../caption/subject/caption-subject.ts'
+import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
 import {
   getOutcomeSubject,
   getStepSubject,

@@ -8,9 +8,9 @@ import { crashServer } from '#core/simulation/model/script-builders.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { Random } from '../../ring/testing/oracle-run.ts'
-import { loadReportedRun } from '../../testing/reported-runs.ts'
 import {
   buildRunScene,
   libraryRun,

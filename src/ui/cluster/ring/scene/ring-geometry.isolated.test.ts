@@ -9,6 +9,7 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { cutLink, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
 import {
   type Box,
   boxAround,
@@ -18,7 +19,6 @@ import {
   distanceToBox,
   lerp,
 } from '../../scene/geometry.ts'
-import { loadReportedRun } from '../../testing/reported-runs.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox } from '../layout/glyph-metrics.ts'
 import { computeRingLayout, getNodePosition } from '../layout/ring-layout.ts'

@@ -2,14 +2,14 @@ import { type Claim, type ClaimValues, formatClaim } from '#content/narration/fa
 import { findFactSubject } from '#content/narration/facts/describe-fact.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
-import { isTrueOfEvents, observeEvents } from '../caption/testing/claim-checker.ts'
-import { Evidence, type ObservedEvent } from '../caption/testing/evidence.ts'
-import { CLIENT_ORACLES } from '../caption/testing/oracles/clients.ts'
-import { STATE_ORACLES } from '../caption/testing/oracles/state.ts'
-import { type StatedValues, StateEvidence } from '../caption/testing/state-evidence.ts'
+import { isTrueOfEvents, observeEvents } from '../claim-checker.ts'
+import { Evidence, type ObservedEvent } from '../evidence.ts'
+import { CLIENT_ORACLES } from '../oracles/clients.ts'
+import { STATE_ORACLES } from '../oracles/state.ts'
+import { type StatedValues, StateEvidence } from '../state-evidence.ts'
+import type { SeenRest } from '../stepper.ts'
 import { STAGE_ORACLES } from './stage-claim-oracles.ts'
 import type { WatchedEvent } from './stage-oracle.ts'
-import type { SeenRest } from './stepper.ts'
 
 /**
  * Lists the false sentences at those of a run's `rests` that show a stage. The rests must be in order.

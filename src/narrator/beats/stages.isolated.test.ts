@@ -11,11 +11,11 @@ import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
-import { doGuaranteesHold } from './caption/status/cluster-status.ts'
-import { createRandomRun } from './caption/testing/fault-runs.ts'
-import { ALL_LIBRARY_IDS, libraryRun, randomRun } from './logs/testing/logs-runs.ts'
-import { listFalseStageClaims } from './testing/false-stage-claims.ts'
-import { loadReportedRun } from './testing/reported-runs.ts'
+import { ALL_LIBRARY_IDS, libraryRun, randomRun } from '#ui/cluster/logs/testing/logs-runs.ts'
+import { doGuaranteesHold } from '../status/cluster-status.ts'
+import { createRandomRun } from '../testing/fault-runs.ts'
+import { loadReportedRun } from '../testing/reported-runs.ts'
+import { listFalseStageClaims } from '../testing/stages/false-stage-claims.ts'
 import {
   type ExpectedStage,
   findEntry,
@@ -23,9 +23,9 @@ import {
   type WatchedEvent,
   type WatchedServer,
   watchEvents,
-} from './testing/stage-oracle.ts'
-import { createEventfulRun, listSituations, SITUATIONS } from './testing/stage-situations.ts'
-import { type SeenRest, Stepper } from './testing/stepper.ts'
+} from '../testing/stages/stage-oracle.ts'
+import { createEventfulRun, listSituations, SITUATIONS } from '../testing/stages/stage-situations.ts'
+import { type SeenRest, Stepper } from '../testing/stepper.ts'
 
 stubAnimationFrames()
 

@@ -9,8 +9,8 @@ import { isKeyValueCommand, isKeyValueWrite } from '#core/raft/model/commands.ts
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { listSkips } from '#engine/client/playback/skipped-commands.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { listSkips } from '../../selectors/skipped-commands.ts'
 import { MAX_NAMED_COMMANDS, nameEntries } from './name-entries.ts'
 
 /** `count` is a number of servers, and `length` one of entries. */

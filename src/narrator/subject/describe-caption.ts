@@ -25,7 +25,7 @@ import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { getLastIndexOnDisk } from '../../selectors/storage.ts'
+import { getLastIndexOnDisk } from '#engine/protocol/storage.ts'
 import { findServer, isSummaryStillTrue } from './still-true.ts'
 
 /**

@@ -7,10 +7,10 @@ import { affectsRule, listActiveBugs } from '#core/scenario/bugs/catalog.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { type RunCapabilities, SIMULATION } from '#engine/client/run/capabilities.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { chooseCaption, type RunSource } from '../caption/caption-text.ts'
-import { doGuaranteesHold } from '../caption/status/cluster-status.ts'
-import { findCaptionSubject } from '../caption/subject/caption-subject.ts'
+import { chooseCaption, type RunSource } from './caption-text.ts'
 import { chooseReason } from './choose-reason.ts'
+import { doGuaranteesHold } from './status/cluster-status.ts'
+import { findCaptionSubject } from './subject/caption-subject.ts'
 
 /** The answer to "Why?", in the active language. */
 export interface Answer extends Reason {

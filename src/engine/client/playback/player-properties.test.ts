@@ -12,9 +12,8 @@ import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import type { Bookmark } from '#core/scenario/bookmark.ts'
 import { decodeBookmark, encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import { Run } from '#engine/client/run/run.ts'
-import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
+import { type CaptionSubject, findCaptionSubject } from '#narrator/subject/caption-subject.ts'
+import { createRandomRun, dropInvalidActs } from '#narrator/testing/fault-runs.ts'
 import { addIntervention, undoEdit } from '#services/actions/edit.ts'
 import {
   pausePlayback,
@@ -24,8 +23,9 @@ import {
   stepPlayback,
   stepPlaybackByEvent,
 } from '#services/actions/playback.ts'
-import { type CaptionSubject, findCaptionSubject } from '../caption/subject/caption-subject.ts'
-import { createRandomRun, dropInvalidActs } from '../caption/testing/fault-runs.ts'
+import { Run } from '../run/run.ts'
+import { createDirectPort } from '../run/testing/direct-port.ts'
+import type { PlaybackMoment } from './moment.ts'
 
 /** A run whose worker answers only when the test says so. */
 class LateRun {

@@ -10,8 +10,8 @@ import { BUG_DEFINITIONS } from '#core/bugs/definitions.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import type { ChosenCaption } from '../caption/caption-text.ts'
-import type { CaptionSubject } from '../caption/subject/caption-subject.ts'
+import type { ChosenCaption } from './caption-text.ts'
+import type { CaptionSubject } from './subject/caption-subject.ts'
 
 /** Lists, for each reason, what calls for it. The first reason that applies is chosen. */
 type Triggers<Key> = readonly (readonly [ReasonId, ...Key[]])[]

@@ -22,7 +22,7 @@ import {
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { loadReportedRun } from '../testing/reported-runs.ts'
+import { loadReportedRun } from './testing/reported-runs.ts'
 import { listClusterStates } from './testing/story/cluster-state.ts'
 import { listMissingOutcomes, type ToldCaption } from './testing/story/outcomes.ts'
 import { readCaption } from './testing/story/viewer.ts'

@@ -13,9 +13,9 @@ import {
   shortRun,
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
-import { Random } from '../ring/testing/oracle-run.ts'
-import { listSkips } from '../selectors/skipped-commands.ts'
-import type { SeenRest } from './stepper.ts'
+import { listSkips } from '#engine/client/playback/skipped-commands.ts'
+import { Random } from '#ui/cluster/ring/testing/oracle-run.ts'
+import type { SeenRest } from '../stepper.ts'
 
 /** Returns a run in which impatient clients write while a follower restarts, and the leader and the members change. */
 export function createEventfulRun(seed: number): SimulationConfig {

@@ -26,13 +26,13 @@ import {
 } from '#core/simulation/testing/short-scripts.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { findStageRest } from '#engine/client/schedule/stage-rests.ts'
-import { watchRun } from './caption/testing/watch-run.ts'
-import { buildLogsScene } from './logs/scene/logs-scene.ts'
-import { buildRingScene } from './ring/scene/ring-scene.ts'
-import { listFalseStageClaims } from './testing/false-stage-claims.ts'
-import { loadReportedRun } from './testing/reported-runs.ts'
-import { type WatchedEvent, watchEvents } from './testing/stage-oracle.ts'
-import { type SeenRest, Stepper } from './testing/stepper.ts'
+import { buildLogsScene } from '#ui/cluster/logs/scene/logs-scene.ts'
+import { buildRingScene } from '#ui/cluster/ring/scene/ring-scene.ts'
+import { loadReportedRun } from '../testing/reported-runs.ts'
+import { listFalseStageClaims } from '../testing/stages/false-stage-claims.ts'
+import { type WatchedEvent, watchEvents } from '../testing/stages/stage-oracle.ts'
+import { type SeenRest, Stepper } from '../testing/stepper.ts'
+import { watchRun } from '../testing/watch-run.ts'
 
 stubAnimationFrames()
 

@@ -1,4 +1,4 @@
-import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { ServerViewModel } from './protocol.ts'
 
 /**
  * Returns the index of a server's last entry that is on its disk, and so would survive a crash. Later entries

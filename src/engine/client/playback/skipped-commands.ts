@@ -3,8 +3,8 @@
 
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
-import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { ServerViewModel } from '../../protocol/protocol.ts'
+import type { PlaybackMoment } from './moment.ts'
 
 /** Whether a server's state machine has passed over an entry, as a duplicate or because its session had expired. */
 export type SkipTest = (server: ServerViewModel, entry: LogEntry) => boolean
