@@ -3,7 +3,7 @@ import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { millis } from '#core/base/ids.ts'
 import { BUG_TEXT } from '#core/scenario/bugs/text.ts'
 import { sourcePattern } from '#dev/testing/source-text.ts'
-import { MAX_PAST_EVENT_ROWS_WHEN_BUSY } from '#ui/cluster/events/rows.ts'
+import { MAX_PAST_EVENT_ROWS_WHEN_BUSY } from '#ui/debugger/events/rows.ts'
 import {
   eventList,
   libraryScenarioWithoutSteps,

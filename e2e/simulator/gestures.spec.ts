@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
-import { lerpPoint, type Point } from '#ui/cluster/scene/geometry.ts'
+import { lerpPoint, type Point } from '#ui/pictures/shared/geometry.ts'
 import {
   actionBar,
   chooseAction,

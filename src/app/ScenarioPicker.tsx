@@ -5,9 +5,9 @@ import { CLUSTER_SIZES, formatClusterSize, startClusterOfSize } from '#services/
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import './scenario-picker.css'
 
 /**

@@ -10,22 +10,22 @@ import { getLessonStore, isAtOrSeekingStep } from '#services/lesson-player/lesso
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { getLinkIntroductionStore, hasLeftSharedRun } from '#services/sharing/link-state.ts'
 import { debuggerVisibilityStore, isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
-import { ActionBar } from '#ui/cluster/actions/ActionBar.tsx'
-import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/components/errors/boundaries.tsx'
+import { useIsSmallScreen, usePageTitle } from '#ui/components/hooks/browser.ts'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
+import { useFocusRecovery } from '#ui/components/keyboard/focus.ts'
+import { lazyComponent, lazyPane } from '#ui/components/lazy/lazy-component.tsx'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
-import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { useIsSmallScreen, usePageTitle } from '#ui/hooks/browser.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
-import { useFocusRecovery } from '#ui/keyboard/focus.ts'
-import { lazyComponent, lazyPane } from '#ui/lazy/lazy-component.tsx'
+import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { STEP_BINDINGS } from '#ui/lesson/navigation/step-keys.ts'
+import { RingPane } from '#ui/pictures/ring/RingPane.tsx'
 import { SiteHeader, useIsHeaderCrowded } from '#ui/workspace/SiteHeader.tsx'
-import { Workbench, type WorkbenchLayout } from '#ui/workspace/Workbench.tsx'
 import { DialogAndFileDropOverlays, DisplayModeRouter } from '#ui/workspace/Workspace.tsx'
+import { Workbench, type WorkbenchLayout } from '#ui/workspace/workbench/Workbench.tsx'
 import { CaptionBar } from './caption-bar/CaptionBar.tsx'
 import { useLessonEndAction } from './caption-bar/end-actions.ts'
 import { ScenarioPicker } from './ScenarioPicker.tsx'
@@ -127,7 +127,7 @@ function PresentMenu() {
 }
 
 const ViolationBanner = lazyComponent(() =>
-  import('#ui/cluster/safety/ViolationBanner.tsx').then((module) => module.ViolationBanner),
+  import('#ui/debugger/safety/ViolationBanner.tsx').then((module) => module.ViolationBanner),
 )
 
 const Ring = () => (
@@ -183,7 +183,9 @@ function Caption({ hasSteps }: { hasSteps: boolean }) {
   )
 }
 
-const Timeline = lazyPane(() => import('#ui/cluster/timeline/Timeline.tsx').then((module) => module.Timeline))
+const Timeline = lazyPane(() =>
+  import('#ui/debugger/timeline/Timeline.tsx').then((module) => module.Timeline),
+)
 
 const TimelinePane = () => (
   <PanelErrorBoundary name={t('The timeline')}>

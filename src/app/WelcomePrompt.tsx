@@ -6,7 +6,7 @@ import { courseProgressStore, dismissWelcomePrompt } from '#services/persistence
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { useRunState } from '#ui/hooks/run-context.ts'
+import { useRunState } from '#ui/components/hooks/run-context.ts'
 import './welcome-prompt.css'
 
 /** Offers the introductory lesson until the user accepts or dismisses it. It is hidden in an edited scenario. */

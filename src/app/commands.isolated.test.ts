@@ -11,8 +11,8 @@ import {
   executeShortcut,
   executeUiCommand,
   listUiCommands,
-} from '#ui/extensions/command-table.ts'
-import { registerFeatureModules } from '#ui/extensions/registry.ts'
+} from '#ui/components/extensions/command-table.ts'
+import { registerFeatureModules } from '#ui/components/extensions/registry.ts'
 import { APP_FEATURE_MODULES } from './features.ts'
 
 let run: Run

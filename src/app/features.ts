@@ -14,7 +14,7 @@ import { shareFeatureModule } from '#features/share/feature.ts'
 import { slideExportFeatureModule } from '#features/slide-export/feature.ts'
 import { whatIfFeatureModule } from '#features/what-if/feature.ts'
 import { experimentsFeatureModule } from '#tools/experiments/feature.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
 
 /**
  * The feature modules registered at startup. Components that they add to the same UI slot appear in this order.

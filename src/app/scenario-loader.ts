@@ -42,7 +42,7 @@ import {
 } from '#services/sharing/open-link.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { setToast, showToast, uiStore } from '#services/ui-state/ui-store.ts'
-import { restoreFeatureViewAfterReload } from '#ui/extensions/registry.ts'
+import { restoreFeatureViewAfterReload } from '#ui/components/extensions/registry.ts'
 
 /** How long startup waits for browser storage to return a saved scenario. */
 const STARTUP_TIMEOUT_MS = 1000

@@ -1,8 +1,8 @@
 import { tInContext } from '#core/i18n/translate.ts'
-import { EventCaption } from '#ui/cluster/caption/EventCaption.tsx'
+import { EventCaption } from '#ui/caption/EventCaption.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { useBackToPreviousPageAction } from './end-actions.ts'
-import '#ui/cluster/caption/caption.css'
+import '#ui/caption/caption.css'
 
 /**
  * The bar below the ring that describes the latest event. If another page, such as a lesson, opened the scenario in the

@@ -7,7 +7,7 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { addIntervention } from '#services/actions/edit.ts'
 import { openDefaultScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
-import { RunContext } from '#ui/hooks/run-context.ts'
+import { RunContext } from '#ui/components/hooks/run-context.ts'
 import { useOpenInSimulator } from '#ui/lesson/use-open-in-simulator.ts'
 import { useBackToPreviousPageAction } from './end-actions.ts'
 

@@ -1,8 +1,8 @@
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { simulatorBackLinkStore } from '#ui/hooks/simulator-back-link.ts'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import { simulatorBackLinkStore } from '#ui/components/hooks/simulator-back-link.ts'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { useLibraryPosition } from './use-library-position.ts'
 

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import type { LibraryEntry } from '#content/library/library.ts'
 import { differsFromOriginal } from '#engine/client/run/edit-history.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
-import { useRunState } from '#ui/hooks/run-context.ts'
+import { useRunState } from '#ui/components/hooks/run-context.ts'
 
 /** Where the open scenario is in the library of built-in scenarios. */
 interface LibraryPosition {

@@ -20,7 +20,7 @@ const FACES = [
 /** The coordinate scale of the glyph outlines, fine enough for print after rounding to integers. */
 const UNITS_PER_EM = 1000
 
-const fonts = new URL('../../ui/fonts/', import.meta.url)
+const fonts = new URL('../../ui/components/fonts/', import.meta.url)
 // The contours of each glyph, by the name of the face and then by character.
 /** @type {Record<string, Record<string, (string | number)[]>>} */
 const outlines = {}

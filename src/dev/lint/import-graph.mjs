@@ -1,5 +1,6 @@
 // Checks the import rules of CONTRIBUTING.md in `src` of the working directory, as part of `npm run lint`:
 // - Each top-level folder is a layer, which may import only from itself and earlier layers.
+// - The folders of `ui` have an order too, which binds only shipped code.
 // - A tool or feature imports another only through a few listed entry files.
 // - Shipped code does not import test code.
 // - A worker imports nothing dynamically but its `main.ts`.
@@ -21,6 +22,8 @@ import { parseSync, Visitor } from 'rolldown/utils'
 
 /** The top-level folders of `src`, earliest layer first. */
 const LAYERS = 'core analysis content engine narrator services ui tools features app cli dev'.split(' ')
+/** The folders of `src/ui`, earliest first. */
+const UI_GROUPS = 'components caption controls pictures debugger workspace sharing lesson'.split(' ')
 const DETERMINISTIC_LAYERS = ['core', 'analysis', 'content']
 /**
  * The latest layer that a layer's tests may import, if that is not their own. Tests of playback act as a user does, and
@@ -51,11 +54,24 @@ const imports = importsWithTests.filter(({ from }) => !TEST_CODE.test(from))
 
 for (const edge of importsWithTests) checkLayers(edge)
 for (const edge of imports) {
+  checkUiGroups(edge)
   checkEntryFiles(edge)
   if (TEST_CODE.test(edge.to) && !edge.from.startsWith('dev/')) report('Import of test code', [edge])
 }
 checkWorkers()
 checkCycles()
+
+/**
+ * Reports an import from a later folder of `ui`, or from one that has no place in the order.
+ * @param {Import} edge
+ */
+function checkUiGroups(edge) {
+  const [source, target] = [edge.from, edge.to].map((path) => /^ui\/([^/]+)/.exec(path)?.[1])
+  if (target === undefined) return
+  if (!UI_GROUPS.includes(target)) report('Import from a part of ui that UI_GROUPS lacks', [edge])
+  else if (source !== undefined && UI_GROUPS.indexOf(target) > UI_GROUPS.indexOf(source))
+    report('Import from a later folder of ui', [edge])
+}
 
 /**
  * Reports an import from another tool or feature, unless `ALLOWED_ENTRY_FILES` allows it.

@@ -44,6 +44,7 @@ describe('Biome', () => {
       'core/global.ts': 'globalThis.Math.random()',
       'analysis/clock.ts': 'Date.now()',
       'tools/a/model/clock.ts': 'Date.now()',
+      'narrator/clock.ts': 'performance.now()',
       'content/inexact.ts': 'Math.log(2)',
     }
     const allowed = { 'core/exact.ts': 'Math.floor(1.5)', 'ui/clock.ts': 'Math.sin(Date.now())' }
@@ -83,7 +84,23 @@ describe('the import graph check', () => {
     expect([...reported].map(([, path]) => path).sort()).toEqual(rejected.sort())
   })
 
+  test('rejects exactly the imports of shipped code that break the order within ui', () => {
+    const groups = 'components caption controls pictures debugger workspace sharing lesson'.split(' ')
+    const files: Files = {}
+    const rejected: string[] = []
+    for (const from of groups)
+      for (const to of groups.filter((group) => group !== from)) {
+        files[`ui/${from}/${to}.ts`] = files[`ui/${from}/${to}.test.ts`] = `import '../${to}/b/c.ts'`
+        if (groups.indexOf(to) > groups.indexOf(from)) rejected.push(`ui/${from}/${to}.ts`)
+      }
+    const reported = check(files).stderr.matchAll(/Import from a later folder of ui:\n +(\S+)/g)
+    expect([...reported].map(([, path]) => path).sort()).toEqual(rejected.sort())
+  })
+
   test.each<[string, Files]>([
+    ['that UI_GROUPS lacks', { 'app/x.ts': "import '#ui/new/y.ts'" }],
+    ['Import from a later layer', { 'engine/x.test.ts': "import '#ui/caption/y.ts'" }],
+    ['Import from a later layer', { 'narrator/x.test.ts': "import '#features/a/y.ts'" }],
     ['Import from a later layer', { 'core/x.test.ts': "import '#engine/y.ts'" }],
     ['Relative import instead of #core/…', { 'ui/x.ts': "import '../core/y.ts'" }],
     ['Subpath import within a layer', { 'ui/x.ts': "import '#ui/y.ts'" }],
@@ -115,11 +132,13 @@ describe('the import graph check', () => {
 
   test('accepts imports within a feature, listed entry files, models in the CLI, test support in tests, and lazy loading outside workers', () => {
     const files = {
-      'features/a/x.ts': "import './deep/y.ts'; import('#ui/z.ts')",
+      'features/a/x.ts': "import './deep/y.ts'; import('#ui/lesson/z.ts')",
       'features/a/x.test.ts': "import './testing/y.ts'",
       'features/homework/x.ts': "import '#tools/build-raft/index.ts'",
       'cli/x.ts': "import '#tools/a/model/y.ts'",
       'core/x.test.ts': "import '#content/y.ts'",
+      'engine/x.test.ts': "import '#services/y.ts'",
+      'narrator/testing/x.ts': "import '#ui/pictures/y.ts'",
     }
     expect(check(files)).toMatchObject({ status: 0, stderr: '' })
   })

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs'
 import type { ReactElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
-import { escapeXml, formatSvgNumber } from '#ui/images/svg-attributes.ts'
+import { escapeXml, formatSvgNumber } from '#ui/sharing/svg-export/svg-attributes.ts'
 
 const DRAWING_RULES = [
-  'src/ui/cluster/scene/scene.css',
-  'src/ui/cluster/ring/drawing/ring.css',
-  'src/ui/cluster/ring/drawing/sites.css',
-  'src/ui/cluster/logs/logs-drawing.css',
-  'src/ui/close-up/figures/figure.css',
-  'src/ui/close-up/close-up.css',
+  'src/ui/pictures/shared/scene.css',
+  'src/ui/pictures/ring/drawing/ring.css',
+  'src/ui/pictures/ring/drawing/sites.css',
+  'src/ui/pictures/logs/logs-drawing.css',
+  'src/ui/pictures/close-up/figures/figure.css',
+  'src/ui/pictures/close-up/close-up.css',
 ].flatMap(readStyleRules)
 const LIGHT_THEME = readStyleRules('src/app/tokens.css').find(({ selectorText }) =>
   selectorText.startsWith(':root'),

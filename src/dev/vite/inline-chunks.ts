@@ -22,7 +22,7 @@ const DOCUMENT_MODULES = [
  */
 const LAZY_MODULE_ORDER = [
   // The parts of a slide and of the page around it, and the menus.
-  /\/src\/ui\/(lesson|close-up|cluster|components|workspace)\//,
+  /\/src\/ui\/(?!sharing\/)/,
   // The translations.
   /\.po$/,
   // The course's lessons, which another lesson may include, and the rest of what a student uses.

@@ -12,7 +12,7 @@ const ON_DEMAND_MODULES = [
   /\/@base-ui\/react\/(menu|dialog|popover|autocomplete|tabs)\//,
   /\/node_modules\/(pptxgenjs|react-resizable-panels)\//,
   /\/node_modules\/(@codemirror|@lezer|@jitl|quickjs-emscripten-core|acorn)\//,
-  /\/src\/ui\/cluster\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
+  /\/src\/ui\/debugger\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
   /\/src\/content\/(narration\/(facts\/describe-fact|glossary)|algorithm\/rule-text)\.ts/,
   /\/src\/content\/algorithm\/demonstrations\//,

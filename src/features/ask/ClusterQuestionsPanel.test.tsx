@@ -9,7 +9,7 @@ import { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { seekToTime } from '#services/actions/playback.ts'
-import { RunContext } from '#ui/hooks/run-context.ts'
+import { RunContext } from '#ui/components/hooks/run-context.ts'
 import { ClusterQuestionsPanel } from './ClusterQuestionsPanel.tsx'
 
 vi.spyOn(await import('#ui/components/CommandButton.tsx'), 'CommandButton').mockReturnValue(<span />)

@@ -24,10 +24,10 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { FeatureSlot } from '#ui/components/extensions/registry.ts'
 import { formatServerName } from '#ui/components/format.ts'
+import { useRun, useThrottledRunState } from '#ui/components/hooks/run-context.ts'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
-import { FeatureSlot } from '#ui/extensions/registry.ts'
-import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
 import {
   type ClusterQuestionResult,
   type ClusterQuestionTopic,
@@ -40,7 +40,7 @@ import {
   submitClusterQuestion,
 } from './ask-store.ts'
 import './ask-panel.css'
-import '#ui/cluster/panels/panels.css'
+import '#ui/debugger/panels/panels.css'
 
 /** Lists the questions about the whole cluster, and those about one log entry that the user selects. */
 export function ClusterQuestionsPanel() {

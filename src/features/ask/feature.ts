@@ -4,8 +4,8 @@ import type { Run } from '#engine/client/run/run.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import { isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { activeComparison, isPresenting, notifyChunkLoadError, uiStore } from '#services/ui-state/ui-store.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyDialog, lazyPane } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyDialog, lazyPane } from '#ui/components/lazy/lazy-component.tsx'
 
 /** Registers the panel and dialog that answer questions about the cluster, such as who can win an election. */
 export const clusterQuestionsFeatureModule: FeatureModule = {

@@ -15,7 +15,7 @@ import { selectActiveBugLabels, selectActiveBugs } from '#services/actions/activ
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
-import { useRun, useThrottledRunState } from '#ui/hooks/run-context.ts'
+import { useRun, useThrottledRunState } from '#ui/components/hooks/run-context.ts'
 import { OptionalFaultPicker } from './OptionalFaultPicker.tsx'
 import {
   describeSearchEffort,

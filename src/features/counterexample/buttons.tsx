@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { useRun } from '#ui/hooks/run-context.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
 
 /** Button that opens the dialog for searching for a safety violation. */
 export function FindViolationButton() {

@@ -2,8 +2,8 @@ import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
 import { assert } from '#core/base/assert.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
-import { ChallengePage } from '#ui/exercise/ChallengePage.tsx'
-import { placeInSeries } from '#ui/exercise/series.tsx'
+import { ChallengePage } from '#ui/lesson/exercise/ChallengePage.tsx'
+import { placeInSeries } from '#ui/lesson/exercise/series.tsx'
 
 /**
  * Plays one of the course's challenges. The challenge counts as done only if the user reaches the goal, and not if the

@@ -7,9 +7,9 @@ import { LOG_PUZZLES, puzzleProgressId } from '#content/practice/log-puzzles.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { lessonUrlFragment, PRACTICE_URL_FRAGMENT, puzzleUrlFragment } from '#services/routing/routes.ts'
 import { termColor } from '#ui/components/format.ts'
-import { ClusterThumbnail } from '#ui/course/ClusterThumbnail.tsx'
+import { ClusterThumbnail } from '#ui/pictures/ClusterThumbnail.tsx'
 import './exercises.css'
-import '#ui/course/cluster-thumbnail.css'
+import '#ui/pictures/cluster-thumbnail.css'
 
 const TOPIC_DESCRIPTIONS: Readonly<Record<PracticeKind, string>> = {
   vote: t('Grant or refuse'),

@@ -22,7 +22,7 @@ import {
   TEACH_URL_FRAGMENT,
 } from '#services/routing/routes.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
-import { lazyPage } from '#ui/lazy/lazy-component.tsx'
+import { lazyPage } from '#ui/components/lazy/lazy-component.tsx'
 import { LessonPage } from '#ui/lesson/LessonPage.tsx'
 import type { HomeLink } from '#ui/lesson/layout/PlayerFrame.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'

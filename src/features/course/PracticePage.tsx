@@ -5,9 +5,9 @@ import { randomSeed } from '#services/persistence/random.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { practiceUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { PracticeQuestionPage } from '#ui/exercise/PracticeQuestionPage.tsx'
-import { EXERCISES_HOME } from '#ui/exercise/series.tsx'
-import { useNotice } from '#ui/hooks/use-notice.ts'
+import { useNotice } from '#ui/components/hooks/use-notice.ts'
+import { PracticeQuestionPage } from '#ui/lesson/exercise/PracticeQuestionPage.tsx'
+import { EXERCISES_HOME } from '#ui/lesson/exercise/series.tsx'
 import {
   getSessionQuestion,
   isKnownPracticeRoute,

@@ -4,8 +4,8 @@
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { canEditRun } from '#services/actions/edit.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 import { startEditingMessage, startEditingServer } from './start-editing.ts'
 
 /** Whether the user may edit the run, and the displayed position is before its end. */

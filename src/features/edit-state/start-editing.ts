@@ -6,8 +6,8 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { getSelectedServerId, setSelection } from '#services/selection/selection.ts'
 import { type RequestableField, requestFieldEdit } from '#services/ui-state/field-request.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { showSelectionDetails } from '#ui/cluster/panels/show-panel.ts'
-import { isMessageSelected } from '#ui/cluster/selectors/messages.ts'
+import { isMessageSelected } from '#ui/components/selectors/messages.ts'
+import { showSelectionDetails } from '#ui/controls/show-panel.ts'
 
 /**
  * Pauses and opens a server's field for editing. Uses the selected server if it has that field, or else the first

@@ -7,16 +7,24 @@ import { getSlideHeading, needsCaption } from '#services/lesson-player/current-s
 import { isLiveGoalStep } from '#services/lesson-player/lesson-state.ts'
 import { getLinkIntroductionStore } from '#services/sharing/link-state.ts'
 import { playWalkthrough } from '#services/sharing/link-walkthrough.ts'
-import { LazyCloseUp, useCloseUp } from '#ui/close-up/use-close-up.ts'
-import { ScreenReaderAnnouncer } from '#ui/cluster/caption/ScreenReaderAnnouncer.tsx'
-import { LogsOrDecision } from '#ui/cluster/decision/LogsOrDecision.tsx'
-import { SeekBar } from '#ui/cluster/playback/SeekBar.tsx'
-import { StepButton } from '#ui/cluster/playback/StepButton.tsx'
-import { SINGLE_EVENT_BINDINGS, usePrefersSingleEvents } from '#ui/cluster/playback/step-commands.ts'
-import { RingPane } from '#ui/cluster/ring/RingPane.tsx'
+import { ScreenReaderAnnouncer } from '#ui/caption/ScreenReaderAnnouncer.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { PanelErrorBoundary } from '#ui/components/errors/boundaries.tsx'
+import { FeatureSlot } from '#ui/components/extensions/registry.ts'
+import { setDebuggerTab } from '#ui/components/hooks/debugger-state.ts'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import {
+  useCurrentStep,
+  useLessonState,
+  useShowsDecisionBoard,
+  useShowsStep,
+} from '#ui/components/hooks/use-lesson-state.ts'
+import { useKeyboardCommands } from '#ui/components/keyboard/use-keyboard-commands.ts'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
+import { SeekBar } from '#ui/controls/playback/SeekBar.tsx'
+import { StepButton } from '#ui/controls/playback/StepButton.tsx'
+import { SINGLE_EVENT_BINDINGS, usePrefersSingleEvents } from '#ui/controls/playback/step-commands.ts'
 import {
   DebuggerButton,
   DebuggerCaption,
@@ -24,23 +32,15 @@ import {
   useDebuggerTab,
   WhyOutsidePane,
 } from '#ui/debugger/DebuggerPane.tsx'
-import { PanelErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { FeatureSlot } from '#ui/extensions/registry.ts'
-import { setDebuggerTab } from '#ui/hooks/debugger-state.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import {
-  useCurrentStep,
-  useLessonState,
-  useShowsDecisionBoard,
-  useShowsStep,
-} from '#ui/hooks/use-lesson-state.ts'
-import { useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
 import { GoalBar } from '#ui/lesson/goal/GoalBar.tsx'
 import { listGoalMenuItems } from '#ui/lesson/goal/goal-actions.ts'
 import { TextSlide } from '#ui/lesson/layout/TextSlide.tsx'
 import { useStepPane } from '#ui/lesson/layout/use-step-pane.ts'
 import { StepNavigation } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { StepContent } from '#ui/lesson/step/StepContent.tsx'
+import { LazyCloseUp, useCloseUp } from '#ui/pictures/close-up/use-close-up.ts'
+import { LogsOrDecision } from '#ui/pictures/decision/LogsOrDecision.tsx'
+import { RingPane } from '#ui/pictures/ring/RingPane.tsx'
 import { LinkNote } from '#ui/workspace/LinkNote.tsx'
 import type { EmbedContent } from './embed-content.ts'
 import type { EmbedOptions } from './options.ts'

@@ -1,7 +1,7 @@
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
 import { upgradeEmbedQuery } from '#services/compatibility/embeds.ts'
-import { PERSISTENT_DEBUGGER_TABS } from '#ui/hooks/debugger-state.ts'
+import { PERSISTENT_DEBUGGER_TABS } from '#ui/components/hooks/debugger-state.ts'
 
 /**
  * Appearance and behavior of an embedded player, set in the query string of its iframe, as in

@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { Segments } from '#ui/components/Segments.tsx'
-import type { SvgImage } from '#ui/images/svg-image.ts'
+import type { SvgImage } from '#ui/sharing/svg-export/svg-image.ts'
 import {
   EXPORT_IMAGE_SECTIONS,
   EXPORT_IMAGE_THEMES,

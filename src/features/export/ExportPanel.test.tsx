@@ -2,10 +2,10 @@ import { act, cleanup, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { RunContext } from '#ui/hooks/run-context.ts'
+import { RunContext } from '#ui/components/hooks/run-context.ts'
 import { ExportPanel } from './ExportPanel.tsx'
 
-vi.spyOn(await import('#ui/images/svg-text.ts'), 'loadExportFonts').mockImplementation(
+vi.spyOn(await import('#ui/sharing/svg-export/svg-text.ts'), 'loadExportFonts').mockImplementation(
   vi.fn().mockResolvedValue(undefined),
 )
 vi.spyOn(await import('./image-renderer.tsx'), 'ImageRenderer').mockImplementation(

@@ -9,7 +9,7 @@ import { t } from '#core/i18n/translate.ts'
 import { AUTO_RATES } from '#engine/client/run/state.ts'
 import { findReplayEndTime, listEpisodes } from '#services/actions/replay.ts'
 import { formatMillisWithoutUnit, formatPlaybackSpeed } from '#ui/components/format.ts'
-import { useRun } from '#ui/hooks/run-context.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
 import { EXPORT_LOG_WINDOW } from './image-renderer.tsx'
 import {
   getEpisodeRange,

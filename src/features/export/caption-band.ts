@@ -7,10 +7,10 @@ import type { Run } from '#engine/client/run/run.ts'
 import { buildCaptionText, type CaptionText } from '#narrator/caption-text.ts'
 import { chooseOpening, formatOpening } from '#narrator/opening.ts'
 import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
-import { getRunSource } from '#ui/cluster/caption/use-caption.ts'
-import type { Box, Size } from '#ui/cluster/scene/geometry.ts'
-import { formatSvgColorAttributes } from '#ui/images/svg-attributes.ts'
-import { measureTextWidth, renderTextAsSvg } from '#ui/images/svg-text.ts'
+import { getRunSource } from '#ui/caption/use-caption.ts'
+import type { Box, Size } from '#ui/pictures/shared/geometry.ts'
+import { formatSvgColorAttributes } from '#ui/sharing/svg-export/svg-attributes.ts'
+import { measureTextWidth, renderTextAsSvg } from '#ui/sharing/svg-export/svg-text.ts'
 
 export type ExportCaption = Pick<CaptionText, 'headline' | 'detail'>
 

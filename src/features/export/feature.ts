@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyPane } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyPane } from '#ui/components/lazy/lazy-component.tsx'
 
 /** Registers the image and video export of the Share dialog, which loads on demand because its font data is large. */
 export const exportFeatureModule: FeatureModule = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
-import { buildRunScene, growingRun, playToEnd } from '#ui/cluster/logs/testing/logs-runs.ts'
+import { buildRunScene, growingRun, playToEnd } from '#ui/pictures/logs/testing/logs-runs.ts'
 import { layOutExportImage } from './image-renderer.tsx'
 
 test.for(splitByTestSize([3, 5, 9], 3))(

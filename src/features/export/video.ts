@@ -6,7 +6,7 @@ import type { Micros } from '#core/base/ids.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { drawSvgOnCanvas } from '#ui/images/svg-image.ts'
+import { drawSvgOnCanvas } from '#ui/sharing/svg-export/svg-image.ts'
 import { CAPTION_BAND_HEIGHT_PX, getExportCaption } from './caption-band.ts'
 import { createGifWriter } from './gif-frame.ts'
 import {

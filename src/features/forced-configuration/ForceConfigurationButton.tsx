@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { useIsCommandOffered } from '#ui/extensions/command-table.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useIsCommandOffered } from '#ui/components/extensions/command-table.ts'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 
 /**
  * The "Force recovery…" button of a cluster that has lost its majority. It opens the dialog that makes the surviving

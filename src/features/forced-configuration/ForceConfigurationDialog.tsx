@@ -13,9 +13,9 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import { useDeepValue } from '#ui/components/hooks/use-deep.ts'
 import { tRich } from '#ui/components/rich-message.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useDeepValue } from '#ui/hooks/use-deep.ts'
 import './force-configuration.css'
 
 /**

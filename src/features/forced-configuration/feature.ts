@@ -1,7 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 import { ForceConfigurationButton } from './ForceConfigurationButton.tsx'
 
 /** Registers the dialog that forces a new configuration after the cluster has lost its quorum. */

@@ -1,6 +1,6 @@
 import { closeDialog, useUiState } from '#services/ui-state/ui-store.ts'
-import { ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { ToastErrorBoundary } from '#ui/components/errors/boundaries.tsx'
+import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 
 const HelpDialog = lazyDialog(() => import('./HelpDialog.tsx').then((module) => module.HelpDialog))
 

@@ -5,7 +5,7 @@ import { KeyboardShortcuts } from './KeyboardShortcuts.tsx'
 afterEach(cleanup)
 
 test('shortcuts are listed in order, as alternatives or as a range', async () => {
-  const table = await import('#ui/extensions/command-table.ts')
+  const table = await import('#ui/components/extensions/command-table.ts')
   const { id, group = expect.unreachable() } =
     table.listUiCommands().find((command) => command.group) ?? expect.unreachable()
   vi.spyOn(table, 'listUiCommands').mockReturnValue([

@@ -4,9 +4,9 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { UI_COMMAND_GROUP_LABELS } from '#services/commands/command.ts'
 import { getKeyCapLabels } from '#services/commands/keys.ts'
 import { preferencesStore, setSingleKeyShortcuts } from '#services/ui-state/preferences.ts'
+import { listUiCommands } from '#ui/components/extensions/command-table.ts'
+import { IS_APPLE_DEVICE } from '#ui/components/hooks/browser.ts'
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
-import { listUiCommands } from '#ui/extensions/command-table.ts'
-import { IS_APPLE_DEVICE } from '#ui/hooks/browser.ts'
 import './help.css'
 
 interface ShortcutRow {

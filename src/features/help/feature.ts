@@ -1,6 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
 import { HelpOverlay } from './HelpOverlay.tsx'
 
 /**

@@ -6,7 +6,7 @@ import { listStoredHomework } from '#services/compatibility/retired-storage.ts'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { useNotice } from '#ui/hooks/use-notice.ts'
+import { useNotice } from '#ui/components/hooks/use-notice.ts'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { UnlessOutdated } from '#ui/workspace/UnlessOutdated.tsx'
 import {

@@ -1,7 +1,7 @@
 // The part of the homework feature that the Teach page uses to list and share a teacher's assignments. Nothing here may
 // import the lessons, the grader or Build Raft statically, or the Teach page would have to download them.
 
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 
 export {
   listSavedAssignments,

@@ -1,8 +1,8 @@
 import { t } from '#core/i18n/translate.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 
 const LessonFromRunDialog = lazyDialog(() =>
   import('./views/LessonFromRunDialog.tsx').then((module) => module.LessonFromRunDialog),

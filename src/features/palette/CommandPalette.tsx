@@ -2,8 +2,8 @@ import { useEffect } from 'react'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { startTypeAhead } from '#services/ui-state/type-ahead.ts'
 import { closeDialog, openDialog, uiStore, useUiState } from '#services/ui-state/ui-store.ts'
-import { ToastErrorBoundary } from '#ui/errors/boundaries.tsx'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { ToastErrorBoundary } from '#ui/components/errors/boundaries.tsx'
+import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 
 const PaletteDialog = lazyDialog(() => import('./PaletteDialog.tsx').then((module) => module.PaletteDialog))
 

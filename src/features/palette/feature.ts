@@ -1,6 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
 import { CommandPalette, PALETTE_SHORTCUT } from './CommandPalette.tsx'
 
 /** Registers the command palette, which searches actions, settings, scenarios, lessons and the glossary. */

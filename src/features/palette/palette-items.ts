@@ -33,11 +33,11 @@ import {
   scenarioUrlFragment,
 } from '#services/routing/routes.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
-import { listServerActions } from '#ui/cluster/actions/server-actions.ts'
-import { openAndScrollToSidePanel, openAndScrollToStateTab } from '#ui/cluster/panels/show-panel.ts'
-import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
+import { executeUiCommand, listUiCommandStates } from '#ui/components/extensions/command-table.ts'
+import { listServerActions } from '#ui/controls/actions/server-actions.ts'
+import { openAndScrollToSidePanel, openAndScrollToStateTab } from '#ui/controls/show-panel.ts'
 import { tryLeaveComparison } from '#ui/workspace/leave-comparison.ts'
-import { SIDE_PANELS, STATE_TABS } from '#ui/workspace/panel-names.ts'
+import { SIDE_PANELS, STATE_TABS } from '#ui/workspace/workbench/panel-names.ts'
 
 /** The kinds of palette items. They stay in English as identifiers, and are shown with `t`. */
 const CATEGORIES = [

@@ -1,6 +1,6 @@
 import { stopPresenting } from '#services/ui-state/ui-store.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyComponent, lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyComponent, lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 import { PRESENTATION_COMMANDS } from './commands.ts'
 
 /** Registers present mode. Its views are downloaded on first use. */

@@ -7,7 +7,7 @@ import { formatClusterSize } from '#services/persistence/cluster-size.ts'
 import { listLibraryVariants } from '#services/persistence/library.ts'
 import { startComparison } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { useRun } from '#ui/hooks/run-context.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
 import { ClusterSizeIcon } from './NewClusterForm.tsx'
 import './scenarios-dialog.css'
 

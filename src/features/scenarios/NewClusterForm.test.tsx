@@ -2,7 +2,7 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { RunContext } from '#ui/hooks/run-context.ts'
+import { RunContext } from '#ui/components/hooks/run-context.ts'
 import { NewClusterForm } from './NewClusterForm.tsx'
 
 afterEach(cleanup)

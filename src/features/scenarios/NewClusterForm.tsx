@@ -6,8 +6,8 @@ import { CLUSTER_SIZES, createBlankScenario } from '#services/persistence/cluste
 import { parseSeedInput } from '#services/persistence/library.ts'
 import { randomSeed } from '#services/persistence/random.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { useRun } from '#ui/components/hooks/run-context.ts'
 import { Segments } from '#ui/components/Segments.tsx'
-import { useRun } from '#ui/hooks/run-context.ts'
 import './scenarios-dialog.css'
 
 const SIZE_OPTIONS = CLUSTER_SIZES.map((size) => ({ value: size, label: `${size}` }))

@@ -16,8 +16,8 @@ import type { StoredDocumentListing, UnreadableStoredRecord } from '#services/pe
 import type { SavedScenario } from '#services/persistence/scenario-repository.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
 import './scenarios-dialog.css'
 
 const EMPTY_CONTENTS: StoredDocumentListing<SavedScenario> = { records: [], unreadable: [], isPartial: false }

@@ -5,8 +5,8 @@ import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { addInterventions } from '#services/actions/edit.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
-import { formatLatencyRange, getInheritedLinkSettings } from '#ui/cluster/selectors/link-latencies.ts'
-import { useRun, useRunState, useThrottledRunState } from '#ui/hooks/run-context.ts'
+import { useRun, useRunState, useThrottledRunState } from '#ui/components/hooks/run-context.ts'
+import { formatLatencyRange, getInheritedLinkSettings } from '#ui/components/selectors/link-latencies.ts'
 import type { DialogPage } from './dialog-page.ts'
 import {
   formatLinkLatencies,

@@ -2,8 +2,8 @@ import { t } from '#core/i18n/translate.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
 import { addIntervention, canEditRun } from '#services/actions/edit.ts'
 import { createDialogCommand, type UiCommand } from '#services/commands/command.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyComponent, lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyComponent, lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 
 const SET_UP_LABELS: Readonly<Record<keyof typeof SITE_PRESETS, string>> = {
   twoDataCenters: t('Set up two data centers'),

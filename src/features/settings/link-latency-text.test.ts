@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { FLAT_TOPOLOGY } from '#core/simulation/model/topology.ts'
-import type { LinkSource } from '#ui/cluster/selectors/link-latencies.ts'
+import type { LinkSource } from '#ui/components/selectors/link-latencies.ts'
 import { formatLinkLatencies, listLatencyInterventions, parseLinkLatencies } from './link-latency-text.ts'
 
 const [S1, S2] = [serverId(1), serverId(2)]

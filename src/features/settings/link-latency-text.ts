@@ -14,7 +14,7 @@ import {
   haveSameFaultRates,
   type LatencyRange,
   type LinkSource,
-} from '#ui/cluster/selectors/link-latencies.ts'
+} from '#ui/components/selectors/link-latencies.ts'
 
 /** The limits of a link's latency, in µs. */
 export const LINK_LATENCY_LIMITS = { min: 100, max: 60_000_000 } as const

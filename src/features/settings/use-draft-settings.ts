@@ -4,8 +4,8 @@ import { useCallback, useEffect, useMemo, useState } from 'react'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { changeRunSettings } from '#services/actions/settings.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
-import { useDeep } from '#ui/hooks/use-deep.ts'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import { useDeep } from '#ui/components/hooks/use-deep.ts'
 
 /**
  * Returns the current settings, including values still being edited, and the servers' clock rates.

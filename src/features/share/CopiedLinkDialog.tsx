@@ -8,7 +8,7 @@ import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
-import { useLinkReach } from '#ui/hooks/use-link-reach.ts'
+import { useLinkReach } from '#ui/components/hooks/use-link-reach.ts'
 import { LinkField } from '#ui/sharing/LinkField.tsx'
 import { LocalLinkNotice } from '#ui/sharing/LocalLinkNotice.tsx'
 

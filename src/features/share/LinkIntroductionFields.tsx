@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import { MAX_LINK_NOTE_LENGTH, MAX_LINK_TITLE_LENGTH } from '#core/scenario/scenario-codec.ts'
 import { findLeadInEpisode } from '#services/sharing/lead-in.ts'
 import type { LinkIntroductionDraft } from '#services/sharing/share.ts'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import './share-dialog.css'
 
 /** The lead-in checkbox's label, by the kind of the latest episode. */

@@ -3,8 +3,8 @@ import { trackWork } from '#engine/client/pending-work.ts'
 import { createDialogCommand } from '#services/commands/command.ts'
 import { findWalkthroughEnd } from '#services/sharing/link-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 import { CopiedLinkOverlay } from './CopiedLinkOverlay.tsx'
 
 const ShareDialog = lazyDialog(() => import('./ShareDialog.tsx').then((module) => module.ShareDialog))

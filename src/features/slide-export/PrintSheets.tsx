@@ -1,5 +1,5 @@
 import { type CSSProperties, useRef } from 'react'
-import { useElementSize } from '#ui/hooks/browser.ts'
+import { useElementSize } from '#ui/components/hooks/browser.ts'
 import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 import { makeAnchorsPublic } from './anchors.ts'
 import type { Deck, DeckSlide } from './deck.ts'

@@ -8,7 +8,7 @@ import { lessonUrlFragment, parseRoute } from '#services/routing/routes.ts'
 import { findHostedPage, type HostedPage } from '#services/sharing/hosted-pages.ts'
 import { getQrCodeTargetForRun } from '#services/sharing/qr-target.ts'
 import { loadRouteContent } from '#services/sharing/route-content.ts'
-import { getRecapText } from '#ui/slide/slide-text.ts'
+import { getRecapText } from '#ui/lesson/slide/slide-text.ts'
 
 /**
  * A lesson to be printed or saved as PowerPoint. Each step becomes one slide, or two if it asks a question. A scenario

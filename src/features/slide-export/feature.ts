@@ -1,5 +1,5 @@
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyPane } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyPane } from '#ui/components/lazy/lazy-component.tsx'
 
 /** Registers the part of the Share dialogs that saves slides as PowerPoint or prints them. */
 export const slideExportFeatureModule: FeatureModule = {

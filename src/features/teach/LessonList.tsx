@@ -28,9 +28,9 @@ import {
 } from '#services/routing/routes.ts'
 import { notifyChunkLoadError, openDialog, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { useFilePicker } from '#ui/components/hooks/use-file-picker.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
-import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
 import { SavedRow, Warning } from './SavedRow.tsx'
 import './teach.css'
 

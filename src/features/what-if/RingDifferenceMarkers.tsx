@@ -1,14 +1,14 @@
 import type { ServerDiffField } from '#analysis/compare/state-diff.ts'
 import { describeServerDifferences } from '#content/narration/what-if.ts'
 import { t } from '#core/i18n/translate.ts'
-import { MessageOutlines } from '#ui/cluster/ring/drawing/Highlights.tsx'
-import { SERVER_DISC_RADIUS } from '#ui/cluster/ring/layout/glyph-metrics.ts'
-import { formatSvgTransform, type RingLayout } from '#ui/cluster/ring/layout/ring-layout.ts'
-import type { RingScene } from '#ui/cluster/ring/scene/shapes.ts'
-import { useRunState } from '#ui/hooks/run-context.ts'
+import { useRunState } from '#ui/components/hooks/run-context.ts'
+import { MessageOutlines } from '#ui/pictures/ring/drawing/Highlights.tsx'
+import { SERVER_DISC_RADIUS } from '#ui/pictures/ring/layout/glyph-metrics.ts'
+import { formatSvgTransform, type RingLayout } from '#ui/pictures/ring/layout/ring-layout.ts'
+import type { RingScene } from '#ui/pictures/ring/scene/shapes.ts'
 import { useRunDifferences } from './hooks.ts'
 import './what-if.css'
-import '#ui/cluster/ring/drawing/highlights.css'
+import '#ui/pictures/ring/drawing/highlights.css'
 
 interface Props {
   /** The shapes that the ring currently draws. */

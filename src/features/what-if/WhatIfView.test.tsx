@@ -15,12 +15,12 @@ import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { startComparison, useUiState } from '#services/ui-state/ui-store.ts'
-import { timelineCamera } from '#ui/cluster/timeline/camera.ts'
-import { useRunState } from '#ui/hooks/run-context.ts'
+import { useRunState } from '#ui/components/hooks/run-context.ts'
+import { timelineCamera } from '#ui/debugger/timeline/camera.ts'
 import { InterventionDragHandles } from './InterventionDragHandles.tsx'
 import { WhatIfView } from './WhatIfView.tsx'
 // Loaded on demand in the app. Here, that would count as the time of the first test.
-import '#ui/cluster/actions/ToolControls.tsx'
+import '#ui/controls/actions/ToolControls.tsx'
 
 // Drawing two rings and two sets of logs would take most of the time, so each pane only lists its crashed servers.
 // The what-if pane also keeps its drag handles.

@@ -7,8 +7,8 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { isPlayingOn, pausePlayback } from '#services/actions/playback.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { activeComparison, isPresenting, startComparison } from '#services/ui-state/ui-store.ts'
-import { listPossibleServerInterventions } from '#ui/cluster/actions/server-actions.ts'
-import type { FeatureMessageAction, ServerAction } from '#ui/extensions/registry.ts'
+import type { FeatureMessageAction, ServerAction } from '#ui/components/extensions/registry.ts'
+import { listPossibleServerInterventions } from '#ui/controls/actions/server-actions.ts'
 
 /** Starts a what-if comparison. If an intervention is given, it is applied to the what-if run. */
 export function tryWhatIf(run: Run, intervention?: Intervention): void {

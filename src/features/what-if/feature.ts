@@ -1,8 +1,8 @@
 import { t } from '#core/i18n/translate.ts'
 import { canEditRun } from '#services/actions/edit.ts'
 import { activeComparison, endComparison } from '#services/ui-state/ui-store.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyComponent } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyComponent } from '#ui/components/lazy/lazy-component.tsx'
 import { listWhatIfActionsForMessage, listWhatIfActionsForServer, tryWhatIf } from './controls.ts'
 import { restoreSavedRunComparison } from './state/persistence.ts'
 

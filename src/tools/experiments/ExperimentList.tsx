@@ -6,7 +6,7 @@ import { listExperimentDrafts } from '#services/compatibility/retired-storage.ts
 import { downloadFile } from '#services/persistence/files.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { useFilePicker } from '#ui/hooks/use-file-picker.ts'
+import { useFilePicker } from '#ui/components/hooks/use-file-picker.ts'
 import { BUILT_IN_EXPERIMENTS } from './model/built-in.ts'
 import type { ExperimentDefinition } from './model/definition.ts'
 import { withOriginalSettings } from './state/edits.ts'

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
-import type { FeatureSlotProps } from '#ui/extensions/registry.ts'
+import type { FeatureSlotProps } from '#ui/components/extensions/registry.ts'
 import { ExperimentControls, SetupButton } from './ExperimentControls.tsx'
 import { ResultsView } from './results/ResultsView.tsx'
 import { reserveTrialWorker } from './runner/trial-workers.ts'

@@ -1,6 +1,6 @@
 import { t } from '#core/i18n/translate.ts'
-import type { FeatureModule } from '#ui/extensions/registry.ts'
-import { lazyComponent, lazyPane } from '#ui/lazy/lazy-component.tsx'
+import type { FeatureModule } from '#ui/components/extensions/registry.ts'
+import { lazyComponent, lazyPane } from '#ui/components/lazy/lazy-component.tsx'
 
 /**
  * Registers the commands of the Experiments page, and the components that show an experiment inside a lesson. The

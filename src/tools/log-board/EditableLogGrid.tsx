@@ -8,8 +8,8 @@ import {
 import { serverId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { type LogButtonProps, StaticLogs } from '#ui/cluster/logs/StaticLogs.tsx'
-import type { StaticEntry, StaticLog } from '#ui/cluster/logs/static-scene.ts'
+import { type LogButtonProps, StaticLogs } from '#ui/pictures/logs/StaticLogs.tsx'
+import type { StaticEntry, StaticLog } from '#ui/pictures/logs/static-scene.ts'
 import { findCommitStatus, isSameCell, listBoardLogs } from './board-logs.ts'
 import { CommitSwatch, SWATCH_PX } from './CommitSwatch.tsx'
 import {
@@ -22,7 +22,7 @@ import type { LogBoardChangeHandler } from './hooks.ts'
 import { COMMIT_STATUS_LABELS, COMMIT_STATUSES } from './model/text/answers.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 import './log-board.css'
-import '#ui/cluster/logs/logs-drawing.css'
+import '#ui/pictures/logs/logs-drawing.css'
 
 interface Props {
   readonly board: LogBoardState

@@ -4,9 +4,12 @@ import { t } from '#core/i18n/translate.ts'
 import { PUZZLE_ROUTE_PREFIX, type RouteOfKind } from '#services/routing/routes.ts'
 import { isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { getShortcutHint } from '#ui/extensions/command-table.ts'
-import { isKeyEventInsideElement, useKeyboardCommands } from '#ui/keyboard/use-keyboard-commands.ts'
-import { lazyDialog } from '#ui/lazy/lazy-component.tsx'
+import { getShortcutHint } from '#ui/components/extensions/command-table.ts'
+import {
+  isKeyEventInsideElement,
+  useKeyboardCommands,
+} from '#ui/components/keyboard/use-keyboard-commands.ts'
+import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { BoardActions } from './BoardActions.tsx'

@@ -3,14 +3,14 @@ import { RULE_IDS, RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
-import { RuleList } from '#ui/cluster/algorithm/RuleList.tsx'
-import type { RuleResult } from '#ui/cluster/algorithm/RuleRow.tsx'
+import { useRun } from '#ui/components/hooks/run-context.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
-import { useRun } from '#ui/hooks/run-context.ts'
+import { RuleList } from '#ui/debugger/algorithm/RuleList.tsx'
+import type { RuleResult } from '#ui/debugger/algorithm/RuleRow.tsx'
 import { formatTraceLines } from './model/text/summary.ts'
 import { useCurrentTraceFinding, useTrace, useTraceFindings } from './trace-context.ts'
-import '#ui/cluster/algorithm/algorithm.css'
+import '#ui/debugger/algorithm/algorithm.css'
 
 /**
  * The rules of basic Raft: those that need no setting to enable them, except for membership changes and leadership

@@ -5,7 +5,7 @@ import { downloadFile } from '#services/persistence/files.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { useFileInput } from '#ui/hooks/use-file-input.tsx'
+import { useFileInput } from '#ui/components/hooks/use-file-input.tsx'
 import {
   parseTraceMapping,
   TRACE_CONVENTION_CHOICES,

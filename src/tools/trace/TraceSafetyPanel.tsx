@@ -2,14 +2,14 @@ import { SAFETY_PROPERTY_TEXT } from '#content/narration/safety/safety.ts'
 import { FIGURE_3_PROPERTIES, type SafetyPropertyId } from '#core/check/properties.ts'
 import { t } from '#core/i18n/translate.ts'
 import { seekToEvent } from '#services/actions/playback.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { PaperSectionLink } from '#ui/components/rich-text.tsx'
-import { useRun } from '#ui/hooks/run-context.ts'
 import { formatTraceLines } from './model/text/summary.ts'
 import { useTrace } from './trace-context.ts'
 import type { TraceCheckResult } from './worker/protocol.ts'
-import '#ui/cluster/safety/safety.css'
-import '#ui/cluster/panels/panels.css'
+import '#ui/debugger/safety/safety.css'
+import '#ui/debugger/panels/panels.css'
 
 /** Lists the safety properties in Figure 3 of the Raft paper, each with the checker's verdict on the open trace. */
 export function TraceSafetyPanel() {

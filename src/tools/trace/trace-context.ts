@@ -1,5 +1,5 @@
 import { createContext, useContext } from 'react'
-import { useThrottledRunState } from '#ui/hooks/run-context.ts'
+import { useThrottledRunState } from '#ui/components/hooks/run-context.ts'
 import type { LoadedTrace } from './state/trace-check.ts'
 import type { SeekableTraceProblem } from './worker/protocol.ts'
 

@@ -1,7 +1,7 @@
 import type { UiCommandId } from '#services/commands/command.ts'
-import { executeUiCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
-import { useRun, useRunState } from '../hooks/run-context.ts'
 import { Button, type ButtonProps } from './Button.tsx'
+import { executeUiCommand, findUiCommand, getShortcutHint } from './extensions/command-table.ts'
+import { useRun, useRunState } from './hooks/run-context.ts'
 
 interface Props extends Omit<ButtonProps, 'onClick' | 'hotkey'> {
   readonly command: UiCommandId

@@ -3,8 +3,8 @@ import { X } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
-import { useIsSmallScreen } from '../hooks/browser.ts'
 import { Button } from './Button.tsx'
+import { useIsSmallScreen } from './hooks/browser.ts'
 import './dialog.css'
 
 interface Props {

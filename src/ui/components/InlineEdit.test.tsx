@@ -3,7 +3,7 @@ import { userEvent } from '@testing-library/user-event'
 import { afterEach, expect, test, vi } from 'vitest'
 import { Run } from '#engine/client/run/run.ts'
 import { fieldRequestStore, requestFieldEdit } from '#services/ui-state/field-request.ts'
-import { RunContext } from '../hooks/run-context.ts'
+import { RunContext } from './hooks/run-context.ts'
 import { InlineEdit } from './InlineEdit.tsx'
 
 afterEach(cleanup)

@@ -14,7 +14,7 @@ import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { fieldRequestStore, type RequestableField } from '#services/ui-state/field-request.ts'
-import { useRun } from '../hooks/run-context.ts'
+import { useRun } from './hooks/run-context.ts'
 import './inline-edit.css'
 
 /** What an `InlineEdit` edits. */

@@ -1,4 +1,4 @@
-import { reducedMotionQuery } from '../hooks/browser.ts'
+import { reducedMotionQuery } from './hooks/browser.ts'
 
 /** Scrolls an element into view smoothly, or instantly if the user prefers reduced motion. Ignores `null`. */
 export function smoothScrollIntoView(element: Element | null, block: ScrollLogicalPosition): void {

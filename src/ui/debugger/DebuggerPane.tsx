@@ -7,11 +7,10 @@ import { t } from '#core/i18n/translate.ts'
 import { closeWhy, getWhyStore, isWhyOpen, toggleWhy } from '#services/actions/why.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
-import { EventCaption } from '../cluster/caption/EventCaption.tsx'
-import { WhyPanel } from '../cluster/why/WhyPanel.tsx'
+import { EventCaption } from '../caption/EventCaption.tsx'
+import { WhyPanel } from '../caption/why/WhyPanel.tsx'
 import { Button } from '../components/Button.tsx'
-import type { MenuItem } from '../components/menu/menu-item.ts'
-import { PanelErrorBoundary } from '../errors/boundaries.tsx'
+import { PanelErrorBoundary } from '../components/errors/boundaries.tsx'
 import {
   type DebuggerTab,
   getDebuggerStore,
@@ -19,12 +18,13 @@ import {
   setDebuggerTab,
   toggleDebuggerTab,
   whyCannotShowDebugger,
-} from '../hooks/debugger-state.ts'
-import { useRun, useRunState } from '../hooks/run-context.ts'
-import { useLessonState } from '../hooks/use-lesson-state.ts'
-import { lazyPane } from '../lazy/lazy-component.tsx'
+} from '../components/hooks/debugger-state.ts'
+import { useRun, useRunState } from '../components/hooks/run-context.ts'
+import { useLessonState } from '../components/hooks/use-lesson-state.ts'
+import { lazyPane } from '../components/lazy/lazy-component.tsx'
+import type { MenuItem } from '../components/menu/menu-item.ts'
 import type { DebuggerPaneProps } from './DebuggerTabs.tsx'
-import '../cluster/panels/panels.css'
+import './panels/panels.css'
 import './debugger.css'
 
 /** The pane fills its parent, and renders nothing while it is closed. Its content is downloaded on first use. */

@@ -18,26 +18,26 @@ import { navigate } from '#services/routing/navigation.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { describeLessonLinkChanges } from '#services/sharing/link-notices.ts'
 import { closeDialog, endComparison, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
-import { LazyScreenReaderAnnouncer } from '../cluster/caption/LazyScreenReaderAnnouncer.tsx'
-import { WithServerNames } from '../cluster/WithServerNames.tsx'
-import { lessonVisitStore } from '../cluster/why/way-back.ts'
+import { LazyScreenReaderAnnouncer } from '../caption/LazyScreenReaderAnnouncer.tsx'
+import { lessonVisitStore } from '../caption/why/way-back.ts'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
-import { DebuggerPane, WhyOutsidePane } from '../debugger/DebuggerPane.tsx'
-import { PanelErrorBoundary, ToastErrorBoundary } from '../errors/boundaries.tsx'
-import { getShortcutHint } from '../extensions/command-table.ts'
-import { restoreFeatureViewAfterReload } from '../extensions/registry.ts'
-import { usePageTitle } from '../hooks/browser.ts'
-import { RunContext, useRun } from '../hooks/run-context.ts'
+import { PanelErrorBoundary, ToastErrorBoundary } from '../components/errors/boundaries.tsx'
+import { getShortcutHint } from '../components/extensions/command-table.ts'
+import { restoreFeatureViewAfterReload } from '../components/extensions/registry.ts'
+import { usePageTitle } from '../components/hooks/browser.ts'
+import { RunContext, useRun } from '../components/hooks/run-context.ts'
 import {
   useCurrentStep,
   useIsDetour,
   useIsLessonSuspended,
   useLessonState,
-} from '../hooks/use-lesson-state.ts'
-import { useNotice } from '../hooks/use-notice.ts'
-import { useFocusRecovery } from '../keyboard/focus.ts'
-import { lazyComponent, lazyPane } from '../lazy/lazy-component.tsx'
+} from '../components/hooks/use-lesson-state.ts'
+import { useNotice } from '../components/hooks/use-notice.ts'
+import { useFocusRecovery } from '../components/keyboard/focus.ts'
+import { lazyComponent, lazyPane } from '../components/lazy/lazy-component.tsx'
+import { WithServerNames } from '../components/WithServerNames.tsx'
+import { DebuggerPane, WhyOutsidePane } from '../debugger/DebuggerPane.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { EditLessonButton, LessonMenu, type OpenAction } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
@@ -67,7 +67,7 @@ import { useEnforcedPermissions } from './use-permissions.ts'
 import './layout/lesson.css'
 import './step/step-panel.css'
 
-const Timeline = lazyPane(() => import('../cluster/timeline/Timeline.tsx').then((module) => module.Timeline))
+const Timeline = lazyPane(() => import('../debugger/timeline/Timeline.tsx').then((module) => module.Timeline))
 
 const ShareDialog = lazyComponent(
   () => import('./ShareLessonDialog.tsx').then((module) => module.ShareLoadedLessonDialog),

@@ -6,7 +6,7 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
-import { RunContext } from '../hooks/run-context.ts'
+import { RunContext } from '../components/hooks/run-context.ts'
 import { LessonSummary } from './LessonSummary.tsx'
 
 test('a lesson that is done does not ask to be completed, even if its questions are new', () => {

@@ -7,7 +7,7 @@ import { gradeLesson, type LessonAnswers } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
-import { useRun } from '../hooks/run-context.ts'
+import { useRun } from '../components/hooks/run-context.ts'
 import { MarkupText } from './text/MarkupText.tsx'
 import './lesson-summary.css'
 

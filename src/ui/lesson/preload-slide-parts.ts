@@ -4,15 +4,15 @@
  */
 export const preloadSlideParts = (): Promise<unknown> =>
   Promise.allSettled([
-    import('../close-up/CloseUp.tsx'),
-    import('../close-up/Figure.tsx'),
+    import('../pictures/close-up/CloseUp.tsx'),
+    import('../pictures/close-up/Figure.tsx'),
     import('#narrator/caption-text.ts'),
-    import('../cluster/decision/DecisionBoard.tsx'),
-    import('../cluster/playback/EditableClock.tsx'),
-    import('../cluster/ring/BugsChip.tsx'),
-    import('../cluster/ring/drawing/StepMarks.tsx'),
-    import('../cluster/ring/gestures/Gestures.tsx'),
-    import('../cluster/why/WhyAnswer.tsx'),
+    import('../pictures/decision/DecisionBoard.tsx'),
+    import('../controls/playback/EditableClock.tsx'),
+    import('../pictures/ring/BugsChip.tsx'),
+    import('../pictures/ring/drawing/StepMarks.tsx'),
+    import('../pictures/ring/gestures/Gestures.tsx'),
+    import('../caption/why/WhyAnswer.tsx'),
     import('#content/algorithm/demonstrations/explain-demonstration.ts'),
     import('../components/menu/MenuPopup.tsx'),
     import('../debugger/DebuggerTabs.tsx'),

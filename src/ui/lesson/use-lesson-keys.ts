@@ -9,13 +9,13 @@ import {
 import { isAwaitingAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { leaveTitleSlide, returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { openDialog, showToast } from '#services/ui-state/ui-store.ts'
-import { DEBUGGER_BINDINGS } from '../debugger/DebuggerPane.tsx'
-import { useCurrentStep } from '../hooks/use-lesson-state.ts'
+import { useCurrentStep } from '../components/hooks/use-lesson-state.ts'
 import {
   isButtonActivationKey,
   isKeyEventInsideElement,
   useKeyboardCommands,
-} from '../keyboard/use-keyboard-commands.ts'
+} from '../components/keyboard/use-keyboard-commands.ts'
+import { DEBUGGER_BINDINGS } from '../debugger/DebuggerPane.tsx'
 import { experimentControlOwnsKey } from './layout/ExperimentStep.tsx'
 import { type LessonPermissions, STEP_LOCKED_MESSAGE } from './lesson-mode.ts'
 import { ANSWER_REQUIRED_MESSAGE } from './navigation/StepNavigation.tsx'

@@ -4,8 +4,8 @@ import { autoplay } from '#services/actions/playback.ts'
 import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentUrlFragment, navigate } from '#services/routing/navigation.ts'
 import { parseRoute, type Route } from '#services/routing/routes.ts'
-import { useRun } from '../hooks/run-context.ts'
-import { simulatorBackLinkStore } from '../hooks/simulator-back-link.ts'
+import { useRun } from '../components/hooks/run-context.ts'
+import { simulatorBackLinkStore } from '../components/hooks/simulator-back-link.ts'
 
 const BACK_LABELS: Partial<Record<Route['kind'], string>> = {
   assignment: t('Back to the assignment'),

@@ -2,8 +2,8 @@ import { useEffect, useLayoutEffect, useMemo } from 'react'
 import { getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'
 import { closeDialog, isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
-import { useRun } from '../hooks/run-context.ts'
-import { useIsDetour, useLessonState } from '../hooks/use-lesson-state.ts'
+import { useRun } from '../components/hooks/run-context.ts'
+import { useIsDetour, useLessonState } from '../components/hooks/use-lesson-state.ts'
 import { getPermissions, type LessonMode, type LessonPermissions } from './lesson-mode.ts'
 
 /**

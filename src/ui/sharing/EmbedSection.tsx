@@ -5,7 +5,7 @@ import { buildEmbedCode, buildEmbedUrl, hasCompactPlayer } from '#services/shari
 import { copyTextToClipboard } from '#services/sharing/share.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
-import { useLinkReach } from '../hooks/use-link-reach.ts'
+import { useLinkReach } from '../components/hooks/use-link-reach.ts'
 import { ShareOption } from './ShareOption.tsx'
 import './embed-section.css'
 

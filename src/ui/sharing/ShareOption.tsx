@@ -3,8 +3,8 @@
 import type { LucideIcon } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import type { UiCommandId } from '#services/commands/command.ts'
-import { executeUiCommand } from '../extensions/command-table.ts'
-import { useRun } from '../hooks/run-context.ts'
+import { executeUiCommand } from '../components/extensions/command-table.ts'
+import { useRun } from '../components/hooks/run-context.ts'
 import './share-option.css'
 
 interface RowProps {

@@ -6,8 +6,8 @@ import { showLinkIntroduction } from '#services/sharing/link-introduction.ts'
 import { getLinkIntroductionStore } from '#services/sharing/link-state.ts'
 import { replayLeadIn } from '#services/sharing/link-walkthrough.ts'
 import { Button } from '../components/Button.tsx'
-import { useIsSmallScreen } from '../hooks/browser.ts'
-import { useRun, useRunState } from '../hooks/run-context.ts'
+import { useIsSmallScreen } from '../components/hooks/browser.ts'
+import { useRun, useRunState } from '../components/hooks/run-context.ts'
 import './link-note.css'
 
 /**

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
-import { usePageTitle } from '../hooks/browser.ts'
-import { useFocusRecovery } from '../keyboard/focus.ts'
+import { usePageTitle } from '../components/hooks/browser.ts'
+import { useFocusRecovery } from '../components/keyboard/focus.ts'
 import { SiteHeader } from './SiteHeader.tsx'
 import './page-layout.css'
 

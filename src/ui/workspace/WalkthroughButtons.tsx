@@ -9,7 +9,7 @@ import {
 } from '#services/sharing/link-walkthrough.ts'
 import { returnToSharedRun } from '#services/sharing/open-link.ts'
 import { Button } from '../components/Button.tsx'
-import { useRun, useRunState } from '../hooks/run-context.ts'
+import { useRun, useRunState } from '../components/hooks/run-context.ts'
 import './walkthrough-buttons.css'
 
 /**

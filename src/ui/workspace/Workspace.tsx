@@ -12,11 +12,11 @@ import {
   stopPresenting,
   useUiState,
 } from '#services/ui-state/ui-store.ts'
+import { ToastErrorBoundary } from '../components/errors/boundaries.tsx'
+import { FeatureSlot, type FeatureSlotProps, listFeatureModules } from '../components/extensions/registry.ts'
 import { FileDropZone } from '../components/FileDropZone.tsx'
-import { ToastErrorBoundary } from '../errors/boundaries.tsx'
-import { FeatureSlot, type FeatureSlotProps, listFeatureModules } from '../extensions/registry.ts'
-import { useRun } from '../hooks/run-context.ts'
-import { FileOpenerContext } from '../hooks/use-file-picker.ts'
+import { useRun } from '../components/hooks/run-context.ts'
+import { FileOpenerContext } from '../components/hooks/use-file-picker.ts'
 
 type Props = FeatureSlotProps['presentationView'] & Omit<FeatureSlotProps['comparisonView'], 'whatIf'>
 

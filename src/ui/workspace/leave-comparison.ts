@@ -1,5 +1,5 @@
 import { activeComparison, endComparison, notifyComparisonOpen } from '#services/ui-state/ui-store.ts'
-import { getActiveViewRun } from '../extensions/command-table.ts'
+import { getActiveViewRun } from '../components/extensions/command-table.ts'
 
 /**
  * Ends the "What if" comparison, if one is open, before the user goes elsewhere. If the variant has edits, which would

@@ -10,7 +10,7 @@ import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getRestStage } from '#engine/client/schedule/stage-rests.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { getCaptionStore } from '#ui/cluster/caption/use-caption.ts'
+import { getCaptionStore } from '#ui/caption/use-caption.ts'
 
 /** Returns a scenario as the scene of a step, without what only the simulator needs. */
 export const toScene = (scenario: Scenario): Scenario => ({

@@ -24,7 +24,7 @@ import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
 import { Stepper } from '#narrator/testing/stepper.ts'
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
-import { ALL_LIBRARY_IDS, libraryRun, randomRun } from '#ui/cluster/logs/testing/logs-runs.ts'
+import { ALL_LIBRARY_IDS, libraryRun, randomRun } from '#ui/pictures/logs/testing/logs-runs.ts'
 import { toScene } from './moments.ts'
 import { listSlides, makeRunSlides } from './run-slides.ts'
 

@@ -12,8 +12,8 @@ import {
   MAX_STEP_NOTES_LENGTH,
   type PictureId,
 } from '#core/scenario/step.ts'
-import { findCloseUp } from '#ui/close-up/use-close-up.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { findCloseUp } from '#ui/pictures/close-up/use-close-up.ts'
 import {
   type Draft,
   getShownStep,

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { uiStore } from '#services/ui-state/ui-store.ts'
-import { TEXT_FIELDS } from '#ui/keyboard/use-keyboard-commands.ts'
+import { TEXT_FIELDS } from '#ui/components/keyboard/use-keyboard-commands.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { copySelectedSteps, pasteText } from '../state/step-clipboard.ts'
 

@@ -4,7 +4,7 @@ import { t } from '#core/i18n/translate.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool } from '#services/selection/selection.ts'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
-import { useRun, useRunState } from '#ui/hooks/run-context.ts'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 
 /** Toggles the partition tool, without which a drag on a slide only points. */
 export function CutButton() {

@@ -1,7 +1,7 @@
 import { Pause, Play } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
-import { StepButton } from '#ui/cluster/playback/StepButton.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
+import { StepButton } from '#ui/controls/playback/StepButton.tsx'
 
 /**
  * The ‹, Play and › buttons for a slide's simulation, on the projector and in the speaker window. Their usual shortcuts

@@ -34,9 +34,9 @@ import { leaveTitleSlide, returnToTitleSlide } from '#services/lesson-player/tit
 import { currentRoute } from '#services/routing/navigation.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { activeComparison } from '#services/ui-state/ui-store.ts'
-import { executeUiCommand } from '#ui/extensions/command-table.ts'
-import { useRun } from '#ui/hooks/run-context.ts'
-import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { executeUiCommand } from '#ui/components/extensions/command-table.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
+import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { getShownAnswers } from './shown-answers.ts'
 

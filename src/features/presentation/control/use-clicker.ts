@@ -1,9 +1,9 @@
 import { useEffect } from 'react'
 import { closeDialog, isScreenBlank, isSideDialog, uiStore } from '#services/ui-state/ui-store.ts'
-import { executeShortcut } from '#ui/extensions/command-table.ts'
-import { useRun } from '#ui/hooks/run-context.ts'
-import { wasFocusedByPointer } from '#ui/keyboard/focus.ts'
-import { controlOwnsKey, isKeyEventInsideElement } from '#ui/keyboard/use-keyboard-commands.ts'
+import { executeShortcut } from '#ui/components/extensions/command-table.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
+import { wasFocusedByPointer } from '#ui/components/keyboard/focus.ts'
+import { controlOwnsKey, isKeyEventInsideElement } from '#ui/components/keyboard/use-keyboard-commands.ts'
 
 /**
  * While mounted, sends the Page Down and Page Up of a clicker (a handheld remote) to the presentation, even if a click

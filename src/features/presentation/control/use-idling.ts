@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { canStartIdling, startIdling, stopIdling } from '#services/lesson-player/idling.ts'
-import { useRun } from '#ui/hooks/run-context.ts'
-import { useLessonPlayback } from '#ui/hooks/use-lesson-state.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
+import { useLessonPlayback } from '#ui/components/hooks/use-lesson-state.ts'
 
 /**
  * Keeps playback running on a slide whose cluster only exchanges heartbeats, so that it does not look frozen. This

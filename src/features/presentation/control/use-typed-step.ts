@@ -3,7 +3,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { ViewCommandHandler } from '#services/commands/command.ts'
 import { isModifierKey, shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { useLessonState } from '#ui/hooks/use-lesson-state.ts'
+import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { getMainLesson } from './navigation.ts'
 
 /** How long after the last digit an unconfirmed number is discarded. */

@@ -5,12 +5,12 @@ import type { ReactNode } from 'react'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
-import { useEventHeadline } from '#ui/cluster/caption/EventCaption.tsx'
-import { useLessonState, useShowsStep } from '#ui/hooks/use-lesson-state.ts'
+import { useEventHeadline } from '#ui/caption/EventCaption.tsx'
+import { useLessonState, useShowsStep } from '#ui/components/hooks/use-lesson-state.ts'
 import { TextSlide } from '#ui/lesson/layout/TextSlide.tsx'
 import { TitleSlide } from '#ui/lesson/layout/TitleSlide.tsx'
-import { Slide } from '#ui/slide/Slide.tsx'
-import { getRecapText } from '#ui/slide/slide-text.ts'
+import { Slide } from '#ui/lesson/slide/Slide.tsx'
+import { getRecapText } from '#ui/lesson/slide/slide-text.ts'
 
 const END_TITLE = t('The end')
 

@@ -12,8 +12,8 @@ import {
   updateLesson,
 } from '#services/lessons/saved-lessons.ts'
 import { recordSavedPage, setPageAddress } from '#services/sharing/hosted-pages.ts'
-import { RunContext } from '#ui/hooks/run-context.ts'
-import { useElectionForecasts } from '#ui/hooks/use-election-forecasts.ts'
+import { RunContext } from '#ui/components/hooks/run-context.ts'
+import { useElectionForecasts } from '#ui/components/hooks/use-election-forecasts.ts'
 import { SpeakerNotes } from './SpeakerNotes.tsx'
 
 afterEach(() => {

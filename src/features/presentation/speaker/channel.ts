@@ -12,8 +12,8 @@ import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
-import type { Point } from '#ui/cluster/scene/geometry.ts'
-import type { PersistentDebuggerTab } from '#ui/hooks/debugger-state.ts'
+import type { PersistentDebuggerTab } from '#ui/components/hooks/debugger-state.ts'
+import type { Point } from '#ui/pictures/shared/geometry.ts'
 import type { UpcomingSlide } from '../control/navigation.ts'
 
 /** The presentation's current state, sent from the audience window to the speaker window. */

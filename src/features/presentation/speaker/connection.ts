@@ -30,10 +30,10 @@ import {
   toggleBlankScreen,
   uiStore,
 } from '#services/ui-state/ui-store.ts'
-import { executeUiCommand, listUiCommandStates } from '#ui/extensions/command-table.ts'
-import { getDebuggerStore } from '#ui/hooks/debugger-state.ts'
-import { useRun } from '#ui/hooks/run-context.ts'
-import { drawTrail } from '#ui/presentation/pointer-trail.ts'
+import { executeUiCommand, listUiCommandStates } from '#ui/components/extensions/command-table.ts'
+import { getDebuggerStore } from '#ui/components/hooks/debugger-state.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
+import { drawTrail } from '#ui/lesson/present-mode/pointer-trail.ts'
 import {
   getPresentationNextLabel,
   getUpcomingSlide,

@@ -9,7 +9,7 @@ import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#serv
 import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
 import { getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
-import { getDebuggerStore } from '#ui/hooks/debugger-state.ts'
+import { getDebuggerStore } from '#ui/components/hooks/debugger-state.ts'
 import {
   openSpeakerWindowChannel,
   type PresentationStatus,

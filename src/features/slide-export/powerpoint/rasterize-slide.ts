@@ -1,6 +1,6 @@
 import { readAsDataUrl } from '#services/persistence/files.ts'
-import { escapeXml, removeInvalidXmlCharacters } from '#ui/images/svg-attributes.ts'
-import { svgToDataUrl } from '#ui/images/svg-image.ts'
+import { escapeXml, removeInvalidXmlCharacters } from '#ui/sharing/svg-export/svg-attributes.ts'
+import { svgToDataUrl } from '#ui/sharing/svg-export/svg-image.ts'
 import type { Box } from './shapes.ts'
 
 /** Device pixels for each CSS pixel. A slide is then 2560 × 1440. */

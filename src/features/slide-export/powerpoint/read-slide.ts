@@ -1,6 +1,6 @@
 // A run here is a `TextRun`.
 
-import { normalizeColor } from '#ui/images/svg-attributes.ts'
+import { normalizeColor } from '#ui/sharing/svg-export/svg-attributes.ts'
 import { describePicture } from './alt-text.ts'
 import type { SlideRasterizer } from './rasterize-slide.ts'
 import type { Box, Paragraph, Shape, TableShape, TextRun, TextShape } from './shapes.ts'

@@ -4,7 +4,7 @@
 // run's text.
 
 import { strFromU8, strToU8, unzipSync, type Zippable, zipSync } from 'fflate'
-import { removeInvalidXmlCharacters } from '#ui/images/svg-attributes.ts'
+import { removeInvalidXmlCharacters } from '#ui/sharing/svg-export/svg-attributes.ts'
 import type { PowerPointSlide } from './shapes.ts'
 
 /** Corrects and compresses the file that PptxGenJS has made of `slides`. `language` is a BCP 47 tag. */

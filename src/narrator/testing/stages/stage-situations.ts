@@ -14,7 +14,7 @@ import {
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
 import { listSkips } from '#engine/client/playback/skipped-commands.ts'
-import { Random } from '#ui/cluster/ring/testing/oracle-run.ts'
+import { Random } from '#ui/pictures/ring/testing/oracle-run.ts'
 import type { SeenRest } from '../stepper.ts'
 
 /** Returns a run in which impatient clients write while a follower restarts, and the leader and the members change. */

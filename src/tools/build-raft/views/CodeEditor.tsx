@@ -1,7 +1,7 @@
 import { EditorView } from '@codemirror/view'
 import { type Ref, useEffect, useImperativeHandle, useLayoutEffect, useRef, useState } from 'react'
-import { useElementSize } from '#ui/hooks/browser.ts'
-import { useRunState } from '#ui/hooks/run-context.ts'
+import { useElementSize } from '#ui/components/hooks/browser.ts'
+import { useRunState } from '#ui/components/hooks/run-context.ts'
 import { createEditor } from './editor/create-editor.ts'
 import { findMovedLine, revealRange, setLineMarks } from './editor/line-marks.ts'
 import {

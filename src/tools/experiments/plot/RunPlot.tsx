@@ -4,7 +4,7 @@ import { type KeyboardEvent, type MouseEvent, useLayoutEffect, useMemo, useRef, 
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatInteger } from '#ui/components/format.ts'
-import { useElementSize } from '#ui/hooks/browser.ts'
+import { useElementSize } from '#ui/components/hooks/browser.ts'
 import { PlotDrawing, seriesColor } from './PlotDrawing.tsx'
 import { layOutPlot, type PlotData, type PlotLayout, type PlotPoint } from './plot-layout.ts'
 import './plot.css'

@@ -6,9 +6,9 @@ import { downloadFile } from '#services/persistence/files.ts'
 import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/names.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { formatInteger } from '#ui/components/format.ts'
-import { serializeSvgElement } from '#ui/images/serialize-svg.ts'
-import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/images/svg-image.ts'
-import { loadExportFonts } from '#ui/images/svg-text.ts'
+import { serializeSvgElement } from '#ui/sharing/svg-export/serialize-svg.ts'
+import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/sharing/svg-export/svg-image.ts'
+import { loadExportFonts } from '#ui/sharing/svg-export/svg-text.ts'
 import { serializeExperiment } from '../model/experiment-file.ts'
 import { PlotDrawing, SeriesSymbol, seriesColor } from '../plot/PlotDrawing.tsx'
 import { layOutPlot } from '../plot/plot-layout.ts'
@@ -21,7 +21,7 @@ import {
   STATISTICS,
   toPlotData,
 } from './statistics.ts'
-import '#ui/images/offscreen.css'
+import '#ui/sharing/svg-export/offscreen.css'
 
 const WIDTH_PX = 1120
 const MARGIN_PX = 24

@@ -15,7 +15,7 @@ import {
 } from '#services/routing/routes.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
-import { useNotice } from '#ui/hooks/use-notice.ts'
+import { useNotice } from '#ui/components/hooks/use-notice.ts'
 import { BUILT_IN_EXPERIMENTS, type BuiltInExperiment, DEFAULT_EXPERIMENT } from '../model/built-in.ts'
 import type { ExperimentDefinition } from '../model/definition.ts'
 import { encodeExperimentLink, parseExperimentFile, serializeExperiment } from '../model/experiment-file.ts'

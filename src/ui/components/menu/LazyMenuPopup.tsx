@@ -1,5 +1,5 @@
-import { ToastErrorBoundary } from '../../errors/boundaries.tsx'
-import { lazyComponent } from '../../lazy/lazy-component.tsx'
+import { ToastErrorBoundary } from '../errors/boundaries.tsx'
+import { lazyComponent } from '../lazy/lazy-component.tsx'
 import type { MenuPopupProps } from './MenuPopup.tsx'
 
 /**

@@ -2,9 +2,9 @@ import { Menu } from '@base-ui/react/menu'
 import { ChevronRight } from 'lucide-react'
 import { useStore } from 'zustand'
 import { preferencesStore } from '#services/ui-state/preferences.ts'
-import { executeUiCommand, findUiCommand, getShortcutHint } from '../../extensions/command-table.ts'
-import { useRun, useRunState } from '../../hooks/run-context.ts'
 import { KeyHint } from '../Button.tsx'
+import { executeUiCommand, findUiCommand, getShortcutHint } from '../extensions/command-table.ts'
+import { useRun, useRunState } from '../hooks/run-context.ts'
 import type {
   ActionItem,
   CheckboxItem,

@@ -29,7 +29,7 @@ import {
 } from '#services/lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { applyRingToolToServer, type PictureTarget, selectTarget } from '#services/selection/selection.ts'
-import { RunContext } from '../../hooks/run-context.ts'
+import { RunContext } from '../../components/hooks/run-context.ts'
 import { GoalBar } from './GoalBar.tsx'
 import { GoalTask } from './GoalTask.tsx'
 import { listGoalMenuItems } from './goal-actions.ts'

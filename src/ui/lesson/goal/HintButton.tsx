@@ -3,8 +3,8 @@ import { t } from '#core/i18n/translate.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { getGoalPlayer } from '#services/goals/goal-player.ts'
 import { Button } from '../../components/Button.tsx'
-import { useRun } from '../../hooks/run-context.ts'
-import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { useRun } from '../../components/hooks/run-context.ts'
+import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import './goal.css'
 
 /** Reveals the next hint for a goal. Renders nothing if the goal has no hints. */

@@ -24,14 +24,14 @@ import { buildCommandIntervention, suggestCommand } from '#services/actions/sugg
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import type { PictureTarget } from '#services/selection/selection.ts'
-import { listServerActions } from '../../cluster/actions/server-actions.ts'
+import { listServerActions } from '../../controls/actions/server-actions.ts'
 import {
   type Action,
   createWallAction,
   type ListMenuItems,
   listMessageActions,
   toActionItem,
-} from '../../cluster/actions/target-actions.ts'
+} from '../../controls/actions/target-actions.ts'
 
 /** The controls that apply to a server, each with the instruction to show if the goal has no other such control. */
 const SERVER_CONTROL_INSTRUCTIONS: Partial<Record<GoalControl, string>> = {

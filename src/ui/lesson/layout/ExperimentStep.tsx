@@ -2,10 +2,13 @@ import { Undo2 } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import { endDetour, getCurrentStep, startDetour } from '#services/lesson-player/lesson-state.ts'
 import { Button } from '../../components/Button.tsx'
-import { FeatureSlot } from '../../extensions/registry.ts'
-import { useRun } from '../../hooks/run-context.ts'
-import { useLessonState } from '../../hooks/use-lesson-state.ts'
-import { isButtonActivationKey, isKeyEventInsideElement } from '../../keyboard/use-keyboard-commands.ts'
+import { FeatureSlot } from '../../components/extensions/registry.ts'
+import { useRun } from '../../components/hooks/run-context.ts'
+import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
+import {
+  isButtonActivationKey,
+  isKeyEventInsideElement,
+} from '../../components/keyboard/use-keyboard-commands.ts'
 
 /**
  * Returns the label of the buttons that end a lesson's detour, or `null` if there is no detour. An experiment's run or

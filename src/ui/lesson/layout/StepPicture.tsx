@@ -4,12 +4,16 @@
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
-import { LazyCloseUp, useCloseUp, useHasImprovisedFault } from '../../close-up/use-close-up.ts'
-import { LogsOrDecision } from '../../cluster/decision/LogsOrDecision.tsx'
-import { RingPane } from '../../cluster/ring/RingPane.tsx'
-import { PanelErrorBoundary } from '../../errors/boundaries.tsx'
-import { useRunState } from '../../hooks/run-context.ts'
-import { useCurrentStep, useLessonState, useShowsDecisionBoard } from '../../hooks/use-lesson-state.ts'
+import { PanelErrorBoundary } from '../../components/errors/boundaries.tsx'
+import { useRunState } from '../../components/hooks/run-context.ts'
+import {
+  useCurrentStep,
+  useLessonState,
+  useShowsDecisionBoard,
+} from '../../components/hooks/use-lesson-state.ts'
+import { LazyCloseUp, useCloseUp, useHasImprovisedFault } from '../../pictures/close-up/use-close-up.ts'
+import { LogsOrDecision } from '../../pictures/decision/LogsOrDecision.tsx'
+import { RingPane } from '../../pictures/ring/RingPane.tsx'
 import { listGoalMenuItems } from '../goal/goal-actions.ts'
 import { TextSlide } from './TextSlide.tsx'
 import './lesson-layout.css'

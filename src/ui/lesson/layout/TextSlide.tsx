@@ -1,7 +1,7 @@
 import { type PointerEvent, useRef } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { parseTextBlocks } from '#content/narration/text-blocks.ts'
-import { useShrinkTextToFit } from '../../hooks/use-shrink-text-to-fit.ts'
+import { useShrinkTextToFit } from '../../components/hooks/use-shrink-text-to-fit.ts'
 import { LessonImageView } from '../text/LessonImageView.tsx'
 import { MarkupText } from '../text/MarkupText.tsx'
 import './text-slide.css'

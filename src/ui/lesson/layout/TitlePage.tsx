@@ -2,8 +2,8 @@ import type { TitleSlideFields } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { leaveTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { Button } from '../../components/Button.tsx'
-import { useRun } from '../../hooks/run-context.ts'
-import { lazyPane } from '../../lazy/lazy-component.tsx'
+import { useRun } from '../../components/hooks/run-context.ts'
+import { lazyPane } from '../../components/lazy/lazy-component.tsx'
 import './lesson.css'
 
 /** Loaded on demand, because built-in lessons have a title slide only in present mode. */

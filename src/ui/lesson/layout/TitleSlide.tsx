@@ -1,7 +1,7 @@
 import { type ReactNode, useRef } from 'react'
 import type { TitleSlideFields } from '#content/lessons/lesson.ts'
-import { ClusterThumbnail } from '../../course/ClusterThumbnail.tsx'
-import { useShrinkTextToFit } from '../../hooks/use-shrink-text-to-fit.ts'
+import { useShrinkTextToFit } from '../../components/hooks/use-shrink-text-to-fit.ts'
+import { ClusterThumbnail } from '../../pictures/ClusterThumbnail.tsx'
 import { LessonImageView } from '../text/LessonImageView.tsx'
 import './title-slide.css'
 

@@ -1,6 +1,6 @@
-import { useCloseUp } from '../../close-up/use-close-up.ts'
-import { measureInitialLength } from '../../cluster/logs/scene/options.ts'
-import { useCurrentStep } from '../../hooks/use-lesson-state.ts'
+import { useCurrentStep } from '../../components/hooks/use-lesson-state.ts'
+import { useCloseUp } from '../../pictures/close-up/use-close-up.ts'
+import { measureInitialLength } from '../../pictures/logs/scene/options.ts'
 
 /**
  * On a small screen, the ring and the logs compete for height. Returns the one that the current step is about. The

@@ -16,8 +16,8 @@ import {
 } from '#services/lesson-player/questions.ts'
 import { returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { Button } from '../../components/Button.tsx'
-import { useRun } from '../../hooks/run-context.ts'
-import { useIsAtStep, useLessonState, useStepIndex } from '../../hooks/use-lesson-state.ts'
+import { useRun } from '../../components/hooks/run-context.ts'
+import { useIsAtStep, useLessonState, useStepIndex } from '../../components/hooks/use-lesson-state.ts'
 import { StepProgress } from './StepProgress.tsx'
 import '../question/step-content.css'
 

@@ -3,8 +3,8 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { jumpToStep } from '#services/lesson-player/lesson-state.ts'
 import { buildOutline } from '#services/lesson-player/outline.ts'
-import { useRun } from '../../hooks/run-context.ts'
-import { useLessonState, useStepIndex } from '../../hooks/use-lesson-state.ts'
+import { useRun } from '../../components/hooks/run-context.ts'
+import { useLessonState, useStepIndex } from '../../components/hooks/use-lesson-state.ts'
 import '../question/step-content.css'
 
 /**

@@ -25,8 +25,8 @@ import {
 import { submitAnswer } from '#services/lesson-player/questions.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'
 import { resolveLessonStep } from '#services/lessons/load-lesson.ts'
-import { RunContext } from '../../hooks/run-context.ts'
-import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { RunContext } from '../../components/hooks/run-context.ts'
+import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import { DecisionFeedback } from './DecisionFeedback.tsx'
 import { useLessonAnswers } from './lesson-answers.ts'
 

@@ -5,7 +5,7 @@ import type { Question } from '#core/scenario/step.ts'
 import { isPredictionStep } from '#services/lesson-player/current-step.ts'
 import { getCorrectAnswerServers } from '#services/lesson-player/questions.ts'
 import { findCorrectAnswer, isCorrectAnswer } from '#services/lessons/grading.ts'
-import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import { MarkupText } from '../text/MarkupText.tsx'
 import './step-content.css'
 

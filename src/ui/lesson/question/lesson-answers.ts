@@ -6,8 +6,8 @@ import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { submitAnswer } from '#services/lesson-player/questions.ts'
 import { getCompletionPoint, type LessonAnswers, listLessonPoints } from '#services/lessons/grading.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
-import { useRun } from '../../hooks/run-context.ts'
-import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { useRun } from '../../components/hooks/run-context.ts'
+import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
 
 /** The seed of a lesson that is not assigned. In an assigned lesson, each student has a seed of their own. */
 export const DEFAULT_SHUFFLE_SEED = 0

@@ -5,8 +5,8 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Question, ScenarioStep } from '#core/scenario/step.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
-import { pointedServerStore } from '../../cluster/scene/use-subject.ts'
-import { RunContext } from '../../hooks/run-context.ts'
+import { RunContext } from '../../components/hooks/run-context.ts'
+import { pointedServerStore } from '../../pictures/shared/use-subject.ts'
 import { StepContent } from './StepContent.tsx'
 
 afterEach(cleanup)

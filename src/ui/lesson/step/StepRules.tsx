@@ -1,10 +1,10 @@
 import { groupRulesIntoSections, RULE_IDS } from '#content/algorithm/rule-text.ts'
 import { t } from '#core/i18n/translate.ts'
-import { RuleList } from '../../cluster/algorithm/RuleList.tsx'
+import { useAllStepRules, useStepRules } from '../../components/hooks/use-lesson-state.ts'
+import { RuleList } from '../../debugger/algorithm/RuleList.tsx'
 import { useDebuggerTab } from '../../debugger/DebuggerPane.tsx'
-import { useAllStepRules, useStepRules } from '../../hooks/use-lesson-state.ts'
 import './step-rules.css'
-import '../../cluster/algorithm/algorithm.css'
+import '../../debugger/algorithm/algorithm.css'
 
 /** A step only quotes rules. It does not show how a server evaluated them. */
 const NO_RESULTS = new Map()

@@ -3,9 +3,9 @@ import type { GlossaryEntry } from '#content/narration/glossary.ts'
 import { type MarkupSpan, parseMarkup } from '#content/narration/markup.ts'
 import { parseTextBlocks, type TextBlock } from '#content/narration/text-blocks.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
-import { pointedServerStore } from '../../cluster/scene/use-subject.ts'
 import { linkGlossaryTerms } from '../../components/GlossaryText.tsx'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
+import { pointedServerStore } from '../../pictures/shared/use-subject.ts'
 import './markup.css'
 
 /**

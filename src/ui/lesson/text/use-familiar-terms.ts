@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '#content/narration/glossary.ts'
-import { useLessonState } from '../../hooks/use-lesson-state.ts'
+import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
 
 /**
  * Returns the glossary terms that the current lesson has used before `step`. The reader has met those already, so they

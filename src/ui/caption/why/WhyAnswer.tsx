@@ -1,0 +1,106 @@
+// The answer to "Why?": the rule and its reason, with links to examples, or else the list of what led here.
+
+import { ChevronDown, ChevronRight, CornerUpLeft, X } from 'lucide-react'
+import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
+import { useStore } from 'zustand'
+import { t } from '#core/i18n/translate.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { type Answer, explainCaption } from '#narrator/explain-caption.ts'
+import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
+import { getWhyStore, openWhy } from '#services/actions/why.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { Button } from '../../components/Button.tsx'
+import { formatMillisWithoutUnit } from '../../components/format.ts'
+import { whyCannotShowDebugger } from '../../components/hooks/debugger-state.ts'
+import { useRun } from '../../components/hooks/run-context.ts'
+import { useLessonPlayback, useShowsStep } from '../../components/hooks/use-lesson-state.ts'
+import { PaperSectionLink } from '../../components/rich-text.tsx'
+import { getRunSource, useCaption } from '../use-caption.ts'
+import { CauseList } from './CauseList.tsx'
+import { findCauseSubject } from './cause-subject.ts'
+import { ExampleLinks } from './ExampleLinks.tsx'
+import './why.css'
+
+/** The answer as a panel of its own, which takes the focus. It closes instead if a lesson's question is open. */
+export function OpenWhyPanel({ namesEvent, onClose }: { namesEvent: boolean; onClose: () => void }) {
+  const panel = useRef<HTMLElement>(null)
+  const refusal = useLessonPlayback(whyCannotShowDebugger)
+  const close = useEffectEvent(onClose)
+  useEffect(() => {
+    panel.current?.focus({ preventScroll: true })
+    panel.current?.scrollIntoView({ block: 'nearest' })
+    if (refusal === null) return
+    showToast(refusal)
+    close()
+  }, [refusal])
+  if (refusal !== null) return null
+  return (
+    <section className="why-panel" aria-label={t('Why?')} tabIndex={-1} ref={panel}>
+      <WhyAnswer namesEvent={namesEvent}>
+        <Button variant="quiet" className="why-close" label={t('Close')} onClick={onClose}>
+          <X aria-hidden="true" />
+        </Button>
+      </WhyAnswer>
+    </section>
+  )
+}
+
+/** Follows the caption. Where a step's text has replaced that, or with `namesEvent`, it starts with the headline. */
+export function WhyAnswer({ namesEvent = false, children }: { namesEvent?: boolean; children?: ReactNode }) {
+  const run = useRun()
+  const { causes } = useStore(getWhyStore(run))
+  const { text, isLoading } = useCaption()
+  const showsHeadline = useShowsStep() || namesEvent
+  const answer = explainShownCaption(run)
+  // A learner's program does not report what its decisions depend on.
+  const hasCauses = causes !== null || (text !== null && !run.capabilities.showsCode)
+  const toggleCauses = () => openWhy(run, causes ? undefined : findCauseSubject(run, answer?.id))
+  return (
+    <div className="why" data-unfolded={causes !== null || undefined}>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard has to be able to scroll it. */}
+      <div className="why-body" tabIndex={0} aria-live={causes ? 'off' : 'polite'} aria-busy={isLoading}>
+        {causes && <CauseList key={causes.event} {...causes} />}
+        {!causes && showsHeadline && <p className="why-event">{text?.headline}</p>}
+        {!causes && !isLoading && <Reason answer={answer} />}
+      </div>
+      <div className="why-links">
+        {!causes && answer && <ExampleLinks id={answer.id} />}
+        {causes && (
+          <button type="button" onClick={() => void run.player.seek(causes.from)}>
+            <CornerUpLeft aria-hidden="true" />
+            {t('Back to {time} ms', { time: formatMillisWithoutUnit(causes.from.at) })}
+          </button>
+        )}
+        {hasCauses && (
+          <button type="button" className="why-fold" aria-expanded={causes !== null} onClick={toggleCauses}>
+            {causes ? <ChevronDown aria-hidden="true" /> : <ChevronRight aria-hidden="true" />}
+            {t('What led here')}
+          </button>
+        )}
+      </div>
+      {children}
+    </div>
+  )
+}
+
+function explainShownCaption(run: Run): Answer | null {
+  const moment = run.player.getMoment()
+  if (moment === null) return null
+  const subject = findCaptionSubject(moment)
+  return explainCaption(moment, subject ? getRunSource(run, subject) : { capabilities: run.capabilities })
+}
+
+function Reason({ answer }: { answer: Answer | null }) {
+  if (answer === null) return <p>{t('No rule of Raft decides this.')}</p>
+  const { title, citation, caveat, text } = answer
+  return (
+    <>
+      <p>
+        <b>{title}</b> {citation && <PaperSectionLink rule={citation} />}
+      </p>
+      <p>
+        {caveat && <em className="why-caveat">{caveat}</em>} {text}
+      </p>
+    </>
+  )
+}

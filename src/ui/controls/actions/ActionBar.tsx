@@ -1,0 +1,55 @@
+// The bar of buttons with which the user acts on the simulated cluster. It shows one of three things:
+// - the controls of the active tool;
+// - otherwise, the actions for the selected server, message, link or site;
+// - otherwise, one-click actions such as "Crash the leader".
+
+import { type MouseEvent, useEffect, useRef } from 'react'
+import { trackWork } from '#engine/client/pending-work.ts'
+import { canEditRun } from '#services/actions/edit.ts'
+import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
+import { resetRingTool } from '#services/selection/selection.ts'
+import { ToastErrorBoundary } from '../../components/errors/boundaries.tsx'
+import { useCountAsActionBar } from '../../components/hooks/free-play.ts'
+import { useRun, useRunState } from '../../components/hooks/run-context.ts'
+import { lazyComponent } from '../../components/lazy/lazy-component.tsx'
+import { QuickActions } from './QuickActions.tsx'
+import './action-bar.css'
+
+const ModeControls = lazyComponent(() => import('./ModeControls.tsx').then((module) => module.ModeControls))
+
+interface Props {
+  /** Whether the view has a side panel that can show the details of a server or message. Defaults to true. */
+  readonly hasDetails?: boolean
+}
+
+/**
+ * Renders the bar, or nothing for a read-only run. The bar's height never changes, so switching its contents does not
+ * move the ring.
+ */
+export function ActionBar({ hasDetails = true }: Props) {
+  const run = useRun()
+  const tool = useRunState((state) => state.tool)
+  const hasActiveToolOrSelection = useRunState(() => hasActiveRingToolOrSelection(run))
+  const hasLoaded = useRunState(({ frame }) => frame !== null)
+  // The other controls load once the cluster is drawn, so that they are ready when they are needed.
+  useEffect(() => {
+    if (hasLoaded) void trackWork(ModeControls.preload())
+  }, [hasLoaded])
+  const lastClicked = useRef<Element | null>(null)
+  // The first click of a double-click may change the bar and put a different button under the pointer. Swallow the
+  // second click in that case. `event.detail` counts consecutive clicks.
+  const ignoreStrayClick = (event: MouseEvent) => {
+    const button = (event.target as Element).closest('button')
+    if (event.detail > 1 && button !== lastClicked.current) event.stopPropagation()
+    lastClicked.current = button
+  }
+  useCountAsActionBar(canEditRun(run))
+  if (!canEditRun(run)) return null
+  return (
+    <div className="action-bar" onClickCapture={ignoreStrayClick}>
+      <ToastErrorBoundary key={tool} onError={() => resetRingTool(run)}>
+        {hasActiveToolOrSelection ? <ModeControls hasDetails={hasDetails} /> : <QuickActions />}
+      </ToastErrorBoundary>
+    </div>
+  )
+}

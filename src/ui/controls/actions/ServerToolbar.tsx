@@ -1,0 +1,57 @@
+import { ChevronDown } from 'lucide-react'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { Button } from '../../components/Button.tsx'
+import { useRun, useThrottledRunState } from '../../components/hooks/run-context.ts'
+import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
+import { ActionButton } from './ActionButton.tsx'
+import { SelectionToolbar } from './SelectionToolbar.tsx'
+import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
+import { toMenuItems } from './server-menu.ts'
+import './action-bar.css'
+
+/**
+ * The action bar's toolbar for the selected server: a button for each common action, such as Crash, and a More menu
+ * for the others. `hasDetails` adds a button that opens the server in the side panel.
+ */
+export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: boolean }) {
+  const run = useRun()
+  const frame = useThrottledRunState((state) => state.frame)
+  const server = frame?.servers[id - 1]
+  const actions = frame === null || server === undefined ? [] : listServerActions(run, frame, server)
+  const buttonActions = actions.slice(0, SERVER_TOOLBAR_ACTION_COUNT)
+  // A narrow bar has no space for Pause, so the menu has it too.
+  const menuActions = actions.filter(({ kind }, i) => i >= SERVER_TOOLBAR_ACTION_COUNT || kind === 'pause')
+  const name = formatNodeName(id)
+  const moreButton = (
+    <Button variant="quiet" aria-label={t('More for {server}', { server: name })}>
+      {t('More')}
+      <ChevronDown aria-hidden="true" />
+    </Button>
+  )
+  return (
+    <SelectionToolbar label={name} title={name} hasDetails={hasDetails}>
+      {buttonActions.map(({ kind, label, fullLabel = label, hotkey, disabledReason, onSelect }) => (
+        <Button
+          key={kind}
+          variant="quiet"
+          className={kind === 'pause' ? 'needs-wide-bar' : undefined}
+          aria-label={fullLabel}
+          title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
+          disabledReason={disabledReason}
+          // `onSelect` can also be the items of a submenu, but only actions in the menu have those.
+          onClick={typeof onSelect === 'function' ? onSelect : undefined}
+        >
+          {label}
+        </Button>
+      ))}
+      <DropdownMenu key={id} trigger={moreButton} items={toMenuItems(menuActions)} side="top" />
+      {/* Healing is what usually follows, and the toolbar has taken its button's place. */}
+      <ActionButton
+        variant="quiet"
+        button={{ kind: 'heal' }}
+        disabledReason={frame?.cuts.length ? null : t('No link is cut.')}
+      />
+    </SelectionToolbar>
+  )
+}

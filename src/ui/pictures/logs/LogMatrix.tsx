@@ -1,0 +1,208 @@
+// The Logs pane, which has a row for each server and a column for each log index. In every animation frame, it turns
+// the state of playback into a scene for `LogsDrawing`. This file gathers the options for that scene, and adds
+// scrolling, clicks and keyboard input.
+
+import { type CSSProperties, memo, type PointerEvent, useEffect, useId, useRef, useState } from 'react'
+import { logIndex } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { findSelectedServer } from '#engine/client/run/state.ts'
+import type { LogWindow } from '#engine/protocol/protocol.ts'
+import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
+import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
+import { Button } from '../../components/Button.tsx'
+import { useElementSize, useMediaQuery } from '../../components/hooks/browser.ts'
+import { useIsDebuggerOpen } from '../../components/hooks/debugger-context.ts'
+import { useRun, useRunState } from '../../components/hooks/run-context.ts'
+import {
+  useCurrentStep,
+  useIsLessonSuspended,
+  useLessonState,
+} from '../../components/hooks/use-lesson-state.ts'
+import { usePlaybackMoment } from '../shared/use-moment.ts'
+import { useIsAtRest, useSubject } from '../shared/use-subject.ts'
+import { useLogInteractions } from './cell-navigation.ts'
+import { LogsDrawing } from './LogsDrawing.tsx'
+import type { LogColumns } from './scene/columns.ts'
+import { createLogsSceneBuilder, type LogsScene } from './scene/logs-scene.ts'
+import {
+  estimateLogLength,
+  getRunLogsOptions,
+  type LogsComparison,
+  type LogsSceneOptions,
+} from './scene/options.ts'
+import { type LogScrollPosition, useLogScroll } from './use-log-scroll.ts'
+import './log-matrix.css'
+
+interface Props {
+  /** The smallest font size in CSS pixels, for present mode. */
+  readonly minFontSize?: number | undefined
+  /** Whether to draw nextIndex and matchIndex even without the debugger. */
+  readonly hasIndexMarkers?: boolean
+  /** Set if these are the logs of one of two runs that are shown side by side. */
+  readonly comparison?: LogsComparison & {
+    /** The accessible name of this run's logs. */
+    readonly label: string
+    /** The scroll position that both runs share. */
+    readonly position: LogScrollPosition
+  }
+}
+
+/**
+ * Shows the current run's logs and state machines, filling its container. The caller's CSS must give the container a
+ * height, or give `.logs` a `min-height`. The variable `--logs-rows` holds the number of servers for that purpose.
+ */
+export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: Props) {
+  const run = useRun()
+  const pane = useRef<HTMLElement>(null)
+  const size = useElementSize(pane, { width: 560, height: 320 })
+  const scenario = useRunState((state) => state.scenario)
+  const rowCount = useRunState(({ frame }) => frame?.servers.length ?? scenario.servers)
+  const ownScrollState = useState<number | null>(null)
+  const scrollState = comparison?.position ?? ownScrollState
+  const [scrollOffset] = scrollState
+  const label = comparison?.label ?? t('Logs')
+  const options: LogsSceneOptions = {
+    ...size,
+    ...getRunLogsOptions(run),
+    plannedLength: usePlannedLength(),
+    minFontSize,
+    comparison,
+    selected: useRunState(findSelectedServer),
+    subject: useSubject(),
+    isAtRest: useIsAtRest(),
+    hasOpenQuestion: useLessonState(hasUnrevealedAnswer),
+    omitted: useLessonState(getOmittedDetails),
+    hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
+    reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
+    scrollOffset,
+  }
+  return (
+    <section
+      className="logs"
+      aria-label={label}
+      ref={pane}
+      style={{ '--logs-rows': rowCount } as CSSProperties}
+    >
+      <h2 className="visually-hidden">{label}</h2>
+      <LiveLogs options={options} label={label} scrollState={scrollState} />
+    </section>
+  )
+}
+
+/**
+ * Estimates how many entries the logs reach in the current step of a lesson, so that the picture can be sized for them
+ * in advance. If the user has edited the step's scenario, the edited one counts too. Returns `undefined` if there is
+ * no estimate, as outside a lesson.
+ */
+function usePlannedLength(): number | undefined {
+  const step = useCurrentStep()
+  const scenario = useRunState((state) => state.scenario)
+  // A lesson is suspended when the user edits its scenario, which a step keeps in the field `scene`.
+  const isScenarioEdited = useIsLessonSuspended()
+  const planned = step?.scene ? estimateLogLength(step.scene, step) : undefined
+  if (planned === undefined || !isScenarioEdited) return planned
+  return Math.max(planned, estimateLogLength(scenario) ?? 0)
+}
+
+interface LiveLogsProps {
+  readonly options: LogsSceneOptions
+  readonly label: string
+  readonly scrollState: LogScrollPosition
+}
+
+/** The logs are not drawn in a narrower pane, such as one that is about to expand: not even the names would fit. */
+const MIN_WIDTH_PX = 80
+
+/**
+ * Builds the scene in every animation frame. `buildScene` returns the same object while nothing in the picture moves,
+ * so the memoized `InteractiveLogs` does not render then.
+ */
+function LiveLogs({ options, label, scrollState }: LiveLogsProps) {
+  const moment = usePlaybackMoment()
+  const [buildScene] = useState(createLogsSceneBuilder)
+  const isHidden = options.width < MIN_WIDTH_PX || options.height === 0
+  const scene = moment === null || isHidden ? null : buildScene(moment, options)
+  return <InteractiveLogs scene={scene} label={label} scrollState={scrollState} />
+}
+
+interface InteractiveLogsProps extends Omit<LiveLogsProps, 'options'> {
+  readonly scene: LogsScene | null
+}
+
+const InteractiveLogs = memo(function InteractiveLogs({ scene, label, scrollState }: InteractiveLogsProps) {
+  const { player } = useRun()
+  const { first, columns } = chooseLogWindow(scene?.columns)
+  useEffect(() => player.setLogWindow({ first, columns }), [player, first, columns])
+  const scroll = useLogScroll(scene?.columns, scrollState)
+  const idPrefix = useId()
+  const interactions = useLogInteractions(scene, idPrefix, scroll.scrollTo)
+  const [scrollOffset, setScrollOffset] = scrollState
+  const hasUserScrolled = scrollOffset !== null
+  if (scene === null) return <p className="logs-waiting">{t('Waiting for the simulation to start.')}</p>
+  return (
+    <>
+      <LogsDrawing scene={scene} idPrefix={idPrefix} aria-label={label} ref={scroll.ref} {...interactions} />
+      {scene.columns.maxScrollOffset > 0 && <Scrollbar columns={scene.columns} scrollTo={scroll.scrollTo} />}
+      {hasUserScrolled && (
+        <Button small className="logs-follow" onClick={() => setScrollOffset(null)}>
+          {t('Follow new entries')}
+        </Button>
+      )}
+    </>
+  )
+})
+
+/** About this many entries are requested on each side of the visible ones, so that scrolling reveals no gap. */
+const OVERSCAN_COLUMNS = 16
+
+/**
+ * Chooses the range of log entries that the simulation's worker sends to the page. The range is rounded to blocks of
+ * `OVERSCAN_COLUMNS`, so that it does not change with every scrolled column. `'head'` asks for the newest entries.
+ */
+function chooseLogWindow(sceneColumns: LogColumns | undefined): LogWindow {
+  const { scrollOffset = 0, maxScrollOffset = 0, visibleCount = 1 } = sceneColumns ?? {}
+  const visibleBlocks = Math.ceil(visibleCount / OVERSCAN_COLUMNS)
+  // There is one extra block on each side.
+  const columns = (visibleBlocks + 2) * OVERSCAN_COLUMNS
+  const isNearEnd = maxScrollOffset - scrollOffset <= OVERSCAN_COLUMNS
+  if (isNearEnd) return { first: 'head', columns }
+  const firstBlock = Math.round(scrollOffset / OVERSCAN_COLUMNS) - 1
+  return { first: logIndex(Math.max(1, firstBlock * OVERSCAN_COLUMNS)), columns }
+}
+
+const MIN_THUMB_PX = 28
+/** The value of a pointer event's `buttons` while only the primary button is down. */
+const PRIMARY_BUTTON = 1
+
+/** A pointer-only scrollbar. Keyboard users scroll through the grid itself. */
+function Scrollbar({ columns, scrollTo }: { columns: LogColumns; scrollTo: (offset: number) => void }) {
+  const { left, right, scrollOffset, maxScrollOffset, visibleCount } = columns
+  const width = right - left
+  const thumbWidth = Math.max(
+    MIN_THUMB_PX,
+    Math.round((width * visibleCount) / (visibleCount + maxScrollOffset)),
+  )
+  const onDrag = (event: PointerEvent<HTMLDivElement>) => {
+    if (event.buttons !== PRIMARY_BUTTON) return
+    event.currentTarget.setPointerCapture(event.pointerId)
+    const x = event.clientX - event.currentTarget.getBoundingClientRect().left
+    // Center the thumb on the pointer.
+    scrollTo((maxScrollOffset * (x - thumbWidth / 2)) / Math.max(1, width - thumbWidth))
+  }
+  return (
+    <div
+      className="logs-scrollbar"
+      style={{ left, width }}
+      aria-hidden="true"
+      onPointerDown={onDrag}
+      onPointerMove={onDrag}
+    >
+      <b
+        style={{
+          width: thumbWidth,
+          left: Math.round((scrollOffset / maxScrollOffset) * (width - thumbWidth)),
+        }}
+      />
+    </div>
+  )
+}
