@@ -8,7 +8,7 @@ import { rolldown } from 'rolldown'
 import type { Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
 
-const EMBED_ELEMENT = fileURLToPath(new URL('../../features/embed/element/raft-scenario.ts', import.meta.url))
+const EMBED_ELEMENT = fileURLToPath(new URL('../../features/embed/raft-scenario.ts', import.meta.url))
 const BROWSER_CHECK = fileURLToPath(new URL('../../app/boot/browser-check.ts', import.meta.url))
 const LOCALES_FOLDER = fileURLToPath(new URL('../../content/locales', import.meta.url))
 /** The oldest supported browsers. The README and browser-support.ts name the same versions. */

@@ -1,7 +1,7 @@
 import { CornerUpLeft } from 'lucide-react'
 import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { getGoalPlayer } from '#services/goals/goal-player.ts'
+import { getGoalPlayer } from '#services/lesson-player/goal-player.ts'
 import { isScreenBlank, useUiState } from '#services/ui-state/ui-store.ts'
 import { ScreenReaderAnnouncer } from '#ui/caption/ScreenReaderAnnouncer.tsx'
 import { Button } from '#ui/components/Button.tsx'

@@ -2,9 +2,9 @@ import { difference } from 'd3-array'
 import { matchSorter } from 'match-sorter'
 import { Fragment, type ReactNode, useMemo, useRef, useState } from 'react'
 import { LIBRARY_LESSONS } from '#content/built-in/library-lessons.ts'
-import { EXPERIMENT_SUMMARIES } from '#content/experiments/experiment-summaries.ts'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { EXPERIMENT_SUMMARIES } from '#content/lessons/experiment-summaries.ts'
 import { includeSteps } from '#content/lessons/include.ts'
 import {
   BLANK_LESSON,

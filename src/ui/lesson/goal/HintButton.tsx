@@ -1,7 +1,7 @@
 import { Lightbulb } from 'lucide-react'
 import { t } from '#core/i18n/translate.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
-import { getGoalPlayer } from '#services/goals/goal-player.ts'
+import { getGoalPlayer } from '#services/lesson-player/goal-player.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../components/hooks/run-context.ts'
 import { useLessonState } from '../../components/hooks/use-lesson-state.ts'

@@ -22,6 +22,8 @@ import { afterEventsAt, type StoredPosition, toRunPosition } from '#core/simulat
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
+import { safeSessionStorage } from '../persistence/tab-state.ts'
+import { resetRingTool, setSelection } from '../selection/selection.ts'
 import {
   acceptAsAttempt,
   type GoalAttempt,
@@ -30,9 +32,7 @@ import {
   isAtStep,
   isLessonSuspended,
   isLiveGoalStep,
-} from '../lesson-player/lesson-state.ts'
-import { safeSessionStorage } from '../persistence/tab-state.ts'
-import { resetRingTool, setSelection } from '../selection/selection.ts'
+} from './lesson-state.ts'
 
 /** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
 const MAX_PLAY_MS = 12_000
