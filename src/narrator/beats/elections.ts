@@ -8,8 +8,9 @@ import {
   countVotersTowardQuorum,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
-import { findDifferentLogs, isFollowerTimeout } from '#analysis/story/election-stages.ts'
+import { isFollowerTimeout } from '#analysis/story/election-stages.ts'
 import { isEssentialFact } from '#analysis/story/topics.ts'
+import { findDifferentLogs } from '#analysis/story/vote-stages.ts'
 import { type Claim, createClaimFactory, remark } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'

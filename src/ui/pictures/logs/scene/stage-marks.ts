@@ -6,7 +6,7 @@
 // Each stage gets a short note, and most get some shapes. These are drawn on and between the rows, which do not move.
 
 import { greatest } from 'd3-array'
-import { findDifferentLogs } from '#analysis/story/election-stages.ts'
+import { findDifferentLogs } from '#analysis/story/vote-stages.ts'
 import { clamp } from '#core/base/clamp.ts'
 import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'

@@ -1,4 +1,4 @@
-import { findDifferentLogs } from '#analysis/story/election-stages.ts'
+import { findDifferentLogs } from '#analysis/story/vote-stages.ts'
 import { isRepairStage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment, ShownStage } from '#engine/client/playback/moment.ts'
