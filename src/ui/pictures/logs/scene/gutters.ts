@@ -33,7 +33,8 @@ export function measureGutters(
   losses: readonly Loss[],
 ): Gutters[] {
   const gutters: Gutter[] = []
-  // An empty gutter closes, whatever the transfer's focus.
+  // The space beside a follower's row closes as soon as no snapshot or chunk is drawn in it. Its transfer stays in focus
+  // for a while longer, and would otherwise hold a blank strip open.
   const ongoing = transfers.map((transfer) => ({
     ...transfer,
     focus: Math.min(transfer.focus, measureGutterUse(frame, timing, transfer)),
