@@ -5,13 +5,23 @@ import { expect, test } from 'vitest'
 import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
 import type { Level } from '#analysis/story/beat.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { formatClaim } from '#content/narration/facts/claim.ts'
-import { isRuleId } from '#content/reasons/reasons.ts'
+import { type ClaimId, formatClaim } from '#content/narration/facts/claim.ts'
+import { isRuleId, type ReasonId } from '#content/reasons/reasons.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import { ELECT_S1, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import {
+  crash,
+  cut,
+  ELECT_S1,
+  put,
+  restart,
+  restore,
+  type Step,
+  shortRun,
+  timeOut,
+} from '#core/simulation/testing/short-scripts.ts'
 import { TRACE } from '#engine/client/run/capabilities.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -49,6 +59,8 @@ function explainRun(scenario: Scenario, level: Level = 'detail') {
   }))
   return [...rests, ...statuses].map(({ subject, caption, frame, evaluated }) => ({
     text: caption.claims.map(formatClaim).join(' '),
+    ids: caption.claims.map(({ id }) => id),
+    isStatus: caption.isStatus === true,
     reason: chooseReason(subject, caption, frame),
     frame,
     evaluated,
@@ -101,6 +113,87 @@ test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))(
 test('so does each of the scripted runs', { tags: 'slow' }, () => {
   const setups = Object.values(SCRIPTED_RUNS)
   expect(setups.flatMap((setup) => listPoorReasons({ ...FRESH_SCENARIO, ...setup }))).toEqual([])
+})
+
+/** A situation, a sentence that it gets, and the reason that answers a reader of that sentence. */
+type Example = readonly [keyof typeof SCRIPTED_RUNS, ClaimId, ReasonId]
+
+const explainScriptedRun = (name: Example[0]) => explainRun({ ...FRESH_SCENARIO, ...SCRIPTED_RUNS[name] })
+
+test.for<Example>([
+  ['a command that was lost long ago', 'commandWasLost', 'lostWrite'],
+  ['a command that was lost long ago', 'rivalStillLeads', 'twoLeaders'],
+  ['a command that was lost long ago', 'appendsWithoutMajority', 'minorityWrite'],
+  ['a command that was lost long ago', 'isConnected', 'healing'],
+  ['a commit that no running server knows of', 'candidateLacksMajority', 'futileCampaign'],
+  ['one cut link with CheckQuorum', 'lacksVotes', 'candidate.majority'],
+  ['an entry from an earlier term', 'candidateIsUpToDate', 'requestVote.upToDate'],
+  ['a commit that the new leader missed', 'commitIsUnknown', 'unknownCommit'],
+  ['a removed server', 'wasLeftOut', 'removedServer'],
+  ['no fault', 'learnsTermFromRequest', 'server.higherTerm'],
+  ['a follower that misses a command', 'clientSent', 'request'],
+  ['a follower that is down', 'isDown', 'crash'],
+  ['a paused leader', 'isPaused', 'pause'],
+  ['one cut link', 'linkIsCutBothWays', 'partition'],
+  ['a slow follower', 'linkChanged', 'unreliableMessages'],
+  ['a stalled disk', 'diskIsStalled', 'slowDisk'],
+  ['a missed command and a lost disk', 'lostDisk', 'lostDisk'],
+  ['a slow clock', 'clockRate', 'clock'],
+  ['a little loss', 'settingsChanged', 'settings'],
+  ['slow disks', 'termIsSplit', 'splitVote'],
+  ['a workload', 'appendedCommand', 'loggedRead'],
+])('with %s, the beat that says %s is explained by %s', ([name, id, reason]) => {
+  const beat = explainScriptedRun(name).find(({ ids, isStatus }) => !isStatus && ids.includes(id))
+  expect(beat?.reason).toBe(reason)
+})
+
+test.for<Example>([
+  ['a second change while the first cannot be committed', 'mustPostponeChange', 'membership.oneChange'],
+  ['a commit without a reply', 'retryWouldDuplicate', 'duplicate'],
+  ['a lost command', 'lostWithoutReply', 'lostWrite'],
+  ['two leaders without a majority', 'rivalsWithoutMajority', 'twoLeaders'],
+  ['a commit that the new leader missed', 'commitIsUnknown', 'unknownCommit'],
+  ['an entry from an earlier term', 'cannotCommitYet', 'leader.ownTerm'],
+  ['a stray entry', 'strayCommands', 'strayEntries'],
+  ['a new server that is down', 'awaitsNewServers', 'membership.catchUp'],
+  ['a workload', 'workload', 'request'],
+  ['harmless faults', 'cannotHear', 'partition'],
+  ['a slow clock', 'clockIsSlow', 'clock'],
+  ['a fast clock', 'electionsRepeat', 'timing'],
+  ['stalled disks on a majority', 'disksHaveStalled', 'slowDisk'],
+  ['a leader that hears nobody', 'leadsOneWay', 'noMajority'],
+  ['an even split', 'leadsWithoutMajority', 'noMajority'],
+  ['a server that hears nobody', 'noLeader', 'noLeader'],
+  ['a paused leader without a successor', 'leaderIsPaused', 'pause'],
+  ['a command to a crashed server', 'undelivered', 'noReply'],
+  ['a follower that is down', 'serversStopped', 'absentMinority'],
+  ['a little loss', 'networkLoses', 'unreliableMessages'],
+  ['one cut link with CheckQuorum', 'serversCutOff', 'absentMinority'],
+  ['no fault', 'heartbeatsResetTimers', 'leader.heartbeat'],
+  ['one server', 'leads', 'replication'],
+])('with %s, the last status that says %s is explained by %s', ([name, id, reason]) => {
+  const status = explainScriptedRun(name).findLast(({ ids, isStatus }) => isStatus && ids.includes(id))
+  expect(status?.reason).toBe(reason)
+})
+
+test('a comparison of logs is explained by what decided it', () => {
+  const explainComparison = (...steps: Step[]) =>
+    explainRun({ ...FRESH_SCENARIO, ...shortRun({}, ELECT_S1, ...steps) }).find(({ ids }) =>
+      ids.some((id) => id === 'lengthDecides' || id === 'laterTermDecides'),
+    )?.reason
+  const missSecondEntry: Step[] = [
+    [50, put()],
+    [100, crash(3), put()],
+  ]
+  expect(explainComparison(...missSecondEntry, [150, crash(1), restart(3), timeOut(3)])).toBe('longerLog')
+  // S1 keeps two entries of term 1, and S3 gets one of term 2.
+  const diverge: Step[] = [
+    [50, cut(1, 2), cut(1, 3), put(), put()],
+    [65, crash(1), timeOut(2)],
+    [100, put(2)],
+  ]
+  const rejoin: Step = [150, crash(2), restore(1, 3), restart(1), timeOut(1)]
+  expect(explainComparison(...diverge, rejoin)).toBe('laterTerm')
 })
 
 test('each stage of a partition and its repair has its own reason', async () => {
