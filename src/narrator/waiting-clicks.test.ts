@@ -36,7 +36,7 @@ async function press(buttons: readonly BarButton[], gapMs: number, servers = 5):
 }
 
 async function watchWaits(viewer: Viewer): Promise<void> {
-  for (let ms = 0; viewer.run.player.isClickWaiting && ms < 60_000; ms += 200) await viewer.watch(200)
+  for (let ms = 0; viewer.isClickWaiting && ms < 60_000; ms += 200) await viewer.watch(200)
 }
 
 const listSinceFirstClick = ({ viewing }: Viewer): CaptionSample[] =>
@@ -142,7 +142,7 @@ test('a link that is shared during a wait opens on the sender’s caption', { ta
   const untoldCounts = new Set<number | undefined>()
   for (const clickMs of new Set(MOMENTS.map((moment) => moment.clickMs))) {
     const viewer = await press([CRASH, SEND], clickMs)
-    while (viewer.run.player.isClickWaiting) {
+    while (viewer.isClickWaiting) {
       const sent = viewer.run.player.getMoment() ?? expect.unreachable()
       const link = await decodeScenarioLink(await encodeRunLink(viewer.run))
       if (!link.ok) return expect.unreachable(link.sentence)

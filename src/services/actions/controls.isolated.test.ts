@@ -171,7 +171,7 @@ test('playback keeps the chosen speed, and crawls while the user points at a mes
   runStubbedAnimationFrames()
   expect(player.getViewingTime() - startMs).toBeCloseTo(32)
   const { now } = player
-  player.pointedMessage = state.getState().frame?.inFlightMessages[0] ?? null
+  player.slowDownFor(state.getState().frame?.inFlightMessages[0] ?? null)
   runStubbedAnimationFrames()
   // A trip of 10 ms takes 10 s.
   expect(player.now - now).toBeCloseTo(16)

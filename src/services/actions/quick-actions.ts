@@ -152,7 +152,7 @@ export const getWaitingActionsStore = memoizePerRun((run) => {
   }
   run.player.onTick(check)
   store.subscribe(({ actions }) => {
-    run.player.isClickWaiting = actions.length > 0
+    run.player.setClickWaiting(actions.length > 0)
   })
   run.state.subscribe((state, before) => {
     const { actions, requestedAtEventCount } = store.getState()

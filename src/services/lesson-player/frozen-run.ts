@@ -18,7 +18,7 @@ export function startRunToFreeze(): Run {
   run.keepsLaterInterventions = true
   run.player.setLogWindow(FROZEN_LOG_WINDOW)
   // Unless a position has a stage, draw its last event as complete.
-  run.player.isPacedByLesson = () => true
+  run.player.paceByLesson(() => true)
   run.start()
   return run
 }

@@ -138,7 +138,7 @@ export const getLessonStore = memoizePerRun((run) => {
     return getLessonStore(run).getState().attempt === null ? 'pausedBySlide' : 'pausedByGoal'
   })
   // Playback normally explains some events in stages. Skip those while the lesson's text does the explaining.
-  run.player.isPacedByLesson = (at) => isPacedByLesson(run, at)
+  run.player.paceByLesson((at) => isPacedByLesson(run, at))
   return createStore<LessonState>()(() => createScenarioState(run.state.getState().scenario))
 })
 

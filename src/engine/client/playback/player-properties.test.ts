@@ -32,6 +32,7 @@ class LateRun {
   readonly run: Run
   /** The farthest time that playback has been sent to, in ms. */
   farMs = 0
+  isClickWaiting = false
   private readonly unanswered: (() => void)[] = []
 
   constructor(scenario: Scenario) {
@@ -99,8 +100,9 @@ const FORWARD_MOVES = {
     void late.run.player.playTo({ kind: 'time', at: millis(late.farMs) })
   },
   /** A click begins or ceases to wait. */
-  wait({ run: { player } }: LateRun) {
-    player.isClickWaiting = !player.isClickWaiting
+  wait(late: LateRun) {
+    late.isClickWaiting = !late.isClickWaiting
+    late.run.player.setClickWaiting(late.isClickWaiting)
   },
   select: ({ run }: LateRun, n: number) =>
     run.state.setState({ selection: n % 4 === 0 ? null : { kind: 'server', server: serverId(n % 4) } }),

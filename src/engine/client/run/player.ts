@@ -55,14 +55,12 @@ const WATCHDOG_INTERVAL_MS = 500
 
 /** Plays a run. Other code can read what it shows and whether that moves, but can change them only with its commands. */
 export class Player {
-  /** See `PlaybackContext`. A lesson sets this. */
-  isPacedByLesson: PlaybackContext['isPacedByLesson'] = () => false
-  /** See `PlaybackContext`. The ring sets this. */
-  pointedMessage: InFlightMessage | null = null
-  /** See `PlaybackContext`. The queue of one-click actions sets this. */
-  isClickWaiting = false
   private state = INITIAL_PLAYER_STATE
   private epoch = 0
+  // `PlaybackContext` explains these three.
+  private isPacedByLesson: PlaybackContext['isPacedByLesson'] = () => false
+  private pointedMessage: InFlightMessage | null = null
+  private isClickWaiting = false
   /** The player of the other run, while two are compared. */
   private compared: Player | null = null
   /** The range of log entries that frames are to include, and the one that the shown frame was fetched with. */
@@ -163,6 +161,21 @@ export class Player {
   setLogWindow(window: LogWindow): void {
     if (window.first !== this.window.first || window.columns !== this.window.columns) this.window = window
     this.fetcher.fetchIfNeeded()
+  }
+
+  /** Leaves the telling to a lesson's text, and so shows whole events, at the times (µs) that pass a test. */
+  paceByLesson(isPaced: (at: number) => boolean): void {
+    this.isPacedByLesson = isPaced
+  }
+
+  /** Slows down for the message that the user points at, so that it can be clicked. `null` ends that. */
+  slowDownFor(message: InFlightMessage | null): void {
+    this.pointedMessage = message
+  }
+
+  /** Tells only the outline for as long as a click of the user's waits for something to happen in the run. */
+  setClickWaiting(isWaiting: boolean): void {
+    this.isClickWaiting = isWaiting
   }
 
   // Queries.
@@ -400,7 +413,7 @@ export class Player {
       pointedMessage: this.pointedMessage,
       canDelayEdit: () =>
         this.stopLoop !== null && !isPageHidden() && !prefersReducedMotion() && !run.hasQueuedActions(),
-      isPacedByLesson: (at) => this.isPacedByLesson(at),
+      isPacedByLesson: this.isPacedByLesson,
       // Each of two compared players refers to the other, so this is built only when it is read.
       get compared() {
         return compared && { state: compared.state, context: compared.context }

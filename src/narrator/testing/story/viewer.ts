@@ -97,6 +97,10 @@ export class Viewer {
     while (this.nowMs < endMs) await this.sample(Math.min(SAMPLE_INTERVAL_MS.active, endMs - this.nowMs))
   }
 
+  get isClickWaiting(): boolean {
+    return getWaitingActionsStore(this.run).getState().actions.length > 0
+  }
+
   /** What has been seen so far. */
   get viewing(): Viewing {
     return { scenario: this.run.state.getState().scenario, samples: this.samples }
@@ -129,7 +133,7 @@ export class Viewer {
       stage: this.moment.position.stage,
       claims: readCaption(this.moment),
       isInterrupted: false,
-      isWaiting: player.isClickWaiting,
+      isWaiting: this.isClickWaiting,
     })
     this.nowMs += durationMs
     player.tick(durationMs)

@@ -211,7 +211,7 @@ function useSlowMotion(scene: RefObject<RingScene | null>): (at: Pointer | null)
       const isAiming = at !== null && (wasOnMessage || performance.now() - at.movedAt < AIMING_MS)
       const flight = isAiming ? findMessageUnder(scene.current, at) : null
       aim.current = { at, flight }
-      run.player.pointedMessage = flight
+      run.player.slowDownFor(flight)
       return flight
     },
     [run, scene],
