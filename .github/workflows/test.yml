@@ -15,7 +15,7 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # Together, these jobs run everything in `npm test` and `npm run test:rest`.
+  # Together, these jobs run lint, the type checks, `npm test` and `npm run test:slow`.
   test:
     name: ${{ matrix.name }}
     strategy:
