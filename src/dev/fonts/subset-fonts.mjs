@@ -51,6 +51,6 @@ for (const { source, target, characters, axes, features } of FONTS) {
     keepFeatures: features,
     noHinting: true,
   })
-  await writeFile(new URL(`../../ui/fonts/${target}`, import.meta.url), font)
+  await writeFile(new URL(`../../ui/components/fonts/${target}`, import.meta.url), font)
   console.log(`${target}: ${font.length} bytes`)
 }

@@ -1,4 +1,4 @@
-// The words for each stage of a command (§5.3). Their oracles are in `../../testing/stage-claim-oracles.ts`.
+// The words for each stage of a command (§5.3). Their oracles are in `../testing/stages/stage-claim-oracles.ts`.
 
 import { greatest, groups } from 'd3-array'
 import {

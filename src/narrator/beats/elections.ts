@@ -1,4 +1,4 @@
-// The words for each stage of an election (§5.1, §5.2, §5.4.1). Their oracles are in `../../testing/election-oracles.ts`.
+// The words for each stage of an election (§5.1, §5.2, §5.4.1). Their oracles are in `../testing/stages/election-oracles.ts`.
 
 import { greatest, groups, sort } from 'd3-array'
 import {

@@ -1,4 +1,4 @@
-// The words for each stage of a log repair (§5.3). Their oracles are in `../../testing/stage-claim-oracles.ts`.
+// The words for each stage of a log repair (§5.3). Their oracles are in `../testing/stages/stage-claim-oracles.ts`.
 
 import { runningLeaders } from '#analysis/queries/cluster.ts'
 import { isEssentialFact } from '#analysis/story/topics.ts'
