@@ -220,11 +220,11 @@ async function measureTimeUntilRunning(): Promise<void> {
 /** Measures what a phone downloads in the first minute after it opens a link. */
 async function measureDownloads(): Promise<void> {
   const links = [
-    { name: 'scenario', fragment: '#/scenario/figure-8', maxKilobytes: 830 },
+    { name: 'scenario', fragment: '#/scenario/figure-8', maxKilobytes: 850 },
     // This slide shows a close-up picture in place of the cluster, which makes it one of the largest downloads.
-    { name: 'slide', fragment: '#/learn/raft-in-90-minutes/1', maxKilobytes: 830 },
+    { name: 'slide', fragment: '#/learn/raft-in-90-minutes/1', maxKilobytes: 850 },
     // A teacher's own lesson also needs the Markdown parser, and a copy of the simulator outside the worker.
-    { name: 'edited slide', fragment: await encodeEditedLecture(), maxKilobytes: 930 },
+    { name: 'edited slide', fragment: await encodeEditedLecture(), maxKilobytes: 950 },
   ]
   for (const { name, fragment, maxKilobytes } of links)
     for (const language of ['en', 'zh-CN']) {

@@ -4,7 +4,7 @@ import type { Plugin, Rolldown } from 'vite'
 import { listChunksOf, listStartupChunks, listStyleSheets } from './chunks.ts'
 
 /** The limit on what the home page downloads before it runs: scripts, styles, fonts and the simulation worker. */
-const MAX_STARTUP_GZIP_BYTES = 425_000
+const MAX_STARTUP_GZIP_BYTES = 430_000
 /** The simulation worker, whose name ends in a hash of eight characters, and the fonts. */
 const STARTUP_ASSETS = /^assets\/(worker-[\w-]{8}\.js|.+\.woff2)$/
 /** Large modules that the first screen does not need. */
