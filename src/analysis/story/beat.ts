@@ -45,6 +45,11 @@ export interface Beat extends BeatContent {
   readonly level: Level
   /** Set if it stands in for several beats, which the `detail` level tells one by one instead. */
   readonly isSummary?: true
+  /**
+   * Set if playback need not stop for it, because more such outcomes are on their way. Its caption appears only if the
+   * previous one has been read, and is otherwise part of a later one.
+   */
+  readonly canWait?: true | undefined
   /** The outcomes of commands whose captions this one has cut short, and so repeats. */
   readonly recap?: readonly FactRecord[]
   /** The index of its first event, and that event's time in µs. */
@@ -105,4 +110,5 @@ export const joinBeats = (earlier: Beat, later: Beat): Beat => ({
   position: later.position,
   rest: later.rest,
   quietAt: later.quietAt,
+  canWait: later.canWait,
 })

@@ -2,6 +2,7 @@
 // are one episode. The story follows the first, and the others ride along.
 
 import { dequal } from 'dequal'
+import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import {
   type FactRecord,
   findRecord,
@@ -170,7 +171,6 @@ interface CommandEpisode {
 
 /** A command takes this many rounds from its append to its reply, and one more from its request. */
 const COMMAND_ROUNDS = 3
-const MAX_NAMED_REPLIES = 10
 
 /** Whether a beat is about the user's own commands, and has one of some topics. */
 export const isUsers = (beat: Beat, ...topics: Topic[]): boolean =>
@@ -189,6 +189,8 @@ export class CommandPicker {
   private readonly episodes = new Map<number, CommandEpisode>()
   private hasToldCommit = false
   private lastRequestAt = -1
+  /** By recipient, when the user last sent it a command since the latest upset, in µs. */
+  private readonly requestTimes = new Map<number, number>()
   /** When the latest fault struck, or the election after it was won, in µs. */
   private lastUpsetAt = -Infinity
   private untoldReplies: FactRecord[] = []
@@ -198,28 +200,44 @@ export class CommandPicker {
     if (isSuccess(beat)) return this.pickReply(beat, hindsight)
     const recap = this.listInterruptedOutcomes(beat, hindsight)
     if (!this.isWorthTelling(beat, hindsight)) return null
-    return recap.length === 0 ? beat : { ...beat, recap, isSummary: true }
+    if (this.canWait(beat, hindsight)) return { ...beat, canWait: true, isSummary: true }
+    const told = isUsers(beat, 'request') ? keepFirstRequest(beat) : beat
+    return recap.length === 0 ? told : { ...told, recap, isSummary: true }
   }
 
-  /**
-   * A request or a fault takes over the caption at once. If "x←3 is committed" has only just appeared, or is about to,
-   * the new caption repeats it.
-   */
+  /** A request or a fault takes over the caption at once. If "x←3 is committed" has only just appeared, it repeats that. */
   private listInterruptedOutcomes({ topic, at }: Beat, { previous, latencyMin }: Hindsight): FactRecord[] {
-    if (previous === undefined || (topic !== 'request' && !isFaultTopic(topic))) return []
-    // The caption of a commit may have been waiting to sum it up with that of the leader's next entry.
-    const { leader = 0, last = 0 } = previous.entries ?? {}
-    const mayHaveWaited = last < (this.episodes.get(leader)?.lastIndex ?? 0)
-    const graceMicros = previous.topic === 'commit' && (topic === 'request' || mayHaveWaited) ? latencyMin : 0
+    if (previous === undefined || previous.canWait || (topic !== 'request' && !isFaultTopic(topic))) return []
+    const graceMicros = previous.topic === 'commit' && topic === 'request' ? latencyMin : 0
     if (at - previous.position.at > graceMicros) return []
     const facts = [...(previous.recap ?? []), ...previous.facts]
     return facts.filter(({ fact }) => COMMIT_FACTS.includes(fact.kind) && isEssentialFact(fact))
   }
 
+  /** Whether a beat is a commit, or an append that cannot be committed, and more like it are on their way. */
+  private canWait(beat: Beat, { listAhead }: Hindsight): boolean {
+    const { leader = 0, last = 0 } = beat.entries ?? {}
+    const episode = this.episodes.get(leader)
+    // After an upset, the commands that are under way may never be committed.
+    if (episode === undefined || beat.facts[0] === episode.first || episode.lastAt <= this.lastUpsetAt)
+      return false
+    const isPlainCommit =
+      isUsers(beat, 'commit') &&
+      !findRecord(beat.facts, 'CommandLost') &&
+      !findRecord(beat.facts, 'CommandDuplicated')
+    if (!isPlainCommit && beat.reason !== 'NoMajority') return false
+    return (
+      last < episode.lastIndex ||
+      listAhead(COMMAND_ROUNDS).some(
+        (next) => next.entries?.leader === leader && isAppendUnderWay(next, beat),
+      )
+    )
+  }
+
   /** The replies of an episode are told together, at the last. */
-  private pickReply(beat: Beat, { listAhead }: Hindsight): Beat | null {
+  private pickReply(beat: Beat, { previous, listAhead }: Hindsight): Beat | null {
     const facts = [...this.untoldReplies, ...beat.facts]
-    const isLast = !listAhead(COMMAND_ROUNDS + 1).some(isSuccess) || facts.length >= MAX_NAMED_REPLIES
+    const isLast = !previous?.canWait && !listAhead(COMMAND_ROUNDS + 1).some(isSuccess)
     this.untoldReplies = isLast ? [] : facts
     if (!isLast) return null
     return facts.length === beat.facts.length ? beat : { ...beat, facts, isSummary: true }
@@ -229,15 +247,11 @@ export class CommandPicker {
     // Once a commit has been explained, a fault matters more than what is left of the stages.
     if (isFaultTopic(beat.topic) && this.hasToldCommit) this.episodes.clear()
     const isRecovery = beat.topic === 'newLeader' && this.lastUpsetAt > 0
-    if (isFaultTopic(beat.topic) || isRecovery) this.lastUpsetAt = beat.at
-    if (isUsers(beat, 'request')) {
-      this.lastRequestAt = beat.position.at
-      // The append of a request that is delivered at once tells both.
-      const isItsAppend = ({ fact }: FactRecord) =>
-        fact.kind === 'CommandAppended' &&
-        dequal(fact.command, findRecord(beat.facts, 'ClientSent')?.fact.command)
-      return !hindsight.listAhead(0).some(({ facts }) => facts.some(isItsAppend))
+    if (isFaultTopic(beat.topic) || isRecovery) {
+      this.lastUpsetAt = beat.at
+      this.requestTimes.clear()
     }
+    if (isUsers(beat, 'request')) return this.readRequest(beat, hindsight)
     // The caption of the commit that follows gives the same rule.
     if (beat.topic === 'commitHeld')
       return !hindsight.listAhead(COMMAND_ROUNDS).some((next) => isUsers(next, 'commit'))
@@ -251,7 +265,22 @@ export class CommandPicker {
     return episode !== undefined && explainsEpisode(beat, episode, hindsight)
   }
 
-  private readAppend({ facts, at }: Beat, { previous, roundMicros }: Hindsight): boolean {
+  /** A command that joins others on their way to the same server has no caption of its own, and so no hold. */
+  private readRequest({ facts, at, position }: Beat, { listAhead, roundMicros }: Hindsight): boolean {
+    const request = findRecord(facts, 'ClientSent')?.fact
+    if (request === undefined) return true
+    const sinceLast = at - (this.requestTimes.get(request.server) ?? -Infinity)
+    this.lastRequestAt = position.at
+    this.requestTimes.set(request.server, position.at)
+    if (isKeyValueCommand(request.command) && sinceLast <= COMMAND_ROUNDS * roundMicros) return false
+    // The append of a request that is delivered at once tells both.
+    const isItsAppend = ({ fact }: FactRecord) =>
+      fact.kind === 'CommandAppended' && dequal(fact.command, request.command)
+    return !listAhead(0).some((next) => next.facts.some(isItsAppend))
+  }
+
+  private readAppend(beat: Beat, { previous, roundMicros }: Hindsight): boolean {
+    const { facts, at } = beat
     const first = findRecord(facts, 'CommandAppended') as Append
     const lastIndex = first.fact.index
     const episode = this.episodes.get(first.fact.server)
@@ -270,9 +299,26 @@ export class CommandPicker {
     episode.lastAt = at
     episode.lastIndex = lastIndex
     episode.stages.delete('send')
-    const sharesCaption = previous?.topic === 'append' && at - previous.at <= roundMicros
+    const sharesCaption =
+      previous?.topic === 'append' && at - previous.at <= roundMicros && isAppendUnderWay(beat, previous)
     return sharesCaption || at === this.lastRequestAt
   }
+}
+
+/**
+ * Whether a later beat appends a command that the user has sent before an earlier beat. Only such commands may decide how
+ * the earlier one is told, or a click would take back the caption on screen.
+ */
+const isAppendUnderWay = (later: Beat, earlier: Beat): boolean =>
+  isUsers(later, 'append') && (later.facts[0] as FactRecord).cause < earlier.event
+
+/** Of a round of requests, the later ones have joined the first. Returns a beat that ends at that one. */
+function keepFirstRequest(beat: Beat): Beat {
+  const [position = beat.position, ...later] = beat.changes
+  const facts = beat.facts.filter(({ event }) => event === beat.event)
+  const isJoined =
+    later.length > 0 && beat.facts.every(({ fact }) => 'command' in fact && isKeyValueCommand(fact.command))
+  return isJoined ? { ...beat, facts, changes: [position], position, rest: position, isSummary: true } : beat
 }
 
 /** Whether to tell that an episode's entries are sent, stored or known to be committed. */
@@ -282,8 +328,12 @@ function explainsEpisode(beat: Beat, episode: CommandEpisode, { previous, listAh
     listAhead(rounds).some((next) => isUsers(next, ...topics))
   if (stage === 'store' && previous?.stage === stage) return dequal(previous.entries, entries)
   if (!episode.stages.has(stage)) return false
-  if (stage === 'learn') return !isComing(COMMAND_ROUNDS, 'request', 'commit') && episode.stages.delete(stage)
+  if (stage === 'learn')
+    return (
+      !previous?.canWait && !isComing(COMMAND_ROUNDS, 'request', 'commit') && episode.stages.delete(stage)
+    )
   if (!includes(entries as EntryRange, episode.first)) return false
-  if (stage !== 'store') return !isComing(1, 'request', 'append')
-  return !isComing(1, 'request') && episode.stages.delete(stage)
+  // A user who is still sending commands is not kept waiting for an explanation.
+  if (listAhead(COMMAND_ROUNDS).some((next) => isAppendUnderWay(next, beat))) return false
+  return stage === 'store' ? episode.stages.delete(stage) : !isComing(0, 'request')
 }

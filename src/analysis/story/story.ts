@@ -20,6 +20,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { crashesBeforeSending, isDropBeforeFault, isOutcome } from './actions.ts'
 import { type Beat, type BeatContent, type Hindsight, joinBeats, type StoryOptions } from './beat.ts'
 import { CommandPicker, CommandStages, isUsers } from './commands.ts'
+import { compareCursors } from './cursor.ts'
 import { ElectionStages, listRoleChange } from './election-stages.ts'
 import { ElectionPicker } from './elections.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
@@ -183,10 +184,13 @@ export class Story {
       beats.splice(beats.lastIndexOf(latestMain), 1, ...demoted)
       told = { ...joinBeats(latestMain, told), isSummary: true }
     }
-    if (told !== beat) beats.push(beat)
-    if (told === null) return
-    this.latestMain = { ...told, level: isInOutline(told) ? 'outline' : 'main' }
-    beats.push(this.latestMain)
+    const added = told === beat ? [] : [beat]
+    if (told !== null) {
+      this.latestMain = { ...told, level: isInOutline(told) ? 'outline' : 'main' }
+      added.push(this.latestMain)
+    }
+    // A summary may end before the beat that it stands in for.
+    beats.push(...added.sort((a, b) => compareCursors(a.position, b.position)))
   }
 
   /** Lists the beats whose captions appear in the events from `first` on, including some that are not final. */

@@ -64,10 +64,10 @@ export const load = (
 })
 
 /** Gives up a long seek. It stays at what is shown, or if that predates an edit, at how far the seek has got. */
-export function cancelSeek(state: PlayerState, { epoch, selectedServer }: PlaybackContext): PlayerState {
+export function cancelSeek(state: PlayerState, context: PlaybackContext): PlayerState {
   const { shown, request } = state
   if (!isJump(request)) return state
-  if (shown?.frame.epoch === epoch) return seek(state, toBookmark(shown, selectedServer))
+  if (shown?.frame.epoch === context.epoch) return seek(state, toBookmark(shown, context))
   return seek(state, { kind: 'events', eventCount: request.progress?.eventCount ?? 0 })
 }
 

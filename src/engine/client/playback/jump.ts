@@ -4,6 +4,7 @@ import { compareCursors } from '#analysis/story/cursor.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { getSteppingTelling, type PlaybackSchedule, type ViewingTime } from '../schedule/schedule.ts'
+import { isActionDuringPlayback, showAction } from './action.ts'
 import { arriveAt } from './commands.ts'
 import type { PlaybackMoment } from './moment.ts'
 import {
@@ -29,11 +30,12 @@ export function receiveJump(
 ): PlayerState {
   if (request.purpose === 'edit' && hasStagesLeft(state, frame, context))
     return startFinishing(state, request)
+  if (isActionDuringPlayback(state, request, frame, context)) return showAction(state, frame, context)
   const shown = isViewingTime(place)
     ? showTime(place, frame, context)
     : showLanding(state, request, place, frame, context)
   const { limit, intent } = state
-  const landed = { ...state, shown, request: null }
+  const landed = { ...state, shown, request: null, standstill: null }
   const paused = { ...landed, intent: { kind: 'paused' } } as const
   if (limit === null || compareWithLimit(shown, request, limit, context) < 0) {
     // The user may have pressed Play since playback arrived.

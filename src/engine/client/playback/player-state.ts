@@ -21,6 +21,7 @@ export interface PlayerState {
   readonly limit: Limit | null
   /** What to ask the worker for. Playback does not move beyond the shown frame until that has been answered. */
   readonly request: FrameRequest | null
+  readonly standstill: Standstill | null
 }
 
 /** A player that plays as soon as it has a frame. */
@@ -29,6 +30,7 @@ export const INITIAL_PLAYER_STATE: PlayerState = {
   intent: { kind: 'playing' },
   limit: null,
   request: null,
+  standstill: null,
 }
 
 /** What playback is doing. */
@@ -95,6 +97,19 @@ export interface Limit {
   readonly hurries: boolean
   /** Whether the run has been simulated that far. Until then, nobody knows which stretches are quiet. */
   readonly isSimulated: boolean
+}
+
+/**
+ * The instant at which the user has last acted during playback. Each action there has a hold and a caption to read, so
+ * steady clicking would keep simulated time from ever moving on. After the first, they share a limited allowance.
+ */
+export interface Standstill {
+  /** In µs. */
+  readonly at: number
+  /** How much longer further actions may make it last, in ms of viewing time. */
+  readonly allowanceMs: number
+  /** The viewing time that the latest action would take beyond that. Playback skips it. */
+  readonly skipped: { readonly fromMs: number; readonly toMs: number }
 }
 
 /** A cursor, and how to show it. */

@@ -1,7 +1,6 @@
 // Converts between bookmarks, which are stored, and the cursors that playback works with.
 
 import { dequal } from 'dequal'
-import { isToldAt } from '#analysis/story/beat.ts'
 import { ALL_EVENTS, type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { Bookmark } from '#core/scenario/bookmark.ts'
@@ -86,20 +85,24 @@ function locateTime({ at, skip }: StoredPosition, frame: Frame, context: Playbac
   return { at, eventCount: Math.min(countBefore + (skip ?? ALL_EVENTS), maxCount) }
 }
 
-/** Returns the bookmark that shows a moment's position and caption again, when `selected` is selected. */
-export function toBookmark(moment: PlaybackMoment, selected: ServerId | null): Bookmark {
+/** Returns the bookmark that shows a moment's position and caption again, with the same server selected. */
+export function toBookmark(moment: PlaybackMoment, context: PlaybackContext): Bookmark {
   const { wholeFrame, now, schedule } = moment
   const position = getFramePosition(wholeFrame, now)
   const stage = findStageAt(moment)
-  if (stage === undefined) return { ...position, ...nameCaptionBetweenRests(moment) }
-  const isDefault = schedule.telling.level === 'detail' && schedule.telling.selected === selected
+  if (stage === undefined) return { ...position, ...nameCaptionBetweenRests(moment, context) }
+  const isDefault =
+    schedule.telling.level === 'detail' && schedule.telling.selected === context.selectedServer
   return isDefault ? { ...position, stage } : { ...position, stage, telling: toStored(schedule.telling) }
 }
 
 /** Returns what a bookmark must add to its position if the caption there is not the one that it would open on. */
-function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage' | 'telling'> {
+function nameCaptionBetweenRests(
+  moment: PlaybackMoment,
+  context: PlaybackContext,
+): Pick<Bookmark, 'stage' | 'telling'> {
   const { beat, phase, rest, schedule } = moment
-  const untoldCount = countUntoldBeats(moment)
+  const untoldCount = countUntoldBeats(moment, context)
   if (beat !== null && untoldCount !== null)
     return { stage: getRestStage(beat), telling: { ...toStored(beat.telling), untoldCount } }
   // A caption outlasts its rest if the user has played on from a step, or has paused during one.
@@ -116,13 +119,13 @@ function nameCaptionBetweenRests(moment: PlaybackMoment): Pick<Bookmark, 'stage'
  * Returns how many beats of Auto speed have passed since the caption on screen, because a click was waiting. Even with
  * none, a wait passes faster, and so keeps a caption for longer. Returns `null` if no wait has kept this one.
  */
-function countUntoldBeats({ beat, phase, position, schedule }: PlaybackMoment): number | null {
+function countUntoldBeats(
+  { beat, phase, position, schedule }: PlaybackMoment,
+  context: PlaybackContext,
+): number | null {
   if (beat?.telling.unit !== 'stage' || phase !== 'new' || !isAuto(schedule.telling)) return null
-  const isSince = (other: Cursor) =>
-    compareCursors(beat.position, other) < 0 && compareCursors(other, position) <= 0
-  const count = schedule.story
-    .listBeatsFrom(beat.event)
-    .filter((other) => isToldAt('main', other) && isSince(other.position)).length
+  const auto = context.getSchedule(AUTO_TELLING)
+  const count = auto.countBeatsUpTo(position) - auto.countBeatsUpTo(beat.position)
   const hasWaited = schedule.telling.outlined !== undefined
   const isKept = isAuto(beat.telling) ? count > 0 || hasWaited : count > 0 && hasWaited
   return isKept ? count : null

@@ -37,9 +37,15 @@ export function measureAdvance(
     const speed = intent.plan?.speed ?? 1
     return getStepping(state, context) === null ? usualMs * speed : measureStep(speed)
   }
-  if (!limit?.hurries) return usualMs
+  if (!limit?.hurries) return Math.max(usualMs, measureSkip(state, from, usualMs))
   const endMs = from.schedule.viewingTimeOf(cursorAt(limit.bookmark.at))
   return measureHurriedAdvance(from.schedule, { fromMs: from.viewingMs, endMs }, usualMs)
+}
+
+/** Returns how far to jump if playback reaches the part of a `Standstill` that it skips, and otherwise 0. */
+function measureSkip({ standstill }: PlayerState, { viewingMs }: ViewingTime, usualMs: number): number {
+  const { fromMs = Infinity, toMs = 0 } = standstill?.skipped ?? {}
+  return viewingMs + usualMs >= fromMs ? toMs - viewingMs : 0
 }
 
 /** Stepping hurries through idle time and finished holds, but only where a compared run can hurry too. */

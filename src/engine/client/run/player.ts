@@ -198,7 +198,7 @@ export class Player {
   /** Returns the bookmark that shows the same position and caption again, or `null` before the first frame. */
   getBookmark(): Bookmark | null {
     const { shown } = this.state
-    return shown && toBookmark(shown, this.context.selectedServer)
+    return shown && toBookmark(shown, this.context)
   }
 
   /** Returns a negative number if what is shown comes before a bookmark, 0 if it is there, and else a positive one. */

@@ -85,6 +85,11 @@ export class Pace {
     this.limitRate(normalRate * this.speedup(), transitTime)
   }
 
+  /** Lets new messages travel at their highest speed, until the next hold. */
+  hurry(): void {
+    this.trafficMs = SPEEDUP_RANGE_MS.to
+  }
+
   /** Slows down for the shortest election timeout, so that the followers' timers are seen running out. */
   slowDownForElectionTimers(): void {
     this.limitRate(this.rateForTimeout(LEADERLESS_VIEWING_MS), this.settings.electionTimeoutMin)

@@ -77,12 +77,14 @@ const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
 
 /** What one more name adds to a sentence. */
 const NAME_MS = { command: 300, server: 200 } as const
+/** A list of more commands than this is shortened, and so takes no longer to read. */
+const MAX_NAMED_COMMANDS = 5
 /** A commit's caption is shorter once its guarantee has been read, or if it is a summary, which has no count. */
 const SHORT_COMMIT_SAVING_MS = 1700
 
 /** Returns the milliseconds that a beat's caption needs, given the beats that were told before it. */
 export function estimateReadingMs(beat: Beat, earlier: readonly Beat[]): number {
-  const commandCount = countCommands(beat)
+  const commandCount = Math.min(MAX_NAMED_COMMANDS, countCommands(beat))
   const servers = new Set(
     beat.facts.map(({ fact }) => fact.kind === beat.kind && 'server' in fact && fact.server),
   )

@@ -14,10 +14,10 @@ import { type Beat, isToldAt, type Level, type StoryOptions } from '#analysis/st
 import { ALL_EVENTS, type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
 import { isCampaign } from '#analysis/story/elections.ts'
 import { Story, type StorySource } from '#analysis/story/story.ts'
-import { ELECTION_TOPICS, getTraits } from '#analysis/story/topics.ts'
+import { ELECTION_TOPICS, getTraits, isFaultTopic } from '#analysis/story/topics.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { INNER_STAGES, type Stage } from '#core/scenario/stages.ts'
-import { groupByEvent } from '#core/simulation/history/records.ts'
+import { groupByEvent, type MessageRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { Pace, type Stretch } from './pace.ts'
@@ -43,6 +43,9 @@ const END_OF_SCHEDULE_MS = Number.MAX_SAFE_INTEGER
 
 /** The stages with which a follower can finish handling a repair's request. */
 const ANSWERING_STAGES: readonly (Stage | undefined)[] = ['reject', 'copy', 'apply']
+
+/** If a request has this many new entries, commands are coming in faster than they commit at the usual pace. */
+const BACKLOG_ENTRIES = 10
 
 /** The shortest wait before a beat of the `detail` level, so that a rest just before it has a viewing time of its own. */
 const MIN_DETAIL_WAIT_MS = 1
@@ -122,6 +125,8 @@ export class PlaybackSchedule {
   private endMs = 0
   /** Where and when the picture turned to the beat whose caption comes next, if it has. */
   private upcoming: Pick<TimedBeat, 'start' | 'startMs'> | null = null
+  /** The beats that have been passed without a caption, because they can wait for a later one. */
+  private postponed: Beat[] = []
 
   /** @param story Can be shared by the schedules whose tellings differ only in their level. */
   constructor(settings: Settings, telling = AUTO_TELLING, story = new Story(settings, telling)) {
@@ -221,6 +226,11 @@ export class PlaybackSchedule {
     return this.viewingTimeOf(position ?? shown, shown.transition)
   }
 
+  /** Returns the viewing time at which playback leaves a position at which an event has ended. */
+  viewingTimeOfLeaving({ at, eventCount }: Cursor): number {
+    return this.viewingTimeOfEvent({ event: eventCount, at })
+  }
+
   /** Times a beat of another schedule as if this one had told it, `offsetMs` later than that one did. */
   adopt(beat: TimedBeat, offsetMs: number): TimedBeat {
     const viewingMs = beat.viewingMs + offsetMs
@@ -261,13 +271,8 @@ export class PlaybackSchedule {
       for (const { fact } of facts) this.readFact(fact, at)
       for (const [i, { beat, position }] of changes.get(event)?.entries() ?? [])
         this.readChange(beat, position, i > 0)
-      for (const { sentAt, significantTransitTime = 0, lossReason } of sent) {
-        // A candidate keeps asking unreachable servers for their votes, which has no facts and is not worth the wait.
-        const isFutileRetry = facts.length === 0 && (lossReason === 'ServerDown' || lossReason === 'Cut')
-        if (significantTransitTime <= 0 || isFutileRetry) continue
-        this.travelTo(sentAt)
-        this.pace.addSignificantMessage(significantTransitTime)
-      }
+      // A candidate keeps asking unreachable servers for their votes, which has no facts and is not worth the wait.
+      for (const message of sent) if (facts.length > 0 || !isUnreachable(message)) this.readMessage(message)
     }
     this.nextEvent = story.finalEventCount
     this.mergeOldSegments()
@@ -299,12 +304,20 @@ export class PlaybackSchedule {
     else if (fact.wasLeader) this.pace.slowDownForElectionTimers()
   }
 
+  private readMessage({ sentAt, significantTransitTime = 0, entries, gap }: MessageRecord): void {
+    if (significantTransitTime <= 0) return
+    this.travelTo(sentAt)
+    if (entries && !gap && entries.last - entries.first + 1 >= BACKLOG_ENTRIES) this.pace.hurry()
+    this.pace.addSignificantMessage(significantTransitTime)
+  }
+
   /** Adds the wait before one of a beat's changes, and the hold after it. */
   private readChange(beat: Beat, position: Cursor, isLaterStage: boolean): void {
     this.travelTo(position.at)
     const { level, outlined } = this.telling
     const isOfLevel = isToldAt(level, beat)
     const isTold = isOfLevel && !this.isLeftOut(beat, position)
+    if (isTold && beat.canWait) return this.tellIfRead(beat, position)
     // Up to the click, nothing may differ from the usual schedule, not even a wait for a beat that is then left out.
     const waits = isTold || (isOfLevel && position.at === outlined?.after.at)
     if (waits && (this.upcoming === null || position === beat.position)) this.waitForReader(beat, position)
@@ -313,11 +326,29 @@ export class PlaybackSchedule {
       if (event === position.eventCount - 1) this.delayedFacts.set(fact, this.endMs)
     if (!isTold) return this.passOver(beat, position)
     this.upcoming ??= { start: position, startMs: this.endMs }
-    if (position === beat.position) this.addBeat({ ...beat, ...this.upcoming })
-    const holdMs = chooseHoldMs(beat, position)
+    const holdMs = chooseHoldMs(beat, position, this.beats.at(-1))
+    if (position === beat.position) this.addBeat({ ...this.takePostponed(beat), ...this.upcoming })
     if (holdMs === 0) return
     this.standStill({ ...position, isHold: true }, holdMs)
     this.pace.restartAfterHold()
+  }
+
+  /** Tells a beat that can wait, without a hold, or postpones it if the previous caption is still being read. */
+  private tellIfRead(beat: Beat, position: Cursor): void {
+    if (position !== beat.position) return
+    if (this.endMs < (this.beats.at(-1)?.readMs ?? 0)) return void this.postponed.push(beat)
+    this.addBeat({ ...this.takePostponed(beat), start: position, startMs: this.endMs })
+    this.pace.restartAfterHold()
+  }
+
+  /** Returns a beat with the postponed ones that its caption sums up, or else adds. Another stage has no room for them. */
+  private takePostponed(beat: Beat): Beat {
+    const isSummedUp = this.postponed[0]?.topic === beat.topic
+    if (this.postponed.length === 0 || (!isSummedUp && beat.stage !== undefined)) return beat
+    const facts = this.postponed.flatMap((other) => other.facts)
+    this.postponed = []
+    if (isSummedUp) return { ...beat, facts: [...facts, ...beat.facts], isSummary: true }
+    return { ...beat, recap: facts.filter(({ fact }) => fact.kind === 'Committed') }
   }
 
   /** Whether a change falls in the outlined part and is not told there. Of elections, that part tells only who wins. */
@@ -333,10 +364,23 @@ export class PlaybackSchedule {
 
   /** An untold campaign makes the caption about an election obsolete, so it waits until that has been read. */
   private passOver(beat: Beat, position: Cursor): void {
+    if (beat.topic === 'request') this.shareHold(position)
     const latest = this.beats.at(-1)
     if (latest === undefined || !isCampaign(beat)) return
     if (ELECTION_TOPICS.includes(latest.topic)) this.waitForReader({ ...beat, position }, position)
     latest.endMs = Math.min(latest.endMs, Math.max(latest.readMs, this.endMs))
+  }
+
+  /** A command that is sent during a hold has none of its own. It shows for the rest of that one, after its transition. */
+  private shareHold(position: Cursor): void {
+    const { rate, at, startMs, isHold } = this.segments.at(-1) as Segment
+    if (rate === 0 && at === position.at)
+      this.segments.push({
+        ...position,
+        rate,
+        startMs: startMs + (isHold ? TRANSITION_MS : 0),
+        isHold: false,
+      })
   }
 
   private addBeat(beat: Beat & Pick<TimedBeat, 'start' | 'startMs'>): void {
@@ -404,19 +448,24 @@ export class PlaybackSchedule {
   }
 }
 
+const isUnreachable = ({ lossReason }: MessageRecord): boolean =>
+  lossReason === 'ServerDown' || lossReason === 'Cut'
+
 /** Keeps a caption up to the next one, unless the cluster's status can be read in between. */
 function endCaptionBefore(beat: TimedBeat, next: Pick<TimedBeat, 'startMs' | 'viewingMs'>): void {
   if (next.startMs < beat.endMs + STATUS_READING_MS) beat.endMs = next.viewingMs
 }
 
 /** Returns how long to hold just after one of a beat's changes, or 0 for no hold. */
-function chooseHoldMs(beat: Beat, position: Cursor): number {
+function chooseHoldMs(beat: Beat, position: Cursor, previous: Beat | undefined): number {
   const { showsEveryTransition, isBrief } = getTraits(beat.topic)
   if (position !== beat.position) return showsEveryTransition ? TRANSITION_MS : 0
   if (position.stage !== undefined) return HOLD_MS
   // The request stays in the picture only while time stands still, so hold for most of the caption.
   if (ANSWERING_STAGES.includes(beat.stage)) return estimateReadingMs(beat, []) - HOLD_MS
-  return isBrief ? TRANSITION_MS : HOLD_MS
+  // A fault that comes during another beat's hold does not restart all of it.
+  const isFurtherFault = isFaultTopic(beat.topic) && previous?.position.at === position.at
+  return isBrief || isFurtherFault ? TRANSITION_MS : HOLD_MS
 }
 
 /** Returns the viewing time at which a travel segment reaches the simulated time `at`, in µs. */

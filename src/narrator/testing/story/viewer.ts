@@ -118,7 +118,8 @@ export class Viewer {
     return this.viewing
   }
 
-  private get moment(): PlaybackMoment {
+  /** What is on screen. */
+  get moment(): PlaybackMoment {
     return this.run.player.getMoment() as PlaybackMoment
   }
 

@@ -1,0 +1,70 @@
+// What the user sees on acting during playback. The action shows at once, and clicking never stops time.
+
+import type { Frame } from '../../protocol/protocol.ts'
+import type { PlaybackMoment } from './moment.ts'
+import {
+  type FrameRequest,
+  isPlaying,
+  type PlaybackContext,
+  type PlayerState,
+  type Standstill,
+} from './player-state.ts'
+import { getStartTime, showTime } from './show.ts'
+
+/** See `Standstill`. This is about the reading time of one more action. */
+const ALLOWANCE_MS = 2800
+
+/** Whether a frame is that of an edit which has added an action at the shown time, while playback goes on. */
+export function isActionDuringPlayback(
+  state: PlayerState,
+  { purpose }: FrameRequest,
+  frame: Frame,
+  context: PlaybackContext,
+): state is PlayerState & { readonly shown: PlaybackMoment } {
+  const { shown } = state
+  if (shown === null || (purpose !== 'edit' && purpose !== 'load') || !isPlaying(state, context)) return false
+  const isAtShownTime =
+    frame.lastEventAt === Math.floor(shown.now) && frame.lastEvent?.trigger?.kind === 'Act'
+  return isAtShownTime && frame.interventionCount > shown.frame.interventionCount
+}
+
+/** Shows an action, given its frame. One that has a beat is animated like any other event. */
+export function showAction(
+  state: PlayerState & { readonly shown: PlaybackMoment },
+  frame: Frame,
+  context: PlaybackContext,
+): PlayerState {
+  const { shown } = state
+  const { schedule } = getStartTime(state, shown, context)
+  const { lastEventAt: at, eventCount } = frame
+  const standstill = state.standstill?.at === at ? state.standstill : null
+  const remainingMs = measureRemainingMs(shown, standstill)
+  const startMs = schedule.viewingTimeOfEvent({ event: eventCount - 1, at })
+  const endMs = schedule.viewingTimeOfLeaving({ at, eventCount })
+  if (schedule.positionAt(startMs).transition === 1) {
+    // Without a beat, the caption stays, and time stands still for as long as it would have anyway.
+    const time = { schedule, viewingMs: Math.max(startMs, endMs - remainingMs) }
+    return { ...state, shown: showTime(time, frame, context, state), request: null }
+  }
+  const addedMs = standstill === null ? 0 : Math.max(0, endMs - startMs - remainingMs)
+  const allowanceMs = (standstill?.allowanceMs ?? ALLOWANCE_MS) - addedMs
+  return {
+    ...state,
+    shown: showTime({ schedule, viewingMs: startMs }, frame, context),
+    request: null,
+    standstill: {
+      at,
+      allowanceMs: Math.max(0, allowanceMs),
+      skipped: { fromMs: endMs + Math.min(0, allowanceMs), toMs: endMs },
+    },
+  }
+}
+
+/** Returns how much longer playback would have stayed at the shown position. */
+function measureRemainingMs(
+  { schedule, position, viewingMs }: PlaybackMoment,
+  standstill: Standstill | null,
+): number {
+  const { fromMs = 0, toMs = 0 } = standstill?.skipped ?? {}
+  return Math.max(0, (viewingMs < toMs ? fromMs : schedule.viewingTimeOfLeaving(position)) - viewingMs)
+}

@@ -1,0 +1,137 @@
+// Clicking never stops time. All times are viewing times, so no clock is involved.
+
+import { greatest, groups, max, range } from 'd3-array'
+import { expect, test } from 'vitest'
+import { currentLeader } from '#analysis/queries/cluster.ts'
+import { formatClaim } from '#content/narration/facts/claim.ts'
+import { serverId } from '#core/base/ids.ts'
+import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
+import { MAX_READING_MS } from '#engine/client/schedule/reading-time.ts'
+import type { BarButton } from '#services/commands/bar-buttons.ts'
+import { readCaption, Viewer } from './testing/story/viewer.ts'
+
+const FIRST_CLICK_MS = 14_000
+const STEP_MS = 100
+const RHYTHMS_MS = byTestSize({ quick: [100, 1000], full: [100, 200, 300, 500, 700, 1000, 1500, 2000, 3000, 5000] })
+
+/** The buttons that a user chooses from at each click. A slot's button changes as it is used. */
+const HABITS = {
+  send: ['send'],
+  'crash and restart': ['crashLeader', 'restart'],
+  'split and heal': ['split', 'heal'],
+  'anything': ['send', 'sendTo', 'sendToMajority', 'retry', 'crashLeader', 'restart', 'split', 'heal'],
+} satisfies Record<string, BarButton['kind'][]>
+
+interface Clicking {
+  readonly habit: keyof typeof HABITS
+  readonly gapMs: number
+  readonly count: number
+  readonly servers?: number
+}
+
+/** Clicks at a steady rhythm, and watches for `afterMs` more. Returns what was shown in each `STEP_MS` from the first click. */
+async function clickSteadily({ habit, gapMs, count, servers = 5 }: Clicking, afterMs: number) {
+  const viewer = await Viewer.open(servers)
+  const random = new RandomSequence(gapMs, RandomPurpose.Search, 0)
+  await viewer.watch(FIRST_CLICK_MS)
+  const seen = []
+  for (const ms of range(0, (count - 1) * gapMs + afterMs, STEP_MS)) {
+    const isClick = ms % gapMs === 0 && ms < count * gapMs
+    const buttons = viewer.listButtons().filter(({ kind }) => HABITS[habit].some((used) => used === kind))
+    if (isClick && buttons.length > 0) await viewer.press(random.pick(buttons))
+    const { now, frame } = viewer.moment
+    seen.push({ ms, isClick, at: Math.floor(now), frame, claims: readCaption(viewer.moment) })
+    await viewer.watch(STEP_MS)
+  }
+  return seen
+}
+
+const SEND_CASES = byTestSize({ quick: [5], full: [3, 5, 9] }).flatMap((servers) =>
+  RHYTHMS_MS.map((gapMs) => ({ servers, gapMs, count: byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 }) })),
+)
+
+test.for(SEND_CASES)(
+  'with $servers servers and a command every $gapMs ms, the first is appended in 5 s, and each is committed in 13 s and told',
+  { tags: 'sized' },
+  async (clicking) => {
+    const seen = await clickSteadily({ ...clicking, habit: 'send' }, 20_000)
+    const findMs = (variable: 'lastIndex' | 'commitIndex', index: number) =>
+      seen.find(({ frame }) => (currentLeader(frame.servers)?.[variable] ?? 0) >= index)?.ms ?? Infinity
+    expect(findMs('lastIndex', 1)).toBeLessThanOrEqual(5000)
+    const waits = range(clicking.count).map((i) => findMs('commitIndex', i + 1) - i * clicking.gapMs)
+    expect(max(waits)).toBeLessThanOrEqual(13_000)
+
+    const told = seen
+      .flatMap(({ claims }) => claims.filter(({ id }) => /committed/i.test(id ?? '')))
+      .flatMap(({ values }) => [values['commands'] ?? values['command'] ?? []].flat())
+    expect(new Set(told.map((command) => JSON.stringify(command))).size).toBe(clicking.count)
+  },
+)
+
+const HABIT_CASES = (Object.keys(HABITS) as Clicking['habit'][]).flatMap((habit) =>
+  RHYTHMS_MS.map((gapMs) => ({ habit, gapMs, count: byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 }) })),
+)
+
+test.for(HABIT_CASES)(
+  'further clicks on $habit every $gapMs ms prolong a standstill by at most one reading time',
+  { tags: 'sized' },
+  async (clicking) => {
+    const standstills = groups(await clickSteadily(clicking, 15_000), ({ at }) => at).map(([, seen]) => seen)
+    const interrupted = standstills.filter((seen) => seen.filter(({ isClick }) => isClick).length > 1)
+    const longest = greatest(interrupted, ({ length }) => length) ?? []
+    const first = longest.find(({ isClick }) => isClick)
+    // The same user, who stops at the first click of that standstill.
+    const patient = first ? await clickSteadily({ ...clicking, count: first.ms / clicking.gapMs + 1 }, 15_000) : []
+    const prolongedMs = STEP_MS * (longest.length - patient.filter(({ at }) => at === first?.at).length)
+    expect(prolongedMs).toBeLessThanOrEqual(MAX_READING_MS / 2)
+  },
+)
+
+test('a command that joins another shows at once, and changes neither the caption nor the time that it has left', async () => {
+  const watch = async (clicks: number) => {
+    const viewer = await Viewer.open(5)
+    await viewer.watch(FIRST_CLICK_MS)
+    await viewer.press({ kind: 'send' })
+    await viewer.watch(300)
+    if (clicks > 1) await viewer.press({ kind: 'send' })
+    const { frame } = viewer.moment
+    const caption = readCaption(viewer.moment).map(formatClaim)
+    await viewer.watch(6000)
+    const { samples } = viewer.viewing
+    const append = samples.find(({ claims }) => /append/i.test(claims[0]?.id ?? ''))
+    return { frame, caption, append }
+  }
+  const [one, two] = [await watch(1), await watch(2)]
+  expect(two.frame.inFlightMessages.filter(({ message }) => message.kind === 'ClientRequest')).toHaveLength(2)
+  expect(two.caption).toEqual(one.caption)
+  expect(two.append?.claims[0]?.values['commands']).toHaveLength(2)
+  expect(two.append?.atMs).toBeLessThanOrEqual((one.append?.atMs ?? 0) + 600)
+})
+
+test('a fault’s caption tells the commits that were waiting to be summed up', async () => {
+  const viewer = await Viewer.open(5)
+  await viewer.watch(FIRST_CLICK_MS)
+  while (viewer.moment.frame.highestCommitIndex === 0) {
+    await viewer.press({ kind: 'send' })
+    await viewer.watch(600)
+  }
+  expect(readCaption(viewer.moment).map(formatClaim).join(' ')).not.toMatch(/(is|are) committed/)
+  await viewer.press({ kind: 'crashLeader' })
+  expect(readCaption(viewer.moment).map(formatClaim).join(' ')).toMatch(/x←1.* (is|are) committed/)
+})
+
+test('fifteen writes to a minority, one a second, are appended as they come and summed up', async () => {
+  const viewer = await Viewer.open(5)
+  await viewer.watch(FIRST_CLICK_MS)
+  await viewer.press({ kind: 'split' })
+  for (const _ of range(15)) {
+    await viewer.watch(1000)
+    await viewer.press({ kind: 'sendTo', server: serverId(3) })
+  }
+  expect(viewer.moment.frame.servers[2]?.lastIndex).toBeGreaterThanOrEqual(12)
+  await viewer.watch(8000)
+  const stuck = viewer.viewing.samples.flatMap(({ claims }) => claims.filter(({ id }) => id === 'appendsWithoutMajority'))
+  expect(stuck.at(-1)?.values['contents']).toMatchObject({ last: 15 })
+  expect(new Set(stuck.map(formatClaim)).size).toBeLessThanOrEqual(6)
+})
