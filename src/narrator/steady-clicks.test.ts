@@ -13,14 +13,17 @@ import { readCaption, Viewer } from './testing/story/viewer.ts'
 
 const FIRST_CLICK_MS = 14_000
 const STEP_MS = 100
-const RHYTHMS_MS = byTestSize({ quick: [100, 1000], full: [100, 200, 300, 500, 700, 1000, 1500, 2000, 3000, 5000] })
+const RHYTHMS_MS = byTestSize({
+  quick: [100, 1000],
+  full: [100, 200, 300, 500, 700, 1000, 1500, 2000, 3000, 5000],
+})
 
 /** The buttons that a user chooses from at each click. A slot's button changes as it is used. */
 const HABITS = {
   send: ['send'],
   'crash and restart': ['crashLeader', 'restart'],
   'split and heal': ['split', 'heal'],
-  'anything': ['send', 'sendTo', 'sendToMajority', 'retry', 'crashLeader', 'restart', 'split', 'heal'],
+  anything: ['send', 'sendTo', 'sendToMajority', 'retry', 'crashLeader', 'restart', 'split', 'heal'],
 } satisfies Record<string, BarButton['kind'][]>
 
 interface Clicking {
@@ -48,7 +51,11 @@ async function clickSteadily({ habit, gapMs, count, servers = 5 }: Clicking, aft
 }
 
 const SEND_CASES = byTestSize({ quick: [5], full: [3, 5, 9] }).flatMap((servers) =>
-  RHYTHMS_MS.map((gapMs) => ({ servers, gapMs, count: byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 }) })),
+  RHYTHMS_MS.map((gapMs) => ({
+    servers,
+    gapMs,
+    count: byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 }),
+  })),
 )
 
 test.for(SEND_CASES)(
@@ -70,7 +77,11 @@ test.for(SEND_CASES)(
 )
 
 const HABIT_CASES = (Object.keys(HABITS) as Clicking['habit'][]).flatMap((habit) =>
-  RHYTHMS_MS.map((gapMs) => ({ habit, gapMs, count: byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 }) })),
+  RHYTHMS_MS.map((gapMs) => ({
+    habit,
+    gapMs,
+    count: byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 }),
+  })),
 )
 
 test.for(HABIT_CASES)(
@@ -82,7 +93,9 @@ test.for(HABIT_CASES)(
     const longest = greatest(interrupted, ({ length }) => length) ?? []
     const first = longest.find(({ isClick }) => isClick)
     // The same user, who stops at the first click of that standstill.
-    const patient = first ? await clickSteadily({ ...clicking, count: first.ms / clicking.gapMs + 1 }, 15_000) : []
+    const patient = first
+      ? await clickSteadily({ ...clicking, count: first.ms / clicking.gapMs + 1 }, 15_000)
+      : []
     const prolongedMs = STEP_MS * (longest.length - patient.filter(({ at }) => at === first?.at).length)
     expect(prolongedMs).toBeLessThanOrEqual(MAX_READING_MS / 2)
   },
@@ -131,7 +144,9 @@ test('fifteen writes to a minority, one a second, are appended as they come and 
   }
   expect(viewer.moment.frame.servers[2]?.lastIndex).toBeGreaterThanOrEqual(12)
   await viewer.watch(8000)
-  const stuck = viewer.viewing.samples.flatMap(({ claims }) => claims.filter(({ id }) => id === 'appendsWithoutMajority'))
+  const stuck = viewer.viewing.samples.flatMap(({ claims }) =>
+    claims.filter(({ id }) => id === 'appendsWithoutMajority'),
+  )
   expect(stuck.at(-1)?.values['contents']).toMatchObject({ last: 15 })
   expect(new Set(stuck.map(formatClaim)).size).toBeLessThanOrEqual(6)
 })

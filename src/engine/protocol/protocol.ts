@@ -201,6 +201,8 @@ export interface Frame {
   readonly breakpoint?: RuleId | null
   /** The variables and store values that the last event changed. */
   readonly changes: readonly VariableChange[]
+  /** If the last event delivered a message to a server, that server's leader and timer before it. Absent in a trace. */
+  readonly receiverBefore?: Pick<ServerViewModel, 'leaderId' | 'electionSetAt' | 'electionDue'> | null
   /** When and why the run ended, or `null` if it can continue past this frame. */
   readonly end: Omit<SimulationEndInfo<unknown>, 'verdict'> | null
   /** The violation first detected in the last event, if any. */

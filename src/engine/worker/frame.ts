@@ -86,6 +86,7 @@ export function buildFrame(
     firstLogIndex: first,
     lastEvent: history.lastEvent,
     changes: history.listLastChanges(),
+    receiverBefore: findReceiverBefore(history),
     end: isEnd ? history.end : null,
     violation,
     ...(hasFailed && {
@@ -93,6 +94,20 @@ export function buildFrame(
     }),
     safety: summarizeSafetyChecks(history),
     recordDelta,
+  }
+}
+
+function findReceiverBefore(
+  history: SafetyCheckedSimulationHistory,
+): NonNullable<Frame['receiverBefore']> | null {
+  const before = history.variablesBeforeLastEvent.find(({ id }) => id === history.lastEvent?.delivered?.id.to)
+  if (before === undefined) return null
+  const { clock } = history.world.hosts[before.id - 1] as Host
+  const { leaderId, electionSetAt, electionDue } = before.contact
+  return {
+    leaderId,
+    electionSetAt: hostClockToSimulationTime(clock, electionSetAt),
+    electionDue: hostClockToSimulationTime(clock, electionDue),
   }
 }
 

@@ -5,6 +5,8 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 export const REPORTED_LINKS = {
   'split-write-heal':
     '#w0.SKrKknMBBgIfAAAABA1GcmVzaCBjbHVzdGVyBwTYixcJAgIDBAMBAgUBAXEEAQF4ATHQ8SJxAgEBeQEy3rkHDQiXz4IBAAAACcWSNTI',
+  'entries-arriving':
+    '#w1.YjVNlehjZGOSZ2BgYJF2VChOLSpLLZrpUKyQXJRYnKGQmJeiUJRaUlqUx8667XylAiNjIQsjYwWjYRsviFHJaNQjBRExfrYkTJNjef9lRiYGBjGe3MTMPP2i1MLS1OISzsf3ErcBAA',
   'nine-servers':
     '#w0.Trq-dsQBBgIfAAAAAwkEDkEgY2x1c3RlciBvZiA5BwSSjRcJAgQDBAUGBQECBwgJAQFxBAEBeAEx_KAYcQkBAXkBMtykCA0It7w4AgAACe04ceI',
   'catch-up-first':

@@ -20,6 +20,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
+import { findDisplacedArrival } from './arriving-message.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 
 /** Whether a run's scenario can be edited. False for a recorded trace, which is read-only. */
@@ -28,7 +29,7 @@ export const canEditRun = (run: Run): boolean => run.capabilities.canEdit
 /**
  * Inserts an intervention at the displayed position, as an undoable edit. Discards later steps and,
  * unless `run.keepsLaterInterventions` is set, later interventions. Does nothing if the run is read-only or
- * has ended.
+ * has ended. An intervention on a message that is still drawn on its way, or on its link or receiver, goes before its arrival.
  */
 export function addIntervention(run: Run, intervention: Intervention): void {
   addInterventions(run, [intervention])
@@ -61,16 +62,22 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
   }
   // The simulation's clock is at the frame's last event, but the playhead may have moved on from there.
   const simulationClock = { now: frame.lastEventAt, eventCountAtTime: frame.eventCountAtTime }
-  const playheadTime = Math.floor(run.player.now) as Micros
-  const position = getWorldPosition(simulationClock, playheadTime)
-  const { at, skip } = position
-  const positionAfter = { at, skip: skip + interventions.length }
-  editScenario(run, withShownStage(run, position), positionAfter, (draft) => {
+  const shown = getWorldPosition(simulationClock, Math.floor(run.player.now) as Micros)
+  const displaced = findDisplacedArrival(frame, run.state.getState().stage, added)
+  const { at } = shown
+  const skip = displaced === null ? shown.skip : shown.skip - 1
+  const before = { ...run.player.getBookmark(), ...shown }
+  editScenario(run, before, { at, skip: skip + interventions.length }, (draft) => {
     const { script } = draft
-    const keptItems = run.keepsLaterInterventions ? shiftByEvents(futureItems, at, interventions.length) : []
-    const items = [...interventions.map((act, i) => ({ at, skip: skip + i, act })), ...keptItems]
-    script.splice(frame.interventionCount, script.length, ...(items as typeof script))
-    draft.steps = truncateSteps(scenario.steps, position) as typeof draft.steps
+    const delivery = (displaced?.postponed ?? []).map((act) => ({ at, skip, act }))
+    const keptItems = [...delivery, ...(run.keepsLaterInterventions ? futureItems : [])]
+    const items = [
+      ...interventions.map((act, i) => ({ at, skip: skip + i, act })),
+      ...shiftByEvents(keptItems, at, interventions.length),
+    ]
+    const index = frame.interventionCount - (displaced?.isByHand ? 1 : 0)
+    script.splice(index, script.length, ...(items as typeof script))
+    draft.steps = truncateSteps(scenario.steps, shown, skip) as typeof draft.steps
   })
   if (run.keepsLaterInterventions) return
   // Tell the user what the edit has discarded, except in a presentation, where a toast would cover the slide.
@@ -93,12 +100,17 @@ const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number
 /**
  * Removes the steps that come after a newly inserted intervention. A step at the same position is kept,
  * and shows the state just before the intervention.
+ * @param newSkip The intervention's `skip`. It is less than that of the displayed position if it precedes an arrival.
  */
-function truncateSteps(steps: readonly ScenarioStep[], { at, skip }: ExactPosition): readonly ScenarioStep[] {
+function truncateSteps(
+  steps: readonly ScenarioStep[],
+  { at, skip }: ExactPosition,
+  newSkip: number,
+): readonly ScenarioStep[] {
   // A step with a `null` skip comes after all events at its time. Pin it down, or it would include the new
   // events.
   return steps
-    .map((step) => (step.at === at && step.skip === null ? { ...step, skip } : step))
+    .map((step) => (step.at === at && (step.skip ?? skip) === skip ? { ...step, skip: newSkip } : step))
     .filter((step) => step.at < at || (step.at === at && step.skip !== null && step.skip <= skip))
 }
 

@@ -35,7 +35,7 @@ export function dropSelectedMessage(run: Run): void {
   setSelection(run, null)
 }
 
-const listMessagesInFlight = (run: Run) => run.state.getState().frame?.inFlightMessages ?? []
+const listMessagesInFlight = (run: Run) => run.player.getMoment()?.frame.inFlightMessages ?? []
 
 /** Returns the selected message, or `undefined` if none is selected or it is not in flight. */
 function findSelectedMessage(run: Run) {

@@ -37,7 +37,12 @@ import {
 import { hasRunAllEventsBefore, hasRunAnyEventAfter, type RunPosition, toRunPosition } from './position.ts'
 import { RunRecorder } from './recorder.ts'
 import { MIN_RETAINED_RUN_RECORDS } from './records.ts'
-import { copyVariablesBeforeEvent, listVariableChanges, type VariableChange } from './variables.ts'
+import {
+  copyVariablesBeforeEvent,
+  listVariableChanges,
+  type ServerVariables,
+  type VariableChange,
+} from './variables.ts'
 
 /** Memory limits for a `SimulationHistory`. */
 export interface SimulationHistoryMemoryLimits {
@@ -185,6 +190,11 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
   /** Lists the variables and store values that the last event before the seek position changed. */
   listLastChanges(): VariableChange[] {
     return listVariableChanges(this.latestEvents.variablesBefore, this.world.hosts)
+  }
+
+  /** The variables of the servers that the last event could change, as they were before it. */
+  get variablesBeforeLastEvent(): readonly ServerVariables[] {
+    return this.latestEvents.variablesBefore
   }
 
   /** Returns the time of the next event after the seek position, or Infinity if there is none. */

@@ -27,6 +27,8 @@ export interface ServerVariables extends Readonly<Record<ServerVariableName, num
   /** Empty unless the server is a leader. */
   readonly followers: readonly (Readonly<Record<LeaderVariableName, LogIndex>> & { readonly id: ServerId })[]
   readonly store: ReadonlyMap<string, string>
+  /** What any request from a leader changes, even one that is rejected. The times are on the server's own clock. */
+  readonly contact: Pick<Server, 'leaderId' | 'electionSetAt' | 'electionDue'>
 }
 
 const SERVER_VARIABLES = ['currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const
@@ -85,6 +87,11 @@ function copyVariables({ id, server, up }: Host): ServerVariables {
         ? server.peers.map(({ id: peer, nextIndex, matchIndex }) => ({ id: peer, nextIndex, matchIndex }))
         : NONE,
     store: up ? copyStore(server) : EMPTY_STORE,
+    contact: {
+      leaderId: server.leaderId,
+      electionSetAt: server.electionSetAt,
+      electionDue: server.electionDue,
+    },
   }
 }
 

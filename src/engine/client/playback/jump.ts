@@ -7,18 +7,18 @@ import { getSteppingTelling, type PlaybackSchedule, type ViewingTime } from '../
 import { isActionDuringPlayback, showAction } from './action.ts'
 import { arriveAt } from './commands.ts'
 import type { PlaybackMoment } from './moment.ts'
+import { findArrivingMessage } from './partial-frame.ts'
 import {
   type Destination,
   type FrameRequest,
   hasStage,
-  isPlaying,
   isViewingTime,
   type Limit,
   type PlaybackContext,
   type PlayerState,
 } from './player-state.ts'
 import { isAtUsersAppend, resolve } from './resolve.ts'
-import { getStartTime, showDestination, showTime } from './show.ts'
+import { showDestination, showTime } from './show.ts'
 
 /** Takes in the frame of a jump. `place` is where the request's target has turned out to be. */
 export function receiveJump(
@@ -62,17 +62,32 @@ function compareWithLimit(
 function hasStagesLeft({ shown }: PlayerState, frame: Frame, context: PlaybackContext): boolean {
   if (shown?.position.stage === undefined || !context.canDelayEdit()) return false
   const isJustAfter = frame.lastEventAt === shown.now && frame.eventCount > shown.frame.eventCount
-  return isJustAfter && hasDecisionsLeft(shown, context.getSchedule(shown.schedule.telling))
+  return (
+    isJustAfter &&
+    !isBeforeShownEvent(shown, context) &&
+    hasDecisionsLeft(shown, context.getSchedule(shown.schedule.telling))
+  )
 }
+
+/** Whether an action has taken the place of the shown event in the script, because its message had yet to arrive. */
+const isBeforeShownEvent = ({ now, frame }: PlaybackMoment, { script }: PlaybackContext): boolean =>
+  script.some(
+    ({ at, skip, act }) => at === now && skip === frame.eventCountAtTime - 1 && act.kind !== 'Deliver',
+  )
 
 /** The stages whose results can be seen afterward, in flight or in the log, so that no action need wait for them. */
 const LASTING_STAGES: readonly (Stage | undefined)[] = ['send', 'copy', 'apply']
 
 /** Whether the rest of the shown event has a stage that must be told before an action is shown, such as a deletion. */
-export function hasDecisionsLeft({ position }: PlaybackMoment, schedule: PlaybackSchedule): boolean {
+export function hasDecisionsLeft(
+  { position, wholeFrame }: PlaybackMoment,
+  schedule: PlaybackSchedule,
+): boolean {
   const endOfEvent = { ...position, stage: undefined }
   const left = schedule.beats.slice(schedule.countBeatsUpTo(position), schedule.countBeatsUpTo(endOfEvent))
-  return left.some(({ stage }) => !LASTING_STAGES.includes(stage))
+  // A receiver that has taken the request's term must also be seen to store its entries, which are still drawn on their way.
+  const isHalfDelivered = position.stage === 'request' && findArrivingMessage(wholeFrame, 'request') === null
+  return left.some(({ stage }) => isHalfDelivered || !LASTING_STAGES.includes(stage))
 }
 
 /** Puts off an edit's frame. It is fetched again when the event has finished, as a `load`, which is not put off. */
@@ -92,28 +107,9 @@ function showLanding(
 ): PlaybackMoment {
   // A changed scenario can open earlier in its last event than it asked for, unless it names a stage.
   const mayOpenEarlier = (purpose === 'load' || purpose === 'edit') && !hasStage(target)
-  const { at } = destination.cursor
-  const earlier = mayOpenEarlier
-    ? (showStartOfAction(state, at, frame, context) ?? showUsersAppend(state, destination, frame, context))
-    : null
+  const earlier = mayOpenEarlier ? showUsersAppend(state, destination, frame, context) : null
   const told = state.intent.kind === 'following' ? asLeaderTells(destination, context) : destination
   return earlier ?? showDestination(told, frame, context)
-}
-
-/** An action during playback is animated like any other event. Returns `null` if there is nothing to animate. */
-function showStartOfAction(
-  state: PlayerState,
-  at: number,
-  frame: Frame,
-  context: PlaybackContext,
-): PlaybackMoment | null {
-  const { shown } = state
-  if (shown === null || !isPlaying(state, context) || frame.eventCount === shown.frame.eventCount) return null
-  const { schedule } = getStartTime(state, shown, context)
-  const viewingMs = schedule.viewingTimeOfEvent({ event: frame.eventCount - 1, at })
-  const moment = showTime({ schedule, viewingMs }, frame, context)
-  const hasAnimation = moment.transition === 0
-  return hasAnimation ? moment : null
 }
 
 /** A user who sends a command while paused sees it appended but not sent, and can act in between. Else it is `null`. */

@@ -4,6 +4,7 @@
 import { logIndex, NEVER, type Term } from '#core/base/ids.ts'
 import type { InnerStage } from '#core/scenario/stages.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
 
@@ -50,13 +51,28 @@ export function countFactsAfter(stage: InnerStage, facts: readonly Fact[]): numb
 
 const isStepDown = (fact: Fact): boolean => fact.kind === 'TermAdopted' && fact.role === 'leader'
 
+/**
+ * Returns the message that is still drawn on its way, although the frame's last event has delivered it. That is the
+ * request that begins a repair, unless its receiver is already seen to answer it, by taking its term or giving way.
+ */
+export function findArrivingMessage(
+  { lastEvent }: Frame,
+  stage: InnerStage | undefined,
+): InFlightMessage | null {
+  if (stage !== 'request' || lastEvent?.delivered === undefined) return null
+  const { facts, delivered } = lastEvent
+  const shown = facts.slice(0, facts.length - countFactsAfter(stage, facts))
+  return shown.some(({ kind }) => kind === 'TermAdopted' || kind === 'YieldedToLeader') ? null : delivered
+}
+
 /** Views compare frames by identity, so each partial frame is built once. */
 const partialFrames = new WeakMap<Frame, Partial<Record<InnerStage, Frame>>>()
 
 /**
  * Returns the frame as it was after a stage of its last event, or `frame` itself if there is no stage. The
  * messages that the event sent are removed. Logs, commit indexes, state machines and configurations are
- * rolled back, but timers, client sessions and what a deposed leader knew of its followers are not.
+ * rolled back, but client sessions and what a deposed leader knew of its followers are not. Nor are timers, unless
+ * the message is still arriving. It is then in flight again.
  */
 export function getFrameAfterStage(frame: Frame, stage: InnerStage | undefined): Frame {
   if (stage === undefined) return frame
@@ -71,8 +87,13 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
   if (lastEvent === null) return frame
   const shownCount = lastEvent.facts.length - countFactsAfter(stage, lastEvent.facts)
   const laterFacts = lastEvent.facts.slice(shownCount)
-  const servers = frame.servers.map((server) => undoServerFacts(server, laterFacts, frame))
+  const arriving = findArrivingMessage(frame, stage)
+  const servers = frame.servers.map((server) => {
+    const undone = undoServerFacts(server, laterFacts, frame)
+    return server.id === arriving?.id.to ? { ...undone, ...frame.receiverBefore } : undone
+  })
   const inFlightMessages = frame.inFlightMessages.filter(({ sentIn }) => sentIn !== lastEvent.event)
+  if (arriving !== null) inFlightMessages.unshift(arriving)
   return {
     ...frame,
     servers,

@@ -13,6 +13,7 @@ import {
 } from '../../protocol/protocol.ts'
 import { trackWork } from '../pending-work.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '../playback/moment.ts'
+import { findArrivingMessage, getFrameAfterStage } from '../playback/partial-frame.ts'
 import { RunRecordsCache } from '../playback/record-cache.ts'
 import { isFrameAt, toSeekPosition } from '../schedule/frame-position.ts'
 import type { PlaybackSchedule } from '../schedule/schedule.ts'
@@ -165,8 +166,10 @@ export class Run {
 
   /** Returns the displayed frame, or `null` if an edit or a seek is about to replace it. */
   private getSettledFrame(): Frame | null {
-    const { frame } = this.state.getState()
-    return frame !== null && this.isCurrentFrame(frame) && !this.player.isSeeking() ? frame : null
+    const { frame, stage } = this.state.getState()
+    if (frame === null || !this.isCurrentFrame(frame) || this.player.isSeeking()) return null
+    // Once a server is seen to decide, its event finishes before any action.
+    return findArrivingMessage(frame, stage) === null ? frame : getFrameAfterStage(frame, stage)
   }
 
   private runQueuedActions(): void {

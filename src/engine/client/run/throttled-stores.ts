@@ -117,7 +117,7 @@ function throttleFrames(
 
 /**
  * In the middle of an event, gives the views a frame with the later stages undone. The run's own store keeps the
- * complete frame, because a user's action, such as a crash, can only take effect after the whole event.
+ * complete frame.
  */
 function withShownFrame(state: RunState): RunState {
   const { frame, stage } = state

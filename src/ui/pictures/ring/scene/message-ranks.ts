@@ -54,14 +54,14 @@ export function rankMessages(
 ): RankedMessage[] {
   const { frame } = moment
   // An acceptance would cover the tip of the request that it answers, so it appears once it leaves.
+  const coversRequest = (flight: InFlightMessage) =>
+    moment.request !== null &&
+    wasJustSent(flight, frame) &&
+    'success' in flight.message &&
+    flight.message.success
+  // `placeHandledRequest` draws the request itself.
   const flights = listUndelivered(frame).filter(
-    (flight) =>
-      !(
-        moment.request !== null &&
-        wasJustSent(flight, frame) &&
-        'success' in flight.message &&
-        flight.message.success
-      ),
+    (flight) => flight !== moment.request && !coversRequest(flight),
   )
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
   const named = pickCarriers(flights, listNamedBallots(beat))
