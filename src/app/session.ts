@@ -4,7 +4,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { getOpenScenarioId, saveOpenScenario } from '#services/persistence/open-scenario.ts'
 import { courseProgressStore, syncCourseProgress } from '#services/persistence/progress.ts'
 import { shouldOpenDefaultScenario } from '#services/persistence/startup.ts'
-import { keepAutoRateInTab, replaceScenarioHistoryEntry } from '#services/persistence/tab-state.ts'
+import { keepSpeedInTab, replaceScenarioHistoryEntry } from '#services/persistence/tab-state.ts'
 import {
   cancelNavigation,
   currentBrowserNavigation,
@@ -34,7 +34,7 @@ export async function openInitialScenarioWithAutosave(run: Run): Promise<void> {
   if (looksLikeFirstVisit) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
   if (getHistoryEntryOverlay() === 'presentation') startPresenting()
   // Restore the playback speed that was last chosen in this tab.
-  keepAutoRateInTab(run)
+  keepSpeedInTab(run)
   enableAutosave(run)
   watchCourseProgress()
   onNavigation(

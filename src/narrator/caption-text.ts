@@ -31,7 +31,8 @@ import {
   isAdvice,
 } from './status/cluster-status.ts'
 import { listAdvisedInterventions } from './status/remedies.ts'
-import type { CaptionSubject, DisplayedEvent } from './subject/caption-subject.ts'
+import type { CaptionSubject, DisplayedEvent, FactSubject } from './subject/caption-subject.ts'
+import { isSummaryStillTrue } from './subject/still-true.ts'
 
 /** A translated caption. */
 export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
@@ -144,7 +145,7 @@ export function chooseCaption(
   const status =
     subject.phase === 'stuck'
       ? describeStuckState(record, subject, moment)
-      : chooseStatus(subject, moment, source)
+      : chooseStatus(told, moment, source)
   // A stage is told in the present tense, so one that is over is told by its facts, which can be in the past.
   const claims =
     status?.claims ?? (subject.phase === 'past' ? describeWholeEvents : describeBeat)(told, moment)
@@ -183,13 +184,15 @@ function findPossibleLeader(fact: Fact): ServerId | null {
 
 /** Returns the status caption whose turn it is, or `undefined` if the subject should be described instead. */
 function chooseStatus(
-  { phase, stage, neighbors }: CaptionSubject,
+  { phase, stage, record, neighbors }: FactSubject,
   moment: PlaybackMoment,
   source: RunSource,
 ): Caption | undefined {
   if (source.capabilities?.isStateKnown === false || phase === 'event') return undefined
   const repeatedElections = describeRepeatedElections(moment.frame) ?? undefined
-  if (phase === 'new') {
+  // At a constant speed, nothing waits for a caption, so it stays only while it is true.
+  const isOvertaken = moment.schedule.telling.rate !== undefined && !isSummaryStillTrue(record, moment.frame)
+  if (phase === 'new' && !isOvertaken) {
     // At Auto speed, one more election does not interrupt the caption about all of them.
     const isOwnRule = (stage && !isElectionStage(stage)) || moment.schedule.telling.level === 'detail'
     return isOwnRule || neighbors.some(isShownAmidElections) ? undefined : repeatedElections

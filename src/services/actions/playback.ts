@@ -10,7 +10,7 @@ import { trackWork } from '#engine/client/pending-work.ts'
 import { findAdjacentRest } from '#engine/client/run/find-rest.ts'
 import { prefersReducedMotion } from '#engine/client/run/frame-loop.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import { AUTO_RATES } from '#engine/client/run/state.ts'
+import { AUTO_RATES, CONSTANT_RATES } from '#engine/client/run/state.ts'
 import type { Landmark, WorkerRequestParams } from '#engine/protocol/protocol.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
@@ -78,17 +78,22 @@ const getPausedStatusSource = memoizePerRun(() => ({ get: (): PlaybackStatus => 
 
 /** Sets the playback speed, as a multiple of the default speed, which is called Auto. */
 export function setPlaybackSpeed(run: Run, autoRate: number): void {
-  run.state.setState({ autoRate })
+  run.state.setState({ autoRate, constantRate: null })
 }
 
-/** Slows playback down by one notch (+1), or speeds it up by one (−1), if there is such a speed. */
+/** Switches to a constant speed, given as a fraction of real time. */
+export function setConstantSpeed(run: Run, constantRate: number): void {
+  run.state.setState({ autoRate: 1, constantRate })
+}
+
+/** Slows playback down by one notch (+1), or speeds it up by one (−1), if there is such a speed of the same kind. */
 export function changePlaybackSpeed(run: Run, slowDownBy: 1 | -1): void {
-  const { autoRate } = run.state.getState()
-  const next =
-    slowDownBy === 1
-      ? AUTO_RATES.findLast((rate) => rate < autoRate)
-      : AUTO_RATES.find((rate) => rate > autoRate)
-  setPlaybackSpeed(run, next ?? autoRate)
+  const { autoRate, constantRate } = run.state.getState()
+  const findNext = (rates: readonly number[], current: number) =>
+    (slowDownBy === 1 ? rates.findLast((rate) => rate < current) : rates.find((rate) => rate > current)) ??
+    current
+  if (constantRate === null) setPlaybackSpeed(run, findNext(AUTO_RATES, autoRate))
+  else setConstantSpeed(run, findNext(CONSTANT_RATES, constantRate))
 }
 
 /** Cancels a long seek and any edits that wait for it, and pauses at the time simulated so far. */

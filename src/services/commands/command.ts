@@ -13,7 +13,7 @@ import type { Shortcut } from './keys.ts'
 /** The ID of a UI command. Feature modules register the `dialog.*` and `presentation.*` commands. */
 export type UiCommandId =
   | `time.${'play' | 'stepForward' | 'stepBack' | 'nextEvent' | 'previousEvent'}`
-  | `time.${'slower' | 'faster' | 'autoSpeed' | 'start' | 'walkthrough' | 'end' | 'goTo' | 'why' | 'clearBreakpoints'}`
+  | `time.${'slower' | 'faster' | 'autoSpeed' | 'constantSpeed' | 'start' | 'walkthrough' | 'end' | 'goTo' | 'why' | 'clearBreakpoints'}`
   | 'time.replayRepair'
   | `time.${'next' | 'previous'}${'Election' | 'Commit' | 'Intervention'}`
   | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`

@@ -1,6 +1,7 @@
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { CONSTANT_RATES } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import {
   addServerToCluster,
@@ -18,6 +19,7 @@ import {
   pauseAtTime,
   seekToAdjacentEventOfKind,
   seekToStart,
+  setConstantSpeed,
   setPlaybackSpeed,
   stepPlayback,
   stepPlaybackByEvent,
@@ -117,6 +119,12 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   ]),
   { id: 'time.goTo', label: t('Go to a time…'), keywords: [t('clock')] },
   { id: 'time.autoSpeed', label: t('Use Auto speed'), run: (run) => setPlaybackSpeed(run, 1) },
+  {
+    id: 'time.constantSpeed',
+    label: t('Use a constant speed'),
+    keywords: [t('real time')],
+    run: (run) => setConstantSpeed(run, CONSTANT_RATES[0]),
+  },
   ...createJumpCommands('Election', 'election', t('Previous election'), t('Next election')),
   ...createJumpCommands('Commit', 'commit', t('Previous commit'), t('Next commit')),
   ...createJumpCommands('Intervention', 'act', t('Previous intervention'), t('Next intervention')),

@@ -3,7 +3,7 @@
 // the scenario itself under that ID.
 
 import type { Run } from '#engine/client/run/run.ts'
-import { AUTO_RATES } from '#engine/client/run/state.ts'
+import { AUTO_RATES, CONSTANT_RATES } from '#engine/client/run/state.ts'
 import {
   cancelNavigation,
   currentRoute,
@@ -80,14 +80,16 @@ export function loadScenarioFromSessionStorage(id: string): SessionStorageScenar
 export const removeScenarioFromSessionStorage = (id: string): void =>
   safeSessionStorage.remove(KEY_PREFIX + id)
 
-/** The sessionStorage key of this tab's playback speed, as a multiple of Auto speed. */
-const AUTO_RATE_KEY = `${KEY_PREFIX}autoRate`
-
-/** Restores the multiple of Auto speed that was last chosen in this tab, and remembers later choices. */
-export function keepAutoRateInTab({ state }: Run): void {
-  const saved = AUTO_RATES.find((rate) => `${rate}` === safeSessionStorage.get(AUTO_RATE_KEY))
-  if (saved !== undefined) state.setState({ autoRate: saved })
-  state.subscribe(({ autoRate }, before) => {
-    if (autoRate !== before.autoRate) safeSessionStorage.set(AUTO_RATE_KEY, `${autoRate}`)
+/** Restores the playback speed that was last chosen in this tab, and remembers later choices. */
+export function keepSpeedInTab({ state }: Run): void {
+  const restore = (key: string, rates: readonly number[]) =>
+    rates.find((rate) => `${rate}` === safeSessionStorage.get(KEY_PREFIX + key))
+  state.setState({
+    autoRate: restore('autoRate', AUTO_RATES) ?? 1,
+    constantRate: restore('constantRate', CONSTANT_RATES) ?? null,
+  })
+  state.subscribe((current, before) => {
+    for (const key of ['autoRate', 'constantRate'] as const)
+      if (current[key] !== before[key]) safeSessionStorage.set(KEY_PREFIX + key, `${current[key]}`)
   })
 }

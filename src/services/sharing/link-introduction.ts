@@ -30,10 +30,10 @@ export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | 
   getLinkIntroductionStore(run).setState({ introduction: hasText ? introduction : null })
 }
 
-/** Switches to the sender's playback speed, if the link has one that the Speed menu offers. */
+/** Switches to the sender's playback speed, if the link has one that the Speed menu offers. No link plays at a constant speed. */
 export function adoptLinkSpeed(run: Run, link: LinkOptions): void {
   const autoRate = AUTO_RATES.find((rate) => rate === link.autoRate)
-  if (autoRate !== undefined) run.state.setState({ autoRate })
+  run.state.setState({ constantRate: null, ...(autoRate && { autoRate }) })
 }
 
 /**

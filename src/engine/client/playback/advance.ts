@@ -39,7 +39,9 @@ export function advance(state: PlayerState, elapsedMs: number, context: Playback
 
   const from = getStartTime(state, shown, context)
   const viewingMs = measureAdvance(state, from, elapsedMs, context)
-  const to = addViewingTime(from, viewingMs, findLatestTime(shown, viewingMs, context))
+  // A constant speed does not even slow down for a message under the pointer.
+  const latestAt = from.schedule.telling.rate ? Infinity : findLatestTime(shown, viewingMs, context)
+  const to = addViewingTime(from, viewingMs, latestAt)
   const next = moveTo(countPlayedTime(state, elapsedMs * context.autoRate), shown, from, to, context)
   const hasArrived = next.request?.purpose === 'arrival'
   return hasArrived ? { state: next } : { state: next, passed: { viewingMs, at: getCursor(to).at } }

@@ -50,7 +50,7 @@ interface Paused {
   readonly interrupted?: Heading
 }
 
-/** Plays at Auto speed, up to a breakpoint, a safety violation or the end of the run. */
+/** Plays at the chosen speed, up to a breakpoint, a safety violation or the end of the run. */
 interface Playing {
   readonly kind: 'playing'
 }
@@ -164,6 +164,8 @@ export interface PlaybackContext {
   readonly selectedServer: ServerId | null
   /** The speed that the user has chosen, as viewing time per real time. */
   readonly autoRate: number
+  /** See `RunState`. */
+  readonly constantRate: number | null
   /** Whether time stands still because the user is holding something. */
   readonly isFrozen: boolean
   /** Whether a click of the user's waits for something to happen in the run, such as an election. */

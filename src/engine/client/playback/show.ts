@@ -4,6 +4,7 @@ import { type Cursor, compareCursors } from '#analysis/story/cursor.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import {
   AUTO_TELLING,
+  getConstantTelling,
   getSteppingTelling,
   type PlaybackSchedule,
   type Telling,
@@ -52,7 +53,9 @@ export function showTime(
   const source = { frame, now, viewingMs, records: context.records, schedule }
   if (from === undefined) return createPlaybackMoment(source)
   const stepping = getStepping(from, context)
-  return createPlaybackMoment({ ...source, stepping, previous: from.shown ?? undefined })
+  // A constant speed keeps no caption of another speed, and leaves none behind.
+  const previous = from.shown?.schedule.telling.rate === schedule.telling.rate ? from.shown : null
+  return createPlaybackMoment({ ...source, stepping, previous: previous ?? undefined })
 }
 
 /** Shows a moment of another run, which has the same history, or nothing. `frame` is a copy of that moment's frame. */
@@ -77,6 +80,21 @@ export function finishTransition(state: PlayerState, context: PlaybackContext): 
   const { position, schedule, rest, wholeFrame } = shown
   const destination = { cursor: { ...position, stage: undefined }, telling: schedule.telling, rest }
   return { ...state, shown: showDestination(destination, wholeFrame, context) }
+}
+
+/**
+ * Shows what a pause leaves on screen. That is the stage that is under way with its animation finished, but not the rest of
+ * its event. After a constant speed, it is what Auto speed shows at the same place.
+ */
+export function showPause(state: PlayerState, context: PlaybackContext): PlayerState {
+  const { shown } = state
+  if (shown?.frame.epoch !== context.epoch) return state
+  const { schedule, viewingMs, transition, wholeFrame } = shown
+  if (schedule.telling.rate !== undefined)
+    return { ...state, shown: showTime(getStartTime(state, shown, context), wholeFrame, context) }
+  if (transition === 1) return state
+  const time = { schedule, viewingMs: Math.max(viewingMs, schedule.viewingTimeOf(shown.position)) }
+  return { ...state, shown: showTime(time, wholeFrame, context, state) }
 }
 
 /** Draws what is shown from a new copy of its frame, which has other log entries. Any other frame changes nothing. */
@@ -105,7 +123,11 @@ export const getShownTime = (shown: PlaybackMoment, schedule: PlaybackSchedule):
   viewingMs: schedule.convert(shown, shown.position),
 })
 
-function chooseTelling({ intent }: PlayerState, shown: PlaybackMoment, context: PlaybackContext): Telling {
+function chooseTelling(
+  { intent, limit }: PlayerState,
+  shown: PlaybackMoment,
+  context: PlaybackContext,
+): Telling {
   const { compared } = context
   if (intent.kind === 'following' && compared !== null)
     return chooseTelling(compared.state, shown, compared.context)
@@ -113,6 +135,9 @@ function chooseTelling({ intent }: PlayerState, shown: PlaybackMoment, context: 
   if (intent.kind === 'finishing') return shown.schedule.telling
   if (intent.kind === 'heading' && intent.plan?.destination.rest) return intent.plan.destination.telling
   if (context.isPacedByLesson(shown.now)) return WHOLE_EVENTS
+  const { constantRate } = context
+  if (constantRate !== null && intent.kind === 'playing' && limit === null && compared === null)
+    return getConstantTelling(constantRate)
   const isReplay = intent.kind === 'heading' && intent.route.level === 'detail'
   return isReplay ? getSteppingTelling(context.selectedServer) : chooseAutoTelling(shown, context)
 }

@@ -102,19 +102,29 @@ test.for(
   },
 )
 
-test('pausing freezes a transition, resuming continues it, and a seek finishes it', async () => {
+test('pausing finishes a transition, and resuming goes on from there', async () => {
   const run = await open(FRESH_SCENARIO)
   await playUntil(() => momentOf(run).transition > 0.3 && momentOf(run).transition < 1)
+  const { position, viewingMs, transition } = momentOf(run)
   run.player.pause()
-  const frozen = momentOf(run)
   await playFrames(10)
-  expect(summarize(momentOf(run))).toEqual(summarize(frozen))
+  const paused = momentOf(run)
+  expect(paused).toMatchObject({ position, transition: 1 })
+  expect(paused.viewingMs).toBeCloseTo(viewingMs + (1 - transition) * TRANSITION_MS)
   run.player.play()
   await playFrames(1)
-  expect(momentOf(run).transition).toBeCloseTo(frozen.transition + 16 / TRANSITION_MS)
-  void run.player.seek({ kind: 'events', eventCount: frozen.frame.eventCount })
-  await respond()
-  expect(momentOf(run)).toMatchObject({ now: frozen.now, transition: 1 })
+  expect(momentOf(run).viewingMs).toBeCloseTo(paused.viewingMs + 16)
+})
+
+test('pausing at the start of a stage does not show the rest of its event', async () => {
+  const run = await open(libraryScenario('figure-7'))
+  run.state.setState({ autoRate: 4 })
+  await playUntil(() => momentOf(run).position.stage === 'request')
+  const { frame, transition, beat } = momentOf(run)
+  run.player.pause()
+  expect(transition).toBeLessThan(1)
+  expect(momentOf(run)).toMatchObject({ position: { stage: 'request' }, transition: 1, beat })
+  expect(momentOf(run).frame).toBe(frame)
 })
 
 test.for([true, false])('an edit during a hold is shown at once (playing: %s)', async (playing) => {

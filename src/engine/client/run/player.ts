@@ -27,7 +27,14 @@ import {
 import { receive, stopsAtFindings } from '../playback/receive.ts'
 import type { RunRecordsCache } from '../playback/record-cache.ts'
 import { resolve, resolveStage, toBookmark } from '../playback/resolve.ts'
-import { finishTransition, getShownTime, replaceFrame, showCopy, showNothing } from '../playback/show.ts'
+import {
+  finishTransition,
+  getShownTime,
+  replaceFrame,
+  showCopy,
+  showNothing,
+  showPause,
+} from '../playback/show.ts'
 import { getFramePosition } from '../schedule/frame-position.ts'
 import {
   AUTO_TELLING,
@@ -94,7 +101,10 @@ export class Player {
   }
 
   pause(): void {
-    this.leader.apply(commands.pause)
+    const { leader } = this
+    if (leader.state.intent.kind === 'paused') return
+    leader.apply((state, context) => showPause(commands.pause(state, context), context))
+    leader.follower?.apply(showPause)
   }
 
   /** Jumps to a target, after the user's earlier edits. Resolves when it, or a later seek's target, is shown. */
@@ -407,6 +417,7 @@ export class Player {
       script: stored.scenario.script,
       selectedServer: findSelectedServer(stored),
       autoRate: stored.autoRate,
+      constantRate: stored.constantRate,
       isFrozen: stored.isFrozen,
       isClickWaiting: this.isClickWaiting,
       hasFailed: stored.status.kind === 'failed',

@@ -13,6 +13,9 @@ import { createEditHistory, type EditHistory } from './edit-history.ts'
 /** The playback speeds that the user can choose, as multiples of the default speed, Auto. */
 export const AUTO_RATES = [0.25, 0.5, 1, 2, 4] as const
 
+/** The constant speeds that the user can choose instead, as fractions of real time. */
+export const CONSTANT_RATES = [0.01, 0.05, 1] as const
+
 /** The health of a run's worker. */
 type RunStatus =
   | { readonly kind: 'starting' }
@@ -69,6 +72,11 @@ export interface RunState extends EditHistory, PlaybackState {
   readonly hasDraggedNetwork: boolean
   /** The playback speed, as a multiple of Auto speed. See `AUTO_RATES`. */
   readonly autoRate: number
+  /**
+   * If set, free play runs at this fraction of real time instead, and waits for nothing. Steps, lessons, a link's walkthrough and
+   * comparisons still use Auto speed. See `CONSTANT_RATES`.
+   */
+  readonly constantRate: number | null
   readonly selection: SelectedServerOrMessage | null
   /** The link or wall that the user last clicked. It is not saved, and `selection` takes precedence over it. */
   readonly selectedLink: LinkOrWall | null
@@ -110,6 +118,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   stepping: null,
   limit: null,
   autoRate: 1,
+  constantRate: null,
   selection: null,
   selectedLink: null,
   selectedSite: null,

@@ -49,6 +49,8 @@ export class Pace {
   private settings: PaceSettings
   /** The simulated time in which only the outline is told, in µs. */
   private readonly outlined: { readonly from: number; readonly to: number }
+  /** The rate of a constant speed, which overrides all else. */
+  private readonly constantRate: number | undefined
   /** Maps each upper limit on the rate to the simulated time at which it expires, as when a message arrives. */
   private readonly rateLimits = new Map<number, number>()
   /**
@@ -64,7 +66,8 @@ export class Pace {
   /** The viewing time spent under a rate limit since the last hold. */
   private trafficMs = 0
 
-  constructor(settings: PaceSettings, outlined = { from: Infinity, to: Infinity }) {
+  constructor(settings: PaceSettings, outlined = { from: Infinity, to: Infinity }, constantRate?: number) {
+    this.constantRate = constantRate
     this.settings = settings
     this.outlined = outlined
     this.openingEndsAt = settings.electionTimeoutMin
@@ -111,6 +114,7 @@ export class Pace {
 
   /** Moves on to the simulated time `to`, and returns the stretches on the way. */
   advanceTo(to: number): Stretch[] {
+    if (this.constantRate !== undefined) return [{ at: 0, rate: this.constantRate }]
     const stretches: Stretch[] = []
     while (this.at < to) {
       const until = Math.min(to, this.chooseRate())
@@ -130,7 +134,7 @@ export class Pace {
 
   /** Returns the stretches that follow if nothing more happens. The last one never ends. */
   forecast(): Stretch[] {
-    const copy = new Pace(this.settings, this.outlined)
+    const copy = new Pace(this.settings, this.outlined, this.constantRate)
     for (const [rate, until] of this.rateLimits) copy.rateLimits.set(rate, until)
     copy.openingEndsAt = this.openingEndsAt
     copy.at = this.at

@@ -14,7 +14,7 @@ import { type Beat, isToldAt, type Level, type StoryOptions } from '#analysis/st
 import { ALL_EVENTS, type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
 import { isCampaign } from '#analysis/story/elections.ts'
 import { Story, type StorySource } from '#analysis/story/story.ts'
-import { ELECTION_TOPICS, getTraits, isFaultTopic } from '#analysis/story/topics.ts'
+import { ELECTION_TOPICS, getTraits, isFaultTopic, needsCaption } from '#analysis/story/topics.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { INNER_STAGES, type Stage } from '#core/scenario/stages.ts'
 import { groupByEvent, type MessageRecord } from '#core/simulation/history/records.ts'
@@ -57,6 +57,8 @@ export interface Telling extends StoryOptions {
   readonly level: Level
   /** The part of the run in which only the outline is told, because a click is waiting. It has no end until that is over. */
   readonly outlined?: { readonly after: Cursor; readonly until?: Cursor }
+  /** Set at a constant speed, in simulated µs per ms. Nothing then waits, and a caption only follows what happens. */
+  readonly rate?: number
 }
 
 /** The telling of Auto speed. */
@@ -69,6 +71,13 @@ export const getSteppingTelling = (selected: number | null): Telling => ({
   level: 'detail',
   unit: 'stage',
   selected,
+})
+
+/** Returns the telling of a constant speed, which is given as a fraction of real time. */
+export const getConstantTelling = (fraction: number): Telling => ({
+  ...WHOLE_EVENTS,
+  level: 'outline',
+  rate: 1000 * fraction,
 })
 
 /** A viewing time in milliseconds, and the schedule in which it counts. */
@@ -133,7 +142,7 @@ export class PlaybackSchedule {
     this.telling = telling
     this.story = story
     const { after, until } = telling.outlined ?? {}
-    this.pace = new Pace(settings, { from: after?.at ?? Infinity, to: until?.at ?? Infinity })
+    this.pace = new Pace(settings, { from: after?.at ?? Infinity, to: until?.at ?? Infinity }, telling.rate)
     this.addForecast()
   }
 
@@ -314,8 +323,11 @@ export class PlaybackSchedule {
   /** Adds the wait before one of a beat's changes, and the hold after it. */
   private readChange(beat: Beat, position: Cursor, isLaterStage: boolean): void {
     this.travelTo(position.at)
-    const { level, outlined } = this.telling
+    const { level, outlined, rate } = this.telling
     const isOfLevel = isToldAt(level, beat)
+    // Routine outcomes, such as the workload's commits, would keep the caption from standing still.
+    if (rate !== undefined)
+      return isOfLevel && needsCaption(beat) ? this.tellIfRead(beat, position) : undefined
     const isTold = isOfLevel && !this.isLeftOut(beat, position)
     if (isTold && beat.canWait) return this.tellIfRead(beat, position)
     // Up to the click, nothing may differ from the usual schedule, not even a wait for a beat that is then left out.
@@ -387,7 +399,7 @@ export class PlaybackSchedule {
     const { endMs: viewingMs, beats, telling } = this
     const latest = beats.at(-1)
     if (latest !== undefined) endCaptionBefore(latest, { startMs: beat.startMs, viewingMs })
-    const readMs = viewingMs + estimateReadingMs(beat, beats)
+    const readMs = viewingMs + (telling.rate === undefined ? estimateReadingMs(beat, beats) : 0)
     beats.push({ ...beat, telling, viewingMs, readMs, endMs: viewingMs + MAX_READING_MS })
     this.upcoming = null
   }

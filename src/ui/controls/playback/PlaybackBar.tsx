@@ -1,9 +1,9 @@
 import { ChevronDown, Ellipsis, Pause, Play, Redo2, Undo2 } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { AUTO_RATES } from '#engine/client/run/state.ts'
+import { AUTO_RATES, CONSTANT_RATES } from '#engine/client/run/state.ts'
 import { canEditRun } from '#services/actions/edit.ts'
-import { setPlaybackSpeed } from '#services/actions/playback.ts'
+import { setConstantSpeed, setPlaybackSpeed } from '#services/actions/playback.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { formatPlaybackSpeed } from '../../components/format.ts'
@@ -98,7 +98,8 @@ function StepButtons() {
 function SpeedMenu() {
   const run = useRun()
   const autoRate = useRunState((state) => state.autoRate)
-  const name = formatPlaybackSpeed(autoRate)
+  const constantRate = useRunState((state) => state.constantRate)
+  const name = constantRate === null ? formatPlaybackSpeed(autoRate) : formatConstantSpeed(constantRate)
   const trigger = (
     <Button
       className="playback-speed"
@@ -112,11 +113,23 @@ function SpeedMenu() {
   const options = AUTO_RATES.map((rate) => ({
     label: formatPlaybackSpeed(rate),
     detail: rate === 1 ? t('Waits at key events') : null,
-    checked: rate === autoRate,
+    checked: rate === autoRate && constantRate === null,
     onSelect: () => setPlaybackSpeed(run, rate),
   }))
-  return <DropdownMenu trigger={trigger} items={[{ kind: 'radioGroup', options }]} side="top" />
+  const constantOptions = CONSTANT_RATES.map((rate) => ({
+    label: rate === 1 ? t('Real time') : t('1/{divisor} of real time', { divisor: 1 / rate }),
+    checked: rate === constantRate,
+    onSelect: () => setConstantSpeed(run, rate),
+  }))
+  const items: MenuItems = [
+    { kind: 'radioGroup', options },
+    { kind: 'separator' },
+    { kind: 'group', label: t('Constant speed'), items: [{ kind: 'radioGroup', options: constantOptions }] },
+  ]
+  return <DropdownMenu trigger={trigger} items={items} side="top" />
 }
+
+const formatConstantSpeed = (rate: number): string => (rate === 1 ? t('Real time') : `1/${1 / rate}`)
 
 /**
  * The menu that jumps to an election, a commit or an intervention. In a recorded trace, the items for interventions are
