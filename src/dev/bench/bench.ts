@@ -33,6 +33,8 @@ import {
   measureCpuPercent,
   measureDragFrameRate,
   measureFrameRate,
+  measurePlaybackSpeed,
+  measureSlowestClickMs,
   measureSlowStartupMs,
   measureTabMemoryMb,
   openUrlAndStartPlayback,
@@ -52,6 +54,7 @@ const SECTIONS = {
   startup: measureTimeUntilRunning,
   download: measureDownloads,
   frames: measureFrameRates,
+  realtime: measureRealTime,
   dragging: measureDragging,
   cpu: measureCpu,
   idle: measureIdleWork,
@@ -273,6 +276,25 @@ async function measureFrameRates(): Promise<void> {
     })
     report(`frames/s, load, debugger, ${scenario.servers} servers, slow`, rates, NO_LOWER)
   }
+}
+
+/** Plays at real time. A machine that cannot keep up lets time run slower, but must still answer a click at once. */
+async function measureRealTime(): Promise<void> {
+  for (const [name, scenario] of [
+    ['5 idle servers', DEFAULT_SCENARIO],
+    ['9 servers under load', { ...STEADY, servers: 9 }],
+  ] as const)
+    for (const isSlow of [false, true])
+      await withFreshBrowserPage(browser, async (page) => {
+        await playFrom(page, current, scenario, millis(5000))
+        await page.getByRole('button', { name: 'Speed Auto' }).click()
+        await page.getByRole('menuitemradio', { name: 'Real time', exact: true }).click()
+        if (isSlow) await throttleCpu(page)
+        const [frameRate, speed] = await Promise.all([measureFrameRate(page), measurePlaybackSpeed(page)])
+        report(`frames/s, real time, ${name}${isSlow ? ', slow' : ''}`, [frameRate])
+        report('  speed, % of real time', [100 * speed])
+        report('  slowest click, ms', [await measureSlowestClickMs(page, 'Send a command')], { max: 200 })
+      })
 }
 
 /** Compares the frame rate of each gesture with that of watching a command in the same cluster. */

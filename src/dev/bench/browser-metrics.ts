@@ -124,6 +124,36 @@ export function measureFrameRate(page: Page, sampleMs = SAMPLE_MS): Promise<numb
   }, sampleMs)
 }
 
+/** How much simulated time passes per real time, over the next few seconds. */
+export function measurePlaybackSpeed(page: Page): Promise<number> {
+  const playhead = page.getByRole('slider', { name: 'Simulated time' }).first()
+  return playhead.evaluate(async (slider, durationMs) => {
+    const [startMs, simulatedMs] = [performance.now(), Number(slider.ariaValueNow)]
+    await new Promise((resolve) => setTimeout(resolve, durationMs))
+    return (Number(slider.ariaValueNow) - simulatedMs) / (performance.now() - startMs)
+  }, SAMPLE_MS)
+}
+
+/**
+ * Clicks a button five times, and returns the longest time from a click to the next paint, in ms. The browser reports none
+ * below 16 ms (https://w3c.github.io/event-timing).
+ */
+export async function measureSlowestClickMs(page: Page, name: string): Promise<number> {
+  const durations = await page.evaluateHandle(() => {
+    const durations = [16]
+    const options = { type: 'event', durationThreshold: 16 }
+    new PerformanceObserver((list) => {
+      for (const { duration } of list.getEntriesByName('click')) durations.push(duration)
+    }).observe(options)
+    return durations
+  })
+  for (let count = 0; count < 5; count++) {
+    await page.getByRole('button', { name, exact: true }).click()
+    await sleep(WARM_UP_MS)
+  }
+  return Math.max(...(await durations.jsonValue()))
+}
+
 /** Long enough to take a message or a timer in a link's run. */
 const DWELL_MS = 800
 
