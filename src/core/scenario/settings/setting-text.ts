@@ -53,7 +53,9 @@ export const SETTING_TEXT: Readonly<
   },
   clientTimeout: {
     label: t('Client timeout'),
-    about: t('A client that gets no reply within this time sends its command to another server.'),
+    about: t(
+      'C2 tries another server if it gets no reply within this time, and so does C1 for a read. C1 resends a write from “Send a command” only with client sessions, which keep it from being applied twice.',
+    ),
   },
   clientBackoff: {
     label: t('Client backoff'),

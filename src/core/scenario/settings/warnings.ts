@@ -251,7 +251,9 @@ function* timeoutWarnings(settings: Settings, clientLatency: number): Generator<
           timeout: formatMs(clientTimeout),
           duration: formatMs(commandDuration),
         }),
-        sessions ? t('Some commands are sent twice unnecessarily.') : t('Some commands are applied twice.'),
+        sessions
+          ? t('Some commands are sent twice unnecessarily.')
+          : t('A write that is resent can be applied twice.'),
       ),
     }
   }

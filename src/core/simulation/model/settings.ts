@@ -33,7 +33,7 @@ export const getLongestLatency = ({ latencyMin, latencyMax, reorder }: NetworkLi
 interface ClientSettings {
   /** Commands per second from the client that sends random commands automatically. 0 disables it. */
   readonly clientRate: number
-  /** How long a client waits for an answer before it tries another server. */
+  /** How long a client waits for an answer before it tries another server, unless the command is sent `once`. */
   readonly clientTimeout: Micros
   /** How long a client waits before retrying when no leader is known or the leader is busy. */
   readonly clientBackoff: Micros
