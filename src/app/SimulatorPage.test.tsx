@@ -2,7 +2,7 @@
 
 import { screen, waitFor, within } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
-import { describe, expect, test } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { GLOSSARY } from '#content/narration/glossary.ts'
 import { millis } from '#core/base/ids.ts'
@@ -25,6 +25,12 @@ import {
   renderDebugger,
   seekTo,
 } from './testing/simulator.ts'
+
+const NEW_SEED = 7
+
+beforeEach(async () => {
+  vi.spyOn(await import('#services/persistence/random.ts'), 'randomSeed').mockReturnValue(NEW_SEED)
+})
 
 const page = () => document.body
 const dialog = (name: string) => screen.getByRole('dialog', { name })
@@ -252,11 +258,13 @@ describe('scenarios', () => {
     expect(run.state.getState().scenario.seed).toBe(31)
   })
 
-  test('another cluster size keeps the settings, and the edited scenario can be reopened', async () => {
-    await renderScenario(afterOneWrite({ voteTwice: true }), 300)
+  test('another cluster size gets a new seed and names the settings that it keeps, and the edited scenario can be reopened', async () => {
+    const run = await renderScenario(afterOneWrite({ voteTwice: true, snapshotAt: 3 }), 300)
     await press('2x')
     await chooseFromMenu('Cluster options', /3 servers/, /7 servers/)
     expect(countServers()).toBe(7)
+    expect(run.state.getState().scenario.seed).toBe(NEW_SEED)
+    await screen.findByText(/Settings kept: .*snapshots after 3 entries/)
     await expectText(bugsChip, '1 bug added')
     await clickButton('Reopen')
     expect(server(2).ariaLabel).toContain('crashed')

@@ -3,10 +3,12 @@ import { t } from '#core/i18n/translate.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import { FLAT_TOPOLOGY } from '#core/simulation/model/topology.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { autoplay } from '../actions/playback.ts'
 import { listInterventionsToCopySites } from '../actions/sites.ts'
 import { openScenario } from './open-scenario.ts'
+import { randomSeed } from './random.ts'
 
 /** The sizes that a cluster can start with. */
 export const CLUSTER_SIZES = Array.from({ length: MAX_SERVERS }, (_, i) => i + 1)
@@ -16,8 +18,8 @@ export const formatClusterSize = (servers: number): string =>
   t('{count, plural, one {# server} other {# servers}}', { count: servers })
 
 /**
- * Opens and plays a new cluster with the current seed, settings and sites. If the user has edited the open scenario, it
- * is saved first.
+ * Opens and plays a new cluster with a random seed, and the current settings and sites. If the user has edited the open
+ * scenario, it is saved first.
  */
 export function startClusterOfSize(run: Run, servers: number): void {
   const { frame, scenario } = run.state.getState()
@@ -27,8 +29,13 @@ export function startClusterOfSize(run: Run, servers: number): void {
     ...beforeEventsAt(micros(0)),
     act,
   }))
-  void openScenario(run, { ...createBlankScenario(servers, scenario.seed), settings, script })
+  void openScenario(run, { ...createBlankScenario(servers, randomSeed()), settings, script })
   autoplay(run)
+  // If the download fails, the cluster runs without this notice.
+  void trackWork(import('./kept-settings.ts')).then(
+    ({ showKeptSettings }) => showKeptSettings(settings),
+    () => {},
+  )
 }
 
 /** Creates a scenario with the given cluster size and seed, default settings and no interventions. */

@@ -16,7 +16,7 @@ import { isPlayingOn, setPlaying } from '../actions/playback.ts'
 import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
 import { getScenarioLink, parseRoute, type ScenarioLink } from '../routing/routes.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
-import { CHUNK_LOAD_ERROR_MESSAGE, setToast, showToast } from '../ui-state/ui-store.ts'
+import { addToToast, CHUNK_LOAD_ERROR_MESSAGE, setToast, showToast } from '../ui-state/ui-store.ts'
 import { downloadScenario, downloadUnreadableRecords } from './files.ts'
 import type { EditJournalParseResult } from './journal.ts'
 import { formatScenarioTitle } from './names.ts'
@@ -214,15 +214,11 @@ function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveR
 
 function notifySaved(run: Run, { id, name }: SavedScenario): void {
   const reopen = () => void openSavedScenarioById(run, id)
-  showToast(
+  addToToast(
     t(/* id: workSaved */ 'Your work “{name}” is saved under Scenarios.', {
       name: formatScenarioTitle(name),
     }),
-    'plain',
-    {
-      label: t('Reopen'),
-      run: reopen,
-    },
+    { label: t('Reopen'), run: reopen },
   )
 }
 

@@ -4,6 +4,7 @@
 
 import { useStore } from 'zustand'
 import type { Micros } from '#core/base/ids.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
@@ -223,6 +224,13 @@ export function showToast(
   action: ToastMessage['action'] = null,
 ): void {
   setToast({ text, tone, action })
+}
+
+/** Adds a sentence to the current toast, so that two results of one click are both read. A second button replaces it. */
+export function addToToast(text: string, action: ToastMessage['action'] = null): void {
+  const { toast } = store.getState()
+  if (toast === null || (toast.action && action)) showToast(text, 'plain', action)
+  else showToast(joinSentences(toast.text, text), toast.tone, action ?? toast.action)
 }
 
 /** The error message for lazily loaded code (a chunk) that failed to download. */

@@ -5,7 +5,9 @@ import { setToast, type ToastMessage, uiStore, useUiState } from '#services/ui-s
 import { Button } from './Button.tsx'
 import './toast.css'
 
-const TOAST_DURATION_MS = 6000
+const MIN_DURATION_MS = 6000
+/** A long toast stays for as long as a caption would, at 20 characters a second. */
+const MS_PER_CHARACTER = 50
 /** How often to retry dismissing a toast that is hovered or focused. */
 const DISMISS_RETRY_MS = 1500
 
@@ -31,7 +33,7 @@ function ToastCard({ toast }: { toast: ToastMessage }) {
       if (box.current?.matches(':hover, :focus-within')) timer = setTimeout(tryDismiss, DISMISS_RETRY_MS)
       else if (uiStore.getState().toast === toast) dismiss()
     }
-    let timer = setTimeout(tryDismiss, TOAST_DURATION_MS)
+    let timer = setTimeout(tryDismiss, Math.max(MIN_DURATION_MS, MS_PER_CHARACTER * toast.text.length))
     return () => clearTimeout(timer)
   }, [isError, toast])
   const { text, action } = toast
