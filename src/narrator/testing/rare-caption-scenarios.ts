@@ -184,6 +184,13 @@ const REPLICATION = {
     [305, crash(3), restart(3)],
     [500, timeOut(3)],
   ),
+  'a follower returns to an older snapshot': shortRun(
+    { settings: { snapshotAt: 1 } },
+    ELECT_S1,
+    [50, crash(3), put()],
+    [200, put()],
+    [300, restart(3)],
+  ),
   'a snapshot covers only part of a log': shortRun(
     { settings: { snapshotAt: 1 } },
     ELECT_S1,

@@ -2,7 +2,7 @@ import { unreachable } from '#core/base/assert.ts'
 import { logIndex, type ServerId } from '#core/base/ids.ts'
 import type { SnapshotFact } from '#core/raft/model/replication-facts.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
-import { type Claim, claim, remark } from './claim.ts'
+import { type Claim, claim } from './claim.ts'
 import {
   describeReplyWaitingForDisk,
   explainStaleTerm,
@@ -126,10 +126,15 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: ServerId
   switch (why) {
     case 'TooFarBehind':
       return {
-        summary: [
-          claim('sentSnapshot', '{server} sends {follower} its snapshot.', values),
-          claim('nextEntryIsCompacted', 'Its log no longer goes back far enough.'),
-        ],
+        summary: fact.isOutdated
+          ? [
+              claim('sentOlderSnapshot', '{server} sends {follower} an older snapshot.', values),
+              claim('transferBeganEarlier', 'The transfer began before {follower} was back.', values),
+            ]
+          : [
+              claim('sentSnapshot', '{server} sends {follower} its snapshot.', values),
+              claim('nextEntryIsCompacted', 'Its log no longer goes back far enough.'),
+            ],
         statement,
         explanation: [
           claim('nextEntryIsCompacted', 'It no longer has the entry at {follower}’s nextIndex.', values),
@@ -140,15 +145,10 @@ function describeSnapshotSent(fact: FactOfKind<'SnapshotSent'>, server: ServerId
       return {
         summary: [
           claim('sentAnotherSnapshot', '{server} sends {follower} another snapshot.', values),
-          remark('This cycle can repeat indefinitely.'),
+          claim('nextEntryIsCompacted', 'It has discarded the next entries too.'),
         ],
         statement,
-        explanation: [
-          claim(
-            'sentAnotherSnapshot',
-            'The leader compacted its log during the last transfer. Retaining more entries can end this snapshot loop.',
-          ),
-        ],
+        explanation: [claim('sentAnotherSnapshot', 'The leader compacted its log during the last transfer.')],
       }
     case 'NextChunk':
       return {
@@ -182,9 +182,10 @@ function describeSnapshotInstalled(fact: FactOfKind<'SnapshotInstalled'>, server
     : null
   const hasConflict =
     dropped > 0 && removed.some(({ index, term }) => index === lastIncludedIndex && term !== lastIncludedTerm)
-  const outcome = hasConflict
-    ? claim('discardedLog', 'It discards its log, which conflicts.')
+  const state = fact.isOutdated
+    ? claim('snapshotIsOutdated', '{leader} took a newer one during the transfer.', values)
     : claim('hasSnapshotState', 'It now has the state up to entry {index}.', values)
+  const outcome = hasConflict ? claim('discardedLog', 'It discards its log, which conflicts.') : state
   return {
     summary: [
       claim('installedSnapshot', '{server} installs {leader}’s snapshot.', values),

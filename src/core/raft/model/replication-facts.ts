@@ -196,6 +196,8 @@ export type SnapshotFact =
       readonly bytes: number
       readonly total: number
       readonly why: SnapshotSendReason
+      /** Set by the recorder if a follower is back within reach, and the leader has a newer snapshot than this one. */
+      readonly isOutdated?: true
     }
   | {
       readonly kind: 'ChunkReceived'
@@ -227,6 +229,8 @@ export type SnapshotFact =
       readonly kept: number
       /** The number of entries in the follower's log if it discarded the whole log, otherwise 0. */
       readonly dropped: number
+      /** Set by the recorder if the leader has taken a newer snapshot since it began to send this one. */
+      readonly isOutdated?: true
     })
   | {
       readonly kind: 'SnapshotAcknowledged'

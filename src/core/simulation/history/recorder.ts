@@ -20,7 +20,7 @@ import {
   type ServerStatusChange,
   toMessageRecord,
 } from './records.ts'
-import { noteRetryAfterDrop, noteStartOfTransfer } from './retries.ts'
+import { noteOutdatedSnapshot, noteRetryAfterDrop, noteStartOfTransfer } from './retries.ts'
 
 /**
  * Records the messages, facts and server status changes of a running simulation. The history calls it as events run. An
@@ -60,12 +60,13 @@ export class RunRecorder extends RunRecords {
   }
 
   /**
-   * Marks the erasure of an entry that was stored on a majority, and the retries that are worth telling.
+   * Marks the erasure of an entry that was stored on a majority, outdated snapshots, and the retries that are worth telling.
    * Any other fact is returned unchanged.
    */
   private addDetailsFromHistory(fact: Fact, world: World): Fact {
     if (fact.kind === 'EntriesErased') return noteErasedMajority(fact, this.facts, world)
     if (fact.kind === 'SnapshotSent') return noteStartOfTransfer(fact, this.messages, world)
+    if (fact.kind === 'SnapshotInstalled') return noteOutdatedSnapshot(fact, world)
     return noteRetryAfterDrop(fact, this.messages, world)
   }
 

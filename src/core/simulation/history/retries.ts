@@ -43,7 +43,18 @@ export function noteStartOfTransfer(
   const canArrive = world.hostOf(fact.to)?.up && !world.network.isCut(fact.server, fact.to)
   if (fact.why !== 'Unanswered' || fact.offset > 0 || !canArrive) return fact
   const loss = messages.findLast(({ kind, to }) => kind === 'InstallSnapshot' && to === fact.to)?.lossReason
-  return loss === 'ServerDown' || loss === 'Cut' ? { ...fact, why: 'TooFarBehind' } : fact
+  return loss === 'ServerDown' || loss === 'Cut'
+    ? noteOutdatedSnapshot({ ...fact, why: 'TooFarBehind' }, world)
+    : fact
+}
+
+/** Marks a snapshot that is no longer its leader's latest. A leader finishes a transfer with the one that it began with. */
+export function noteOutdatedSnapshot(
+  fact: FactOfKind<'SnapshotSent' | 'SnapshotInstalled'>,
+  world: World,
+): Fact {
+  const latest = world.hostOf(fact.kind === 'SnapshotSent' ? fact.server : fact.leader)?.server.snapshot
+  return latest && latest.lastIncludedIndex > fact.lastIncludedIndex ? { ...fact, isOutdated: true } : fact
 }
 
 function findRetry(fact: Fact): Retry | null {

@@ -24,6 +24,23 @@ export const SNAPSHOT_ORACLES = {
       .sent('InstallSnapshot')
       .filter(({ offset, done }) => offset === 0 && done)
       .map(describeChunk),
+  sentOlderSnapshot: (e) =>
+    e
+      .sent('InstallSnapshot')
+      .filter(({ lastIncludedIndex }) => lastIncludedIndex < (e.is.snapshot?.lastIncludedIndex ?? 0))
+      .map(describeChunk),
+  transferBeganEarlier: (e) =>
+    e
+      .sent('InstallSnapshot')
+      .map(
+        ({ to, snapshot }) =>
+          e.event.earlier.some(({ lost }) =>
+            lost.some(
+              ({ message }) =>
+                message.kind === 'InstallSnapshot' && message.to === to && message.snapshot === snapshot,
+            ),
+          ) && { follower: to },
+      ),
   sentNextChunk: (e) =>
     e.got('InstallSnapshotReply')?.done === false &&
     e
@@ -92,6 +109,11 @@ export const SNAPSHOT_ORACLES = {
     (e.settings.installPartialSnapshot
       ? e.is.snapshot?.lastIncludedIndex === e.got('InstallSnapshot')?.lastIncludedIndex
       : e.is.snapshot === e.got('InstallSnapshot')?.snapshot) && describeReceived(e),
+  snapshotIsOutdated(e) {
+    const request = e.got('InstallSnapshot')
+    const latest = request && e.event.after.hosts[request.from - 1]?.server.snapshot
+    return latest && latest.lastIncludedIndex > request.lastIncludedIndex && { leader: request.from }
+  },
   loadedPartOfSnapshot: (e) =>
     e.is.snapshot !== e.got('InstallSnapshot')?.snapshot ||
     (e.settings.keepStateOnSnapshot &&

@@ -184,6 +184,7 @@ export const SNAPSHOT_FACT_SAMPLES = {
   SnapshotSent: [
     { ...sent, why: 'TooFarBehind' },
     { ...sent, why: 'TooFarBehind', bytes: 16 },
+    { ...sent, why: 'TooFarBehind', isOutdated: true },
     { ...sent, why: 'CompactedAgain' },
     { ...sent, why: 'NextChunk', offset: 16, bytes: 16 },
     { ...sent, why: 'ChunkMissing', offset: 0, bytes: 16 },
@@ -207,6 +208,7 @@ export const SNAPSHOT_FACT_SAMPLES = {
       removed: [{ index: got.lastIncludedIndex, term: 1, command: { kind: 'NoOp' }, request: null }],
     },
     { ...got, lastIncludedTerm: 2, kept: 0, dropped: 0, partial: true },
+    { ...got, lastIncludedTerm: 2, kept: 0, dropped: 0, isOutdated: true },
   ],
   SnapshotAcknowledged: [{ ...snapshot, follower: 5 }],
   SnapshotReplyIgnored: [
