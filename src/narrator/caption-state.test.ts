@@ -51,9 +51,10 @@ const PATTERNS: readonly Claim['id'][] = ['electionsRepeat', 'deposeEachOther']
 test.for([
   ['one server', 10, 'leads isOwnMajority'],
   ['no fault', 15, 'leads heartbeatsResetTimers'],
-  ['a removed server', 100, 'electionsRepeat wasLeftOut usePreVoteToSettle'],
+  ['a removed server', 100, 'electionsRepeat wasLeftOut shutDownToSettle usePreVoteToSettle'],
   ['a follower that is down', 20, 'serversStopped majorityRemains'],
   ['a workload', 60, 'workload'],
+  ['a workload that outruns the log', 110, 'keepsSendingSnapshots discardsEntriesTooSoon remediesToSettle'],
   ['a paused follower that misses many', 85, 'serversStopped lackEntries bringBackToCatchUp'],
   ['a missed command and a lost disk', 45, 'serversStopped logsDiffer'],
   ['a slow follower', 45, 'leads noReply stillCopying serversStopped lackCommands bringBackToCatchUp'],
@@ -204,7 +205,7 @@ const listUnseenActions = (samples: readonly CaptionSample[]): string[] =>
 test.for([
   ['one cut link', ['deposeEachOther', 'neitherHears', 'restoreLinkToSettle']],
   ['lost votes', ['electionsRepeat', 'networkLoses', 'stopLossToSettle']],
-  ['a removed server', ['electionsRepeat', 'wasLeftOut', 'usePreVoteToSettle']],
+  ['a removed server', ['electionsRepeat', 'wasLeftOut', 'shutDownToSettle', 'usePreVoteToSettle']],
   ['rare heartbeats and some loss', ['electionsRepeat', 'intervalNearTimeout', 'remediesToSettle']],
   ['rare heartbeats', ['electionsRepeat', 'intervalNearTimeout', 'remediesToSettle']],
 ] as const)('with %s, one caption names the cause and stays', { tags: 'slow' }, ([name, ids]) => {
@@ -219,7 +220,14 @@ test('a missing majority is named before a removed server', () => {
   expect(samples.at(-1)?.claims).toMatchObject([
     { id: 'noLeader' },
     {},
-    { values: { remedies: [{ kind: 'restart', servers: [1] }, { kind: 'usePreVote' }] } },
+    {
+      values: {
+        remedies: [
+          { kind: 'restart', servers: [1] },
+          { kind: 'shutDown', servers: [3] },
+        ],
+      },
+    },
   ])
 })
 

@@ -40,8 +40,8 @@ export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
   readonly headline: string
   /** What else happened with the headline's event, or a sentence that elaborates on it. May be empty. */
   readonly detail: string
-  /** The sentence of `detail` that advises an action, if there is one. */
-  readonly advice?: Advice
+  /** The sentences of `detail` that advise an action, in order. */
+  readonly advice?: readonly Advice[]
   /** Set for an idle cluster, whose `detail` is empty: what is going on and what to try, for the main view. */
   readonly idleDetail?: string
   /** The technical line: the event's time and its description in Raft terminology. */
@@ -111,13 +111,13 @@ export function buildCaptionText(
   const { record } = subject
   const sentence = 'fact' in record ? describeFact(record.fact) : describeRoutineEvent(record).sentence
   const detail = joinSentences(...details)
-  const advice = caption.isIdle ? undefined : claims.slice(1).find(isAdvice)
+  const advice = caption.isIdle ? [] : claims.slice(1).filter(isAdvice)
   return {
     ...caption,
     headline,
     ...(caption.isIdle ? { detail: '', idleDetail: detail } : { detail }),
     ...formatTechnicalLine(record.at, sentence),
-    ...(advice && { advice: describeAdvice(advice, moment.frame) }),
+    ...(advice.length > 0 && { advice: advice.map((claim) => describeAdvice(claim, moment.frame)) }),
   }
 }
 
@@ -216,7 +216,7 @@ const isShownAmidElections = (record: FactRecord): boolean =>
  * follow its link to a lesson.
  */
 function listStatusCaptions(moment: PlaybackMoment, source: RunSource): Caption[] {
-  const statuses = describeClusterStatus(moment.frame, source)
+  const statuses = describeClusterStatus(moment.frame, { ...source, facts: moment.facts })
   const latest = moment.facts
     .slice(-MAX_LOOKBACK)
     .findLast(({ fact }) => fact.kind === 'Committed' || fact.kind === 'CommandDuplicated')

@@ -66,6 +66,7 @@ const STATUS_TRIGGERS: Triggers<ClaimId> = [
   ['unreliableMessages', 'networkIsSlow', 'networkReorders', 'networkLoses', 'linksAreSlow', 'linksLose'],
   ['partition', 'linkStaysCut', 'cannotHear', 'onlyHears', 'onlyReaches'],
   ['clock', 'clockIsFast', 'clockIsSlow'],
+  ['snapshot.send', 'keepsSendingSnapshots'],
   ['request', 'workload'],
   ['leader.heartbeat', 'heartbeatsResetTimers'],
   ['replication', 'leads'],

@@ -7,8 +7,13 @@ const MICROS_PER_MS = 1000
 
 /** Something that the user can do to remove one lasting fault. A caption suggests it when the cluster is stuck. */
 export type Remedy =
-  | { readonly kind: 'restart' | 'resume' | 'resetClocks'; readonly servers: readonly ServerId[] }
+  | {
+      readonly kind: 'restart' | 'resume' | 'shutDown' | 'resetClocks'
+      readonly servers: readonly ServerId[]
+    }
   | { readonly kind: 'heal' | 'stopLoss' | 'usePreVote' }
+  /** Servers should keep `count` entries after a snapshot. */
+  | { readonly kind: 'retainEntries'; readonly count: number }
   /** Heartbeats should be `interval` µs apart. */
   | { readonly kind: 'shortenHeartbeats'; readonly interval: number }
   /** Election timeouts should range from `timeout` to `longestTimeout`, in µs. */
@@ -31,6 +36,8 @@ function formatRemedy(remedy: Remedy): string {
       return t('restarting {servers}', { servers: formatNodeList(remedy.servers) })
     case 'resume':
       return t('resuming {servers}', { servers: formatNodeList(remedy.servers) })
+    case 'shutDown':
+      return t('shutting down {servers}', { servers: formatNodeList(remedy.servers) })
     case 'resetClocks':
       return t('setting the clock speed of {servers} to 100%', { servers: formatNodeList(remedy.servers) })
     case 'heal':
@@ -39,6 +46,8 @@ function formatRemedy(remedy: Remedy): string {
       return t('setting the loss to 0%')
     case 'usePreVote':
       return t('turning on PreVote')
+    case 'retainEntries':
+      return t('keeping {count} entries after a snapshot', { count: remedy.count })
     case 'shortenHeartbeats':
       return t('sending heartbeats every {interval} ms', {
         interval: String(remedy.interval / MICROS_PER_MS),

@@ -44,11 +44,11 @@ const DETAILS_PER_CAPTION = 2
 /**
  * Returns the captions that explain the open problems, most important first, or else those that say who
  * leads. Returns none while the leader may be about to change, which is too uncertain a state to sum up.
- * @param options As in `RunSource`.
+ * @param options As in `RunSource`, and `facts` as in `Cluster`.
  */
 export function describeClusterStatus(
   frame: Frame,
-  { capabilities = SIMULATION, suggestsDrag = false } = {},
+  { capabilities = SIMULATION, suggestsDrag = false, facts = [] as Cluster['facts'] } = {},
 ): Caption[] {
   const repeatedElections = describeRepeatedElections(frame)
   if (repeatedElections !== null) return [repeatedElections]
@@ -58,6 +58,7 @@ export function describeClusterStatus(
   const cluster: Cluster = {
     ...diagnosis,
     frame,
+    facts,
     mostUpToDate: leader ?? (greatest(frame.servers, compareLogRecency) as ServerViewModel),
     isSound: capabilities.areRulesKnown && doGuaranteesHold(frame),
   }
@@ -112,7 +113,7 @@ function describeStoppedMembers({ problems, mostUpToDate }: Cluster): Claim | nu
  * has the main finding and the remedy. Further findings follow, with the remedy again if there is space.
  */
 function splitIntoCaptions(explanation: Explanation, frame: Frame): Caption[] {
-  const { headline, findings = [], isCutOff = false, lesson } = explanation
+  const { headline, findings = [], alternative, isCutOff = false, lesson } = explanation
   const remedy = completeAdvice(explanation.remedy, frame)
   const advice = remedy === null ? [] : [remedy]
   const details = [...findings.slice(0, 1), ...advice, ...findings.slice(1)]
@@ -123,6 +124,7 @@ function splitIntoCaptions(explanation: Explanation, frame: Frame): Caption[] {
     // The advice comes last to fill any free space. The set drops it if it is among the details already.
     const candidates = [...new Set([headline, ...remainingDetails, ...advice])]
     const claims = candidates.slice(0, 1 + DETAILS_PER_CAPTION)
+    if (alternative && claims.at(-1) === explanation.remedy) claims.push(alternative)
     return { claims, isCutOff, ...(lesson && { lesson }) }
   })
 }

@@ -4,10 +4,11 @@ import type { ElectionObstacle, StandingCause } from '#analysis/causes/election-
 import { compareLogRecency } from '#analysis/queries/cluster.ts'
 import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Explanation, nameLinks } from './problem.ts'
-import { suggestTiming } from './remedies.ts'
+import { listRemovedCandidates, suggestTiming } from './remedies.ts'
 import { areSplitVotesMereChance } from './timing.ts'
 
 /**
@@ -93,10 +94,7 @@ export function describeStandingCause(cause: StandingCause, frame: Frame): Expla
     case 'SplitVote':
       return describeSplitVotes(frame)
     case 'Removed':
-      return describeRepetition(
-        stateClaim('wasLeftOut', { server }),
-        frame.settings.preVote ? null : stateClaim('usePreVoteToSettle'),
-      )
+      return describeRemovedServer(server, frame)
     case 'FastClock':
     case 'SlowClock':
       return describeRepetition(
@@ -165,6 +163,22 @@ function describeCutLink(
           remedy,
         )
   return { ...explanation, lesson: 'partial-connectivity' }
+}
+
+/**
+ * Explains the elections of a removed server, which §6 expects to be shut down. PreVote makes it harmless instead
+ * (Thesis §9.6). Returns `null` once it has stopped.
+ */
+function describeRemovedServer(server: ServerId, frame: Frame): Explanation | null {
+  if (frame.servers[server - 1]?.state !== 'up') return null
+  const servers = listRemovedCandidates(frame)
+  return {
+    ...describeRepetition(
+      stateClaim('wasLeftOut', { server }),
+      servers.length > 0 ? stateClaim('shutDownToSettle', { servers }) : null,
+    ),
+    alternative: frame.settings.preVote ? null : stateClaim('usePreVoteToSettle'),
+  }
 }
 
 function describeSplitVotes(frame: Frame): Explanation {

@@ -6,6 +6,7 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { ClusterDiagnosis, Problem } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -25,6 +26,8 @@ export interface Explanation {
   readonly commands?: readonly ClientCommand[]
   /** Advice, or what will happen next. `null` if there is nothing reliable to say. */
   readonly remedy: Claim | null
+  /** Advice to follow instead of `remedy`. It is left out if other faults need remedies too. */
+  readonly alternative?: Claim | null
   /** A lesson about this kind of problem, for the caption to link to. */
   readonly lesson?: CaptionLessonId
 }
@@ -37,6 +40,8 @@ export type CaptionLessonId =
 export interface Cluster extends ClusterDiagnosis {
   /** The state of the whole simulation at the instant being described. */
   readonly frame: Frame
+  /** The run's facts so far. Without them, a problem that only the past shows goes unmentioned. */
+  readonly facts: readonly FactRecord[]
   /**
    * The leader that has a quorum, or else the server with the most up-to-date log. It has all the committed
    * entries.

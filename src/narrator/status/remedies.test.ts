@@ -10,6 +10,7 @@ import {
   cut,
   disk,
   pause,
+  put,
   restart,
   resume,
   slowLink,
@@ -82,6 +83,7 @@ const FOLLOWED: Record<keyof typeof ADVICE_MESSAGES, [ClaimValues, Act[], Act[]]
     [loss(30), LOSSY_LINK],
     [{ ...LOSSY_LINK, settings: { ...LOSSY_LINK.settings, loss: 0 } }, loss(0)],
   ],
+  shutDownToSettle: [{ servers: S3 }, [put(), change([], [3])], [crash(3)]],
   usePreVoteToSettle: [{}, [change([], [3])], [changeSettings({ preVote: true })]],
   resetClockToSettle: [
     { server: serverId(2) },
@@ -91,16 +93,17 @@ const FOLLOWED: Record<keyof typeof ADVICE_MESSAGES, [ClaimValues, Act[], Act[]]
   remediesToSettle: [
     {
       remedies: [
+        { kind: 'retainEntries', count: 20 },
         { kind: 'shortenHeartbeats', interval: millis(20) },
         { kind: 'raiseTimeouts', timeout: millis(450), longestTimeout: millis(900) },
       ],
     },
     [],
-    [heartbeats(20), timeouts(450, 900)],
+    [changeSettings({ retainedEntries: 20 }), heartbeats(20), timeouts(450, 900)],
   ],
 }
 
 test.for(Object.entries(FOLLOWED))('following %s does what it says', ([id, [values, faults, expected]]) => {
   const advice = stateClaim(id as StateClaimId, values)
-  expect(listAdvisedInterventions(advice, frameUnderS1(faults))).toEqual(expected)
+  expect(listAdvisedInterventions(advice, frameUnderS1(faults, 140))).toEqual(expected)
 })

@@ -9,7 +9,8 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { areTimeoutsTooTight, chooseTimingRemedy, NORMAL_CLOCK_RATE } from './timing.ts'
 
 /** `fixTiming` stands for whichever remedy `chooseTimingRemedy` picks. */
-type RemedyKind = Exclude<Remedy['kind'], 'shortenHeartbeats' | 'raiseTimeouts'> | 'fixTiming'
+type RemedyKind =
+  Exclude<Remedy['kind'], 'shortenHeartbeats' | 'raiseTimeouts' | 'retainEntries'> | 'fixTiming'
 
 /** The remedies that each piece of advice asks for, by the ID of its sentence. */
 const REMEDIES_BY_ADVICE: Partial<Record<ClaimId, readonly RemedyKind[]>> = {
@@ -22,6 +23,7 @@ const REMEDIES_BY_ADVICE: Partial<Record<ClaimId, readonly RemedyKind[]>> = {
   healToSettle: ['heal'],
   restoreLinkToSettle: ['heal'],
   stopLossToSettle: ['stopLoss'],
+  shutDownToSettle: ['shutDown'],
   usePreVoteToSettle: ['usePreVote'],
   resetClockToSettle: ['resetClocks'],
 }
@@ -59,6 +61,9 @@ export function completeAdvice(advice: Claim | null, frame: Frame): Claim | null
 /** Suggests heartbeats or timeouts that suit the network, along with the remedies for any other faults. */
 export const suggestTiming = (frame: Frame): Claim | null =>
   suggestRemedies(['fixTiming', ...listNeededRemedies(frame)], frame)
+
+/** Whether a majority is running and connected, and nothing threatens its leader. */
+export const needsNoRemedy = (frame: Frame): boolean => listNeededRemedies(frame).length === 0
 
 /** Keeps advice that depends on a lasting leader, or replaces it with the needed remedies if the leader is at risk. */
 function completePrediction(advice: Claim, frame: Frame): Claim | null {
@@ -102,8 +107,11 @@ function listRemediesForLeader(frame: Frame): RemedyKind[] {
   const lossRates = [settings.loss, ...linkOverrides.map((link) => link.settings.loss)]
   if (lossRates.some((loss) => loss > HARMLESS_LOSS_PPM)) kinds.push('stopLoss')
   const areCandidatesIgnored = settings.preVote || settings.checkQuorum
-  if (!areCandidatesIgnored && (hasRemovedCandidate(frame) || isRemovalPending(frame)))
-    kinds.push('usePreVote')
+  if (!areCandidatesIgnored) {
+    // A server that is yet to be removed may be needed for a majority, so it must keep running.
+    if (isRemovalPending(frame)) kinds.push('usePreVote')
+    else if (listRemovedCandidates(frame).length > 0) kinds.push('shutDown')
+  }
   if (listWrongClocks(frame).length > 0) kinds.push('resetClocks')
   if (areTimeoutsTooTight(frame)) kinds.push('fixTiming')
   return kinds
@@ -144,6 +152,7 @@ function listRemedies(kinds: readonly RemedyKind[], frame: Frame): Remedy[] {
     { kind: 'resume', servers: listMembersIn('paused', frame) },
     { kind: 'heal' },
     { kind: 'stopLoss' },
+    { kind: 'shutDown', servers: listRemovedCandidates(frame) },
     { kind: 'usePreVote' },
     { kind: 'resetClocks', servers: listWrongClocks(frame) },
   ]
@@ -179,6 +188,8 @@ function toInterventions(remedy: Remedy, { linkOverrides, settings }: Frame): In
       return remedy.servers.map((server) => ({ kind: 'Restart', server }))
     case 'resume':
       return remedy.servers.map((server) => ({ kind: 'Resume', server }))
+    case 'shutDown':
+      return remedy.servers.map((server) => ({ kind: 'Crash', server }))
     case 'resetClocks':
       return remedy.servers.map((server) => ({ kind: 'SetClock', server, rate: NORMAL_CLOCK_RATE }))
     case 'heal':
@@ -190,6 +201,8 @@ function toInterventions(remedy: Remedy, { linkOverrides, settings }: Frame): In
         .concat(settings.loss > 0 ? change({ loss: 0 }) : [])
     case 'usePreVote':
       return change({ preVote: true })
+    case 'retainEntries':
+      return change({ retainedEntries: remedy.count })
     case 'shortenHeartbeats':
       return change({ heartbeatInterval: micros(remedy.interval) })
     case 'raiseTimeouts':
@@ -200,12 +213,14 @@ function toInterventions(remedy: Remedy, { linkOverrides, settings }: Frame): In
   }
 }
 
-/** Whether a running server has not learned of its removal, and so will keep starting elections (§6). */
-function hasRemovedCandidate({ servers }: Frame): boolean {
+/** Lists the running servers that have not learned of their removal, and so will keep starting elections (§6). */
+export function listRemovedCandidates({ servers }: Frame): ServerId[] {
   const clusterMembers = listMembers(clusterConfiguration(servers))
-  return servers.some(
-    ({ id, state, members }) => state === 'up' && !clusterMembers.includes(id) && isVoter(members, id),
-  )
+  return servers
+    .filter(
+      ({ id, state, members }) => state === 'up' && !clusterMembers.includes(id) && isVoter(members, id),
+    )
+    .map(({ id }) => id)
 }
 
 /** Whether a client is still asking to remove a running server, which will happen once the cluster can commit. */

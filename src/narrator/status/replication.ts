@@ -26,6 +26,7 @@ import {
   nameEntrySet,
   nameServers,
 } from './problem.ts'
+import { describeRepeatedSnapshots } from './repeated-snapshots.ts'
 import { describeStalledDisks } from './tolerated-faults.ts'
 import { type EntrySet, listEntriesToName, listExtraEntries, listMissingEntries } from './unsettled.ts'
 
@@ -43,7 +44,8 @@ function explainReplication(cluster: Cluster): Explanation[] {
   const { frame, members, mostUpToDate: leader, isSound } = cluster
   const hasProblem = (kind: Problem['kind']) => listServersWith(kind, cluster).includes(leader)
   // Under a steady workload, some entry is always being replicated, so describe the workload instead.
-  if (frame.settings.clientRate > 0 && !hasProblem('StuckWrite')) return [describeWorkload(cluster)]
+  if (frame.settings.clientRate > 0 && !hasProblem('StuckWrite'))
+    return [describeRepeatedSnapshots(cluster) ?? describeWorkload(cluster)]
   const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))
   const headline = describeLeadership(frame)
   // Replication may be under way, so compare the logs only with the committed part of the leader's.

@@ -60,7 +60,8 @@ function chooseTimeouts(frame: Frame): Remedy | null {
   return longestTimeout > MAX_ELECTION_TIMEOUT ? null : { kind: 'raiseTimeouts', timeout, longestTimeout }
 }
 
-const getRoundTrip = (frame: Frame): number => 2 * getLongestDelay(frame)
+/** Returns the longest time that a request and its reply can take. */
+export const getRoundTrip = (frame: Frame): number => 2 * getLongestDelay(frame)
 
 /** Returns the time for a write on the slowest disk, followed by a message on the slowest link. */
 function getLongestDelay({ settings, servers, linkOverrides, topology }: Frame): number {

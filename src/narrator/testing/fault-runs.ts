@@ -68,6 +68,11 @@ export const SCRIPTED_RUNS = {
   'one cut link with CheckQuorum': run(3, [50, set({ checkQuorum: true }), cut(1, 2), cut(2, 1)]),
   'a follower that is down': run(3, [50, crash(3)]),
   'a workload': run(3, [50, set({ clientRate: 20 })]),
+  'a workload that outruns the log': run(5, [
+    50,
+    setLatency(10, 15),
+    set({ clientRate: 100, snapshotAt: 10 }),
+  ]),
   'a follower that misses a command': run(3, [50, crash(3), send(1)]),
   'a paused follower that misses many': run(3, [50, pause(3), ...sendFive(1)]),
   'a missed command and a bug': shortRun({ settings: { voteTwice: true } }, ELECT_S1, [

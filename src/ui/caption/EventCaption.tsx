@@ -99,8 +99,9 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
   )
 }
 
-/** The sentences after the headline. A click on the one that gives advice follows it, whatever the action bar shows. */
-function Detail({ text, advice }: { readonly text: string; readonly advice: Advice | undefined }) {
+/** The sentences after the headline. A click on one that gives advice follows it, whatever the action bar shows. */
+function Detail(props: { readonly text: string; readonly advice: readonly Advice[] | undefined }) {
+  const { text, advice: [advice, ...laterAdvice] = [] } = props
   const run = useRun()
   const canActFreely = useCanActFreely()
   if (advice === undefined || !canActFreely) return <span>{text}</span>
@@ -108,7 +109,7 @@ function Detail({ text, advice }: { readonly text: string; readonly advice: Advi
     if (advice.needsCommand) requestQuickAction(run, 'send')
     addInterventions(run, advice.interventions)
   }
-  const [before, after] = text.split(advice.sentence)
+  const [before, after = ''] = text.split(advice.sentence)
   return (
     <span>
       {before}
@@ -116,7 +117,7 @@ function Detail({ text, advice }: { readonly text: string; readonly advice: Advi
       <span className="caption-advice" {...buttonProps(follow)}>
         {advice.sentence}
       </span>
-      {after}
+      <Detail text={after} advice={laterAdvice} />
     </span>
   )
 }

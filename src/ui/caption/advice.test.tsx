@@ -1,7 +1,7 @@
 import { act } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { click, listInterventions, renderControls, wait } from '#app/testing/render-controls.tsx'
-import { crash, ELECT_S1, put, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import { change, crash, ELECT_S1, put, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { selectServer } from '#services/selection/selection.ts'
 import { ActionBar } from '../controls/actions/ActionBar.tsx'
 import { EventCaption } from './EventCaption.tsx'
@@ -53,6 +53,24 @@ test('a click on advice follows it, whatever is selected', async () => {
   act(() => selectServer(run, 1))
   await click('Restart a server to restore the majority.')
   expect(listInterventions(run).slice(-2)).toEqual([crash(3), restart(2)])
+})
+
+test.for([
+  ['Shut down S3 to end this.', crash(3)],
+  ['Or turn on PreVote.', { kind: 'Change', settings: { preVote: true } }],
+] as const)('for a removed server, “%s” is one click away', async ([advice, expected]) => {
+  await loadCaptionSentences()
+  const setup = shortRun({ servers: 3 }, ELECT_S1, [50, put()], [100, change([], [3])])
+  const run = await renderControls(
+    <>
+      <EventCaption />
+      <ActionBar />
+    </>,
+    4001,
+    setup,
+  )
+  await click(advice)
+  expect(listInterventions(run).at(-1)).toEqual(expected)
 })
 
 test('advice is only text in a view without an action bar, such as an embed', async () => {

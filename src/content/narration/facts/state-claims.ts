@@ -31,7 +31,8 @@ export const ADVICE_MESSAGES = {
   healToSettle: msg('Heal the network to end this.'),
   restoreLinkToSettle: msg('Restore the link to end this.'),
   stopLossToSettle: msg('Set the loss to 0% to end this.'),
-  usePreVoteToSettle: msg('Turn on PreVote to end this.'),
+  shutDownToSettle: msg('Shut down {servers} to end this.'),
+  usePreVoteToSettle: msg('Or turn on PreVote.'),
   resetClockToSettle: msg('Set its speed to 100% to end this.'),
   remediesToSettle: msg('Try {remedies}.'),
 }
@@ -80,6 +81,8 @@ export const STATE_MESSAGES = {
 
   // How the logs differ
   stillCopying: msg('{leader} is still copying entries to its followers.'),
+  keepsSendingSnapshots: msg('{leader} keeps sending snapshots.'),
+  discardsEntriesTooSoon: msg('It discards entries that a slower follower still needs.'),
   awaitsNewServers: msg('{leader} is waiting for {servers} to catch up.'),
   mustPostponeChange: msg('{server} must postpone {command}, because its previous change is not committed.'),
   logsDiffer: msg('The log on {servers} differs from {server}’s.'),

@@ -5,7 +5,7 @@ import { greatest } from 'd3-array'
 import type { Remedy } from '#content/narration/remedies.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
-import { type Act, put, restart, restore, resume } from '#core/simulation/testing/short-scripts.ts'
+import { type Act, crash, put, restart, restore, resume } from '#core/simulation/testing/short-scripts.ts'
 import type { StatedValues, StateEvidence, StateOracle } from '../state-evidence.ts'
 
 export const ADVICE_ORACLES = {
@@ -43,6 +43,7 @@ export const ADVICE_ORACLES = {
   restoreLinkToSettle: ({ servers: [a = 0, b = 0] }, run) =>
     hasCut(run) && settles(run.after(restore(a, b), restore(b, a))),
   stopLossToSettle: (_, run) => settlesAfter(run, { kind: 'stopLoss' }),
+  shutDownToSettle: ({ servers }, run) => settlesAfter(run, { kind: 'shutDown', servers }),
   usePreVoteToSettle: (_, run) => settlesAfter(run, { kind: 'usePreVote' }),
   resetClockToSettle: ({ server }, run) => settlesAfter(run, { kind: 'resetClocks', servers: [server] }),
   remediesToSettle: ({ remedies }, run) => settlesAfter(run, ...remedies),
@@ -100,6 +101,10 @@ function listActs(remedy: Remedy, run: StateEvidence): Act[] {
       return remedy.servers.every((id) => !run.host(id).up) ? remedy.servers.map(restart) : []
     case 'resume':
       return remedy.servers.every((id) => run.host(id).paused) ? remedy.servers.map(resume) : []
+    case 'shutDown':
+      return remedy.servers.every((id) => run.host(id).up && !run.ids.includes(id))
+        ? remedy.servers.map(crash)
+        : []
     case 'resetClocks':
       return remedy.servers.every((id) => run.host(id).clock.rate !== 1000)
         ? remedy.servers.map(resetClock)
@@ -111,6 +116,10 @@ function listActs(remedy: Remedy, run: StateEvidence): Act[] {
     case 'usePreVote':
       return run.acts.some(({ kind }) => kind === 'ChangeMembers') && !run.world.settings.preVote
         ? [USE_PRE_VOTE]
+        : []
+    case 'retainEntries':
+      return remedy.count > run.world.settings.retainedEntries
+        ? [{ kind: 'Change', settings: { retainedEntries: remedy.count } }]
         : []
     case 'shortenHeartbeats':
       return remedy.interval < run.world.settings.heartbeatInterval
@@ -147,7 +156,16 @@ const hasOddTiming = (run: StateEvidence) =>
 /** Whether the run has the fault that each remedy is for, and settles after those remedies alone. */
 function settlesAfter(run: StateEvidence, ...remedies: readonly Remedy[]): boolean {
   const acts = remedies.map((remedy) => listActs(remedy, run))
-  return acts.every(({ length }) => length > 0) && settles(run.after(...acts.flat()))
+  const isSettled = remedies.some(({ kind }) => kind === 'retainEntries') ? stopsInstallingSnapshots : settles
+  return acts.every(({ length }) => length > 0) && isSettled(run.after(...acts.flat()))
+}
+
+/** Whether running servers get no snapshot for twenty of the longest timeouts, once the transfers under way are over. */
+function stopsInstallingSnapshots(run: StateEvidence): boolean {
+  run.reaches(() => false, 10)
+  run.sent.length = 0
+  run.reaches(() => false, 20)
+  return !run.sent.some(({ message }) => message.kind === 'InstallSnapshot' && run.host(message.to).up)
 }
 
 /** Whether the cluster comes to have one leader with a majority, and then no election for five of the longest timeouts. */

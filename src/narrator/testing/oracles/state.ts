@@ -90,6 +90,12 @@ const LOG_ORACLES = {
   stillCopying: ({ leader }, run) =>
     isWorking(leader, run) &&
     run.server(leader).peers.some(({ matchIndex }) => matchIndex < run.server(leader).log.length),
+  keepsSendingSnapshots: ({ leader }, run) =>
+    isWorking(leader, run) &&
+    run.world.settings.clientRate > 0 &&
+    run.listIn('up').some((id) => listSnapshotsSent(leader, id, run).size >= 3),
+  discardsEntriesTooSoon: ({ leader }, run) =>
+    run.listIn('up').some((id) => listSnapshotsSent(leader, id, run).size > 1),
   awaitsNewServers: ({ leader, servers }, run) => dequal(servers, run.server(leader).change?.learners),
   mustPostponeChange({ server, command }, run) {
     const { configurations, commitIndex } = run.server(server)
@@ -243,6 +249,15 @@ export const PREDICTIONS: readonly StateClaimId[] = [
   'nextCommandRevealsCommit',
   'retryWouldDuplicate',
 ]
+
+const listSnapshotsSent = (from: ServerId, to: ServerId, { sent }: StateEvidence) =>
+  new Set(
+    sent.flatMap(({ message }) =>
+      message.kind === 'InstallSnapshot' && message.from === from && message.to === to
+        ? message.snapshot
+        : [],
+    ),
+  )
 
 /** Whether a run is one about which nothing can be predicted. */
 export const hasBugOrLostDisk = (run: StateEvidence): boolean =>
