@@ -76,7 +76,7 @@ export class ClaimChecker {
       const added = history.recording.facts.filter((record) => record.event === after.eventCount - 1)
       const origin = { event: after.eventCount - 1, at: after.now, cause }
       const records = facts.map((fact) => added.find((record) => record.fact === fact) ?? { ...origin, fact })
-      records.push(...added.filter(({ fact }) => fact.kind in OUTCOME_FORMATTERS))
+      records.push(...added.filter(({ fact }) => fact.kind in OUTCOME_FORMATTERS || 'isOutdated' in fact))
       simultaneous = [...simultaneous.filter(({ at }) => at === after.now), ...records]
       events[after.eventCount - 1] = event
       recorded.push(...added)

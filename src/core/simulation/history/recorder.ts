@@ -60,7 +60,7 @@ export class RunRecorder extends RunRecords {
   }
 
   /**
-   * Marks the erasure of an entry that was stored on a majority, outdated snapshots, and the retries that are worth telling.
+   * Marks the erasure of an entry that was stored on a majority, outdated snapshots, and the retries worth telling.
    * Any other fact is returned unchanged.
    */
   private addDetailsFromHistory(fact: Fact, world: World): Fact {
