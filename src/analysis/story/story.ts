@@ -18,6 +18,7 @@ import {
 } from '#core/simulation/history/records.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { crashesBeforeSending, isDropBeforeFault, isOutcome } from './actions.ts'
+import { BackgroundFilter } from './background.ts'
 import { type Beat, type BeatContent, type Hindsight, joinBeats, type StoryOptions } from './beat.ts'
 import { CommandPicker, CommandStages, isUsers } from './commands.ts'
 import { compareCursors } from './cursor.ts'
@@ -61,6 +62,7 @@ export class Story {
   private readonly elections: ElectionStages
   private readonly rounds: RoundBuilder
   private readonly repetition = new RepetitionLimit()
+  private readonly background = new BackgroundFilter()
   private readonly pickers: readonly { pick(beat: Beat, hindsight: Hindsight): Beat | null }[]
   private latestMain: Beat | undefined
   /** The settings as of the latest beat that has a level. */
@@ -178,6 +180,7 @@ export class Story {
     const { beats, latestMain } = this
     let told: Beat | null = beat
     for (const picker of [...this.pickers, this.repetition]) told &&= picker.pick(told, hindsight)
+    if (this.options.unit === 'stage' && this.background.leavesOut(beat, hindsight)) told = null
     if (told === null && beat.facts.some(isOutcome)) told = beat
     if (told && latestMain && canSumUp(latestMain, told, hindsight.roundMicros)) {
       const demoted = latestMain.isSummary ? [] : [{ ...latestMain, level: 'detail' } as const]
