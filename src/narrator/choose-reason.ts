@@ -62,7 +62,7 @@ const STATUS_TRIGGERS: Triggers<ClaimId> = [
   ['noLeader', 'noLeader'],
   ['noReply', 'noReply', 'noReplyMayRetry', 'committedWithoutReply', 'undelivered'],
   ['absentMinority', 'serversCutOff', 'serversStopped'],
-  ['leader.send', 'stillCopying'],
+  ['leader.send', 'stillCopying', 'stillCatchingUp'],
   ['unreliableMessages', 'networkIsSlow', 'networkReorders', 'networkLoses', 'linksAreSlow', 'linksLose'],
   ['partition', 'linkStaysCut', 'cannotHear', 'onlyHears', 'onlyReaches'],
   ['clock', 'clockIsFast', 'clockIsSlow'],

@@ -254,6 +254,8 @@ export interface ServerViewModel {
   readonly tailTerms: readonly Term[]
   /** The first entry that an in-flight AppendEntries will delete, if any. */
   readonly pendingTruncationIndex: LogIndex | null
+  /** Set for a follower that has yet to get entries that it missed, as opposed to one that only lags under load. */
+  readonly isCatchingUp?: true
   /** Messages queued while the server is paused. May be truncated; `waitingCount` is the total. */
   readonly waiting: readonly InFlightMessage[]
   readonly waitingCount: number

@@ -21,6 +21,7 @@ import {
 } from '#core/simulation/cluster/host.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
+import { isCatchingUp } from '#core/simulation/observations/log-gaps.ts'
 import type { World } from '#core/simulation/world.ts'
 import type {
   ClientSessionViewModel,
@@ -164,6 +165,7 @@ export function buildSimulatedServerViewModel(
     entries: entriesBetween(log, first, logIndex(first + columns - 1)),
     tailTerms: getTermsOfLastLogEntries(log),
     pendingTruncationIndex: up ? findPendingTruncation(server, flights) : null,
+    ...(isCatchingUp(host, world) && { isCatchingUp: true }),
     waiting: host.inbox.slice(0, MAX_INBOX_MESSAGES),
     waitingCount: host.inbox.length,
     snapshot: buildSnapshot(server),

@@ -43,10 +43,10 @@ export const explainProblemsUnderLeader = (cluster: Cluster): Explanation[] => [
 function explainReplication(cluster: Cluster): Explanation[] {
   const { frame, members, mostUpToDate: leader, isSound } = cluster
   const hasProblem = (kind: Problem['kind']) => listServersWith(kind, cluster).includes(leader)
+  const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))
   // Under a steady workload, some entry is always being replicated, so describe the workload instead.
   if (frame.settings.clientRate > 0 && !hasProblem('StuckWrite'))
-    return [describeRepeatedSnapshots(cluster) ?? describeWorkload(cluster)]
-  const connected = members.filter(({ id }) => areConnected(frame, leader.id, id))
+    return [describeRepeatedSnapshots(cluster) ?? describeWorkload(connected, cluster)]
   const headline = describeLeadership(frame)
   // Replication may be under way, so compare the logs only with the committed part of the leader's.
   const { findings, commands } = describeLogs(connected, cluster, frame.highestCommitIndex)
@@ -85,10 +85,24 @@ function explainMemberProblem(problem: Problem, cluster: Cluster): Explanation[]
   }
 }
 
-const describeWorkload = ({ mostUpToDate, isSound }: Cluster): Explanation => ({
-  headline: stateClaim('workload', { leader: mostUpToDate.id, client: WORKLOAD_CLIENT_ID }),
-  remedy: isSound ? remark('Each write is appended, copied to a majority, and only then committed.') : null,
-})
+/** Describes the workload, after any `connected` servers that are catching up. That sums up their untold batches. */
+function describeWorkload(
+  connected: readonly ServerViewModel[],
+  { mostUpToDate, isSound }: Cluster,
+): Explanation {
+  const workload = stateClaim('workload', { leader: mostUpToDate.id, client: WORKLOAD_CLIENT_ID })
+  const behind = connected.filter(({ isCatchingUp }) => isCatchingUp)
+  if (behind.length > 0)
+    return {
+      headline: stateClaim('stillCatchingUp', nameServers(behind)),
+      findings: [workload],
+      remedy: null,
+    }
+  return {
+    headline: workload,
+    remedy: isSound ? remark('Each write is appended, copied to a majority, and only then committed.') : null,
+  }
+}
 
 /**
  * Explains *stray* entries, which followers have beyond the end of the leader's log. They stay because a

@@ -73,6 +73,11 @@ export const SCRIPTED_RUNS = {
     setLatency(10, 15),
     set({ clientRate: 100, snapshotAt: 10 }),
   ]),
+  'a long catch-up under a workload': run(
+    3,
+    [50, crash(3), set({ clientRate: 50, maxEntries: 2 })],
+    [620, restart(3)],
+  ),
   'a follower that misses a command': run(3, [50, crash(3), send(1)]),
   'a paused follower that misses many': run(3, [50, pause(3), ...sendFive(1)]),
   'a missed command and a bug': shortRun({ settings: { voteTwice: true } }, ELECT_S1, [

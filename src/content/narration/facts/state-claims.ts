@@ -83,6 +83,7 @@ export const STATE_MESSAGES = {
   stillCopying: msg('{leader} is still copying entries to its followers.'),
   keepsSendingSnapshots: msg('{leader} keeps sending snapshots.'),
   discardsEntriesTooSoon: msg('It discards entries that a slower follower still needs.'),
+  stillCatchingUp: msg('{servers} {count, plural, one {is} other {are}} still catching up.'),
   awaitsNewServers: msg('{leader} is waiting for {servers} to catch up.'),
   mustPostponeChange: msg('{server} must postpone {command}, because its previous change is not committed.'),
   logsDiffer: msg('The log on {servers} differs from {server}’s.'),

@@ -71,6 +71,15 @@ export function noteCatchUp(
   return { catchUp: isStillBehind ? 'partial' : 'complete' }
 }
 
+/** Whether a follower has yet to get entries that it missed from the leader that it now follows. */
+export function isCatchingUp(host: Host, { hosts }: Pick<WorldState, 'hosts'>): boolean {
+  const { leaderId, log, currentTerm: term } = host.server
+  const leader = leaderId === null ? undefined : hosts[leaderId - 1]?.server
+  if (leader?.role !== 'leader' || leader.currentTerm !== term) return false
+  const next = logIndex(Math.max(lastIndex(log) + 1, leader.log.lastCompactedIndex))
+  return hasMissed(host, { from: leader.id, term }, leader.log, next)
+}
+
 /**
  * A follower has missed an entry of `log` if it is from an earlier term than a request, since its own leader did not
  * deliver it, or if the request's sender already had it when it last failed to reach the follower.

@@ -96,6 +96,15 @@ const LOG_ORACLES = {
     run.listIn('up').some((id) => listSnapshotsSent(leader, id, run).size >= 3),
   discardsEntriesTooSoon: ({ leader }, run) =>
     run.listIn('up').some((id) => listSnapshotsSent(leader, id, run).size > 1),
+  stillCatchingUp: ({ servers }, run) =>
+    run.leaders.some((leader) =>
+      servers.every(
+        (id: ServerId) =>
+          run.canSend(leader, id) &&
+          run.canSend(id, leader) &&
+          run.server(id).log.length < run.server(leader).log.length,
+      ),
+    ),
   awaitsNewServers: ({ leader, servers }, run) => dequal(servers, run.server(leader).change?.learners),
   mustPostponeChange({ server, command }, run) {
     const { configurations, commitIndex } = run.server(server)
