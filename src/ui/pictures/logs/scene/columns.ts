@@ -9,7 +9,10 @@
 //
 // A lesson knows how long its logs will get, so the columns are sized for that *planned* length from the start.
 
+import { isFollowed } from '#analysis/story/story.ts'
+import { findCategory, isFaultTopic } from '#analysis/story/topics.ts'
 import { clamp } from '#core/base/clamp.ts'
+import { isRepairStage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isLeaderAppend } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -333,7 +336,8 @@ function measureErasedOpenFraction(timing: SceneTiming, record: FactRecord): num
 
 /**
  * Returns how many columns to scroll out on the left. The view shows what the user scrolled to, or else the
- * highlighted entries, the place of a repair or the newest entries, in that order of preference.
+ * highlighted entries, the place of a repair's stage, the end of a log that is catching up or the newest entries, in that
+ * order of preference.
  */
 function chooseOffset(
   { transfers, options, timing }: Inputs,
@@ -343,10 +347,15 @@ function chooseOffset(
   if (scrollOffset !== null) return Math.round(scrollOffset)
   const repairColumn = visible >= MANY_COLUMNS ? REPAIR_COLUMN.wide : REPAIR_COLUMN.narrow
   const stages = timing.logStages.map(({ opacity, index }) => ({ focus: opacity, index }))
+  // The end of a follower's log is in the middle, so that what it lacks is in view too.
+  const catchUp = listCatchUpTargets(timing).map(({ focus, last }) => ({
+    focus,
+    index: Math.min(last - Math.floor(visible / 2), maxScrollOffset) + repairColumn,
+  }))
   let offset = maxScrollOffset
   let freeFocus = 1
   // Each transfer or stage pulls the view from the end of the logs toward its index, by its share of the focus (0 to 1).
-  for (const { focus, index } of [...transfers, ...stages]) {
+  for (const { focus, index } of [...transfers, ...stages, ...catchUp]) {
     const share = Math.min(focus, freeFocus)
     freeFocus -= share
     offset -= share * (maxScrollOffset - clamp(index - repairColumn, 0, maxScrollOffset))
@@ -361,4 +370,29 @@ function chooseOffset(
   const greatestOffsetForFirst = Math.min(...highlighted) - 1
   // If the highlighted entries do not all fit, the first ones win.
   return Math.min(Math.max(offset, leastOffsetForLast), greatestOffsetForFirst)
+}
+
+/**
+ * Lists the ends of logs that the view moves to during a long catch-up, latest first. Most batches have no stage, so
+ * each draws the view to itself. A `last` of Infinity stands for the newest entries, to which the view returns when the
+ * catch-up ends or is disturbed, and for as long as a caption is about a command.
+ */
+function listCatchUpTargets(timing: SceneTiming): { focus: number; last: number }[] {
+  const targets: { focus: number; last: number }[] = []
+  for (const record of timing.facts) {
+    const { fact } = record
+    const repair = fact.kind === 'EntriesAppended' && timing.findRepairOf(record)
+    const isBatch = repair && isFollowed(repair)
+    if (isBatch && fact.catchUp === 'partial')
+      targets.unshift({ focus: timing.easeAfter(record), last: fact.last })
+    else if (targets.length > 0 && (isBatch || disturbsCatchUp(record)))
+      targets.unshift({ focus: timing.easeAfter(record), last: Infinity })
+  }
+  const commandStages = timing.stages.filter(({ kind }) => !isRepairStage(kind))
+  return [...commandStages.map(({ opacity }) => ({ focus: opacity, last: Infinity })), ...targets]
+}
+
+function disturbsCatchUp(record: FactRecord): boolean {
+  const topic = findCategory([record])?.topic
+  return topic !== undefined && (isFaultTopic(topic) || topic === 'newLeader')
 }

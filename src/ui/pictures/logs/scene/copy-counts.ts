@@ -51,9 +51,19 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
     if (count === undefined || isLeftOut(layout, count)) return []
     if (count === subjectCount) return [count]
     // The notes that explain a log repair may take the count's place, so the count fades out before they appear.
-    const opacity = count.opacity * fadeOutInFirstHalf(noteOpacity)
+    const opacity = count.opacity * fadeOutInFirstHalf(noteOpacity) * (1 - measureObsolescence(layout, count))
     return opacity === 0 ? [] : [{ ...count, opacity }]
   })
+}
+
+/**
+ * Rises from 0 to 1 when a later leader commits the very entry that an old one is still waiting for. The old leader's
+ * count would then seem to say that the entry is not committed.
+ */
+function measureObsolescence({ frame, timing }: LogsLayout, { index, status, tallies }: CopyCount): number {
+  if (status !== 'waiting' || findCommittedEntry(frame, index)?.term !== tallies[0]?.term) return 0
+  const commit = timing.facts.find(({ fact }) => fact.kind === 'Committed' && fact.last >= index)
+  return commit === undefined ? 1 : timing.transitionOf(commit)
 }
 
 /** Whether the copies of an entry that a lesson's step is about are counted. That count never gives way to a note. */

@@ -12,9 +12,11 @@ import { displayIndex, displayTerm } from '#core/base/numbering.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
+import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { MAX_NAMED_COMMANDS } from '#narrator/beats/name-entries.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { formatServerIdRanges } from '../../../components/selectors/members.ts'
 import { centerOf, lerp, rightOf } from '../../shared/geometry.ts'
@@ -152,7 +154,11 @@ function buildRequest(layout: LogsLayout, stage: LogStageInView): StageMark {
   if (message?.kind !== 'AppendEntries') return { shapes: [], texts: [] }
   const values = { leader: formatServerName(leader) }
   if (message.entries.length === 0) return { shapes: [], texts: [t('heartbeat from {leader}', values)] }
-  const commands = formatList(message.entries.map(({ command }) => formatEntryLabel(command)))
+  const commands = nameEntries(
+    message.entries,
+    message.prevLogIndex + 1,
+    message.prevLogIndex + message.entries.length,
+  )
   const texts = [t('{commands} from {leader}', { ...values, commands }), t('request from {leader}', values)]
   const visible = message.entries.filter(({ index }) => isInView(layout.columns, index))
   if (visible[0] === undefined) return { shapes: [], texts }
@@ -284,15 +290,25 @@ function buildOtherRepair(layout: LogsLayout, { facts, leader, record, opacity }
   })
   const values = { leader: formatServerName(leader) }
   if (record.fact.kind !== 'EntriesErased') return { shapes, texts: [t('copied from {leader}', values)] }
-  // The new entries cover the deleted ones, so the note lists the deleted commands, if all were recorded.
+  // The new entries cover the deleted ones, so the note names those.
   const { entries = [] } = findRemoval(record) ?? {}
-  const commands = formatList(entries.map(({ command }) => formatEntryLabel(command)))
-  const hasAll = entries.length === record.fact.last - record.fact.first + 1
-  const named = [
+  const commands = nameEntries(entries, record.fact.first, record.fact.last)
+  const texts = [
     t('{commands} replaced by {leader}’s', { ...values, commands }),
     t('{commands} replaced', { commands }),
+    t('replaced by {leader}’s', values),
   ]
-  return { shapes, texts: [...(hasAll ? named : []), t('replaced by {leader}’s', values)] }
+  return { shapes, texts }
+}
+
+/** Names the entries from `first` through `last`: a few by their commands, if those are known, and more by their range. */
+function nameEntries(known: readonly LogEntry[], first: number, last: number): string {
+  const length = last - first + 1
+  if (known.length === length && length <= MAX_NAMED_COMMANDS)
+    return formatList(known.map(({ command }) => formatEntryLabel(command)))
+  return length === 1
+    ? t('entry {index}', { index: displayIndex(first) })
+    : t('entries {first}–{last}', { first: displayIndex(first), last: displayIndex(last) })
 }
 
 function buildNote({ fontSize }: LogsLayout, { stage, tone }: Note, text: string, anchor: Anchor) {

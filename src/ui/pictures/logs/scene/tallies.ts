@@ -163,7 +163,7 @@ function listLabels(
           values,
         ),
     t('{entry}: {server} knows of {count, plural, one {# copy} other {# copies}}', values),
-    shortName,
+    t('{server}: {text}', { server, text: shortName }),
   ]
 }
 
