@@ -145,3 +145,22 @@ test.for([
   expect(texts).toContain(text)
   expect(texts.join()).not.toMatch(/, done/)
 })
+
+test.for([
+  [350, '39 unanswered'],
+  [900, '11+ unanswered'],
+] as const)('of 40 writes without a reply, the client says at %d ms “%s”', ([ms, text]) => {
+  const writes = Array.from({ length: 40 }, (_, i) =>
+    scriptItemAtMs(210, {
+      kind: 'Command',
+      server: serverId(3),
+      command: { kind: 'Put', key: 'x', value: String(i) },
+      once: true,
+    }),
+  )
+  const settings = { ...FRESH_SCENARIO.settings, clientTimeout: millis(50), clientPatience: millis(500) }
+  const script = [scriptItemAtMs(200, isolateServer(3)), ...writes]
+  const moment = playTo(ms, { ...FRESH_SCENARIO, settings, script })
+  const [client] = buildRingScene(moment, { width: 620, height: 480 }).clients
+  expect(client?.label.rows[1]).toMatchObject([{ text }])
+})

@@ -51,7 +51,7 @@ export function listClients(
   return frame.clients.flatMap((client, i) => {
     const centerAndSize = layout.clients[i]
     const place = layout.clientPlaces[i] ?? null
-    const activity = chooseActivity(client, facts)
+    const activity = chooseActivity(client, facts, frame)
     const isShown = place !== null || activity.shown !== undefined || (showsFirst && i === 0)
     if (centerAndSize === undefined || !isShown) return []
     const labels = describeActivity(activity, frame)
@@ -115,12 +115,16 @@ interface ClientActivity {
 function chooseActivity(
   { id, pending: operations, done }: ClientViewModel,
   facts: readonly FactRecord[],
+  frame: Frame,
 ): ClientActivity {
   const pending = operations.filter(isOwnCommand)
   const finished = done.filter(isOwnCommand).map((operation) => markIfExpired(operation, facts))
   const last = finished.at(-1)
   const staleRead = last !== undefined && isStaleRead(facts, id, last) ? last : null
   const { shown, others } = pickShownOperation(pending, finished)
+  // The status of a command that is still under way counts all the pending ones, if they are many.
+  if (pending.length > MAX_LISTED_COMMANDS && expectsReply(shown, pending, frame))
+    return { id, pending, staleRead, shown, others: [] }
   // The client lists the failed commands that Retry offers, so that the two agree.
   const failed = finished.some(({ once, result }) => once && result === null)
     ? listUnansweredCommands([{ pending, done: finished }]).filter(
@@ -130,6 +134,16 @@ function chooseActivity(
   return { id, pending, staleRead, shown, others: [...failed, ...others] }
 }
 
+const expectsReply = (
+  operation: ClientOperation | undefined,
+  pending: readonly ClientOperation[],
+  frame: Frame,
+): operation is ClientOperation =>
+  operation !== undefined &&
+  pending.includes(operation) &&
+  !isLost(operation) &&
+  !isWriteStranded(operation, frame)
+
 /** True for every operation but an OpenSession, which only prepares for the client's actual command. */
 export const isOwnCommand = ({ command }: ClientOperation): boolean => command.kind !== 'OpenSession'
 
@@ -137,12 +151,8 @@ export const isOwnCommand = ({ command }: ClientOperation): boolean => command.k
 const markIfExpired = (operation: ClientOperation, facts: readonly FactRecord[]): ClientOperation =>
   wasSessionExpired(facts, operation) ? { ...operation, result: { kind: 'SessionExpired' } } : operation
 
-/**
- * Picks the command to spell out, which is the latest of the `pending` and `done` ones, and lists the
- * other open ones. If too many are open to list, picks the last open one and lists no others.
- */
+/** Picks the command to spell out, which is the latest of the `pending` and `done` ones, and lists the other open ones. */
 export function pickShownOperation(pending: ClientViewModel['pending'], done: ClientViewModel['done']) {
-  if (pending.length > MAX_LISTED_COMMANDS) return { shown: pending.at(-1), others: [] }
   const shown = greatest([...pending, ...done], ({ serial }) => serial)
   return { shown, others: pending.filter((other) => other !== shown) }
 }
@@ -258,7 +268,11 @@ const toParts = ({ texts, color }: StatusLine): LabelPart[] =>
 
 /** Counts the earlier commands. Even the shortest form says that they have not been answered. */
 function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLine {
-  const count = others.length
+  // A client remembers only its latest finished commands, so there may be more of the kind.
+  const mayBeMore = frame.clients.some(
+    (client) => others.includes(client.done[0] as ClientOperation) && hasForgottenCommands(client),
+  )
+  const count = mayBeMore ? `${others.length}+` : others.length
   if (others.every(isLost))
     return { texts: [t('{count} earlier: lost', { count }), t('{count} lost', { count })], color: 'refused' }
   if (others.every((operation) => markIfStranded(operation, frame).state === 'given up'))
@@ -266,8 +280,15 @@ function countOthers(others: readonly ClientOperation[], frame: Frame): StatusLi
       texts: [t('{count} earlier: no reply', { count }), t('{count} unanswered', { count })],
       color: 'warning',
     }
-  return { texts: [t('{count} more waiting', { count }), t('+{count} waiting', { count })], color: 'warning' }
+  return {
+    texts: [t('{count} more waiting', { count }), t('+{count} waiting', { count: others.length })],
+    color: 'warning',
+  }
 }
+
+/** Serial numbers count a client's operations from 1. */
+const hasForgottenCommands = ({ pending, done }: ClientViewModel): boolean =>
+  [...pending, ...done].some(({ serial }) => serial > pending.length + done.length)
 
 /**
  * Marks a *stranded* write as given up, so that it is described as having no reply. A write is stranded if
@@ -355,9 +376,7 @@ function findTetheredServer(
   place: ClientPlace | null,
   frame: Frame,
 ): number | null {
-  const expectsReply =
-    shown !== undefined && pending.includes(shown) && !isLost(shown) && !isWriteStranded(shown, frame)
-  if (expectsReply) return shown.server
+  if (expectsReply(shown, pending, frame)) return shown.server
   if (place?.kind === 'server') return place.server
   const [firstServer] = frame.servers
   return firstServer !== undefined && frame.servers.length === 1 ? firstServer.id : null
