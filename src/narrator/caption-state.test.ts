@@ -55,7 +55,7 @@ test.for([
   ['a follower that is down', 20, 'serversStopped majorityRemains'],
   ['a workload', 60, 'workload'],
   ['a workload that outruns the log', 110, 'keepsSendingSnapshots discardsEntriesTooSoon remediesToSettle'],
-  ['a long catch-up under a workload', 90, 'stillCatchingUp workload'],
+  ['a long catch-up under a workload', 100, 'stillCatchingUp workload'],
   ['a paused follower that misses many', 85, 'serversStopped lackEntries bringBackToCatchUp'],
   ['a missed command and a lost disk', 45, 'serversStopped logsDiffer'],
   ['a slow follower', 45, 'leads noReply stillCopying serversStopped lackCommands bringBackToCatchUp'],

@@ -174,7 +174,9 @@ test.for([true, false])(
       'refusedVote',
       'restarted',
     ])
-    expect([...shownMs.values()].filter((ms) => ms < 1000 || ms > 2000)).toEqual([])
+    // The pause has finished the first stage, which was then on screen until the user acted.
+    const animatedMs = [...shownMs.values()].slice(playsOn ? 0 : 1)
+    expect(animatedMs.filter((ms) => ms < 1000 || ms > 2000)).toEqual([])
     expect(isPlaying()).toBe(playsOn)
   },
 )
