@@ -11,6 +11,7 @@ import type { Message } from '#core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
 import { type Host, scheduleNextHostEvent } from '#core/simulation/cluster/host.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { getWorldPosition } from '#core/simulation/history/position.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -108,6 +109,10 @@ export function forecastElections(setup: SimulationConfig, present: WorldState):
   })
 }
 
+/** Lists the messages that a simulated election can wait for. */
+const listMovingMessages = (network: WorldState['network']) =>
+  network.inFlight.all().filter((flight) => !isHeld(flight))
+
 /** Works out which of a simulated election's votes and refusals the present state does not explain. */
 function compareWithPresent(
   { server: candidate, wins, voters, refusals, term }: ElectionTrial,
@@ -134,11 +139,9 @@ function compareWithPresent(
     }
   })
   const awaitsEntries = (voter: ServerId) =>
-    network.inFlight
-      .all()
-      .some(
-        ({ message, lossReason }) => lossReason === null && message.to === voter && carriesEntries(message),
-      )
+    listMovingMessages(network).some(
+      ({ message, lossReason }) => lossReason === null && message.to === voter && carriesEntries(message),
+    )
   const comparesLogs = !isBugEffectActive(settings, 'votesForOutdatedLog')
   return {
     futureReasons: [...new Set(futureRefusals.map(({ why }) => why.kind))],
@@ -299,14 +302,14 @@ class VoteObserver implements SimulationObserver {
     if (this.declined !== null)
       return (
         this.declined.configuration === currentConfiguration(this.host.server) &&
-        !network.inFlight.all().some(({ message }) => message.to === this.id && carriesEntries(message))
+        !listMovingMessages(network).some(({ message }) => message.to === this.id && carriesEntries(message))
       )
     if (this.refusals.length === 0) return false
     const mayVote = (id: ServerId) => !this.refusals.some(({ voter, why }) => voter === id && isAboutLog(why))
     if (isQuorum(countVotersTowardQuorum(currentConfiguration(this.host.server), settings, mayVote)))
       return false
     // Wait for all requests to arrive, so that the result matches what a student gets by comparing the logs.
-    return ![...network.inFlight.all()].some(({ message }) => this.isOwnVoteRequest(message))
+    return !listMovingMessages(network).some(({ message }) => this.isOwnVoteRequest(message))
   }
 
   private isOwnVoteRequest({ kind, from }: Message): boolean {

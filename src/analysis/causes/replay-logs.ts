@@ -6,6 +6,7 @@ import { isServer, type NodeId, type ServerId, type Term } from '#core/base/ids.
 import { hasBugEffect } from '#core/bugs/bugs.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { NO_EVENT } from '#core/simulation/model/event-index.ts'
@@ -190,7 +191,11 @@ export class MessageObserver implements ReplayObserver {
 
   /** Returns what has happened to the messages so far, including those that are still in flight in `world`. */
   listFaults(world: World): MessageFault[] {
-    const inFlight = world.network.inFlight.all().toSorted((a, b) => a.serial - b.serial)
+    // A held message is a fault only of the wait in which it was held, and not of every later one.
+    const inFlight = world.network.inFlight
+      .all()
+      .filter((flight) => !isHeld(flight))
+      .toSorted((a, b) => a.serial - b.serial)
     const stillInFlight = inFlight.flatMap(
       ({ message: { kind, from, to }, sentIn: event, sentAt, lossReason }): MessageFault[] =>
         isServer(from) && isServer(to) && lossReason === null

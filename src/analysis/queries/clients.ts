@@ -5,6 +5,8 @@ import { dequal } from 'dequal'
 import type { ClientId, Micros } from '#core/base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { ClusterSummary } from './cluster.ts'
 
 /**
@@ -29,13 +31,17 @@ export function isWriteStranded(
   return !isInFlight(write, client, { inFlightMessages })
 }
 
-/** Whether the request for one of a client's operations is in flight, or its reply is. */
-export const isInFlight = (
+/** Whether the request for one of a client's operations is on its way, or its reply is. A held message is not. */
+export const isInFlight = (...args: Parameters<typeof listMessagesOf>): boolean =>
+  !listMessagesOf(...args).every(isHeld)
+
+/** Lists the requests and replies of one of a client's operations that are in the network. */
+export const listMessagesOf = (
   { serial }: ClientOperation,
   client: ClientId | undefined,
   { inFlightMessages }: Pick<ClusterSummary, 'inFlightMessages'>,
-): boolean =>
-  inFlightMessages.some(
+): InFlightMessage[] =>
+  inFlightMessages.filter(
     ({ message }) =>
       (message.kind === 'ClientRequest' && message.from === client && message.serial === serial) ||
       (message.kind === 'ClientReply' && message.to === client && message.serial === serial),

@@ -9,6 +9,7 @@ import { RunChecker } from '#core/check/run-checker.ts'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { SITE_PRESETS } from '#core/scenario/site-presets.ts'
+import { HOLD_DELAY } from '#core/simulation/cluster/message-progress.ts'
 import { SimulationHistory } from '#core/simulation/history/history.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
@@ -107,6 +108,12 @@ describe('the chain of an election timeout ends at the fault, without which ther
     expect(findCauses(configure(script(faults), settings))).toMatchSnapshot()
     expect(findCauses(configure(script([])))).toBeNull()
   })
+})
+
+test('a heartbeat that has long been held is not blamed for a later timeout', () => {
+  const hold: Intervention = { kind: 'Delay', message: { from: S1, to: S2, n: 2, copy: 0 }, by: HOLD_DELAY }
+  const causes = findCauses(configure([...ELECT_S1, [30, hold], [900, cutLink(1, 2)]]))
+  expect(causes?.filter((text) => text.startsWith('['))).toEqual([expect.stringMatching(/^\[.*Cut/)])
 })
 
 test('an earlier fault that was repaired, or a later one elsewhere, is not blamed', () => {

@@ -5,8 +5,10 @@ import {
   type Act,
   crash,
   cut,
+  duplicate,
   ELECT_S1,
   get,
+  hold,
   pause,
   put,
   restart,
@@ -71,6 +73,12 @@ test.for<[action: string, before: Act[], act: (run: Run) => void, added: object[
   ['completing a cut', [cut(2, 1)], (run) => setLinkCut(run, LINK, 'both'), [cut(1, 2)]],
   ['keeping a setting', [], (run) => changeRunSettings(run, { preVote: false }), []],
   ['writing to a follower', [], (run) => sendCommand(run, serverId(2)), [{ server: 2, once: true }]],
+  [
+    'writing past a held write',
+    [put(), hold(11, 1, 1)],
+    (run) => sendCommand(run, serverId(1)),
+    [{ once: true }, { kind: 'Deliver', message: { n: 2 } }],
+  ],
 ])('%s adds only the interventions that it needs', async ([, before, act, added]) => {
   const run = await open(before)
   act(run)
@@ -99,6 +107,23 @@ test('stepping rests once at a lost majority, and at the same places in both dir
   const rests = [await move(1), await move(1), await move(1), await move(1)]
   expect(rests.map(({ rest }) => rest)).toEqual(['beat', 'stuck', 'beat', 'heartbeats'])
   expect([await move(-1), await move(-1), await move(-1)]).toEqual(rests.slice(0, 3).reverse())
+})
+
+test('stepping neither waits for a held message or its copy, nor runs on to deliver them', async () => {
+  const run = await open(
+    [put()],
+    [65, hold(1, 2, 3), duplicate(1, 2, 3)],
+    [100, crash(1), crash(2), crash(3)],
+  )
+  const rests: unknown[] = []
+  for (let step = 0; step < 15; step++) {
+    const destination = await findAdjacentRest(run, 1, () => false)
+    await run.player.seek(destination)
+    rests.push(destination.rest)
+  }
+  expect(rests).toContain('stuck')
+  expect(rests.at(-1)).toBe('heartbeats')
+  expect(run.state.getState().frame).toMatchObject({ inFlightCount: 2, nextEventAt: Infinity })
 })
 
 test('stepping back stops at the nearer rest of two compared runs', async () => {

@@ -9,6 +9,7 @@ import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { HOLD_DELAY } from '#core/simulation/cluster/message-progress.ts'
 import {
   crashServer,
   cutLink,
@@ -308,6 +309,23 @@ const openWithLeader = (changes: Partial<Scenario> = {}) =>
   open({ ...changes, view: { ...FRESH_SCENARIO.view, at: millis(300) } })
 
 describe('a command from the bar', () => {
+  test.for(['ClientRequest', 'ClientReply'])(
+    'does not delay healing while its %s is held, and can be retried',
+    async (kind) => {
+      const { run, frame, act, click, waitUntil, findButton } = await openWithLeader()
+      const find = () => frame().inFlightMessages.find(({ message }) => message.kind === kind)
+      await act(() => toggleServerIsolation(run, 1))
+      await click('send')
+      for (let i = 0; i < 20 && !find(); i++) await act(() => seekToTime(run, run.player.now + millis(5)))
+      const message = find()?.id ?? expect.unreachable()
+      await act(() => addInterventions(run, [{ kind: 'Delay', message, by: HOLD_DELAY }]))
+      await click('heal')
+      expect(frame().cuts).toEqual([])
+      await waitUntil(() => findButton('retry') !== undefined)
+      expect(find()?.id).toEqual(message)
+    },
+  )
+
   test('is not repeated after a crash until the user retries it', async () => {
     const { press, jump, waitUntil, logs, findButton } = await openWithLeader()
     await press('send')

@@ -4,12 +4,18 @@
 
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
-import { findCommandToRetry, isWriteStranded, listUserOperations } from '#analysis/queries/clients.ts'
+import {
+  findCommandToRetry,
+  isWriteStranded,
+  listMessagesOf,
+  listUserOperations,
+} from '#analysis/queries/clients.ts'
 import { canElectLeader, currentLeader } from '#analysis/queries/cluster.ts'
 import { isInOutline } from '#analysis/story/outline.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -236,16 +242,22 @@ const hasHadLeader = ({ player, records }: Run): boolean =>
   records.completeFromEvent > 0 ||
   (player.getMoment()?.facts ?? []).some(({ fact }) => fact.kind === 'BecameLeader')
 
-/** Whether a write of the user's is on its way to a server, or is with a leader that can commit it. */
+/** Whether a write of the user's is on its way to a server, or is with a leader that can commit it and reply. */
 function isWriteUnderWay(frame: Frame): boolean {
   const [client] = frame.clients
   if (client === undefined) return false
   const leader = findWorkingLeader(frame)
   const isWithLeader = client.pending.some(
-    (write) => write.server === leader && write.command.kind !== 'Get' && !isWriteStranded(write, frame),
+    (write) =>
+      write.server === leader &&
+      write.command.kind !== 'Get' &&
+      !isWriteStranded(write, frame) &&
+      !listMessagesOf(write, client.id, frame).some(isHeld),
   )
   if (isWithLeader) return true
-  return frame.inFlightMessages.some(
-    ({ message }) => message.from === client.id && 'command' in message && message.command.kind !== 'Get',
-  )
+  return frame.inFlightMessages
+    .filter((flight) => !isHeld(flight))
+    .some(
+      ({ message }) => message.from === client.id && 'command' in message && message.command.kind !== 'Get',
+    )
 }

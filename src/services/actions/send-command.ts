@@ -1,6 +1,7 @@
 import { isRunningLeader } from '#analysis/queries/cluster.ts'
 import type { NodeId, ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { Intervention, MessageId } from '#core/simulation/model/script.ts'
 import { isClientLinkCut } from '#core/simulation/model/topology.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -39,7 +40,7 @@ const shouldDeliverAtOnce = (run: Run): boolean =>
 
 /**
  * Returns the IDs of the messages to deliver so that `server` gets the client's next request at once: first
- * the client's earlier requests that are still in flight, to keep their order, and then the new one. The list
+ * the client's earlier requests that are in flight and not held, to keep their order, and then the new one. The list
  * is empty unless `server` is a running leader that the client can send to now.
  */
 function listRequestsToDeliver(frame: Frame, server: ServerId): MessageId[] {
@@ -51,6 +52,7 @@ function listRequestsToDeliver(frame: Frame, server: ServerId): MessageId[] {
   if (isAwaitingSession || isClientLinkCut(frame.topology, client.id, server, isCut)) return []
   const earlier = frame.inFlightMessages
     .filter(({ id, lossReason }) => id.from === client.id && id.to === server && lossReason === null)
+    .filter((flight) => !isHeld(flight))
     .map(({ id }) => id)
     .sort((a, b) => a.n - b.n)
   const sentCount = client.requestCounts[server - 1] ?? 0

@@ -1,4 +1,4 @@
-import type { Micros } from '../../base/ids.ts'
+import { type Micros, NEVER } from '../../base/ids.ts'
 
 /**
  * The progress of a message that has reached its recipient. Progress is measured in millionths of the link, so that the
@@ -7,6 +7,15 @@ import type { Micros } from '../../base/ids.ts'
 export const MESSAGE_PROGRESS_AT_ARRIVAL = 1_000_000
 /** The progress at which a cut link drops messages: halfway between sender and recipient. */
 export const MESSAGE_PROGRESS_AT_LINK_CUT = MESSAGE_PROGRESS_AT_ARRIVAL / 2
+
+/**
+ * The longest delay that a script can store. It would end after the last time that a scenario can refer to, so it
+ * stands for "until a `Deliver` or a `Drop`".
+ */
+export const HOLD_DELAY = 1_000_000_000_000 as Micros
+
+/** Whether a message, or its record, is *held*: it stays where it is, and neither arrives nor is lost by itself. */
+export const isHeld = ({ endsAt }: { readonly endsAt: Micros }): boolean => endsAt === NEVER
 
 /** The current *leg* of a message's trip: a stretch at constant speed. Delaying a message starts a new leg. */
 interface MessageMotion {

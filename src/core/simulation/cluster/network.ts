@@ -3,7 +3,7 @@
 
 import type { Hasher } from '../../base/hash.ts'
 import { MinHeap, type ScheduledHeapItem } from '../../base/heap.ts'
-import type { Micros, NodeId } from '../../base/ids.ts'
+import { type Micros, NEVER, type NodeId } from '../../base/ids.ts'
 import { RandomPurpose, randomChance, randomIntBetween } from '../../base/random.ts'
 import type { Message } from '../../raft/model/messages.ts'
 import type { MessageId } from '../model/script.ts'
@@ -22,6 +22,7 @@ import {
   toLatencyRange,
 } from '../model/topology.ts'
 import {
+  HOLD_DELAY,
   MESSAGE_PROGRESS_AT_ARRIVAL,
   MESSAGE_PROGRESS_AT_LINK_CUT,
   messageProgressAt,
@@ -211,11 +212,11 @@ export class Network {
 
   /**
    * Postpones a message's arrival by the given duration. The message travels the rest of the way more slowly.
-   * A negative duration speeds it up, and must not move its arrival before `now`.
+   * A negative duration speeds it up, and must not move its arrival before `now`. `HOLD_DELAY` stops it.
    */
   delay(flight: InFlightMessage, by: Micros, now: Micros): void {
     const legStartProgress = getStartOfNewLeg(flight, now)
-    const arrivesAt = (flight.arrivesAt + by) as Micros
+    const arrivesAt = by === HOLD_DELAY ? NEVER : ((flight.arrivesAt + by) as Micros)
     const later = { ...flight, legStartsAt: now, legStartProgress, arrivesAt }
     this.replace(flight, scheduleMessageArrivalOrLoss(later, this.isCut(flight.id.from, flight.id.to), now))
   }
@@ -315,7 +316,7 @@ export class Network {
 
 /** An immutable message in transit. */
 export interface InFlightMessage extends ScheduledHeapItem {
-  /** When the message arrives or is lost. */
+  /** When the message arrives or is lost. `NEVER` while it is held. */
   readonly endsAt: Micros
   /** The link, the message's number `n` on it, and which `copy` this is: 0 for the original. */
   readonly id: MessageId

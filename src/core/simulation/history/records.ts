@@ -5,7 +5,7 @@ import { countLeadingMatches } from '../../base/count-while.ts'
 import type { Micros, NodeId, ServerId } from '../../base/ids.ts'
 import type { Message, MessageKind } from '../../raft/model/messages.ts'
 import type { Role } from '../../raft/model/server.ts'
-import { MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from '../cluster/message-progress.ts'
+import { isHeld, MESSAGE_PROGRESS_AT_ARRIVAL, messageProgressAt } from '../cluster/message-progress.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { Sides } from '../cluster/partition.ts'
 import type { Fact, FactKind, FactOfKind, MessageLossReason } from '../model/facts.ts'
@@ -128,7 +128,7 @@ export interface MessageRecord extends MessageOutcome {
 
 /** When and where a message arrives or is lost. An intervention can change this while the message is in flight. */
 export interface MessageOutcome {
-  /** When the message arrives or is lost. */
+  /** When the message arrives or is lost. `NEVER` while it is held. */
   readonly endsAt: Micros
   /** Why the message is lost, or `null` if it arrives. */
   readonly lossReason: MessageLossReason | null
@@ -236,7 +236,8 @@ export function toMessageRecord(flight: InFlightMessage, isSignificant?: boolean
     event,
     ...plannedMessageOutcome(flight),
   }
-  return (isSignificant ?? !routine)
+  // The copy of a held message is held too, and playback must not wait for it.
+  return (isSignificant ?? !routine) && !isHeld(flight)
     ? { ...record, significantTransitTime: flight.arrivesAt - sentAt }
     : record
 }

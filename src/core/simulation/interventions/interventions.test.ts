@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { micros, millis } from '../../base/ids.ts'
 import type { Unbranded } from '../../raft/testing/server-test-bench.ts'
+import { HOLD_DELAY, messageProgressAt } from '../cluster/message-progress.ts'
 import { SimulationHistory } from '../history/history.ts'
 import type { Intervention, ScriptItem } from '../model/script.ts'
 import {
@@ -184,6 +185,21 @@ describe('interventions on a single message', () => {
     // At 5 ms the message has covered 20% of the link. The other 80% now take 32 ms, and the cut is 30%
     // ahead.
     expect(subject.end(1, 2, 1)).toMatchObject({ at: 17_000, how: 'lost' })
+  })
+
+  it.for([
+    ['on its way', 5],
+    ['at the instant that it is due', 21],
+  ] as const)('a message that is held %s stays in place, even on a cut link, until Deliver', ([, ms]) => {
+    const subject = run([
+      scriptItemAt(ms, { kind: 'Delay', message, by: HOLD_DELAY }),
+      scriptItemAt(22, split),
+      scriptItemAt(900, { kind: 'Deliver', message }),
+    ]).until(899)
+    const flight = subject.world.network.find(message) ?? expect.unreachable()
+    expect(flight).toMatchObject({ endsAt: Infinity, lossReason: null })
+    expect(messageProgressAt(flight, subject.world.now)).toBe(flight.legStartProgress)
+    expect(subject.until(901).end(1, 2, 1)).toMatchObject({ at: 900_000, how: 'arrived' })
   })
 
   it('Duplicate delivers a copy after the original', () => {

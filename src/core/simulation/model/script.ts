@@ -131,6 +131,7 @@ export const INTERVENTION_SCHEMAS = {
   /** Times out a client's pending command immediately, so that the client retries or gives up. */
   ClientTimeOut: [19, { client: 'client', serial: 'serial' }],
   Drop: [22, { message: 'message' }],
+  /** Makes an in-flight message arrive `by` µs later. With `HOLD_DELAY`, it waits for a `Deliver` or a `Drop`. */
   Delay: [23, { message: 'message', by: 'time' }],
   /** Makes an in-flight message arrive `by` µs sooner, but not in the past. */
   Expedite: [145, { message: 'message', by: 'time' }],

@@ -3,6 +3,7 @@
 
 import { millis } from '../../base/ids.ts'
 import type { Unbranded } from '../../raft/testing/server-test-bench.ts'
+import { HOLD_DELAY } from '../cluster/message-progress.ts'
 import type { Intervention, SimulationConfig } from '../model/script.ts'
 import { createTestSimulationConfig, scriptItemAt } from './observed-run.ts'
 
@@ -47,6 +48,7 @@ export const delay = (from: number, to: number, n: number, ms: number): Act => (
   message: { from, to, n, copy: 0 },
   by: millis(ms),
 })
+export const hold = (from: number, to: number, n: number): Act => delay(from, to, n, HOLD_DELAY / 1000)
 export const duplicate = (from: number, to: number, n: number): Act => ({
   kind: 'Duplicate',
   message: { from, to, n, copy: 0 },

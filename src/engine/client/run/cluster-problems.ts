@@ -17,6 +17,7 @@ import { isServer, type LogIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/
 import type { ChangeMembersCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { Frame, ServerViewModel } from '../../protocol/protocol.ts'
 
 /** What is wrong. Each comment says who the problem's `servers` are, and cites the rule that it comes from. */
@@ -248,10 +249,11 @@ const isCampaigning = ({ role }: ServerViewModel) => role === 'candidate' || rol
 const isCollectingVotes = (server: ServerViewModel, frame: Frame): boolean =>
   isCampaigning(server) &&
   canServerReachQuorum(frame, server) &&
-  frame.inFlightMessages.some(
-    ({ message: { from, to } }) =>
-      [from, to].includes(server.id) && isServer(from) && isServer(to) && areConnected(frame, from, to),
-  )
+  frame.inFlightMessages.some((flight) => {
+    const { from, to } = flight.message
+    const isOnOpenLink = isServer(from) && isServer(to) && areConnected(frame, from, to)
+    return [from, to].includes(server.id) && isOnOpenLink && !isHeld(flight)
+  })
 
 /** Lists the running voters that hear from no leader and cannot elect one. Empty until one of them campaigns. */
 function listFutileCandidates(frame: Frame): ServerViewModel[] {
