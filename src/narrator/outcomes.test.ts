@@ -16,6 +16,7 @@ import {
   crash,
   cut,
   ELECT_S1,
+  hold,
   restart,
   type Step,
   shortRun,
@@ -144,10 +145,18 @@ test('a timeout that the user forces is told, even in a minority that keeps timi
 })
 
 test('a held vote request that is refused keeps its reason', () => {
-  const hold: Act = { kind: 'Delay', message: { from: 1, to: 3, n: 1, copy: 0 }, by: millis(100) }
-  const run = { ...FRESH_SCENARIO, ...shortRun({ logs: ['1', '1', '11'] }, ELECT_S1, [2, hold, crash(2)]) }
+  const delay: Act = { kind: 'Delay', message: { from: 1, to: 3, n: 1, copy: 0 }, by: millis(100) }
+  const run = { ...FRESH_SCENARIO, ...shortRun({ logs: ['1', '1', '11'] }, ELECT_S1, [2, delay, crash(2)]) }
   const ids = tell(run, 'main').captions.map(({ claims }) => claims.map(({ id }) => id))
   expect(ids.find((some) => some.includes('refusedVote'))).toContain('wasMoreUpToDate')
+})
+
+test('a held message that is delivered in a later term is said to be outdated', () => {
+  const deliver: Act = { kind: 'Deliver', message: { from: 1, to: 2, n: 2, copy: 0 } }
+  const run = toScenario(3, [25, hold(1, 2, 2)], [100, timeOut(2)], [300, deliver])
+  const ids = tell(run, 'main').captions.map(({ claims }) => claims.map(({ id }) => id))
+  expect(ids).toContainEqual(['messageAwaitsDelivery'])
+  expect(ids).toContainEqual(['delayedMessageArrived', 'messageTermIsOver'])
 })
 
 test('the oracle notices each kind of outcome that is left out', () => {

@@ -5,6 +5,7 @@ import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { translateStoredName } from '#core/scenario/stored-text.ts'
+import { HOLD_DELAY } from '#core/simulation/cluster/message-progress.ts'
 import { getMessageProperty } from '#core/simulation/model/edit.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -216,10 +217,16 @@ const FORMATTERS: {
     label: t('{link} dropped', linkValues(message)),
     sentence: t(/* id: dropIntervention */ 'A message on the link {link} is dropped', linkValues(message)),
   }),
-  Delay: ({ message }) => ({
-    label: t('{link} delayed', linkValues(message)),
-    sentence: t('A message on the link {link} is delayed', linkValues(message)),
-  }),
+  Delay: ({ message, by }) =>
+    by === HOLD_DELAY
+      ? {
+          label: t('{link} held', linkValues(message)),
+          sentence: t('A message on the link {link} is held', linkValues(message)),
+        }
+      : {
+          label: t('{link} delayed', linkValues(message)),
+          sentence: t('A message on the link {link} is delayed', linkValues(message)),
+        },
   Expedite: ({ message }) => ({
     label: t('{link} sped up', linkValues(message)),
     sentence: t('A message on the link {link} is sped up', linkValues(message)),

@@ -112,6 +112,9 @@ function isImplied({ fact, servers, commands }: Group, groups: readonly Group[])
     case 'CommandDuplicated':
       // Only the highest number of copies is reported.
       return isDuplicate(fact.command, fact.copyCount + 1)
+    case 'MessageExpedited':
+      // Saying that a held message arrives implies that it was delivered.
+      return groups.some((other) => other.fact.kind === 'MessageArrived')
     default:
       return false
   }

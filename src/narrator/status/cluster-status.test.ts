@@ -1,6 +1,16 @@
 import { expect, test } from 'vitest'
-import { type Act, crash, cut, pause, put, timeOut } from '#core/simulation/testing/short-scripts.ts'
-import { changeSettings, frameUnderS1, isolate } from '#engine/worker/testing/examples.ts'
+import {
+  type Act,
+  crash,
+  cut,
+  ELECT_S1,
+  hold,
+  pause,
+  put,
+  shortRun,
+  timeOut,
+} from '#core/simulation/testing/short-scripts.ts'
+import { changeSettings, frameOfRun, frameUnderS1, isolate } from '#engine/worker/testing/examples.ts'
 import { describeClusterStatus } from './cluster-status.ts'
 
 const puts = (count: number) => Array.from({ length: count }, () => put())
@@ -16,10 +26,19 @@ test.for<[situation: string, acts: Act[], laterMs: number, ids: string]>([
   ['four commands are missed', [crash(3), ...puts(4)], 90, 'serversStopped lackCommands bringBackToCatchUp'],
   ['five are missed', [crash(3), ...puts(5)], 90, 'serversStopped lackEntries bringBackToCatchUp'],
   ['resuming would not help', [pause(3), cut(1, 3), put()], 50, 'serversStopped lackCommands'],
+  ['a vote request is held', [crash(1), timeOut(2), hold(2, 3, 1)], 20, 'noLeader messageIsHeld'],
   ['a bug is on', [changeSettings({ voteTwice: true }), crash(3), put()], 50, 'serversStopped logsDiffer'],
 ])('the status when %s', ([, acts, ms, ids]) => {
   const claims = describeClusterStatus(frameUnderS1(acts, ms)).flatMap((caption) => caption.claims)
   expect(claims.flatMap(({ id }) => id ?? []).join(' ')).toBe(ids)
+})
+
+test('the status names the held entry that a commit waits for', () => {
+  const frame = frameOfRun(shortRun({}, ELECT_S1, [50, crash(3), put()], [65, hold(1, 2, 3)]), 66)
+  expect(describeClusterStatus(frame)[0]?.claims[1]).toMatchObject({
+    id: 'messageIsHeld',
+    values: { recipient: 2 },
+  })
 })
 
 test('further findings get another caption, with the same headline and advice', () => {

@@ -14,6 +14,7 @@ import { describeLoss } from './election-causes.ts'
 import { describeLogs } from './log-differences.ts'
 import {
   type Cluster,
+  describeHeldMessages,
   type Explanation,
   listCommands,
   listServersWith,
@@ -52,6 +53,7 @@ export function describeLackOfLeader(cluster: Cluster): Explanation {
     findings: [
       ...(paused.length > 0 ? [stateClaim('serversArePaused', nameServers(paused))] : []),
       ...explainLackOfMajority(frame),
+      ...describeHeldMessages(frame.inFlightMessages),
       ...describePostponedChanges(cluster),
       ...describeFutileElections(cluster),
       ...logs.findings,

@@ -1,12 +1,20 @@
 import { groups, least } from 'd3-array'
 import { dequal } from 'dequal'
-import { findCommandToRetry, isInFlight } from '#analysis/queries/clients.ts'
+import { findCommandToRetry, isInFlight, listMessagesOf } from '#analysis/queries/clients.ts'
 import { stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { type Cluster, type Explanation, listCommands, listUnanswered, nameCommands } from './problem.ts'
+import {
+  type Cluster,
+  describeHeldMessages,
+  type Explanation,
+  listCommands,
+  listUnanswered,
+  nameCommands,
+} from './problem.ts'
 import { type CommandOutcome, getCommandOutcome } from './unsettled.ts'
 
 /**
@@ -44,7 +52,7 @@ export function addMissingReplies(explanations: readonly Explanation[], cluster:
   )
   return [
     ...extended,
-    ...byOutcome.map(([outcome, operations]) => describeOutcome(outcome, listCommands(operations))),
+    ...byOutcome.map(([outcome, operations]) => describeOutcome(outcome, operations, frame)),
   ]
 }
 
@@ -69,8 +77,15 @@ const OUTCOME_CLAIMS: Readonly<Record<CommandOutcome, { headline: StateClaimId; 
   unknown: { headline: 'noReply', remedy: 'mayWaitOrRetry' },
 }
 
-function describeOutcome(outcome: CommandOutcome, commands: readonly ClientCommand[]): Explanation {
+function describeOutcome(
+  outcome: CommandOutcome,
+  operations: readonly ClientOperation[],
+  frame: Frame,
+): Explanation {
   const { headline, remedy } = OUTCOME_CLAIMS[outcome]
-  const values = nameCommands(commands)
-  return { headline: stateClaim(headline, values), remedy: stateClaim(remedy, values) }
+  const values = nameCommands(listCommands(operations))
+  const findings = describeHeldMessages(
+    operations.flatMap((operation) => listMessagesOf(operation, MANUAL_CLIENT_ID, frame)),
+  )
+  return { headline: stateClaim(headline, values), findings, remedy: stateClaim(remedy, values) }
 }

@@ -2,11 +2,13 @@
 
 import { dequal } from 'dequal'
 import type { LoggedCommand } from '#content/narration/command-list.ts'
-import type { Claim } from '#content/narration/facts/claim.ts'
+import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { NetworkLinkSettings } from '#core/simulation/model/settings.ts'
 import type { ClusterDiagnosis, Problem } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -97,6 +99,15 @@ export const nameLinks = ({ linkOverrides }: Frame, matches: (settings: NetworkL
     .sort((a, b) => a.from - b.from || a.to - b.to)
     .map(({ from, to }) => [from, to] as const),
 })
+
+/** Names the one of `messages` that is held, or counts them if there are several. Empty if there is none. */
+export function describeHeldMessages(messages: readonly InFlightMessage[]): Claim[] {
+  const held = messages.filter(isHeld)
+  if (held.length > 1) return [stateClaim('messagesAreHeld', { count: held.length })]
+  return held.map(({ message: { kind, from, to } }) =>
+    stateClaim('messageIsHeld', { message: { kind, from }, recipient: to }),
+  )
+}
 
 /** Lists the commands of log entries or of client operations. */
 export const listCommands = (holders: readonly { readonly command: ClientCommand }[]): ClientCommand[] =>

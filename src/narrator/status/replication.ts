@@ -20,6 +20,7 @@ import {
 import { describeLogs } from './log-differences.ts'
 import {
   type Cluster,
+  describeHeldMessages,
   type Explanation,
   listCommands,
   listServersWith,
@@ -59,7 +60,8 @@ function explainReplication(cluster: Cluster): Explanation[] {
   if (hasProblem('Copying')) {
     // The findings would change too fast to be read, so say only that the leader is copying, and what holds it up.
     const remedy = connected.length > 1 ? stateClaim('stillCopying', { leader: leader.id }) : null
-    return [{ headline, findings: [...stalls, ...describeLoss(frame)], commands, remedy }]
+    const obstacles = [...stalls, ...describeHeldMessages(frame.inFlightMessages), ...describeLoss(frame)]
+    return [{ headline, findings: obstacles, commands, remedy }]
   }
   const strays = listExtraEntries(listServersWith('StrayEntries', cluster), leader)
   return [

@@ -7,7 +7,7 @@ import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.t
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'
-import { type Cluster, nameLinks, nameServers } from './problem.ts'
+import { type Cluster, describeHeldMessages, nameLinks, nameServers } from './problem.ts'
 import { NORMAL_CLOCK_RATE } from './timing.ts'
 
 /** The shortest delay of the network, or of all disks, that is worth mentioning, in µs. */
@@ -17,6 +17,7 @@ const NOTABLE_DELAY = 3 * DEFAULT_SETTINGS.latencyMax
 export function listToleratedFaults(cluster: Cluster): Claim[][] {
   const { frame } = cluster
   return [
+    describeHeldMessages(frame.inFlightMessages),
     describeStalledDisks(cluster.members),
     describeLoss(frame),
     describeCutLinks(cluster),

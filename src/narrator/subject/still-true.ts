@@ -10,6 +10,7 @@ import {
 import type { ServerId } from '#core/base/ids.ts'
 import { hasQuorum, isSameConfiguration, isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
+import { HOLD_DELAY, isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
@@ -58,11 +59,15 @@ function holdsInFrame(fact: Fact, frame: Frame): Verdict {
     case 'MessageEdited':
     case 'ConfigurationForced':
     case 'MessageLost':
-    case 'MessageDelayed':
     case 'MessageArrived':
     case 'RequestLost':
     case 'EditedTimerReset':
       return true
+    case 'MessageDelayed':
+      return (
+        fact.by !== HOLD_DELAY ||
+        frame.inFlightMessages.filter(isHeld).some(({ id }) => id.from === fact.from && id.to === fact.to)
+      )
     case 'VoteSplit':
       return dequal(fact.tallies, countVotes(fact.term, frame))
     case 'Healed':

@@ -14,6 +14,7 @@ import {
   cut,
   disk,
   ELECT_S1,
+  hold,
   pause,
   put,
   restart,
@@ -127,6 +128,9 @@ export const SCRIPTED_RUNS = {
   'a command to a crashed server': run(3, [50, crash(3), send(3)]),
   'the same with a bug': shortRun({ settings: { voteTwice: true } }, ELECT_S1, [50, crash(3), send(3)]),
   'a patient client': run(3, [50, set({ clientTimeout: millis(9000) }), crash(3), put(3)]),
+  'a held command': run(3, [50, send(1), hold(11, 1, 1)]),
+  'a held reply': run(3, [50, send(1)], [85, hold(1, 11, 1)]),
+  'held vote requests': run(3, [5, hold(1, 2, 1), hold(1, 3, 1)]),
   'a little loss': run(3, [50, setLoss(1)]),
   'stalled disks on a majority': run(3, [
     50,

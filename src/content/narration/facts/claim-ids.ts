@@ -440,6 +440,7 @@ export type EventClaimId =
   | 'lostAtDownServer'
   | 'lostInCrash'
   | 'lostInTransit'
+  | 'messageAwaitsDelivery'
   | 'messageAwaitsResume'
   | 'messageWasDelayed'
   | 'messageWasDeliveredAtOnce'

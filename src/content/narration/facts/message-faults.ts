@@ -1,8 +1,10 @@
 import { unreachable } from '#core/base/assert.ts'
 import { isServer } from '#core/base/ids.ts'
+import { HOLD_DELAY } from '#core/simulation/cluster/message-progress.ts'
 import type { FactOfKind, MessageFact } from '#core/simulation/model/facts.ts'
 import { claim } from './claim.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
+import { STATE_MESSAGES } from './state-claims.ts'
 
 /** Formatters for what the network does to a message: loss, delay, duplication and early delivery. */
 export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
@@ -15,6 +17,7 @@ export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
     ),
   }),
   MessageDelayed: (fact) => {
+    if (fact.by === HOLD_DELAY) return describeHold(identifyMessage(fact))
     const values = { ...identifyMessage(fact), duration: fact.by }
     return {
       summary: [claim('messageWasDelayed', '{message} to {recipient} was delayed.', values)],
@@ -58,6 +61,15 @@ const identifyMessage = ({ from, to, message }: MessageFact) => ({
 export const nameLinkEnds = ({ from, to }: Pick<MessageFact, 'from' | 'to'>) => ({
   sender: from,
   recipient: to,
+})
+
+const describeHold = (values: ReturnType<typeof identifyMessage>): FactDescription => ({
+  summary: [claim('messageAwaitsDelivery', STATE_MESSAGES.messageIsHeld, values)],
+  statement: claim(
+    'messageAwaitsDelivery',
+    '<b>Held</b>: {message} to {recipient}, until delivered.',
+    values,
+  ),
 })
 
 function describeMessageLoss(fact: FactOfKind<'MessageLost'>): FactDescription {

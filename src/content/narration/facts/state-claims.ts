@@ -72,6 +72,8 @@ export const STATE_MESSAGES = {
   networkIsSlow: msg('The network’s latency is up to {delay}.'),
   networkReorders: msg('The network delays some messages, so others can overtake them.'),
   linksAreSlow: msg('The latency of {links} is up to {delay}.'),
+  messageIsHeld: msg('{message} to {recipient} is held until delivered.'),
+  messagesAreHeld: msg('{count} messages are held until delivered.'),
   linkStaysCut: msg('The link between {servers} is cut.'),
   disksAreSlow: msg('A disk write takes {delay}.'),
   diskIsSlow: msg('A disk write on {server} takes {delay}.'),

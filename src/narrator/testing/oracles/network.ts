@@ -67,6 +67,10 @@ export const NETWORK_ORACLES = {
     const flight = findTargetFlight(e, e.event.before)
     return e.act('Deliver') && flight && describeFlight(flight)
   },
+  messageAwaitsDelivery(e) {
+    const flight = findTargetFlight(e, e.now)
+    return flight?.arrivesAt === Infinity && describeFlight(flight)
+  },
   messageWasDelayed(e) {
     const [was, is] = [findTargetFlight(e, e.event.before), findTargetFlight(e, e.event.after)]
     return was && is && { ...describeFlight(was), duration: is.arrivesAt - was.arrivesAt }

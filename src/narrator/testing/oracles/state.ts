@@ -80,6 +80,11 @@ const TOLERATED_FAULT_ORACLES = {
     const slowLinks = run.listLinks(({ latencyMax }) => latencyMax >= Math.min(...latencies))
     return delay === Math.max(...latencies) && dequal(links, slowLinks)
   },
+  messageIsHeld: ({ message: named, recipient }, run) =>
+    listHeld(run).some(
+      ({ message: { kind, from, to } }) => to === recipient && dequal(named, { kind, from }),
+    ),
+  messagesAreHeld: ({ count }, run) => count > 1 && count <= listHeld(run).length,
   linkStaysCut: isCutBothWays,
   disksAreSlow: ({ delay }, { world }) => delay === world.settings.diskLatency,
   disksHaveStalled: ({ servers }, run) => each(servers, (id) => run.host(id).writing.stall !== null),
@@ -345,9 +350,13 @@ function isUnanswered(values: StatedValues, run: StateEvidence): boolean {
   return each(listOperations(values, run), ({ state }) => state !== 'answered')
 }
 
+const listHeld = ({ world }: StateEvidence) =>
+  world.network.inFlight.all().filter(({ arrivesAt }) => arrivesAt === Infinity)
+
 const isReplyInFlight = (values: StatedValues, run: StateEvidence): boolean =>
   [...run.world.network.inFlight.all()].some(
-    ({ message }) =>
+    ({ message, arrivesAt }) =>
+      arrivesAt < Infinity &&
       message.kind === 'ClientReply' &&
       message.to === values.client &&
       listOperations(values, run).some(({ serial }) => serial === message.serial),

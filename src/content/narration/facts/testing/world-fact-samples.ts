@@ -1,3 +1,4 @@
+import { HOLD_DELAY } from '#core/simulation/cluster/message-progress.ts'
 import type { FactSamples } from './fact-sample-types.ts'
 
 const threeVoters = { voters: [1, 2, 3], next: null } as const
@@ -29,7 +30,10 @@ export const WORLD_FACT_SAMPLES = {
   ],
   EditedTimerReset: [{ server: 2, leader: 1 }],
   MessageHeld: [message],
-  MessageDelayed: [{ ...message, by: 20_000 }],
+  MessageDelayed: [
+    { ...message, by: 20_000 },
+    { ...message, by: HOLD_DELAY },
+  ],
   MessageDuplicated: [
     { ...message, byHand: true },
     { ...message, byHand: false },
