@@ -151,7 +151,7 @@ for (const device of ['mouse', 'touch', 'pen'] as const)
     await press(page, 'Escape')
 
     await drag('Drop', await locate(page.locator('.ring-message').nth(2)), await locateServer(page, 5))
-    await drag('Hold for', await locateBetween(page, 1, 5), await locateServer(page, 1))
+    await drag('Delay by', await locateBetween(page, 1, 5), await locateServer(page, 1))
     await drag('Deliver to S2', await locateBetween(page, 1, 2), await locateServer(page, 2))
     await drag('Times out in 150 ms', ...(await planTurn(page, 4, 0.5)))
     await drag('Times out now', ...(await planTurn(page, 4, 0)))

@@ -23,6 +23,7 @@ import {
 } from '#app/testing/render-controls.tsx'
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { HOLD_DELAY } from '#core/simulation/cluster/message-progress.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -218,7 +219,7 @@ describe('the context menu', { tags: 'slow' }, () => {
     await pressMenuKey()
     expect([hasMenu(), isPlaying()]).toEqual([true, false])
     await choose('Hold')
-    expect(listInterventions(run)[1]).toMatchObject({ kind: 'Delay', by: millis(50), message: { to: 2 } })
+    expect(listInterventions(run)[1]).toMatchObject({ kind: 'Delay', by: HOLD_DELAY, message: { to: 2 } })
     expect(isPlaying()).toBe(true)
   })
 

@@ -10,13 +10,12 @@ interface Props {
 }
 
 /** Buttons that drop, hold, duplicate or deliver an in-flight message. */
-export function MessageActions({ message, isOffered = () => true }: Props) {
+export function MessageActions({ message, isOffered }: Props) {
   const run = useRun()
   const frame = useThrottledRunState((state) => state.frame)
   if (frame === null) return null
-  return listMessageActions(run, frame, message)
-    .filter(({ kind }) => isOffered(kind))
-    .map(({ kind, label, title, needsWideBar, disabledReason, onSelect }) => (
+  return listMessageActions(run, frame, message, isOffered).map(
+    ({ kind, label, title, needsWideBar, disabledReason, onSelect }) => (
       <Button
         key={label}
         variant="quiet"
@@ -29,5 +28,6 @@ export function MessageActions({ message, isOffered = () => true }: Props) {
       >
         {label}
       </Button>
-    ))
+    ),
+  )
 }

@@ -5,6 +5,7 @@ import { ALL_MOVES, type AllowedMoves } from '#analysis/goals/controls.ts'
 import { getSides, hasCut, listCutsBetween } from '#analysis/queries/partition.ts'
 import { formatNodeName, millis } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
+import { HOLD_DELAY, isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { Intervention, MessageId } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -20,7 +21,7 @@ import { findFlight } from '../../components/selectors/messages.ts'
 import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
 import { toMenuItems } from './server-menu.ts'
 
-/** How much later a message arrives each time the user presses Hold. */
+/** How much later a message arrives each time the user presses Delay. */
 const MESSAGE_DELAY = millis(50)
 
 /** Something that a button or a menu item does. */
@@ -65,11 +66,15 @@ interface MessageAction extends Action {
   readonly needsWideBar: boolean
 }
 
-/** Lists the actions that drop, hold, duplicate or deliver a message. */
+/**
+ * Lists the actions that drop, hold, duplicate or deliver a message, as far as they are offered. Without Deliver, a held
+ * message could never move on, so a short delay takes the place of the hold.
+ */
 export function listMessageActions(
   run: Run,
   frame: Frame,
   { from, to, n, copy }: MessageId,
+  isOffered = ALL_MOVES.hasKind,
 ): MessageAction[] {
   const message: MessageId = { from, to, n, copy }
   const createAction = (label: string, title: string, intervention: Intervention): MessageAction => ({
@@ -80,20 +85,30 @@ export function listMessageActions(
     disabledReason: whyCannotActOnMessage(frame, message),
     onSelect: () => addIntervention(run, intervention),
   })
+  const hold = createAction(t('Hold'), t('Hold the message until you deliver or drop it'), {
+    kind: 'Delay',
+    message,
+    by: HOLD_DELAY,
+  })
+  const delay = createAction(tInContext('message action', 'Delay'), t('Delay the message by another 50 ms'), {
+    kind: 'Delay',
+    message,
+    by: MESSAGE_DELAY,
+  })
+  const flight = findFlight(frame, message)
+  const holdOrDelay = isOffered('Deliver') ? hold : delay
   return [
     createAction(t('Drop'), t('Drop the message'), { kind: 'Drop', message }),
     createDropOthersAction(run, frame, message),
-    createAction(t('Hold'), t('Hold the message for another 50 ms'), {
-      kind: 'Delay',
-      message,
-      by: MESSAGE_DELAY,
-    }),
+    flight && isHeld(flight)
+      ? { ...holdOrDelay, disabledReason: t('The message is already held.') }
+      : holdOrDelay,
     createAction(tInContext('message action', 'Duplicate'), t('Send a second copy'), {
       kind: 'Duplicate',
       message,
     }),
     createAction(t('Deliver'), t('Deliver the message now'), { kind: 'Deliver', message }),
-  ]
+  ].filter(({ kind }) => isOffered(kind))
 }
 
 /** Returns the action that keeps a message and drops the rest of its broadcast, as one undoable edit. */

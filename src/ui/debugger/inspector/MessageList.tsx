@@ -2,6 +2,7 @@ import { memo } from 'react'
 import { describeMessageContents, formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { useRun, useThrottledRunState } from '../../components/hooks/run-context.ts'
@@ -55,9 +56,11 @@ const MessageRow = memo(function MessageRow({ flight }: { flight: InFlightMessag
           {formatMessageTitle(message.kind)} <small>{describeMessageContents(message)}</small>
         </span>
         <small>
-          {lossReason === null
-            ? tRich('in {duration}', { duration: <Countdown at={endsAt} /> })
-            : t('will be lost')}
+          {isHeld(flight)
+            ? t('held')
+            : lossReason === null
+              ? tRich('in {duration}', { duration: <Countdown at={endsAt} /> })
+              : t('will be lost')}
         </small>
       </button>
     </li>

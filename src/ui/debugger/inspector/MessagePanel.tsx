@@ -9,6 +9,7 @@ import { describeMessageContents, formatMessageTitle } from '#content/narration/
 import { formatSentenceParts } from '#content/narration/sentence.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
@@ -171,9 +172,11 @@ function NotInFlightDetails({ id, lastKnown }: { id: MessageId; lastKnown: InFli
   )
 }
 
-function describeDelivery({ sentAt, endsAt, lossReason, to }: MessageRecord, now: number): string {
+function describeDelivery(record: MessageRecord, now: number): string {
+  const { sentAt, endsAt, lossReason, to } = record
   const [sent, end] = [formatTime(sentAt), formatTime(endsAt)]
   if (now < sentAt) return t('It will be sent at {sent}.', { sent })
+  if (isHeld(record)) return t('Sent at {sent}; held until delivered', { sent })
   if (lossReason) return t('It was sent at {sent} and lost at {end}.', { sent, end })
   return t('It was sent at {sent} and reached {recipient} at {end}.', {
     sent,
@@ -199,9 +202,11 @@ function SeekButtons({ record }: { record: MessageRecord }) {
           {t('Go to the moment it was sent')}
         </Button>
       )}
-      <Button small onClick={seekToDelivery}>
-        {record.lossReason ? t('Go to the moment it was lost') : t('Go to the moment it arrived')}
-      </Button>
+      {!isHeld(record) && (
+        <Button small onClick={seekToDelivery}>
+          {record.lossReason ? t('Go to the moment it was lost') : t('Go to the moment it arrived')}
+        </Button>
+      )}
     </span>
   )
 }
@@ -214,6 +219,7 @@ function describeSchedule(flight: InFlightMessage): ReactNode {
   const { sentAt, endsAt, lossReason } = flight
   const willArrive = lossReason === null
   const mono = (content: ReactNode) => <span className="mono">{content}</span>
+  if (isHeld(flight)) return tRich('Sent at {sent}; held until delivered', { sent: mono(formatTime(sentAt)) })
   const times = {
     sent: mono(formatTime(sentAt)),
     end: mono(

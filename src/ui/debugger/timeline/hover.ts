@@ -3,6 +3,7 @@ import { clamp } from '#core/base/clamp.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import type { TimelineInterventionMark } from './canvas/draw-annotations.ts'
@@ -30,6 +31,7 @@ export function formatTimelineTooltip(
 function describeMessage(record: MessageRecord): string {
   const { from, to, lossReason, unseen } = record
   const heading = `${formatTitleWithOutcome(record)} ${formatNodeName(from)} → ${formatNodeName(to)}`
+  if (isHeld(record)) return joinPhrases(heading, t('held'))
   if (lossReason) return joinPhrases(heading, t('lost'))
   return joinPhrases(heading, unseen !== undefined && UNSEEN_NOTES[unseen])
 }

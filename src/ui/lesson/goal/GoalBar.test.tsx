@@ -7,6 +7,7 @@ import { BLANK_LESSON, BLANK_STEP } from '#content/lessons/lesson.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { HOLD_DELAY } from '#core/simulation/cluster/message-progress.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -341,6 +342,22 @@ test('giving up on an impossible goal leaves the attempt on screen', async () =>
   await perform(() => revealAnswerOrAdvance(run))
   expect(screen.getByText(TWO_LEADERS.reply)).toBeDefined()
   expect(run.state.getState().scenario.script.map(({ act }) => act)).toEqual([expireElectionTimer(1)])
+})
+
+test.for([
+  [['delay'], 'Delay', millis(50)],
+  [['delay', 'deliver'], 'Hold', HOLD_DELAY],
+] as const)('a goal that allows %s offers %s', async ([allow, label, by]) => {
+  const { perform, click, actOnServer } = await renderGoal({
+    ...TWO_LEADERS,
+    time: 'manual',
+    allow: ['time-out', ...allow],
+  })
+  await actOnServer(1)
+  const message = run.state.getState().frame?.inFlightMessages[0]?.id ?? expect.unreachable()
+  await perform(() => selectTarget(run, { kind: 'message', message }))
+  await click(label)
+  expect(run.state.getState().scenario.script.at(-1)?.act).toEqual({ kind: 'Delay', message, by })
 })
 
 const SERVER: PictureTarget = { kind: 'server', server: serverId(1) }

@@ -83,7 +83,7 @@ export const listGoalMenuItems: ListMenuItems = (run, frame, target) => {
 
 function listGoalActions(run: Run, question: GoalQuestion, frame: Frame, target: PictureTarget): Action[] {
   if (target.kind === 'message')
-    return listMessageActions(run, frame, target.message).filter(({ kind }) => allowsKind(question, kind))
+    return listMessageActions(run, frame, target.message, (kind) => allowsKind(question, kind))
   if (target.kind === 'link') return listGoalLinkActions(run, question, frame, target.link)
   const server = frame.servers[target.server - 1]
   return server === undefined ? [] : listGoalServerActions(run, question, frame, server)

@@ -5,6 +5,7 @@
 import { clamp } from '#core/base/clamp.ts'
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { serverLaneY, type TimelineLayout, type TimelineViewport, timeToViewportX } from './layout.ts'
 import type { MessageIntervalIndex } from './message-index.ts'
@@ -115,9 +116,9 @@ const CLIENT_STUB_PX = 10
 
 /** Returns a message's line from the sender's lane to the receiver's, or to the point where it was lost. */
 export function computeMessageLine(record: MessageRecord, layout: TimelineLayout): TimelineMessageLine {
-  const { from, to, sentAt, endsAt, place, unseen } = record
-  // A message without an end time is drawn at its send time.
-  const t2 = Number.isFinite(endsAt) ? endsAt : sentAt
+  const { from, to, sentAt, endsAt, unseen } = record
+  // A held message has no end time, so it is drawn at its send time, and ends halfway.
+  const [t2, place] = isHeld(record) ? [sentAt, PARTS_PER_MILLION / 2] : [endsAt, record.place]
   if (!isServer(from)) {
     // From a client: only the end of the line, which comes down to the server's lane.
     const y2 = serverLaneY(layout, to)

@@ -5,6 +5,7 @@
 import { sum } from 'd3-array'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { isRepairStage } from '#core/scenario/stages.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
@@ -224,7 +225,7 @@ export class SceneTiming {
   findReplyTime({ event, at }: EventTime, server: number): EventTime {
     const reply = findFirstMessageSince(this.moment, event)
     const isReply = reply?.event === event && reply.from === server
-    const arrives = isReply && !reply.lossReason && reply.unseen === undefined
+    const arrives = isReply && !reply.lossReason && !isHeld(reply) && reply.unseen === undefined
     return { event, at: arrives ? reply.endsAt : at }
   }
 

@@ -3,6 +3,7 @@ import { includesMove } from '#analysis/goals/controls.ts'
 import { hasCut } from '#analysis/queries/partition.ts'
 import { formatNodeName, isServer, micros, type NodeId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import { scheduleMessageArrivalOrLoss } from '#core/simulation/cluster/network.ts'
 import { isClientLinkCut } from '#core/simulation/model/topology.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -79,12 +80,14 @@ const countPathCrossings = (path: DragPath, a: Point, b: Point): number =>
 /**
  * In a script, a cut stops only the messages that are not yet halfway, wherever it was drawn. So this drops the others
  * that are short of the stroke. If a goal does not allow that, the outcome says that they get through.
+ * A held message stays held.
  */
 function stopMessages(context: GestureContext, path: DragPath, outcome: NetworkOutcome) {
   const { scene, frame, now, allowed } = context
   const isCut = (from: NodeId, to: NodeId) => isServer(from) && isServer(to) && hasCut(outcome.cuts, from, to)
-  const onCutLinks = scene.messages.filter(({ flight: { id, message, lossReason } }) => {
-    if (lossReason === 'Cut' || findFlight(frame, id) === undefined) return false
+  const onCutLinks = scene.messages.filter(({ flight }) => {
+    const { id, message, lossReason } = flight
+    if (lossReason === 'Cut' || isHeld(flight) || findFlight(frame, id) === undefined) return false
     const { from, to } = message
     return isServer(from) && isServer(to) ? isCut(from, to) : isClientLinkCut(frame.topology, from, to, isCut)
   })

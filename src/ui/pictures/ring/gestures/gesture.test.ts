@@ -12,6 +12,7 @@ import {
   cut,
   ELECT_S1,
   heartbeat,
+  hold,
   pause,
   put,
   shortRun,
@@ -199,6 +200,14 @@ describe('a stroke', () => {
     expect(scene.losses.map((loss) => getSide(loss.at))).toEqual([at(1), at(1)].map(getSide))
   })
 
+  test('leaves a held message alone', () => {
+    const drawn = cutEntries(0.75, { edits: [hold(1, 3, 3)] })
+    expect(drawn.marked).toEqual([4])
+    expect(drawn.after().scene.messages.filter(({ isHeld }) => isHeld)).toMatchObject([
+      { flight: { id: { to: 3 } } },
+    ])
+  })
+
   test('spares the messages that have passed it', () => {
     expect(cutEntries(0.44)).toMatchObject({
       text: 'Cut off S3 and S4',
@@ -314,7 +323,7 @@ describe('a message', () => {
     return { ...cluster, flight, pull, start: centerOf(box) }
   }
 
-  test('is delivered at its recipient, held at its sender, and dropped off its link', () => {
+  test('is delivered at its recipient, delayed at its sender, and dropped off its link', () => {
     const { pull, at, flight } = grabEntry()
     const results = [3, 1, 5].map((id) => {
       const { text, after } = pull(at(id))
@@ -327,7 +336,7 @@ describe('a message', () => {
     })
     expect(results).toEqual([
       ['Deliver to S3 now', 1, undefined],
-      ['Hold for 150 ms', 0, flight.arrivesAt + millis(150)],
+      ['Delay by 150 ms', 0, flight.arrivesAt + millis(150)],
       ['Drop the message', 0, undefined],
     ])
   })
@@ -375,6 +384,22 @@ describe('a message', () => {
   test('warns that its recipient is down', () => {
     const { pull, at } = grabEntry({ edits: [crash(3)] })
     expect(pull(at(3)).detail).toBe('S3 is down.')
+  })
+
+  test('that is held just as it is due waits short of its recipient', () => {
+    const setup = shortRun({ servers: 5 }, ELECT_S1, [50, put()], [70, hold(1, 3, 3)])
+    const [early, late] = [200, 900].map((ms) => {
+      const { messages, layout } = buildRingScene(playTo(ms, setup), { width: 700, height: 500 })
+      const { box } = messages.find(({ isHeld }) => isHeld) ?? expect.unreachable()
+      return { box, gap: distanceToBox(getNodePosition(layout, 3), box) / layout.radius }
+    })
+    expect(late).toEqual(early)
+    expect(early?.gap).toBeGreaterThan(1.5)
+  })
+
+  test('that is held can be delivered or dropped, but not delayed', () => {
+    const { pull, at } = grabEntry({ edits: [hold(1, 3, 3)] })
+    expect([3, 1, 5].map((id) => pull(at(id)).interventions[0]?.kind)).toEqual(['Deliver', undefined, 'Drop'])
   })
 
   test('is not dropped in a goal that only allows delivering', () => {

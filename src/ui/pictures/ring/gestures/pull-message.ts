@@ -1,6 +1,7 @@
 import { least, tickStep, ticks } from 'd3-array'
 import { formatNodeName, micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -53,6 +54,7 @@ export function pullMessage(context: GestureContext, id: MessageId, drag: DragPa
   const [start, fraction] = [project(grabbedAt), project(center)]
   const width = Math.max(LANE_WIDTH.minPx, LANE_WIDTH.em * layout.fontSize)
   const isOn = (node: number) => distanceToNode(layout, node, boxAround(center, NO_SIZE)) <= 0
+  const isAlreadyHeld = isHeld(message.flight)
 
   function decide(): Outcome {
     if (drag.length === 1)
@@ -67,13 +69,14 @@ export function pullMessage(context: GestureContext, id: MessageId, drag: DragPa
     if (!isOn(from) && distanceBetween(center, pointOnPath(path, fraction)) > width / 2)
       return propose(context, { kind: 'Drop', message: id }, t('Drop the message'))
     if ((start - fraction) * distanceBetween(path.start, path.end) < DRAG_THRESHOLD_PX) return NO_OUTCOME
+    if (isAlreadyHeld) return { interventions: [], text: t('The message is already held.') }
     const longest = frame.settings.electionTimeoutMin
     const step = tickStep(0, longest, DELAY_STEPS)
     const by = micros(step * Math.ceil(((1 - fraction / start) * longest) / step))
     return propose(
       context,
       { kind: 'Delay', message: id, by },
-      t('Hold for {time}', { time: formatDurationMs(by) }),
+      t('Delay by {time}', { time: formatDurationMs(by) }),
     )
   }
   const outcome = decide()
@@ -87,7 +90,7 @@ export function pullMessage(context: GestureContext, id: MessageId, drag: DragPa
   }
 }
 
-/** Says why a message that is delivered or held will not be handled. */
+/** Says why a message that is delivered or delayed will not be handled. */
 function describeObstacle(
   { servers }: Frame,
   { message: { to }, lossReason }: InFlightMessage,

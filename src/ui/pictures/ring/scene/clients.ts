@@ -8,6 +8,7 @@ import { type ClientId, formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { ClientPlace } from '#core/simulation/model/topology.ts'
@@ -183,7 +184,7 @@ function describeActivity(activity: ClientActivity, frame: Frame): ClientLabels 
   // While the client has messages in flight, it gets no status beside its box. That status would block the
   // messages' path, and they say the same thing.
   const hasMessagesInFlight = frame.inFlightMessages.some(
-    ({ message }) => message.from === id || message.to === id,
+    (flight) => (flight.id.from === id || flight.id.to === id) && !isHeld(flight),
   )
   return {
     name,

@@ -9,6 +9,7 @@ import { least } from 'd3-array'
 import { clamp } from '#core/base/clamp.ts'
 import { isServer } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
@@ -58,7 +59,7 @@ export interface SceneMessage {
   readonly label: Label | null
   /** True if no space was reserved for it, so that it may pass under other things. */
   readonly mayBeCovered: boolean
-  /** Whether it is the plain shape of an answer to a vote request, which is drawn over other messages' words. */
+  /** Whether it is the plain shape of a held message or of an answer to a vote request. It is drawn over others' words. */
   readonly isRaised: boolean
   /** Whether it is a ballot that the caption names. It then fades under nothing. */
   readonly isNamed: boolean
@@ -98,6 +99,8 @@ const STILL_PROGRESS = 0.35
  * fanned out enough for their labels. See `addHeadStart`.
  */
 const HEAD_START = 0.22
+/** A held message waits within these fractions of its path, because nearer to either end, a status could hide it. */
+const HELD_PROGRESS = [0.3, 0.7] as const
 const BROADCAST_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVote', 'PreVote', 'AppendEntries'])
 const VOTE_KINDS: ReadonlySet<MessageKind> = new Set(['RequestVoteReply', 'PreVoteReply'])
 /** The trail ahead of a message ends this fraction of the link before the wall or bar of a cut. */
@@ -225,7 +228,7 @@ function placeInOrder(
       options.isAtRest || moment.request !== null
         ? placer.addAtRest(flight, labels, rank)
         : placer.add(flight, labels)
-    const isRaised = mayBeCovered && label !== null && VOTE_KINDS.has(flight.message.kind)
+    const isRaised = mayBeCovered && label !== null && (VOTE_KINDS.has(flight.message.kind) || isHeld(flight))
     const opacity = wasJustSent(flight, moment.frame) ? newOpacity : 1
     return {
       flight,
@@ -246,7 +249,8 @@ function placeInOrder(
 /** Fades each plain shape that lies under another message, or under a box taken in `space`, such as a status. */
 function fadeCoveredShapes(messages: readonly SceneMessage[], space: LabelSpace): SceneMessage[] {
   return messages.map((message, index) => {
-    if (!message.mayBeCovered || message.label === null || message.isNamed) return message
+    if (!message.mayBeCovered || message.label === null || message.isNamed || isHeld(message.flight))
+      return message
     const covering = messages
       .filter((other, otherIndex) => {
         if (other.label === null) return false
@@ -316,7 +320,7 @@ class MessagePlacer {
     const labelsWithWords = this.isFull() ? [] : labels.slice(0, -1)
     for (const label of labelsWithWords) {
       const sprite = this.createSprite(flight, label)
-      const times = [now, ...listStretchTimes(flight, now)]
+      const times = isHeld(flight) ? [now] : [now, ...listStretchTimes(flight, now)]
       if (times.every((time) => this.fits(sprite, time))) return this.placeLabel(sprite)
     }
     const plainShape = labels.at(-1) ?? null
@@ -406,11 +410,12 @@ class MessagePlacer {
     const isQueued = this.moment.frame.servers[flight.id.to - 1]?.waiting.includes(flight) === true
     if (isQueued) return fractionOnTrack(track, 1)
     const trueProgress = messageProgressFraction(flight, time)
+    const progress = isHeld(flight) ? clamp(trueProgress, ...HELD_PROGRESS) : trueProgress
     const headStart = label !== null && BROADCAST_KINDS.has(flight.message.kind) ? HEAD_START : 0
     const drawnProgress =
       this.options.reducedMotion && this.moment.request === null
         ? STILL_PROGRESS
-        : addHeadStart(clamp(trueProgress + shift, 0, 1), headStart)
+        : addHeadStart(clamp(progress + shift, 0, 1), headStart)
     if (!this.isOnCutLink(flight)) return fractionOnTrack(track, drawnProgress)
     // A cut stops a message halfway through its flight. One that was past halfway when its link was cut still
     // arrives, so it is drawn beyond the cut.
@@ -497,14 +502,18 @@ export const listFrontMessages = (messages: readonly SceneMessage[]): SceneMessa
   ...messages.filter(({ mayBeCovered }) => !mayBeCovered),
 ]
 
-/** Returns the message drawn at a point, or else the nearest one whose center is within `hitRadius` CSS pixels. */
+/** Returns the message drawn at a point, or else the nearest whose center or pause sign is within `hitRadius` CSS px. */
 export function findMessageAtPoint(
   messages: readonly SceneMessage[],
   point: Point,
   hitRadius: number,
 ): InFlightMessage | null {
   const covering = listFrontMessages(messages).find(({ box }) => distanceToBox(point, box) === 0)
-  const distanceOf = ({ box }: SceneMessage) => distanceBetween(point, centerOf(box))
+  const distanceOf = ({ box, isHeld }: SceneMessage) =>
+    Math.min(
+      distanceBetween(point, centerOf(box)),
+      isHeld ? distanceBetween(point, { x: box.x + box.width, y: box.y }) : Infinity,
+    )
   const near = messages.filter((message) => distanceOf(message) < hitRadius)
   return (covering ?? least(near, distanceOf))?.flight ?? null
 }

@@ -3,6 +3,7 @@
 // the same picture.
 
 import { countLeadingMatches } from '#core/base/count-while.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -111,11 +112,10 @@ export function findVoteRefusal(
   return null
 }
 
-/** Whether an intervention has delayed a message that is still on its way. */
-export function isMessageHeld(
-  { id, message, legStartsAt, arrivesAt }: InFlightMessage,
-  { facts, now }: PlaybackMoment,
-): boolean {
+/** Whether a message is held, or is still on its way after an intervention has delayed it. */
+export function isMessageHeld(flight: InFlightMessage, { facts, now }: PlaybackMoment): boolean {
+  if (isHeld(flight)) return true
+  const { id, message, legStartsAt, arrivesAt } = flight
   // A delay starts a new leg of the trip.
   const first = countLeadingMatches(facts, ({ at }) => at < legStartsAt)
   for (let i = first; facts[i]?.at === legStartsAt; i++) {
