@@ -180,6 +180,13 @@ test.for(['delete', 'any/timeOut', 'from-a-later-version'])(
   },
 )
 
+test('a stage that Auto speed told in version 1.6, and that only stepping tells now, keeps its caption', async () => {
+  const { scenario } = SCENARIO_LIBRARY.find(({ id }) => id === 'long-absent') ?? expect.unreachable()
+  const view = decodeBookmark({ ...scenario.view, at: millis(152.685), skip: 1, stage: 'main/append' })
+  const { claims, moment } = await (await open({ ...scenario, view: view as Scenario['view'] })).look()
+  expect([moment.now, claims[0]?.id]).toEqual([152_685, 'appendedCommand'])
+})
+
 test.for(SCENARIO_LIBRARY)(
   'every rest of $id opens as it was shared',
   { tags: 'slow' },

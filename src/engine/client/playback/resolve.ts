@@ -56,9 +56,12 @@ export function resolveStage(bookmark: Bookmark, frame: Frame, context: Playback
 
 const toRestKind = (stage: Stage) => (stage === 'stuck' || stage === 'heartbeats' ? stage : 'beat')
 
-/** Lists the tellings to look for a stage in. Stepping tells some stages only of the server that it follows. */
+/**
+ * Lists the tellings to look for a stage in. Stepping tells some stages only of the server that it follows, and it still has
+ * those that Auto speed told in earlier versions.
+ */
 function listTellings({ telling }: Bookmark, { servers }: Frame, context: PlaybackContext): Telling[] {
-  if (telling?.level === 'main') return [AUTO_TELLING]
+  if (telling?.level === 'main') return [AUTO_TELLING, getSteppingTelling(null)]
   const preferred = telling === undefined ? context.selectedServer : telling.selected
   return [...new Set([preferred, null, ...servers.map(({ id }) => id)])].map(getSteppingTelling)
 }
