@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
+import { REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
 import { lerpPoint, type Point } from '#ui/pictures/shared/geometry.ts'
 import {
   actionBar,
@@ -179,6 +180,26 @@ for (const device of ['mouse', 'touch', 'pen'] as const)
     await press(page, ...edits.slice(2).map(() => 'Control+z'))
     expect(await readEdits(await readShareLink(page))).toEqual(['Drop'])
   })
+
+test('a request that is drawn at its receiver can be selected, has a menu, and can be pulled away', async ({
+  page,
+}) => {
+  await openApp(page, REPORTED_LINKS['entries-arriving'])
+  const request = await locate(page.locator('.ring-message', { hasText: 'term 1' }))
+  await page.mouse.click(request.x, request.y, { button: 'right' })
+  await expect(page.getByRole('menuitem', { name: 'Hold' })).toBeEnabled()
+  await press(page, 'Escape', 'Escape')
+  await page.mouse.click(request.x, request.y)
+  await expect(page.locator('.message-selected')).toBeVisible()
+
+  const hand = await createHand(page, 'mouse')
+  await hand.hold(request, await locateServer(page, 5))
+  await expect(outcome(page)).toContainText('Drop the message')
+  await hand.release()
+  await settled(page)
+  await expect(ringPane(page).locator('.ring-message', { hasText: 'term 1' })).toHaveCount(0)
+  await expect(page.getByText('to S1 was dropped').first()).toBeVisible()
+})
 
 test('time stands still during a drag and then goes on, and the link replays the run', async ({
   page,

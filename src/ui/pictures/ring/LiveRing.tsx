@@ -34,7 +34,7 @@ import { RingDrawing, type RingInteraction } from './drawing/RingDrawing.tsx'
 import type { RingPreview, RingPreviewStore } from './drawing/ring-preview.ts'
 import { RetryButton } from './RetryButton.tsx'
 import { buildRingScene, type RingOptions } from './scene/ring-scene.ts'
-import { areServersMoving, type RingScene } from './scene/shapes.ts'
+import { areServersMoving, listDrawnMessages, type RingScene } from './scene/shapes.ts'
 import { useGlidingSides } from './use-gliding-sides.ts'
 import './drawing/highlights.css'
 
@@ -123,7 +123,11 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef,
       <>
         <RingDrawing scene={scene} interaction={interaction} underlay={underlay}>
           <MessageOutlines messages={scene.messages} names={subject.messages} className="message-highlight" />
-          <MessageOutlines messages={scene.messages} names={selectedMessages} className="message-selected" />
+          <MessageOutlines
+            messages={listDrawnMessages(scene)}
+            names={selectedMessages}
+            className="message-selected"
+          />
           {(question?.kind === 'decide' || question?.kind === 'majorities') && <StepMarks layout={layout} />}
           {sideBySide?.marks(scene)}
           <g pointerEvents="none" fontSize={layout.fontSize}>

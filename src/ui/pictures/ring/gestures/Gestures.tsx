@@ -47,7 +47,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
   const draft = toPartitionGroups(useRunState((state) => state.draftPartition))
 
   const getContext = (scene = sceneRef.current): GestureContext | null => {
-    const { frame } = run.state.getState()
+    const frame = run.player.getMoment()?.frame ?? null
     const omitsTimers = pane.current?.closest('[data-omits~=timers]') != null
     return scene && frame && { scene, frame, now: Math.floor(run.player.now), allowed, omitsTimers }
   }

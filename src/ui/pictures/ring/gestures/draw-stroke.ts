@@ -14,6 +14,7 @@ import { memoizeByObject } from '../../shared/memoize.ts'
 import { findCrossing } from '../layout/polygon.ts'
 import { areSeparated, getNodePosition } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
+import { listDrawnMessages } from '../scene/shapes.ts'
 import { countTurns, type DragPath, type GestureContext, NO_OUTCOME } from './drag.ts'
 import { describeSplit, listSplitOffSides, type NetworkOutcome, proposeCuts } from './network-gestures.ts'
 
@@ -85,7 +86,7 @@ const countPathCrossings = (path: DragPath, a: Point, b: Point): number =>
 function stopMessages(context: GestureContext, path: DragPath, outcome: NetworkOutcome) {
   const { scene, frame, now, allowed } = context
   const isCut = (from: NodeId, to: NodeId) => isServer(from) && isServer(to) && hasCut(outcome.cuts, from, to)
-  const onCutLinks = scene.messages.filter(({ flight }) => {
+  const onCutLinks = listDrawnMessages(scene).filter(({ flight }) => {
     const { id, message, lossReason } = flight
     if (lossReason === 'Cut' || isHeld(flight) || findFlight(frame, id) === undefined) return false
     const { from, to } = message

@@ -10,6 +10,7 @@ import { findFlight } from '../../../components/selectors/messages.ts'
 import { centerOf, distanceBetween, distanceToBox, type Point } from '../../shared/geometry.ts'
 import { getOuterRadius } from '../layout/glyph-metrics.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
+import { listDrawnMessages } from '../scene/shapes.ts'
 import type { GestureContext } from './drag.ts'
 import { findTimerHandle } from './turn-timer.ts'
 
@@ -74,26 +75,27 @@ const DIRECT_HIT_EM = 0.6
 
 /** Whether a press is on a shape itself. A circle or an underline starts just beside what it points at. */
 function isDirectHit(context: GestureContext, server: ServerId, { at }: Press): boolean {
-  const { layout, messages } = context.scene
+  const { layout } = context.scene
   const isNear = (point: Point | null) =>
     point !== null && distanceBetween(at, point) <= DIRECT_HIT_EM * layout.fontSize
   return (
     distanceBetween(at, getNodePosition(layout, server)) <= layout.radius ||
     isNear(findTimerHandle(context, server)) ||
-    messages.some(({ box }) => distanceToBox(at, box) === 0 || isNear(centerOf(box)))
+    listDrawnMessages(context.scene).some(({ box }) => distanceToBox(at, box) === 0 || isNear(centerOf(box)))
   )
 }
 
 const ROUTINE_REACH_PX = 12
 
 function findPressedMessage(
-  { scene: { layout, messages }, frame, omitsTimers }: GestureContext,
+  { scene, frame, omitsTimers }: GestureContext,
   { at, target }: Press,
 ): Extract<Grip, { kind: 'message' }> | null {
+  const { layout } = scene
   // A server's click area is wider than its disc, and covers the messages that are about to arrive.
   const isBesideServer =
     target?.kind === 'server' && distanceBetween(at, getNodePosition(layout, target.server)) > layout.radius
-  const id = messages.find(({ flight, isRoutine, box }) => {
+  const id = listDrawnMessages(scene).find(({ flight, isRoutine, box }) => {
     if (isBesideServer) return !isRoutine && distanceToBox(at, box) === 0
     if (target?.kind !== 'message' || !isSameMessageId(flight.id, target.message)) return false
     // Heartbeats are everywhere, so only a direct hit takes one. A near miss is more likely the start of a stroke.

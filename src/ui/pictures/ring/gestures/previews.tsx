@@ -22,6 +22,7 @@ import { formatPath } from '../layout/message-paths.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
 import { pill } from '../scene/label.ts'
 import { LabelSpace } from '../scene/label-space.ts'
+import type { SceneMessage } from '../scene/messages.ts'
 import type { RingScene } from '../scene/shapes.ts'
 import { endOf, type GestureContext } from './drag.ts'
 import type { StrokeGesture } from './draw-stroke.ts'
@@ -83,9 +84,8 @@ function previewStroke({ scene, frame }: GestureContext, gesture: StrokeGesture)
   const arm = LOSS_ARM_EM * layout.fontSize
   // The words keep well clear of the crosses, which matter more here than a server's disc.
   const crosses = lost.map(({ box }) => boxAround(centerOf(box), FINGERTIP))
-  const messages = scene.messages.filter((message) => !lost.includes(message))
   return {
-    scene: { ...shrinkMessages({ ...scene, messages }), pendingCuts: cuts },
+    scene: { ...shrinkMessages(omitMessages(scene, lost)), pendingCuts: cuts },
     underlay: <SplitOffSides layout={layout} sides={listSplitOffSides(frame, cuts)} />,
     overlay: (
       <>
@@ -184,7 +184,7 @@ function previewMessage({ scene }: GestureContext, gesture: MessageGesture): Rin
     { ...message, box, isRoutine: false, prominence: 1, opacity: isDropped ? DROPPED_OPACITY : 1 },
   ]
   return {
-    scene: { ...scene, messages: scene.messages.filter((other) => other !== message) },
+    scene: omitMessages(scene, [message]),
     underlay: (
       <>
         <path className="gesture-lane" d={formatPath(lane.path)} strokeWidth={lane.width} />
@@ -289,3 +289,9 @@ function clearBox(scene: RingScene, cleared: Box | null): RingScene {
 /** Returns the square around a server that also holds a crown or a timer's handle. */
 const getServerBox = ({ layout }: RingScene, id: ServerId): Box =>
   inflate({ ...getNodePosition(layout, id), width: 0, height: 0 }, CROWN_RADII.top * layout.radius)
+
+const omitMessages = (scene: RingScene, omitted: readonly SceneMessage[]): RingScene => ({
+  ...scene,
+  messages: scene.messages.filter((message) => !omitted.includes(message)),
+  request: omitted.some((message) => message === scene.request) ? null : scene.request,
+})

@@ -12,6 +12,7 @@ import { boxAround, centerOf, distanceBetween, distanceToBox, type Point } from 
 import { getTrack, type MessagePath, pointOnPath, slicePath } from '../layout/message-paths.ts'
 import { distanceToNode } from '../layout/spots.ts'
 import type { SceneMessage } from '../scene/messages.ts'
+import { listDrawnMessages } from '../scene/shapes.ts'
 import {
   carry,
   DRAG_THRESHOLD_PX,
@@ -41,7 +42,7 @@ const DELAY_STEPS = 15
 export function pullMessage(context: GestureContext, id: MessageId, drag: DragPath): MessageGesture | null {
   const { scene, frame } = context
   const { layout } = scene
-  const message = scene.messages.find(({ flight }) => isSameMessageId(flight.id, id))
+  const message = listDrawnMessages(scene).find(({ flight }) => isSameMessageId(flight.id, id))
   if (message === undefined || findFlight(frame, id) === undefined) return null
   const { from, to } = message.flight.message
   const { path, startFraction, endFraction } = getTrack(layout, { from, to, crowned: [] }, NO_SIZE)

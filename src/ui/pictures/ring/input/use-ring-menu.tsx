@@ -47,7 +47,7 @@ export function useRingMenu(
   // Opens the menu for a right click or a long press, or for the keyboard's menu key if `press` is `null`. Returns
   // whether a menu opened. If none did, the browser shows its own.
   const tryOpenMenu = (press: Press<PictureTarget> | null): boolean => {
-    const { frame } = run.state.getState()
+    const frame = run.player.getMoment()?.frame ?? null
     const menu =
       press === null
         ? placeMenuOnTarget(findKeyboardTarget(), pane.current, scene.current)

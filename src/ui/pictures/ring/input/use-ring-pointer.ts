@@ -36,7 +36,7 @@ import type { Point } from '../../shared/geometry.ts'
 import { isInsidePolygon } from '../layout/polygon.ts'
 import { findLinkAtPoint, isOnWall } from '../layout/ring-layout.ts'
 import { findMessageAtPoint } from '../scene/messages.ts'
-import type { RingScene } from '../scene/shapes.ts'
+import { listDrawnMessages, type RingScene } from '../scene/shapes.ts'
 import { findServerTarget } from './use-menu-key-target.ts'
 
 /** How close to a message or a link the pointer must be, in CSS pixels. */
@@ -184,7 +184,7 @@ function useMessageCatcher(scene: RefObject<RingScene | null>): (at: Pointer) =>
     [run, scene],
   )
   const isInFlight = ({ serial }: InFlightMessage) =>
-    scene.current?.messages.some(({ flight }) => flight.serial === serial)
+    scene.current && listDrawnMessages(scene.current).some(({ flight }) => flight.serial === serial)
   return (at) => {
     const newestFirst = [scene.current, ...history.current.filter(isRecent).map((past) => past.scene)]
     return newestFirst.flatMap((candidate) => findMessageUnder(candidate, at) ?? []).find(isInFlight) ?? null
@@ -247,7 +247,7 @@ function locatePointer(event: RingPointerEvent): Pointer | null {
 const findMessageUnder = (scene: RingScene | null, at: Pointer): InFlightMessage | null =>
   scene &&
   findMessageAtPoint(
-    scene.messages,
+    listDrawnMessages(scene),
     at,
     HIT_RADIUS_PX[at.device].message * Math.max(MIN_HIT_SCALE, scene.layout.scale),
   )

@@ -50,7 +50,7 @@ export interface RingScene {
   readonly decisions: readonly SceneDecision[]
   /** The most important first. */
   readonly messages: readonly SceneMessage[]
-  /** A repair's request, at its recipient. It has left the network, so it cannot be selected. */
+  /** A repair's request, at its recipient. It is in flight until the recipient is seen to answer it. */
   readonly request: SceneMessage | null
   /** The crosses where messages were lost. */
   readonly losses: readonly SceneLoss[]
@@ -60,3 +60,7 @@ export interface RingScene {
 
 /** Whether the servers are on their way to new places, because the network has split or healed. */
 export const areServersMoving = ({ regionOpacity }: RingScene): boolean => regionOpacity < 1
+
+/** Lists every message that the user can aim at. */
+export const listDrawnMessages = ({ messages, request }: RingScene): readonly SceneMessage[] =>
+  request === null ? messages : [...messages, request]
