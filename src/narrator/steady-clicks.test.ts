@@ -76,6 +76,12 @@ test.for(SEND_CASES)(
   },
 )
 
+test('no caption says of a burst’s first command that it cannot be applied, once the leader has applied it', async () => {
+  const seen = await clickSteadily({ habit: 'send', gapMs: 100, count: 8 }, 20_000)
+  const saying = seen.filter(({ claims }) => claims.some(({ id }) => id === 'cannotApplyYet'))
+  expect(new Set(saying.map(({ frame }) => currentLeader(frame.servers)?.lastApplied))).toEqual(new Set([0]))
+})
+
 const HABIT_CASES = (Object.keys(HABITS) as Clicking['habit'][]).flatMap((habit) =>
   RHYTHMS_MS.map((gapMs) => ({
     habit,

@@ -176,7 +176,8 @@ function describeStoring(
   const isWriting = followers.some(({ writing }) => writing !== null && writing.durableIndex < fact.last)
   // A late request may already say that its entries are committed. One event then has two stages: the follower
   // stores the entries, and then learns of the commit. Between the two, do not say that it cannot apply them.
-  const isUnapplied = servers.every(
+  // Nor once the leader has applied them, which happens under this caption if its commits are summed up later.
+  const isUnapplied = [...servers, fact.leader].every(
     (id) => (moment.wholeFrame.servers[id - 1]?.lastApplied ?? 0) < fact.first,
   )
   const headline = say(isWriting ? 'writeBeforeReplying' : 'storeAndReply', values)
