@@ -38,6 +38,7 @@ import {
   getWaitingActionsStore,
   type QuickAction,
   requestQuickAction,
+  undoLastClick,
 } from './quick-actions.ts'
 import { findRepairToReplay } from './replay.ts'
 import { sendCommand } from './send-command.ts'
@@ -545,6 +546,15 @@ describe('without a leader', () => {
     expect(waiting()).toEqual(['split'])
     await act(() => leave(run))
     expect(waiting()).toEqual([])
+  })
+
+  test('Undo takes back the newest click that waits, and leaves the edit before it', async () => {
+    const { run, act, click, wait, waiting, script } = await open()
+    await act(() => sendCommand(run, null))
+    await wait(30)
+    for (const action of ['send', 'split'] as const) await click(action)
+    await act(() => undoLastClick(run))
+    expect([waiting(), script().length]).toEqual([['send'], 1])
   })
 })
 

@@ -21,7 +21,7 @@ import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 import { crashServers } from './cluster.ts'
-import { addIntervention } from './edit.ts'
+import { addIntervention, undoEdit } from './edit.ts'
 import { getPlaybackStatus, resumePlayback } from './playback.ts'
 import { sendCommand } from './send-command.ts'
 import { chooseMinority, findWorkingLeader } from './suggestions.ts'
@@ -131,6 +131,14 @@ export function cancelWaitingActions(run: Run): boolean {
   const wasWaiting = store.getState().actions.length > 0
   if (wasWaiting) store.setState({ actions: [] })
   return wasWaiting
+}
+
+/** Takes back the user's last click. That is the newest waiting action, or else the last edit. */
+export function undoLastClick(run: Run): void {
+  const store = getWaitingActionsStore(run)
+  const { actions } = store.getState()
+  if (actions.length > 0) store.setState({ actions: actions.slice(0, -1) })
+  else undoEdit(run)
 }
 
 /** Drops one waiting action. The others stay in the queue. */

@@ -11,7 +11,7 @@ import {
   restartAllServers,
   toggleServerIsolation,
 } from '../actions/cluster.ts'
-import { canEditRun, redoEdit, undoEdit } from '../actions/edit.ts'
+import { canEditRun, redoEdit } from '../actions/edit.ts'
 import {
   changePlaybackSpeed,
   clearBreakpoints,
@@ -25,7 +25,12 @@ import {
   stepPlaybackByEvent,
   togglePlayback,
 } from '../actions/playback.ts'
-import { cancelWaitingActions, findOfferedRetry, requestQuickAction } from '../actions/quick-actions.ts'
+import {
+  cancelWaitingActions,
+  findOfferedRetry,
+  requestQuickAction,
+  undoLastClick,
+} from '../actions/quick-actions.ts'
 import { findRepairToReplay, replayEpisode } from '../actions/replay.ts'
 import { closeWhy, isWhyOpen, toggleWhy } from '../actions/why.ts'
 import { goToAdjacentStep } from '../lesson-player/lesson-state.ts'
@@ -231,7 +236,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       label: t('Undo'),
       keys: ['Control+z'],
       enabled: (run) => run.state.getState().undoable.length > 0,
-      run: undoEdit,
+      run: undoLastClick,
     },
     {
       id: 'page.redo',
