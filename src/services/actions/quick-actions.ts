@@ -73,11 +73,13 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
       if (others.length > 0) addIntervention(run, { kind: 'Partition', groups: [minority, others] })
     },
   },
-  // Waits for the user's writes to finish, because healing sooner would keep the logs of the two sides from
+  // Waits for the user's earlier writes to finish, because healing sooner would keep the logs of the two sides from
   // diverging. In a paused run, the user has chosen the exact position, so it waits only for queued commands.
   heal: {
-    mustWait: (frame, earlier, isRequestedWhilePaused) =>
-      earlier.some(sendsNewCommand) || (!isRequestedWhilePaused && isWriteUnderWay(frame)),
+    mustWait: (frame, earlier, isRequestedWhilePaused, run) =>
+      earlier.some(sendsNewCommand) ||
+      (!isRequestedWhilePaused &&
+        isWriteUnderWay(frame, getWaitingActionsStore(run).getState().lastSerialBeforeHeal)),
     perform(run, { cuts }) {
       if (cuts.length > 0) addIntervention(run, { kind: 'Heal' })
     },
@@ -97,6 +99,10 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
     const { actions } = store.getState()
     if (frame.end !== null || (actions.includes(action) && !sendsNewCommand(action))) return
     if (action === 'retry') store.setState({ commandToRetry: findCommandToRetry(frame) })
+    if (action === 'heal') {
+      const lastSerial = listUserOperations(frame.clients).at(-1)?.serial ?? 0
+      store.setState({ lastSerialBeforeHeal: lastSerial + actions.filter(sendsNewCommand).length })
+    }
     const { mustWait, perform } = QUICK_ACTIONS[action]
     const isPaused = getPlaybackStatus(run) !== 'playing'
     if (!mustWait(frame, actions, isPaused, run)) return perform(run, frame)
@@ -155,6 +161,8 @@ interface WaitingActions {
   readonly requestedAtEventCount: number
   /** The command that Retry offered when it was last pressed. It may offer another by the time that it is performed. */
   readonly commandToRetry?: KeyValueCommand | null
+  /** The serial number of the last command that was clicked before Heal. Waiting for later ones might never end. */
+  readonly lastSerialBeforeHeal?: number
 }
 
 /** Returns the store of a run's waiting actions. Rewinding, undoing or opening a scenario drops them. */
@@ -250,13 +258,14 @@ const hasHadLeader = ({ player, records }: Run): boolean =>
   records.completeFromEvent > 0 ||
   (player.getMoment()?.facts ?? []).some(({ fact }) => fact.kind === 'BecameLeader')
 
-/** Whether a write of the user's is on its way to a server, or is with a leader that can commit it and reply. */
-function isWriteUnderWay(frame: Frame): boolean {
+/** Whether a write of the user's, up to `lastSerial`, is on its way to a server, or is with a leader that can commit it and reply. */
+function isWriteUnderWay(frame: Frame, lastSerial = Infinity): boolean {
   const [client] = frame.clients
   if (client === undefined) return false
   const leader = findWorkingLeader(frame)
   const isWithLeader = client.pending.some(
     (write) =>
+      write.serial <= lastSerial &&
       write.server === leader &&
       write.command.kind !== 'Get' &&
       !isWriteStranded(write, frame) &&
@@ -266,6 +275,10 @@ function isWriteUnderWay(frame: Frame): boolean {
   return frame.inFlightMessages
     .filter((flight) => !isHeld(flight))
     .some(
-      ({ message }) => message.from === client.id && 'command' in message && message.command.kind !== 'Get',
+      ({ message }) =>
+        message.kind === 'ClientRequest' &&
+        message.from === client.id &&
+        message.serial <= lastSerial &&
+        message.command.kind !== 'Get',
     )
 }
