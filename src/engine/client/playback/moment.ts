@@ -173,11 +173,12 @@ function findPhase(
 
 /** Whether a jump has landed right on an event: by single events, or after the `latest` beat that the picture has turned to. */
 function isAtSingleEvent(
-  { frame, schedule, stepping = null, isAtRest }: PlaybackMomentSource,
+  { frame, schedule, stepping = null, isAtRest, lastBeat }: PlaybackMomentSource,
   position: Cursor,
   latest: Beat | undefined,
 ): boolean {
-  if (!isAtRest || frame.lastEvent === null || position.at !== frame.lastEventAt) return false
+  if (!isAtRest || lastBeat !== undefined || frame.lastEvent === null || position.at !== frame.lastEventAt)
+    return false
   const isByEvents = stepping === null && schedule.telling.unit === 'event'
   return isByEvents || latest === undefined || compareCursors(position, latest.rest) > 0
 }

@@ -8,7 +8,13 @@ import type { Stage } from '#core/scenario/stages.ts'
 import { type RunPosition, type StoredPosition, toStoredPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { getFramePosition } from '../schedule/frame-position.ts'
-import { AUTO_TELLING, getSteppingTelling, type Telling, WHOLE_EVENTS } from '../schedule/schedule.ts'
+import {
+  AUTO_TELLING,
+  getSteppingTelling,
+  type PlaybackSchedule,
+  type Telling,
+  WHOLE_EVENTS,
+} from '../schedule/schedule.ts'
 import { findStageRest, getRestStage, isNamedBy } from '../schedule/stage-rests.ts'
 import type { PlaybackMoment } from './moment.ts'
 import { clampToEnd, type Destination, isBookmark, type PlaybackContext } from './player-state.ts'
@@ -41,7 +47,8 @@ export function resolveStage(bookmark: Bookmark, frame: Frame, context: Playback
   for (const telling of listTellings(bookmark, frame, context)) {
     const schedule = context.getSchedule(telling)
     const cursor = findStageRest(schedule, position, stage)
-    if (cursor !== null) return { cursor, telling, rest: telling.level === 'main' ? null : toRestKind(stage) }
+    if (cursor !== null && telling.level !== 'main') return { cursor, telling, rest: toRestKind(stage) }
+    if (cursor !== null) return keepJoinedCommands(cursor, position, schedule)
     // The bookmark may have been made after the stage's rest. See `nameCaptionBetweenRests`.
     if (bookmark.telling?.selected !== telling.selected) continue
     const told = schedule.beats.slice(0, schedule.countBeatsUpTo(position))
@@ -52,6 +59,14 @@ export function resolveStage(bookmark: Bookmark, frame: Frame, context: Playback
       return { cursor: position, telling, rest: null, lastBeat }
   }
   return null
+}
+
+/** Returns the destination of a stage of Auto speed. Commands that joined the first show under its caption. */
+function keepJoinedCommands(cursor: Cursor, position: Cursor, schedule: PlaybackSchedule): Destination {
+  const [{ telling }, lastBeat] = [schedule, schedule.findBeat(cursor)]
+  return lastBeat?.topic === 'request'
+    ? { cursor: position, telling, rest: null, lastBeat }
+    : { cursor, telling, rest: null }
 }
 
 const toRestKind = (stage: Stage) => (stage === 'stuck' || stage === 'heartbeats' ? stage : 'beat')
@@ -158,7 +173,9 @@ function findStageAt({
     return undefined
   const stage = getRestStage(beat)
   const cursor = findStageRest(schedule, position, stage)
-  return cursor !== null && compareCursors(cursor, position) === 0 ? stage : undefined
+  if (cursor === null) return undefined
+  const isJoined = level === 'main' && beat.topic === 'request'
+  return isJoined || compareCursors(cursor, position) === 0 ? stage : undefined
 }
 
 /** Whether the user has just given a leader a command. A paused run then loads with the entry appended, but not sent. */
