@@ -190,9 +190,7 @@ function chooseStatus(
 ): Caption | undefined {
   if (source.capabilities?.isStateKnown === false || phase === 'event') return undefined
   const repeatedElections = describeRepeatedElections(moment.frame) ?? undefined
-  // At a constant speed, nothing waits for a caption, so it stays only while it is true.
-  const isOvertaken = moment.schedule.telling.rate !== undefined && !isSummaryStillTrue(record, moment.frame)
-  if (phase === 'new' && !isOvertaken) {
+  if (phase === 'new' && !isOvertaken(record, moment)) {
     // At Auto speed, one more election does not interrupt the caption about all of them.
     const isOwnRule = (stage && !isElectionStage(stage)) || moment.schedule.telling.level === 'detail'
     return isOwnRule || neighbors.some(isShownAmidElections) ? undefined : repeatedElections
@@ -205,6 +203,14 @@ function chooseStatus(
   const isCauseTold = moment.beat?.topic === 'timeout' && findNoQuorumWarning(moment.frame) !== null
   const first = isCauseTold ? Math.max(0, turns.findIndex(sumsUpRepeats)) : 0
   return turns[(first + Math.floor(statusMs / STATUS_TURN_MS)) % turns.length]
+}
+
+/** At a constant speed, nothing waits for a caption. It stays while it is true, and that of a write until it is stuck. */
+function isOvertaken(record: FactRecord, { schedule, frame }: PlaybackMoment): boolean {
+  if (schedule.telling.rate === undefined) return false
+  const { fact } = record
+  const isStuck = fact.kind === 'ClientSent' && describeStuckWrite(fact.server, frame) !== null
+  return isStuck || !isSummaryStillTrue(record, frame)
 }
 
 const isShownAmidElections = (record: FactRecord): boolean =>

@@ -4,6 +4,8 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
+import { crash, restart } from '#core/simulation/testing/short-scripts.ts'
 import { CONSTANT_RATES } from '#engine/client/run/state.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { changePlaybackSpeed, setConstantSpeed, setPlaybackSpeed } from '#services/actions/playback.ts'
@@ -48,6 +50,33 @@ test('the caption shows the latest outcome while it is true, and otherwise the s
   expect(readText(viewer)).toMatch(`S${leader} is the leader`)
   await viewer.watch(6000)
   expect(readText(viewer)).toMatch(`S${leader} leads`)
+})
+
+test('a write that a cut-off leader cannot commit is told as soon as it is appended', async () => {
+  const viewer = await openAt(1)
+  await viewer.press({ kind: 'split' })
+  await viewer.watch(1000)
+  await viewer.press({ kind: 'sendTo', server: serverId(3) })
+  await viewer.watch(200)
+  expect(readText(viewer)).toMatch('x←1 is on S3 and S4, but not committed.')
+})
+
+test('what clicks have made Auto speed skip is not skipped at a constant speed', async () => {
+  const viewer = await Viewer.open(5)
+  await viewer.watch(14_000)
+  for (const act of [crash(1), crash(2), restart(1), restart(2), crash(4), restart(4), crash(5)]) {
+    addIntervention(viewer.run, act as Intervention)
+    await viewer.run.player.settled()
+    await viewer.watch(600)
+  }
+  await viewer.watch(3000)
+  setConstantSpeed(viewer.run, 1)
+  const times = []
+  for (const _ of range(400)) {
+    await viewer.watch(100)
+    times.push(viewer.moment.now)
+  }
+  expect(pairs(times, (a, b) => Math.abs(b - a - millis(100))).filter((error) => error > 1)).toEqual([])
 })
 
 test('a restart is no longer told once the server has caught up', async () => {

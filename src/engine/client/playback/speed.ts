@@ -43,8 +43,14 @@ export function measureAdvance(
 }
 
 /** Returns how far to jump if playback reaches the part of a `Standstill` that it skips, and otherwise 0. */
-function measureSkip({ standstill }: PlayerState, { viewingMs }: ViewingTime, usualMs: number): number {
-  const { fromMs = Infinity, toMs = 0 } = standstill?.skipped ?? {}
+function measureSkip(
+  { standstill }: PlayerState,
+  { schedule, viewingMs }: ViewingTime,
+  usualMs: number,
+): number {
+  const isThere = schedule.telling.rate === undefined && standstill?.at === schedule.positionAt(viewingMs).at
+  if (!isThere) return 0
+  const { fromMs, toMs } = standstill.skipped
   return viewingMs + usualMs >= fromMs ? toMs - viewingMs : 0
 }
 
