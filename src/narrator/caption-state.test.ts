@@ -185,7 +185,7 @@ test(`${USER_COUNT} impatient users see each action at once, and a true, complet
     const found = [
       ...listFalseClaims(new StateEvidence(scenario), samples),
       ...listOmissions(viewing).map(formatOmission),
-      ...listUnseenActions(samples),
+      ...listUnseenActions(scenario, samples),
     ]
     failures.push(...found.map((text) => `${formatSequence(viewing)}: ${text}`))
     readings.push(...listReadings(samples))
@@ -197,14 +197,30 @@ test(`${USER_COUNT} impatient users see each action at once, and a true, complet
   )
 })
 
-/** Lists the actions after which the very next caption is still the old one. */
-const listUnseenActions = (samples: readonly CaptionSample[]): string[] =>
-  pairs(samples)
+/**
+ * Lists the actions after which the very next caption is still the old one. A command that follows another to the same
+ * server, with no fault in between, need only be in the picture at once.
+ */
+function listUnseenActions({ script }: SimulationConfig, samples: readonly CaptionSample[]): string[] {
+  const followsCommand = (index: number) => {
+    const { act } = script[index] ?? expect.unreachable()
+    const sinceFault = script.slice(0, index).map((item) => item.act)
+    sinceFault.splice(0, sinceFault.findLastIndex(({ kind }) => kind !== 'Command') + 1)
+    return (
+      act.kind === 'Command' && sinceFault.some((other) => 'server' in other && other.server === act.server)
+    )
+  }
+  return pairs(samples)
     .filter(
       ([before, after]) =>
         before.isInterrupted && !after.isInterrupted && dequal(before.claims, after.claims),
     )
+    .filter(
+      ([before, { actionCount = 0 }]) =>
+        actionCount === before.actionCount || !followsCommand(actionCount - 1),
+    )
     .map(([{ atMs }]) => `no caption for the action at ${atMs} ms`)
+}
 
 test.for([
   ['one cut link', ['deposeEachOther', 'neitherHears', 'restoreLinkToSettle']],

@@ -7,8 +7,11 @@ import { formatClaim } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { MAX_READING_MS } from '#engine/client/schedule/reading-time.ts'
+import { undoEdit } from '#services/actions/edit.ts'
 import type { BarButton } from '#services/commands/bar-buttons.ts'
+import { Stepper } from './testing/stepper.ts'
 import { readCaption, Viewer } from './testing/story/viewer.ts'
 
 const FIRST_CLICK_MS = 14_000
@@ -80,6 +83,60 @@ test('no caption says of a burst’s first command that it cannot be applied, on
   const seen = await clickSteadily({ habit: 'send', gapMs: 100, count: 8 }, 20_000)
   const saying = seen.filter(({ claims }) => claims.some(({ id }) => id === 'cannotApplyYet'))
   expect(new Set(saying.map(({ frame }) => currentLeader(frame.servers)?.lastApplied))).toEqual(new Set([0]))
+})
+
+test.for([
+  [2000, 'S3 appends x←1 and y←2 to its log.'],
+  [3000, 'x←1 is committed: 3 of 5 servers confirmed it.'],
+] as const)(
+  'between the commits of two commands %i ms apart, the caption begins: %s',
+  async ([gapMs, text]) => {
+    const seen = await clickSteadily({ habit: 'send', gapMs, count: 2 }, 10_000)
+    const between = seen.filter(({ frame }) => currentLeader(frame.servers)?.commitIndex === 1)
+    expect(new Set(between.map(({ claims }) => claims.slice(0, 1).map(formatClaim).join()))).toEqual(
+      new Set([text]),
+    )
+  },
+)
+
+test('Heal waits for the writes before it, and not for those that follow', async () => {
+  const viewer = await Viewer.open(5)
+  await viewer.watch(FIRST_CLICK_MS)
+  await viewer.press({ kind: 'split' })
+  await viewer.watch(15_000)
+  await viewer.press({ kind: 'sendToMajority' })
+  await viewer.press({ kind: 'heal' })
+  let count = 0
+  for (; viewer.moment.frame.cuts.length > 0 && count < 40; count++) {
+    await viewer.watch(1000)
+    await viewer.press({ kind: 'sendToMajority' })
+  }
+  expect(count).toBeLessThan(15)
+  expect(viewer.moment.frame.highestCommitIndex).toBeGreaterThan(0)
+})
+
+test('a link to commands that have joined the first opens with all of them, as in version 1.6', async () => {
+  const link =
+    '#w1.Vpq6lvNjZGOSZ2BgYBF3VEjOz81NzEtRyCxWyM9TyCwpVihPrGRnbfnkXsjCyFjBaMjICGJUMhoxMkFEjBmZISImjCwQEVOO1k_ubAwMYly5iZl5-qllqXklAA'
+  const decoded = await decodeScenarioLink(link)
+  const { moment, claims } = await (
+    await Stepper.open(decoded.ok ? decoded.scenario : expect.unreachable())
+  ).look()
+  expect(moment.frame.clients[0]?.pending).toHaveLength(5)
+  expect(claims.map(formatClaim)).toEqual(['C1 sends x←1 to S3.'])
+})
+
+test('Undo restores the caption under which commands have joined the first', async () => {
+  const viewer = await Viewer.open(5)
+  await viewer.watch(FIRST_CLICK_MS)
+  for (const _ of range(3)) await viewer.press({ kind: 'send' })
+  viewer.run.player.pause()
+  const { moment: before } = viewer
+  await viewer.press({ kind: 'crashLeader' })
+  undoEdit(viewer.run)
+  await viewer.run.player.settled()
+  expect(viewer.moment.frame.eventCount).toBe(before.frame.eventCount)
+  expect(readCaption(viewer.moment)).toEqual(readCaption(before))
 })
 
 const HABIT_CASES = (Object.keys(HABITS) as Clicking['habit'][]).flatMap((habit) =>

@@ -207,8 +207,10 @@ export class CommandPicker {
 
   /** A request or a fault takes over the caption at once. If "x←3 is committed" has only just appeared, it repeats that. */
   private listInterruptedOutcomes({ topic, at }: Beat, { previous, latencyMin }: Hindsight): FactRecord[] {
-    if (previous === undefined || previous.canWait || (topic !== 'request' && !isFaultTopic(topic))) return []
-    const graceMicros = previous.topic === 'commit' && topic === 'request' ? latencyMin : 0
+    if (previous === undefined || (topic !== 'request' && !isFaultTopic(topic))) return []
+    // The caption of a commit that can wait may have been about to include the next one.
+    const graceMicros =
+      previous.topic === 'commit' && (topic === 'request' || previous.canWait) ? latencyMin : 0
     if (at - previous.position.at > graceMicros) return []
     const facts = [...(previous.recap ?? []), ...previous.facts]
     return facts.filter(({ fact }) => COMMIT_FACTS.includes(fact.kind) && isEssentialFact(fact))

@@ -182,7 +182,7 @@ export class Story {
     for (const picker of [...this.pickers, this.repetition]) told &&= picker.pick(told, hindsight)
     if (this.options.unit === 'stage' && this.background.leavesOut(beat, hindsight)) told = null
     if (told === null && beat.facts.some(isOutcome)) told = beat
-    if (told && latestMain && canSumUp(latestMain, told, hindsight.roundMicros)) {
+    if (told && latestMain && canSumUp(latestMain, told, hindsight)) {
       const demoted = latestMain.isSummary ? [] : [{ ...latestMain, level: 'detail' } as const]
       beats.splice(beats.lastIndexOf(latestMain), 1, ...demoted)
       told = { ...joinBeats(latestMain, told), isSummary: true }
@@ -205,8 +205,10 @@ export class Story {
 /** Whether the story follows a repair, as opposed to summing it up. */
 export const isFollowed = ({ round, follower }: Repair): boolean => round.followed === follower
 
-function canSumUp(earlier: Beat, later: Beat, roundMicros: number): boolean {
+function canSumUp(earlier: Beat, later: Beat, { roundMicros, latencyMin }: Hindsight): boolean {
   if (later.messages || later.topic === 'defeat' || (later.repair && !later.isSummary)) return false
+  // A commit that can wait holds nothing up, so its caption need not be late for the sake of a distant one.
+  if (earlier.canWait && later.at - earlier.position.at > latencyMin) return false
   // The commits of one round of requests spread over that round and the round of replies.
   if (!isSameRound(earlier, later, (later.stage === 'commit' ? 2 : 1) * roundMicros)) return false
   const areUsersCommands = [earlier, later].every((beat) => isUsers(beat, 'append', 'commit'))

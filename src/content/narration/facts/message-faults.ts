@@ -4,7 +4,6 @@ import { HOLD_DELAY } from '#core/simulation/cluster/message-progress.ts'
 import type { FactOfKind, MessageFact } from '#core/simulation/model/facts.ts'
 import { claim } from './claim.ts'
 import type { FactDescription, FactFormatters } from './fact-description.ts'
-import { STATE_MESSAGES } from './state-claims.ts'
 
 /** Formatters for what the network does to a message: loss, delay, duplication and early delivery. */
 export const MESSAGE_FACT_FORMATTERS: FactFormatters<MessageFact['kind']> = {
@@ -64,7 +63,7 @@ export const nameLinkEnds = ({ from, to }: Pick<MessageFact, 'from' | 'to'>) => 
 })
 
 const describeHold = (values: ReturnType<typeof identifyMessage>): FactDescription => ({
-  summary: [claim('messageAwaitsDelivery', STATE_MESSAGES.messageIsHeld, values)],
+  summary: [claim('messageAwaitsDelivery', '{message} to {recipient} is held until delivered.', values)],
   statement: claim(
     'messageAwaitsDelivery',
     '<b>Held</b>: {message} to {recipient}, until delivered.',

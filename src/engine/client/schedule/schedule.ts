@@ -350,17 +350,24 @@ export class PlaybackSchedule {
     if (position !== beat.position) return
     if (this.endMs < (this.beats.at(-1)?.readMs ?? 0)) return void this.postponed.push(beat)
     this.addBeat({ ...this.takePostponed(beat), start: position, startMs: this.endMs })
+    // A segment begins here, so that rounding cannot put the caption's time just before its event.
+    const last = this.segments.at(-1) as Segment
+    if (last.rate > 0) this.segments.push({ ...last, at: this.at, startMs: this.endMs })
     this.pace.restartAfterHold()
   }
 
   /** Returns a beat with the postponed ones that its caption sums up, or else adds. Another stage has no room for them. */
   private takePostponed(beat: Beat): Beat {
-    const isSummedUp = this.postponed[0]?.topic === beat.topic
-    if (this.postponed.length === 0 || (!isSummedUp && beat.stage !== undefined)) return beat
-    const facts = this.postponed.flatMap((other) => other.facts)
-    this.postponed = []
-    if (isSummedUp) return { ...beat, facts: [...facts, ...beat.facts], isSummary: true }
-    return { ...beat, recap: facts.filter(({ fact }) => fact.kind === 'Committed') }
+    const take = (isTaken: (other: Beat) => boolean) => {
+      const facts = this.postponed.filter(isTaken).flatMap((other) => other.facts)
+      this.postponed = this.postponed.filter((other) => !isTaken(other))
+      return facts
+    }
+    const similar = take(({ topic, reason }) => topic === beat.topic && reason === beat.reason)
+    if (similar.length > 0) return { ...beat, facts: [...similar, ...beat.facts], isSummary: true }
+    const commits = take(({ topic }) => topic === 'commit' && beat.stage === undefined)
+    const recap = commits.filter(({ fact }) => fact.kind === 'Committed')
+    return recap.length === 0 ? beat : { ...beat, recap, level: 'outline' }
   }
 
   /** Whether a change falls in the outlined part and is not told there. Of elections, that part tells only who wins. */

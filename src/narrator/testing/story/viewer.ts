@@ -26,6 +26,8 @@ export interface CaptionSample {
   readonly durationMs: number
   /** The number of events that have happened. */
   readonly eventCount: number
+  /** How many of them were the user's actions. */
+  readonly actionCount?: number
   /** Set if the last of them has been shown only through this stage. */
   readonly stage?: InnerStage | undefined
   /** The headline and the detail. Empty before the first beat. */
@@ -131,6 +133,7 @@ export class Viewer {
       atMs: this.nowMs,
       durationMs,
       eventCount,
+      actionCount: this.moment.frame.interventionCount,
       stage: this.moment.position.stage,
       claims: readCaption(this.moment),
       isInterrupted: false,
