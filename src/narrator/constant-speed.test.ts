@@ -4,9 +4,12 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
-import { crash, restart } from '#core/simulation/testing/short-scripts.ts'
+import { crash, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { CONSTANT_RATES } from '#engine/client/run/state.ts'
+import { getConstantTelling } from '#engine/client/schedule/schedule.ts'
+import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { changePlaybackSpeed, setConstantSpeed, setPlaybackSpeed } from '#services/actions/playback.ts'
 import { encodeRunLink } from '#services/sharing/share.ts'
@@ -77,6 +80,12 @@ test('what clicks have made Auto speed skip is not skipped at a constant speed',
     times.push(viewer.moment.now)
   }
   expect(pairs(times, (a, b) => Math.abs(b - a - millis(100))).filter((error) => error > 1)).toEqual([])
+})
+
+test('a crash at time 0 is told at a constant speed', () => {
+  const scenario = { ...FRESH_SCENARIO, ...shortRun({}, [0, crash(2)]) }
+  const moment = new HeadlessPlayback(scenario, getConstantTelling(1)).momentAt(1)
+  expect(readCaption(moment)[0]?.id).toBe('isDown')
 })
 
 test('a restart is no longer told once the server has caught up', async () => {

@@ -351,8 +351,8 @@ export class PlaybackSchedule {
     if (this.endMs < (this.beats.at(-1)?.readMs ?? 0)) return void this.postponed.push(beat)
     this.addBeat({ ...this.takePostponed(beat), start: position, startMs: this.endMs })
     // A segment begins here, so that rounding cannot put the caption's time just before its event.
-    const last = this.segments.at(-1) as Segment
-    if (last.rate > 0) this.segments.push({ ...last, at: this.at, startMs: this.endMs })
+    const last = this.segments.at(-1)
+    if (last !== undefined && last.rate > 0) this.segments.push({ ...last, at: this.at, startMs: this.endMs })
     this.pace.restartAfterHold()
   }
 
@@ -392,7 +392,7 @@ export class PlaybackSchedule {
 
   /** A command that is sent during a hold has none of its own. It shows for the rest of that one, after its transition. */
   private shareHold(position: Cursor): void {
-    const { rate, at, startMs, isHold } = this.segments.at(-1) as Segment
+    const { rate, at, startMs = 0, isHold } = this.segments.at(-1) ?? {}
     if (rate === 0 && at === position.at)
       this.segments.push({
         ...position,
