@@ -605,3 +605,38 @@ test('crashes the leader from its own menu, steps to the next leader, and steps 
   await press(...stagesToVictory.map(() => Key.ARROW_LEFT))
   await expect.poll(() => read(SERVERS)).toEqual(crashed)
 })
+
+test('the way back, Back, Forward and a reload agree, from a demonstration and from What if', async () => {
+  const go = async (direction: 'back' | 'forward' | 'refresh', shown: string) => {
+    await driver.navigate()[direction]()
+    await expectShown(shown)
+    await settled()
+  }
+  const crashed = '.server[aria-label*="crashed"]'
+  await openElected(500)
+  await press('1', 'x', Key.ESCAPE, 'y')
+  await driver.findElement(By.xpath('//button[contains(., "See it fail") or contains(., "Lesson")]')).click()
+  await expectShown('.step-header')
+  await go('refresh', '.step-header')
+  await click('Back to your run')
+  await expectShown(`.action-bar`)
+  expect(await read(crashed)).toHaveLength(1)
+  await go('forward', '.step-header')
+  await go('back', '.action-bar')
+
+  await press(Key.ESCAPE)
+  await driver.actions().keyDown(Key.CONTROL).sendKeys('k').keyUp(Key.CONTROL).perform()
+  await expectShown('[role=dialog] input')
+  await settled()
+  await press(...'what if')
+  await press(Key.ENTER)
+  await expectShown('.what-if-sides')
+  await press('2', 'x')
+  await expect.poll(() => read(crashed)).toHaveLength(3)
+  await go('back', '.live-caption')
+  expect(await read(crashed)).toHaveLength(1)
+  for (const direction of ['forward', 'refresh'] as const) {
+    await go(direction, '.what-if-sides')
+    await expect.poll(() => read(crashed)).toHaveLength(3)
+  }
+})

@@ -12,15 +12,14 @@ import {
   openPanelTab,
   openPaused,
   openTimeline,
+  press,
   readTimeMs,
   reloadApp,
-  runEndAlert,
   scenarioWithServers,
   speedUp,
   stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
-import { runClockUntilVisible } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const panel = (page: Page) => page.getByRole('tabpanel', { name: 'Algorithm' })
@@ -71,10 +70,8 @@ test('a rule is broken and restored from its row, which stays in place', async (
 })
 
 test('a rule’s demonstration plays to its outcome, and there are two ways back', async ({ page }) => {
-  await page.clock.install()
   await openPaused(page, FIGURE_7, 54.4)
   await openDebugger(page)
-  await speedUp(page)
   for (const goBack of [
     () => page.getByRole('button', { name: 'Back to your run' }).first().click(),
     () => page.goBack(),
@@ -84,7 +81,8 @@ test('a rule’s demonstration plays to its outcome, and there are two ways back
     await row.getByRole('button', { name: RULE_TEXT['requestVote.votedFor'].text, exact: true }).click()
     await row.getByRole('button', { name: 'Break this rule' }).click()
     await row.getByRole('button', { name: 'Show the harm' }).first().click()
-    await runClockUntilVisible(page, runEndAlert(page))
+    await expect(stepPanel(page)).toContainText('The bug:')
+    await press(page, 'ArrowRight', 'ArrowRight')
     await expect(stepPanel(page)).toContainText(
       sourcePattern('demonstratedViolation', { property: 'Election Safety' }),
     )

@@ -12,12 +12,13 @@ import { smoothScrollIntoView } from '#ui/components/dom.ts'
 import { getShortcutHint } from '#ui/components/extensions/command-table.ts'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { useLessonState, useShowsStep } from '#ui/components/hooks/use-lesson-state.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { timelineCamera } from '#ui/debugger/timeline/camera.ts'
 import { LessonLayout } from '#ui/lesson/layout/LessonLayout.tsx'
 import { BackButton } from '#ui/lesson/step/BackButton.tsx'
 import { StepPanel } from '#ui/lesson/step/StepPanel.tsx'
 import type { WorkbenchParts } from '#ui/workspace/workbench/workbench-parts.ts'
-import { useBackToPreviousPageAction, useLessonEndAction } from './caption-bar/end-actions.ts'
+import { useLessonEndAction } from './caption-bar/end-actions.ts'
 import { useLibraryPosition } from './caption-bar/use-library-position.ts'
 import '#ui/lesson/step/step-panel.css'
 
@@ -115,7 +116,7 @@ function useRevealNewSteps(panel: RefObject<HTMLElement | null>): void {
 function PanelHeader() {
   const run = useRun()
   const title = useLessonState((state) => state.lesson.title)
-  const back = useBackToPreviousPageAction()
+  const back = useWayBack()
   return (
     <div className="step-header">
       <h2>{title}</h2>

@@ -11,7 +11,6 @@ import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { crashServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { inOrder, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { setPlaybackSpeed } from '#services/actions/playback.ts'
 import { button, clickButton, expectText, region, runCommand, server } from './testing/controls.ts'
 import { click, playUntil, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
 import {
@@ -270,30 +269,17 @@ describe('scenarios', () => {
     expect(server(2).ariaLabel).toContain('crashed')
   })
 
-  test('the edited scenario can be reopened after a demonstration', async () => {
-    await renderScenario(FRESH_SCENARIO, 300)
-    await press('1x')
-    await chooseFromMenu('Cluster options', /^Break a rule/)
-    await fill(screen.getByRole('searchbox'), 'vote-twice')
-    await clickButton(/^Show the harm/)
-    await expectText(bugsChip, '1 bug added')
-    await clickButton('Reopen')
-    expect(server(1).ariaLabel).toContain('crashed')
-    expect(bugsChip()).toBeNull()
-  })
-
   test('a demonstration has captions while it plays, and then says what the harm is', async () => {
-    const run = await renderScenario(FRESH_SCENARIO, 300)
+    await renderScenario(FRESH_SCENARIO, 300)
     await chooseFromMenu('Cluster options', /^Break a rule/)
     await fill(screen.getByRole('searchbox'), 'match-own-last-index')
     await clickButton(/^Show the harm/)
     const step = () => region('Current step')
     const harm = sourcePattern('demonstratedViolation', { property: 'Leader Completeness' })
-    // At a higher speed, a caption could come and go between two checks.
-    setPlaybackSpeed(run, 2)
+    await clickButton('Next')
     await playUntil(() => step().textContent.includes('S1 breaks a rule'))
     expect(step().textContent).not.toMatch(harm)
-    await playUntil(() => !run.state.getState().playing)
+    await clickButton('Next')
     await expectText(step, harm)
   })
 

@@ -10,16 +10,18 @@ import { getLessonStore, isAtOrSeekingStep } from '#services/lesson-player/lesso
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { getLinkIntroductionStore, hasLeftSharedRun } from '#services/sharing/link-state.ts'
 import { debuggerVisibilityStore, isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
+import { useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/components/errors/boundaries.tsx'
 import { useIsSmallScreen, usePageTitle } from '#ui/components/hooks/browser.ts'
-import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import { RunContext, useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { useFocusRecovery } from '#ui/components/keyboard/focus.ts'
 import { lazyComponent, lazyPane } from '#ui/components/lazy/lazy-component.tsx'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
+import { WithServerNames } from '#ui/components/WithServerNames.tsx'
 import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { STEP_BINDINGS } from '#ui/lesson/navigation/step-keys.ts'
 import { RingPane } from '#ui/pictures/ring/RingPane.tsx'
@@ -57,6 +59,15 @@ export function SimulatorPage() {
   const hasButtonsOnTop = (useIsSmallScreen() && hasDebugger) || hasSteps
   useFocusRecovery()
   usePageTitle(formatScenarioTitle(useRunState(({ scenario }) => scenario.name)))
+  const detourRun = useUiState((state) => state.detourRun)
+  if (detourRun !== null)
+    return (
+      <RunContext value={detourRun}>
+        <WithServerNames>
+          <DisplayModeRouter endAction={null} onExplore={null} />
+        </WithServerNames>
+      </RunContext>
+    )
   return (
     <DisplayModeRouter endAction={endAction} onExplore={null}>
       <Workbench

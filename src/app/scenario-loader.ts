@@ -42,7 +42,8 @@ import {
 } from '#services/sharing/open-link.ts'
 import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { setToast, showToast, uiStore } from '#services/ui-state/ui-store.ts'
-import { restoreFeatureViewAfterReload } from '#ui/components/extensions/registry.ts'
+import { restoreFeatureView } from '#ui/components/extensions/registry.ts'
+import { leaveComparison } from '#ui/workspace/leave-comparison.ts'
 
 /** How long startup waits for browser storage to return a saved scenario. */
 const STARTUP_TIMEOUT_MS = 1000
@@ -52,7 +53,7 @@ export async function openInitialScenario(
   run: Run,
   { route, scenarioId, signal }: BrowserNavigation,
 ): Promise<void> {
-  keepOverlaysInHistory()
+  keepOverlaysInHistory({ close: () => leaveComparison(run), reopen: restoreFeatureView })
   try {
     if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
       return await restoreLinkedViews(run)
@@ -71,10 +72,12 @@ export async function handleNavigation(
   run: Run,
   { route, scenarioId, signal }: BrowserNavigation,
 ): Promise<void> {
-  if (scenarioId === getOpenScenarioId(run)) return
+  // A lesson's page reopens its own comparison.
+  const restoreComparison = async () => void (route.kind === 'cluster' && (await restoreFeatureView()))
+  if (scenarioId === getOpenScenarioId(run)) return restoreComparison()
   const link = getScenarioLink(route)
   if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
-    return restoreLinkIntroduction(run, signal)
+    return restoreLinkIntroduction(run, signal).then(restoreComparison)
   if (link !== null && (await openScenarioLink(run, link, signal))) return
   // Nothing else was opened, so the history entry now refers to the scenario that is still open.
   if (!signal.aborted) replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
@@ -87,7 +90,7 @@ export async function handleNavigation(
 async function restoreLinkedViews(run: Run): Promise<void> {
   const { route, signal } = currentBrowserNavigation()
   if (route.kind !== 'cluster') return
-  if (await restoreFeatureViewAfterReload()) return
+  if (await restoreFeatureView()) return
   await restoreLinkIntroduction(run, signal)
   await openLinkedComparison(route.link, signal)
 }

@@ -9,10 +9,10 @@ import type { Run } from '#engine/client/run/run.ts'
 import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { seekToStart } from '#services/actions/playback.ts'
-import { startComparison, startPresenting } from '#services/ui-state/ui-store.ts'
+import { isPresenting, startComparison, startPresenting } from '#services/ui-state/ui-store.ts'
 import { getCaptionStore } from '#ui/caption/use-caption.ts'
 import { button, clickButton, expectText, region } from './testing/controls.ts'
-import { playUntil, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
+import { playUntil, press, reloadApp, renderApp, renderScenario, settled } from './testing/render-app.tsx'
 import { caption, libraryScenario, readTexts, seekTo } from './testing/simulator.ts'
 
 const panel = () => region('Why?')
@@ -91,6 +91,7 @@ describe('the way back', () => {
     await leave()
     expect(queryPanel()).toBeNull()
     await clickButton('Back to your run')
+    await screen.findByRole('region', { name: 'Now' })
     expect(read()).toEqual(before)
     await expectText(panel, VOTE.text)
     await press('{Control>}z{/Control}')
@@ -101,7 +102,7 @@ describe('the way back', () => {
     const run = await renderVote()
     await expectWayBack(run, async () => {
       await clickButton(/See it fail without this rule/)
-      expect(run.state.getState().scenario.settings).toMatchObject({ voteTwice: true })
+      expect(location.hash).toBe('#/learn/bug-vote-twice')
     })
   })
 
@@ -113,16 +114,35 @@ describe('the way back', () => {
   })
 })
 
-test('a slide shows the reason in place, and its demonstration opens in a new tab', async () => {
-  await renderVote()
+test.for([
+  ['Escape', '{Escape}'],
+  ['the clicker’s Back', '{PageUp}'],
+  ['the clicker’s Next', '{PageDown}{PageDown}{PageDown}'],
+] as const)('a presented run shows a demonstration as a detour, and %s returns to it', async ([, keys]) => {
+  const run = await renderVote()
   startPresenting()
   await settled()
-  await expectText(panel, VOTE.text)
-  const link = await within(panel()).findByRole('link', { name: /See it fail/ })
-  expect([link.getAttribute('target'), link.getAttribute('href')]).toEqual([
-    '_blank',
-    expect.stringMatching(/#w\d\./),
-  ])
+  const read = () => [
+    run.state.getState().scenario,
+    run.player.getBookmark(),
+    location.href,
+    readTexts('main h2'),
+  ]
+  const before = read()
+  await clickButton(/See it fail/)
+  expect(screen.getByRole('main').textContent).toContain('The bug:')
+  await press(keys)
+  expect([isPresenting(), ...read()]).toEqual([true, ...before])
+})
+
+test('what the presenter does on a detour, and a reload there, leave their own run as it was', async () => {
+  const { scenario } = (await renderVote()).state.getState()
+  startPresenting()
+  await settled()
+  await clickButton(/See it fail/)
+  await press('2x')
+  expect((await reloadApp()).state.getState().scenario.script).toEqual(scenario.script)
+  expect(isPresenting()).toBe(true)
 })
 
 test('a comparison explains both runs', async () => {

@@ -1,7 +1,7 @@
 import { tInContext } from '#core/i18n/translate.ts'
 import { EventCaption } from '#ui/caption/EventCaption.tsx'
 import { Button } from '#ui/components/Button.tsx'
-import { useBackToPreviousPageAction } from './end-actions.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import '#ui/caption/caption.css'
 
 /**
@@ -9,12 +9,12 @@ import '#ui/caption/caption.css'
  * simulator, the bar also has a button that leads back there.
  */
 export function CaptionBar() {
-  const back = useBackToPreviousPageAction()
+  const back = useWayBack()
   return (
     <section className="live-caption" aria-label={tInContext('heading', 'Now')}>
       <EventCaption invitesAction />
       {back !== null && (
-        <Button variant="primary" onClick={back.onSelect}>
+        <Button variant="primary" singleClick onClick={back.onSelect}>
           {back.label}
         </Button>
       )}

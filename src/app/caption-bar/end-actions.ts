@@ -1,8 +1,7 @@
-import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
-import { getOpenScenarioId, openScenario } from '#services/persistence/open-scenario.ts'
-import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
-import { simulatorBackLinkStore } from '#ui/components/hooks/simulator-back-link.ts'
+import { openScenario } from '#services/persistence/open-scenario.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { useLibraryPosition } from './use-library-position.ts'
 
@@ -12,20 +11,11 @@ import { useLibraryPosition } from './use-library-position.ts'
  */
 export function useLessonEndAction(): LessonEndAction | null {
   const run = useRun()
-  const back = useBackToPreviousPageAction()
+  const back = useWayBack()
   const { next } = useLibraryPosition()
   if (next === undefined) return back
   return {
     label: t('Next: {title}', { title: next.title }),
     onSelect: () => void openScenario(run, next.scenario),
   }
-}
-
-/** Returns an action that goes back to the page or the run that opened the scenario, or `null` if none did. */
-export function useBackToPreviousPageAction(): LessonEndAction | null {
-  const run = useRun()
-  const { action, scenarioId } = useStore(simulatorBackLinkStore)
-  // The link back belongs to one scenario, and is hidden once the user has opened another.
-  const isLinkedScenario = useRunState(() => getOpenScenarioId(run) === scenarioId)
-  return isLinkedScenario ? action : null
 }

@@ -20,9 +20,7 @@ import { paneStore } from '#services/ui-state/panes.ts'
 import { preferencesStore } from '#services/ui-state/preferences.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { loadCaptionSentences } from '#ui/caption/use-caption.ts'
-import { lessonVisitStore } from '#ui/caption/why/way-back.ts'
 import { registerFeatureModules } from '#ui/components/extensions/registry.ts'
-import { simulatorBackLinkStore } from '#ui/components/hooks/simulator-back-link.ts'
 import { resetFocusHistory } from '#ui/components/keyboard/focus.ts'
 import { App } from '../App.tsx'
 import { APP_FEATURE_MODULES } from '../features.ts'
@@ -43,8 +41,6 @@ const SHARED_STORES = [
   preferencesStore,
   courseProgressStore,
   savedLessonStore,
-  simulatorBackLinkStore,
-  lessonVisitStore,
 ] as StoreApi<unknown>[]
 
 stubBrowserApis()
@@ -67,6 +63,23 @@ setSettledListener((isSettled) => {
 export async function renderApp(fragment = ''): Promise<Run> {
   closeApp()
   history.replaceState(null, '', `/${fragment}`)
+  return startApp()
+}
+
+/** Does what reloading the page does: keeps the history and the storage, and starts again with a new run. */
+export async function reloadApp(): Promise<Run> {
+  dispatchEvent(new Event('pagehide'))
+  const entry = [history.state, '', location.href] as const
+  closeApp()
+  for (const store of SHARED_STORES) store.setState(store.getInitialState(), true)
+  // A page that is gone does not leave its overlay's entry.
+  history.replaceState(null, '')
+  await new Promise((resolve) => setTimeout(resolve))
+  history.replaceState(...entry)
+  return startApp()
+}
+
+async function startApp(): Promise<Run> {
   const run = new Run(FRESH_SCENARIO)
   openRun = run
   autoplay(run)

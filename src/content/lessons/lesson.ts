@@ -330,3 +330,11 @@ export const hasCredits = ({ author, course, image }: TitleSlideFields): boolean
  * or if the ID, which can hold the lesson's whole text, is too long for a link.
  */
 export const hasLink = ({ id, savedId }: Lesson): boolean => id !== savedId && id.length < LINK_LIMITS.length
+
+const DEMONSTRATION_PREFIX = 'bug-'
+
+/** Returns the ID of the lesson that demonstrates a bug, given the bug's `name`. */
+export const getDemonstrationId = (bugName: string): string => DEMONSTRATION_PREFIX + bugName
+
+/** Whether a lesson's ID has the form of a bug's demonstration. */
+export const isDemonstration = (lessonId: string): boolean => lessonId.startsWith(DEMONSTRATION_PREFIX)

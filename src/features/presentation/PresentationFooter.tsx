@@ -1,17 +1,18 @@
 import { ArrowLeft, ArrowRight, ChevronUp } from 'lucide-react'
+import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
-import { endDetour, startDetour } from '#services/lesson-player/lesson-state.ts'
+import { startDetour } from '#services/lesson-player/detour.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
-import { useLessonState, useStepIndex } from '#ui/components/hooks/use-lesson-state.ts'
+import { useIsDetour, useLessonState, useStepIndex } from '#ui/components/hooks/use-lesson-state.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/controls/playback/SeekBar.tsx'
-import { useDetourEndLabel } from '#ui/lesson/layout/ExperimentStep.tsx'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { ExitPresentationButton } from '#ui/lesson/present-mode/ExitPresentationButton.tsx'
 import { CutButton } from './control/CutButton.tsx'
@@ -72,11 +73,12 @@ function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
   const run = useRun()
   const isAtTitle = useLessonState((state) => state.isAtTitle)
   const isFinished = useLessonState((state) => state.isFinished)
-  const detourEndLabel = useDetourEndLabel()
+  const isDetour = useIsDetour()
+  const wayBack = useWayBack()
   if (isAtTitle) return <Button onClick={openSpeakerWindow}>{t('Open the speaker window')}</Button>
-  if (detourEndLabel !== null) return <Button onClick={() => endDetour(run)}>{detourEndLabel}</Button>
-  if (isFinished) return endAction && <Button onClick={endAction.onSelect}>{endAction.label}</Button>
-  return <QuestionActions onDetour={(scenario) => startDetour(run, scenario)} />
+  const action = isDetour ? wayBack : endAction
+  if (isDetour || isFinished) return action && <Button onClick={action.onSelect}>{action.label}</Button>
+  return <QuestionActions onDetour={(lesson) => startDetour(run, lesson)} />
 }
 
 /**
@@ -85,10 +87,11 @@ function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
  */
 function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
   const run = useRun()
-  const { lesson, isAtTitle } = useLessonState((state) => state)
+  const { lesson, index, isAtTitle } = useLessonState((state) => state)
   const nextLabel = useRunState(() => getPresentationNextLabel(run))
-  const stepIndex = useStepIndex()
-  const stepNumber = isAtTitle ? 0 : stepIndex + 1
+  const reachedIndex = useStepIndex()
+  // A scenario's own steps are only bookmarks in its run. A slide stays current wherever its cluster is played to.
+  const stepNumber = isAtTitle ? 0 : (explainsScenario(lesson) ? reachedIndex : index) + 1
   const position = `${stepNumber} / ${lesson.steps.length}`
   const quiet = { variant: 'quiet', hideShortcut: true } as const
   return (

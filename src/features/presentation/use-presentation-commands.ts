@@ -1,13 +1,19 @@
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
-import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
+import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useKeyboardCommands } from '#ui/components/keyboard/use-keyboard-commands.ts'
 import { SINGLE_EVENT_BINDINGS, usePrefersSingleEvents } from '#ui/controls/playback/step-commands.ts'
 import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
 import { experimentControlOwnsKey } from '#ui/lesson/layout/ExperimentStep.tsx'
-import { advancePresentation, goBackInPresentation, goToPresentationStep } from './control/navigation.ts'
+import {
+  advancePresentation,
+  goBackInPresentation,
+  goToPresentationStep,
+  isAwayFromPresentation,
+  returnToPresentation,
+} from './control/navigation.ts'
 import { createSlideKeyBindings } from './control/slide-keys.ts'
 import { useTypedStep } from './control/use-typed-step.ts'
 import { openSpeakerWindow } from './speaker/connection.ts'
@@ -45,12 +51,11 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       { id: 'presentation.speakerWindow', run: openSpeakerWindow },
       ...(hasCluster && stepsBySingleEvents ? SINGLE_EVENT_BINDINGS : []),
       ...typedStepBindings,
-      // Escape first clears any selection or tool in the ring. With none, it undoes the presenter's changes to the
-      // slide.
+      // Escape first clears any selection or tool in the ring. With none, it returns to the slide.
       {
         id: 'page.cancel',
-        enabled: () => hasLeftLesson() && !hasActiveRingToolOrSelection(run),
-        run: returnToStep,
+        enabled: () => isAwayFromPresentation(run) && !hasActiveRingToolOrSelection(run),
+        run: returnToPresentation,
       },
     ],
   })

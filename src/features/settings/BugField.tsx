@@ -1,12 +1,15 @@
 import { Play } from 'lucide-react'
 import { useId } from 'react'
+import { getDemonstrationId } from '#content/lessons/lesson.ts'
 import type { BugHarm } from '#core/bugs/bugs.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import { isBugActive } from '#core/scenario/bugs/catalog.ts'
 import { findSettingsWarnings } from '#core/scenario/settings/warnings.ts'
-import { playDemonstration, useCanPlayDemonstration } from '#ui/caption/why/play-demonstration.ts'
+import { isEmbedded } from '#services/routing/navigation.ts'
+import { activeComparison, useUiState } from '#services/ui-state/ui-store.ts'
+import { visitLesson } from '#ui/caption/why/visit-lesson.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { OnOffSwitch } from '#ui/components/OnOffSwitch.tsx'
 import { SettingDescription } from './SettingField.tsx'
@@ -32,7 +35,8 @@ interface BugFieldProps {
 export function BugField({ bug, editor }: BugFieldProps) {
   const run = useRun()
   const id = useId()
-  const canPlay = useCanPlayDemonstration()
+  // In a comparison, these are the settings of its second run.
+  const canPlay = useUiState(activeComparison) === null && !isEmbedded()
   const { settings, clockRates, commit, disabled } = editor
   const { key, about, harm, section, safeSettings, unsafeSettings, needsClockDrift } = bug
   const isActive = isBugActive(bug, settings, clockRates)
@@ -79,10 +83,7 @@ export function BugField({ bug, editor }: BugFieldProps) {
             type="button"
             className="text-button"
             aria-describedby={id}
-            title={t(
-              'Play a short run without this rule. Your browser’s Back button returns to your scenario.',
-            )}
-            onClick={() => void playDemonstration(run, bug)}
+            onClick={() => visitLesson(run, getDemonstrationId(bug.name))}
           >
             <Play aria-hidden="true" /> {harm === 'none' ? t('Show a run') : t('Show the harm')}
           </button>

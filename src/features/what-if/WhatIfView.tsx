@@ -333,6 +333,7 @@ const comparisonBindings = (comparison: RunComparison): ViewCommandHandler[] => 
     () => advanceComparison(comparison),
     () => goBackFromComparison(comparison),
   ),
+  { id: 'whatIf.leave', run: () => cancelRunComparison(comparison) },
   { id: 'time.stepForward', run: () => stepPlayback(comparison.original, 1, comparison.variant) },
   { id: 'time.stepBack', run: () => stepPlayback(comparison.original, -1, comparison.variant) },
   { id: 'time.nextEvent', run: () => stepComparedRunsByEvent(comparison, 1) },

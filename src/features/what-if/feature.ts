@@ -15,6 +15,7 @@ export const whatIfFeatureModule: FeatureModule = {
       enabled: (run) => canEditRun(run) && activeComparison() === null,
       run: (run) => tryWhatIf(run),
     },
+    { id: 'whatIf.leave', label: t('Leave comparison') },
   ],
   slots: {
     comparisonView: lazyComponent(() => import('./WhatIfView.tsx').then((module) => module.WhatIfView), {
@@ -24,6 +25,6 @@ export const whatIfFeatureModule: FeatureModule = {
   // The "What if …" items in the menus of a server and of a message.
   serverActions: listWhatIfActionsForServer,
   messageActions: listWhatIfActionsForMessage,
-  // Reopens a comparison after the page is reloaded.
+  // Reopens a comparison after a reload, or the browser's Back or Forward.
   restoreSession: restoreSavedRunComparison,
 }

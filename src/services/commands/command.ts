@@ -26,7 +26,7 @@ export type UiCommandId =
   | `pane.${PaneId | 'reset'}`
   | `editor.${'addMoment' | 'addText' | 'markdown' | 'assign' | 'cut' | 'copy' | 'paste'}`
   | `step.${'next' | 'back' | 'goTo'}`
-  | 'whatIf.start'
+  | `whatIf.${'start' | 'leave'}`
   | `experiment.${'share' | 'svg' | 'png' | 'csv' | 'file' | 'lesson'}`
   | `debugger.${'algorithm' | 'variables'}`
   | `dialog.${NonNullable<DialogId>}`

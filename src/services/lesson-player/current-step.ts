@@ -27,7 +27,7 @@ export const getStepSources = (state: LessonState): readonly LessonSource[] | un
 export function getOmittedDetails(state: LessonState): readonly OmittableDetail[] {
   // If the answer was revealed at the step that a detour left, the detour leaves out the same details as that step.
   const { detourFrom } = state
-  const position = detourFrom?.answer?.isAnswerRevealed ? detourFrom : state
+  const position = detourFrom?.answer.isAnswerRevealed ? detourFrom : state
   return getCurrentStep(position)?.omits ?? NO_DETAILS
 }
 

@@ -3,7 +3,7 @@
 // Going forward plays the simulation up to the next step, and going back jumps. Three things can interrupt that:
 // - At a step with a goal, the user makes an attempt, by editing a copy of the scene.
 // - Any other edit by a presenter suspends the lesson. Returning to the step undoes the edit.
-// - A detour shows another scenario's steps, and then returns to the step that it left.
+// - A detour (see detour.ts) shows another lesson, and then returns to the step that it left.
 
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
@@ -11,6 +11,7 @@ import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import {
   BLANK_LESSON,
   findMomentInsertionIndex,
+  isDemonstration,
   isSameScene,
   type Lesson,
   type LessonStep,
@@ -60,8 +61,15 @@ export interface LessonState {
   readonly isAtTitle: boolean
   /** Whether the user has advanced past the last step. */
   readonly isFinished: boolean
-  /** During a detour, the step to return to and the user's answer there. Otherwise `null`. */
-  readonly detourFrom: (LessonPosition & { readonly answer?: StepAnswer }) | null
+  /** `null` unless this lesson is a detour. */
+  readonly detourFrom: DetourOrigin | null
+}
+
+/** The step that a detour returns to, and how far the user was with it. */
+interface DetourOrigin extends LessonPosition {
+  readonly answer: Partial<StepAnswer>
+  /** The index of the detour's own step at which it began. Going back from there ends it. */
+  readonly entryIndex: number
 }
 
 /** A lesson and the index of one of its steps. */
@@ -85,7 +93,10 @@ export interface GoalAttempt {
   readonly resumeAt: Micros | null
 }
 
-type StepAnswer = Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed' | 'isRetry' | 'electionForecasts'>
+type StepAnswer = Pick<
+  LessonState,
+  'chosenAnswers' | 'isAnswerRevealed' | 'isRetry' | 'electionForecasts' | 'isAtTitle' | 'isFinished'
+>
 
 /** Returns the step that is shown or that playback is moving toward, if there is one. */
 export const getCurrentStep = ({ lesson, index }: LessonPosition): LessonStep | undefined =>
@@ -99,11 +110,11 @@ export const isLiveGoalStep = (state: LessonState): boolean =>
   getCurrentStep(state)?.question?.kind === 'goal' && !explainsScenario(state.lesson)
 
 /**
- * Whether playback is moving toward a scenario's only step, such as the harm in a bug's demonstration. That step says
- * how the run turns out, so it waits while the ordinary captions tell the way there.
+ * Whether playback is moving toward a scenario's only step, or the harm in a bug's demonstration. That step says how the
+ * run turns out, so it waits while the ordinary captions tell the way there.
  */
 export const isPlayingWithCaptions = ({ lesson, isPlayingToStep }: LessonState): boolean =>
-  isPlayingToStep && explainsScenario(lesson) && lesson.steps.length === 1
+  isPlayingToStep && ((explainsScenario(lesson) && lesson.steps.length === 1) || isDemonstration(lesson.id))
 
 /** The part of the state that is reset at each step. */
 const INITIAL_STEP_STATE = {
@@ -193,12 +204,9 @@ export const acceptAsAttempt = (run: Run, scenario: Scenario): void =>
 /** Handles an edit that suspends the lesson. If the lesson had paused the run, it plays to show the edit's effect. */
 function onPresenterEdit(run: Run, scenarioBefore: Scenario): void {
   const store = getLessonStore(run)
-  const { index, isPlayingToStep } = store.getState()
   if (isPausedByLesson(run, scenarioBefore)) setPlaying(run, true)
-  // The edit has interrupted playback toward a step that the audience has not seen. Make the previous step
-  // current again, so that the lesson resumes there.
-  if (isPlayingToStep)
-    store.setState({ index: Math.max(0, index - 1), isPlayingToStep: false, ...INITIAL_STEP_STATE })
+  // A step's title shows from the start of its transition, so an edit on the way there stays on that step.
+  store.setState({ isPlayingToStep: false })
 }
 
 /** Whether a paused run of `scenario` is at a goal, or where its slide stopped. Any other pause is the user's own. */
@@ -264,11 +272,16 @@ function findStepIndexAt(lesson: Lesson, position: StoredPosition, minIndex: num
 }
 
 /** Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed. */
-export function startLesson(run: Run, lesson: Lesson, index = 0): Promise<void> {
+export function startLesson(
+  run: Run,
+  lesson: Lesson,
+  index = 0,
+  detourFrom: DetourOrigin | null = null,
+): Promise<void> {
   const { scenario } = run.state.getState()
   const isOpen = lesson.steps.some(({ scene }) => scene === scenario)
   getLessonStore(run).setState(
-    { ...NO_LESSON, lesson, opened: isOpen ? { scene: scenario, scenario } : null },
+    { ...NO_LESSON, lesson, detourFrom, opened: isOpen ? { scene: scenario, scenario } : null },
     true,
   )
   const lastIndex = lesson.steps.length - 1
@@ -282,25 +295,13 @@ export function attachStep(run: Run, { lesson, index }: LessonPosition): void {
   getLessonStore(run).setState({ ...NO_LESSON, lesson, index, opened }, true)
 }
 
-/** Shows a scenario's own steps. Going past the first or the last of them returns to the current step. */
-export function startDetour(run: Run, scenario: Scenario): void {
-  const store = getLessonStore(run)
-  const { lesson, index, chosenAnswers, isAnswerRevealed, isRetry, electionForecasts } = store.getState()
-  const answer = { chosenAnswers, isAnswerRevealed, isRetry, electionForecasts }
-  store.setState(
-    { ...createScenarioState(scenario), opened: null, detourFrom: { lesson, index, answer } },
-    true,
-  )
-  void jumpToStep(run, 0)
-}
-
 /** Returns to the step at which `startDetour` was called, with its answer. Returns false if there is no detour. */
 export function endDetour(run: Run): boolean {
   const { detourFrom } = getLessonStore(run).getState()
   if (detourFrom === null) return false
-  const { answer, ...position } = detourFrom
-  getLessonStore(run).setState({ ...NO_LESSON, ...position }, true)
-  void jumpToStep(run, position.index, answer)
+  const { lesson, index, answer } = detourFrom
+  getLessonStore(run).setState({ ...NO_LESSON, lesson, index }, true)
+  void jumpToStep(run, index, answer)
   return true
 }
 
@@ -399,7 +400,7 @@ function goBack(run: Run, state: LessonState): boolean {
   // If the user is past the current step, between two steps or after the last, going back returns to it.
   const isPastCurrentStep = isBetweenSteps || state.isFinished
   const index = isPastCurrentStep ? current : current - 1
-  if (state.lesson.steps[index] === undefined) return endDetour(run)
+  if (index < (state.detourFrom?.entryIndex ?? 0)) return endDetour(run)
   void jumpToStep(run, index)
   return true
 }

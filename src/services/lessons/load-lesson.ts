@@ -2,17 +2,27 @@
 // working, even after an update has replaced the lesson or removed the step.
 
 import { COURSE_INDEX, findLessonEntry, loadBuiltInLesson } from '#content/built-in/lesson-index.ts'
-import { FULL_LECTURE, getStepAddress, type Lesson, trimStepId } from '#content/lessons/lesson.ts'
+import {
+  FULL_LECTURE,
+  getStepAddress,
+  isDemonstration,
+  type Lesson,
+  trimStepId,
+} from '#content/lessons/lesson.ts'
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RouteOfKind } from '../routing/routes.ts'
 
 /**
- * Resolves to the built-in, saved or encoded lesson with this ID, or to an error message. Rejects if the
+ * Resolves to the built-in, saved or encoded lesson or the demonstration with this ID, or to an error message. Rejects if the
  * lesson, or the parser for lessons that users write, cannot be downloaded.
  */
 export const loadLesson = async (id: string): Promise<Lesson | string> =>
-  (await loadBuiltInLesson(id)) ?? (await import('./lesson-links.ts')).loadWrittenLesson(id)
+  (await (isDemonstration(id) ? loadDemonstration(id) : loadBuiltInLesson(id))) ??
+  (await import('./lesson-links.ts')).loadWrittenLesson(id)
+
+const loadDemonstration = async (id: string): Promise<Lesson | undefined> =>
+  (await import('#content/lessons/explain-demonstration.ts')).findDemonstration(id)
 
 /**
  * Like `loadLesson`, for a link that may name a step. The shorter built-in lectures are excerpts of the full

@@ -26,8 +26,6 @@ export interface SessionStorageScenario extends SavedScenario {
 /** A sessionStorage wrapper that never throws, and falls back to memory if storage is blocked or full. */
 export const safeSessionStorage = createSafeStorage(() => sessionStorage)
 const KEY_PREFIX = 'whitewater.'
-/** The sessionStorage key for the second run of a side-by-side (What if) comparison. */
-export const COMPARISON_STORAGE_KEY = `${KEY_PREFIX}beside`
 
 /** The IDs of the scenarios that have had a browser history entry since the page loaded. */
 const idsInHistory = new Set<string>()

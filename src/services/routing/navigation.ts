@@ -1,13 +1,14 @@
 // Reads and writes the URL fragment and the browser's history. The fragment selects the page. A history
 // entry's state can also hold the ID of the open scenario, under the key `whitewater`, so that Back can
-// return to a scenario that has no URL of its own. Present mode and dialogs get entries too: see overlay-history.ts.
+// return to a scenario that has no URL of its own. The entry of an **excursion**, such as a lesson opened from
+// "Why?", holds the fragment that it came `from`. Present mode and dialogs get entries too: see overlay-history.ts.
 //
 // A saved web page shows the short fragment `#/page` in place of its document's long one. This module converts between
 // the two, so the rest of the app sees only the long one.
 
 import { unwrapJoinLink } from '../compatibility/addresses.ts'
 import { expandPageFragment, shortenPageFragment } from './page-document.ts'
-import { parseRoute, type Route } from './routes.ts'
+import { parseRoute, type Route, SIMULATOR_URL_FRAGMENT } from './routes.ts'
 
 /** One browser navigation: a page load, a followed link, an edited URL, or Back or Forward. */
 export interface BrowserNavigation {
@@ -55,7 +56,7 @@ export function getHistoryEntryScenarioId(): string | null {
 /** Removes the scenario's ID from the current history entry, so that the next scenario reuses the entry. */
 export const clearHistoryEntryScenarioId = (): void => updateEntry({ whitewater: null })
 
-/** Returns what the current history entry shows over its page: `presentation`, a dialog's ID, or nothing. */
+/** Returns what the current history entry shows over its page: `presentation`, `comparison`, a dialog's ID, or nothing. */
 export const getHistoryEntryOverlay = (): string | undefined => history.state?.overlay
 
 /** Sets the only observer of the browser's history. */
@@ -119,9 +120,10 @@ function updateEntry(fields: object, url?: string): void {
   observer?.onEntryChange()
 }
 
-/** Adds an entry. It takes the place of an overlay's entry, so that Back does not open that overlay again. */
+/** Adds an entry. It takes the place of an overlay's, so that Back does not open that again, unless it holds the user's work. */
 function addEntry(state: object | null, fragment: string): void {
-  history[getHistoryEntryOverlay() ? 'replaceState' : 'pushState'](state, '', withFragment(fragment))
+  const isKept = [undefined, 'comparison'].includes(getHistoryEntryOverlay())
+  history[isKept ? 'pushState' : 'replaceState'](state, '', withFragment(fragment))
 }
 
 /** Aborts whatever the latest navigation is still loading. */
@@ -149,6 +151,25 @@ export function navigate(fragment: string, { replace = false } = {}): void {
   else location.hash = shortenPageFragment(fragment)
 }
 
+/** Navigates to a fragment in a new entry, which remembers the current page. */
+export function startExcursion(fragment: string): void {
+  const from = currentRoute().kind === 'cluster' ? SIMULATOR_URL_FRAGMENT : currentUrlFragment()
+  addEntry({ from }, fragment)
+  reportNavigation()
+}
+
+/** Returns the fragment of the page that the current excursion came from, or `undefined` if this is none. */
+export const getExcursionOrigin = (): string | undefined => history.state?.from
+
+/** Returns to the entry from which the excursion started. A frame shares its history with its parent, so it navigates. */
+export function endExcursion(): void {
+  if (isFramed()) navigate(getExcursionOrigin() ?? SIMULATOR_URL_FRAGMENT)
+  else history.go(getHistoryEntryOverlay() ? -2 : -1)
+}
+
+/** Whether the app is inside another page. */
+export const isFramed = (): boolean => window.parent !== window.self
+
 /** Does what the browser's Back button does. */
 export const navigateBack = (): void => history.back()
 
@@ -174,5 +195,7 @@ export function writeBrowserHistoryEntry(
  * Whether the page is the simulator itself, where the user may open another scenario. A lesson, a lecture or
  * an embed in another site plays scenarios that must not be replaced.
  */
-export const isStandaloneSimulator = (): boolean =>
-  currentRoute().kind === 'cluster' && !('embedded' in document.documentElement.dataset)
+export const isStandaloneSimulator = (): boolean => currentRoute().kind === 'cluster' && !isEmbedded()
+
+/** Whether this is the player that other sites embed. */
+export const isEmbedded = (): boolean => 'embedded' in document.documentElement.dataset

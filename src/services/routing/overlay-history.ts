@@ -1,4 +1,4 @@
-// Makes the browser's Back button close an overlay: present mode, or a dialog that covers the page.
+// Makes the browser's Back button close an overlay: present mode, a comparison, or a dialog that covers the page.
 //
 // While an overlay is open, the page has a pair of history entries: its own, and above it one that names the overlay.
 // The two are one page. Whatever the app writes to either, such as a slide's address, holds for both, and moving between
@@ -7,6 +7,7 @@
 import { trackWork } from '#engine/client/pending-work.ts'
 import { createSafeStorage } from '../storage/safe-storage.ts'
 import {
+  activeComparison,
   closeDialog,
   type DialogId,
   isPresenting,
@@ -20,6 +21,7 @@ import {
   type BrowserNavigation,
   currentRoute,
   getHistoryEntryOverlay,
+  isFramed,
   observeHistory,
   onNavigation,
 } from './navigation.ts'
@@ -52,17 +54,31 @@ let current: Entry
 /** Set while this module's own `history.back()` is under way. */
 let closing: { readonly pair: number; readonly finish: () => void } | null = null
 let isUpdateScheduled = false
+let comparison: ComparisonControls
+/** Whether the current entry names a comparison that has yet to reopen, which takes a download and a page to show it. */
+let isAwaitingComparison = false
+
+/** How to close the comparison at the moment at which it began, and how to reopen it with its edits. */
+interface ComparisonControls {
+  close(): void
+  reopen(): Promise<unknown>
+}
 
 /** From now on, keeps the overlays and the browser's history in step. */
-export function keepOverlaysInHistory(): void {
+export function keepOverlaysInHistory(comparisonControls: ComparisonControls): void {
+  comparison = comparisonControls
+  isAwaitingComparison = getHistoryEntryOverlay() === 'comparison'
   observeHistory({ onEntryChange, handlePopState })
   onNavigation(handleNavigation)
   uiStore.subscribe(scheduleUpdate)
   onEntryChange()
 }
 
-/** Returns the overlay that is open. A dialog in present mode is part of the presentation. */
-const getOpenOverlay = (): string | undefined => (isPresenting() ? 'presentation' : getCoveringDialog())
+/** Returns the overlay that is open. A comparison is part of a presentation, and a dialog part of either. */
+function getOpenOverlay(): string | undefined {
+  if (isPresenting()) return 'presentation'
+  return isAwaitingComparison || activeComparison() !== null ? 'comparison' : getCoveringDialog()
+}
 
 /** Returns the open dialog, unless it is a drawer or the palette. Those cover the page only on a phone. */
 function getCoveringDialog(): NonNullable<DialogId> | undefined {
@@ -81,9 +97,9 @@ function onEntryChange(): void {
 
 /** Waits for the rest of the user's action, which may close a dialog and then open a scenario or follow a link. */
 function scheduleUpdate(): void {
+  if (activeComparison() !== null || getHistoryEntryOverlay() !== 'comparison') isAwaitingComparison = false
   // A frame shares its history with the page around it, so going back might move that page instead.
-  const isFramed = window.parent !== window.self
-  if (isUpdateScheduled || isFramed || getOpenOverlay() === getHistoryEntryOverlay()) return
+  if (isUpdateScheduled || isFramed() || getOpenOverlay() === getHistoryEntryOverlay()) return
   isUpdateScheduled = true
   void trackWork(new Promise((resolve) => setTimeout(resolve)).then(updateHistory))
 }
@@ -126,8 +142,10 @@ function handlePopState(): boolean {
     closing.finish()
     // The app has opened another page since it asked to go back, and the browser has just left that page's entry.
     if (!isWithinPair) history.pushState(current.state, '', current.href)
-  } else if (isWithinPair) showOverlay(overlay)
-  else return false
+  } else if (isWithinPair) {
+    showOverlay(overlay)
+    if (isAwaitingComparison) void trackWork(comparison.reopen())
+  } else return false
   onEntryChange()
   return true
 }
@@ -140,6 +158,9 @@ function handleNavigation({ scenarioId }: BrowserNavigation): void {
 }
 
 function showOverlay(overlay: string | undefined): void {
+  // The end of a presentation leaves its comparison open.
+  if (activeComparison() !== null && !isPresenting()) comparison.close()
+  isAwaitingComparison = overlay === 'comparison' && activeComparison() === null
   const dialog = REOPENED_DIALOGS.find((id) => id === overlay)
   if (dialog !== undefined) openDialog(dialog)
   else if (getCoveringDialog() !== undefined) closeDialog()

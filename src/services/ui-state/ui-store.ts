@@ -10,6 +10,7 @@ import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { EditHistory } from '#engine/client/run/edit-history.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { explainLoadFailure } from './load-failure.ts'
 import { reloadPage } from './reload.ts'
@@ -96,6 +97,8 @@ interface UiMode {
 /** The UI state shared by all runs: display mode, side panel tab, open dialog and toast. */
 export interface UiState {
   readonly mode: UiMode
+  /** The run that present mode shows in place of the simulator's, during a detour from that. */
+  readonly detourRun: Run | null
   readonly panel: SidePanelId
   /** The tab that was open before `details`, which returns when the selection is cleared. */
   readonly panelBeforeDetails: SidePanelId
@@ -108,6 +111,7 @@ export interface UiState {
 
 const store = createErrorIsolatingStore<UiState>({
   mode: { display: 'normal', comparison: null },
+  detourRun: null,
   panel: 'algorithm',
   panelBeforeDetails: 'algorithm',
   stateTab: 'variables',
@@ -169,6 +173,9 @@ export const togglePresenting = (): void => (isPresenting() ? stopPresenting() :
 export function toggleBlankScreen(): void {
   if (isPresenting()) changeMode({ display: isScreenBlank() ? 'presenting' : 'blank' })
 }
+
+/** Presents another run in place of the simulator's, or with `null`, that one again. */
+export const setDetourRun = (detourRun: Run | null): void => store.setState({ detourRun })
 
 /** Opens a side-by-side comparison of two runs, and closes any dialog that is unavailable during it. */
 export const startComparison = (comparison: ComparisonOptions): void => changeMode({ comparison })

@@ -1,4 +1,5 @@
 import { ChevronDown, Ellipsis } from 'lucide-react'
+import { isDemonstration } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
@@ -39,7 +40,8 @@ export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props
     </button>
   )
   // The editor opens a lesson by its ID, which is empty if the lesson merely narrates the simulator's open scenario.
-  const isEditable = canCopy && lessonId !== ''
+  // A demonstration has no Markdown to copy.
+  const isEditable = canCopy && lessonId !== '' && !isDemonstration(lessonId)
   const hasEditButton = isSavedLesson && !isSmallScreen
   const offersEditing = isEditable && !hasEditButton
   const items: MenuItems = [

@@ -2,29 +2,33 @@
 // and the ordinary page, and `LessonView` draws the ordinary page.
 
 import { type ReactNode, useEffect, useState } from 'react'
-import { useStore } from 'zustand'
-import { getStepAddress, hasCredits, type Lesson, listScenes } from '#content/lessons/lesson.ts'
+import { getStepAddress, hasCredits, type Lesson } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { DEFAULT_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
-import { Run } from '#engine/client/run/run.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
+import type { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
-import { pausePlayback } from '#services/actions/playback.ts'
 import { needsCaption } from '#services/lesson-player/current-step.ts'
-import { endDetour, getLessonStore, returnToStep, startLesson } from '#services/lesson-player/lesson-state.ts'
+import { createLessonRun } from '#services/lesson-player/detour.ts'
+import {
+  getLessonStore,
+  isPlayingWithCaptions,
+  returnToStep,
+  startLesson,
+} from '#services/lesson-player/lesson-state.ts'
 import { reviseLesson } from '#services/lesson-player/revise-lesson.ts'
 import { type LessonAnswers, listLessonPoints } from '#services/lessons/grading.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { describeLessonLinkChanges } from '#services/sharing/link-notices.ts'
 import { closeDialog, endComparison, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { EventCaption } from '../caption/EventCaption.tsx'
 import { LazyScreenReaderAnnouncer } from '../caption/LazyScreenReaderAnnouncer.tsx'
-import { lessonVisitStore } from '../caption/why/way-back.ts'
 import { Button } from '../components/Button.tsx'
 import { CommandButton } from '../components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '../components/errors/boundaries.tsx'
 import { getShortcutHint } from '../components/extensions/command-table.ts'
-import { restoreFeatureViewAfterReload } from '../components/extensions/registry.ts'
+import { restoreFeatureView } from '../components/extensions/registry.ts'
 import { usePageTitle } from '../components/hooks/browser.ts'
 import { RunContext, useRun } from '../components/hooks/run-context.ts'
 import {
@@ -34,6 +38,7 @@ import {
   useLessonState,
 } from '../components/hooks/use-lesson-state.ts'
 import { useNotice } from '../components/hooks/use-notice.ts'
+import { useWayBack } from '../components/hooks/use-way-back.ts'
 import { useFocusRecovery } from '../components/keyboard/focus.ts'
 import { lazyComponent, lazyPane } from '../components/lazy/lazy-component.tsx'
 import { WithServerNames } from '../components/WithServerNames.tsx'
@@ -41,7 +46,7 @@ import { DebuggerPane, WhyOutsidePane } from '../debugger/DebuggerPane.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { EditLessonButton, LessonMenu, type OpenAction } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
-import { BackToExperimentButton, ExperimentStep, useDetourEndLabel } from './layout/ExperimentStep.tsx'
+import { ExperimentStep } from './layout/ExperimentStep.tsx'
 import { LessonLayout } from './layout/LessonLayout.tsx'
 import { type HomeLink, PlayerFrame } from './layout/PlayerFrame.tsx'
 import { TitlePage } from './layout/TitlePage.tsx'
@@ -140,10 +145,9 @@ function findFirstStep({ lesson, mode, answers, initialStep }: Props): number {
 /** Enforces the permissions, reports steps and answers to the caller, and shows the view for the display mode. */
 function ActiveLesson(props: ActiveLessonProps) {
   const { onStepChange } = props
-  const run = useRun()
-  const detourEndLabel = useDetourEndLabel()
-  const isDetour = detourEndLabel !== null
-  const endAction = isDetour ? { label: detourEndLabel, onSelect: () => endDetour(run) } : props.endAction
+  const isDetour = useIsDetour()
+  const wayBack = useWayBack()
+  const endAction = isDetour ? wayBack : (props.endAction ?? wayBack)
   const index = useLessonState((state) => state.index)
   const stepCount = useLessonState((state) => state.lesson.steps.length)
   const address = useLessonState((state) =>
@@ -152,7 +156,7 @@ function ActiveLesson(props: ActiveLessonProps) {
   useEffect(() => {
     // Do not carry over a side-by-side comparison of two runs from another page.
     endComparison()
-    void restoreFeatureViewAfterReload()
+    void restoreFeatureView()
     return () => endComparison()
   }, [])
   const permissions = useEnforcedPermissions(props.mode, props.answers)
@@ -211,10 +215,11 @@ function LessonView({
     hotkey: getShortcutHint('step.next'),
   }
   const stepCounter = !showsTitleSlide && `${index + 1} / ${shownLesson.steps.length}`
-  const visit = useStore(lessonVisitStore)
-  const wayBack = visit?.lessonId === lesson.id && (
+  const hasCaptions = useLessonState(isPlayingWithCaptions)
+  const back = useWayBack()
+  const wayBack = back && (
     <div className="step-header">
-      <BackButton {...visit.back} />
+      <BackButton {...back} />
     </div>
   )
 
@@ -232,6 +237,7 @@ function LessonView({
         <StepPanel
           {...navigation}
           header={wayBack}
+          whileAway={hasCaptions ? <EventCaption /> : undefined}
           banner={canUseTools && <WhyOutsidePane />}
           summary={summary}
           seriesButtons={exerciseMode?.seriesButtons}
@@ -245,12 +251,7 @@ function LessonView({
       home={home}
       title={shownLesson.title}
       status={exerciseMode ? exerciseMode.status : stepCounter}
-      tools={
-        <>
-          <BackToExperimentButton />
-          {canUseTools && <LessonTools permissions={permissions} onExplore={onExplore} />}
-        </>
-      }
+      tools={canUseTools && <LessonTools permissions={permissions} onExplore={onExplore} />}
     >
       {renderBody()}
       <ActiveDialog />
@@ -372,10 +373,7 @@ function ShareDialogIfOpen({ lesson }: { lesson: Lesson }) {
 function useLessonRun(lesson: Lesson, initialStep: number, mayOpenTitleSlide: boolean): Run | null {
   const [run, setRun] = useState<Run | null>(null)
   useEffect(() => {
-    // `startLesson` skips opening a scene if the run already holds that very object, so give the run a copy. The scene
-    // is then opened at the step's position, and the worker's first state is that of the step, not of time zero.
-    const lessonRun = new Run({ ...(listScenes(lesson)[0] ?? DEFAULT_SCENARIO) })
-    pausePlayback(lessonRun)
+    const lessonRun = createLessonRun(lesson)
     void startLesson(lessonRun, lesson, initialStep - 1)
     // Outside present mode, only a lesson with credits (an author, a course or an image) has a title slide.
     getLessonStore(lessonRun).setState({

@@ -1,16 +1,23 @@
 import { expect, test } from 'vitest'
-import { explainDemonstration } from '#content/algorithm/demonstrations/explain-demonstration.ts'
+import { explainDemonstration } from '#content/lessons/explain-demonstration.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { Stepper } from '#narrator/testing/stepper.ts'
-import { getLessonStore, goToAdjacentStep, isAtStep } from '#services/lesson-player/lesson-state.ts'
+import {
+  getLessonStore,
+  goToAdjacentStep,
+  isAtStep,
+  startLesson,
+} from '#services/lesson-player/lesson-state.ts'
 
 const TICK_MS = 250
 
 /** Opens a demonstration and presses Next. */
 async function start(bug: Bug): Promise<Stepper> {
-  const stepper = await Stepper.open(explainDemonstration(bug))
+  const stepper = await Stepper.open(FRESH_SCENARIO)
+  await startLesson(stepper.run, explainDemonstration(bug))
   goToAdjacentStep(stepper.run, 1)
   return stepper
 }

@@ -13,7 +13,7 @@ export const preloadSlideParts = (): Promise<unknown> =>
     import('../pictures/ring/drawing/StepMarks.tsx'),
     import('../pictures/ring/gestures/Gestures.tsx'),
     import('../caption/why/WhyAnswer.tsx'),
-    import('#content/algorithm/demonstrations/explain-demonstration.ts'),
+    import('#content/lessons/explain-demonstration.ts'),
     import('../components/menu/MenuPopup.tsx'),
     import('../debugger/DebuggerTabs.tsx'),
     import('./question/DecisionFeedback.tsx'),

@@ -1,5 +1,6 @@
+import type { Run } from '#engine/client/run/run.ts'
 import { activeComparison, endComparison, notifyComparisonOpen } from '#services/ui-state/ui-store.ts'
-import { getActiveViewRun } from '../components/extensions/command-table.ts'
+import { executeUiCommand, getActiveViewRun } from '../components/extensions/command-table.ts'
 
 /**
  * Ends the "What if" comparison, if one is open, before the user goes elsewhere. If the variant has edits, which would
@@ -13,4 +14,11 @@ export function tryLeaveComparison(): boolean {
   }
   endComparison()
   return true
+}
+
+/** Ends the comparison, if one is open, and returns the original run to the moment at which it began. */
+export function leaveComparison(run: Run): void {
+  executeUiCommand(run, 'whatIf.leave')
+  // Its view may still be loading.
+  endComparison()
 }

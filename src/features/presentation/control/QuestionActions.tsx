@@ -1,7 +1,7 @@
 import { ChevronUp } from 'lucide-react'
+import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
 import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useRun, useThrottledRunState } from '#ui/components/hooks/run-context.ts'
@@ -19,7 +19,7 @@ import { MajorityFollowUps } from '#ui/lesson/question/MajorityPicker.tsx'
  * - A goal offers its moves.
  * @param props.onDetour Plays such a run, after which the presentation returns to this slide.
  */
-export function QuestionActions({ onDetour }: { readonly onDetour: (scenario: Scenario) => void }) {
+export function QuestionActions({ onDetour }: { readonly onDetour: (lesson: Lesson) => void }) {
   const question = useCurrentStep()?.question
   const goal = useLessonState(getOpenGoal)
   const isAtStep = useIsAtStep()

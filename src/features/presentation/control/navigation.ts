@@ -5,13 +5,13 @@
 // simulator can be presented too. Its steps then form a lesson that explains the scenario.
 
 import { useEffect, useEffectEvent, useMemo } from 'react'
-import type { Lesson } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
 import { cancelWaitingActions, getWaitingActionsStore } from '#services/actions/quick-actions.ts'
 import { stepLessonOrPlayback } from '#services/commands/core-commands.ts'
+import { startDetour } from '#services/lesson-player/detour.ts'
 import {
   endDetour,
   finishLesson,
@@ -26,18 +26,16 @@ import {
   type LessonPosition,
   type LessonState,
   returnToStep,
-  startLesson,
 } from '#services/lesson-player/lesson-state.ts'
 import { buildOutline, presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { hasUnrevealedAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { leaveTitleSlide, returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
-import { currentRoute } from '#services/routing/navigation.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { activeComparison } from '#services/ui-state/ui-store.ts'
-import { executeUiCommand } from '#ui/components/extensions/command-table.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
+import { leaveComparison } from '#ui/workspace/leave-comparison.ts'
 import { getShownAnswers } from './shown-answers.ts'
 
 /** Handles the "Next" command: reveals the slide's answer, or else moves to the next step. */
@@ -76,6 +74,7 @@ function goBackThroughAnswer(run: Run, state: LessonState): boolean {
     void jumpToStep(run, index)
     return true
   }
+  if (index === state.detourFrom?.entryIndex) return false
   // On the closing slide, `index` is still that of the last step.
   const previousIndex = isFinished ? index : index - 1
   const previousStep = lesson.steps[previousIndex]
@@ -106,9 +105,11 @@ export function getUpcomingSlide(run: Run): UpcomingSlide | null {
   const nextIndex = getReachedStepIndex(run, state) + 1
   if (nextIndex < lesson.steps.length) return { index: nextIndex, kind: 'step' }
   if (detourFrom === null) return { index, kind: 'end' }
+  // A detour from the user's own run returns to no slide.
+  if (getCurrentStep(detourFrom) === undefined) return null
   return {
     index: detourFrom.index,
-    kind: detourFrom.answer?.isAnswerRevealed ? 'answer' : 'step',
+    kind: detourFrom.answer.isAnswerRevealed ? 'answer' : 'step',
     endsDetour: true,
   }
 }
@@ -154,8 +155,20 @@ function hasPlayedAwayFromStep(run: Run, state: LessonState): boolean {
   // A scenario's own steps are only bookmarks in its run, so the presenter is free to play past them.
   if (explainsScenario(state.lesson)) return false
   const { isPlayingToStep, isSeeking } = state
-  const isMovingToStep = isPlayingToStep || isSeeking
+  // A pause, such as for "Why?", leaves a transition unfinished.
+  const isMovingToStep =
+    isSeeking || (isPlayingToStep && (run.state.getState().playing || run.player.isSeeking()))
   return !isMovingToStep && !isAtOrSeekingStep(run, state)
+}
+
+/** Whether the presenter is away from the presentation's own slide, so that `returnToPresentation` has something to do. */
+export const isAwayFromPresentation = (run: Run): boolean =>
+  hasDepartedFromSlide(run) || getLessonStore(run).getState().detourFrom !== null
+
+/** Returns to the presentation's own slide, from a detour or from acting on its cluster. */
+export function returnToPresentation(run: Run): void {
+  cancelWaitingActions(run)
+  if (!endDetour(run)) returnToSlide(run)
 }
 
 /** Shows the current slide as it was before the presenter acted on its cluster. */
@@ -170,20 +183,6 @@ export function goToPresentationStep(run: Run, stepNumber: number): void {
   leaveComparison(run)
   endDetour(run)
   void jumpToStep(run, stepNumber - 1)
-}
-
-/** Plays another lesson from a step (1-based). Moving past either of its ends returns to the current step. */
-function showDetour(run: Run, detour: Lesson, stepNumber: number): void {
-  leaveComparison(run)
-  const store = getLessonStore(run)
-  const { lesson, index } = getMainLesson(store.getState())
-  void startLesson(run, detour, stepNumber - 1)
-  store.setState({ detourFrom: { lesson, index } })
-}
-
-/** Closes the comparison, if one is open. Its view handles the Back command by closing. */
-function leaveComparison(run: Run): void {
-  if (activeComparison() !== null) executeUiCommand(run, 'presentation.back')
 }
 
 /** Returns the lesson being presented and the index of its current step, even during a detour. */
@@ -201,15 +200,15 @@ export function useOfferPresentedLesson(onJump: (stepNumber: number) => void): v
   const goToStep = useEffectEvent(onJump)
   const sections = useMemo(() => buildOutline(lesson), [lesson])
   useEffect(() => {
-    if (sections.length === 0) return
     presentedLessonStore.setState(
       {
         sections,
         stepNumber,
         goToStep,
-        // Detours are offered only on a lesson's page. On other pages, the run may hold the user's own scenario, which
-        // a detour would replace.
-        showDetour: currentRoute().kind === 'lesson' ? (...detour) => showDetour(run, ...detour) : undefined,
+        showDetour(detour, stepNumber) {
+          leaveComparison(run)
+          startDetour(run, detour, stepNumber - 1)
+        },
       },
       true,
     )

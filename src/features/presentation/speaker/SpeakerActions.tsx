@@ -26,7 +26,7 @@ export function SpeakerActions({ isPlaying, send }: Props) {
   return (
     <div>
       <div className="speaker-question">
-        <QuestionActions onDetour={(scenario) => send({ kind: 'detour', scenario })} />
+        <QuestionActions onDetour={(lesson) => send({ kind: 'detour', lesson })} />
       </div>
       <ActionBar hasDetails={false} />
       <section className="speaker-playback" aria-label={t('Playback')}>

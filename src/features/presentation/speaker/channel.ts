@@ -6,6 +6,7 @@
 // sends `ping` when it starts, so that a speaker window that is already open says `hello` again.
 
 import type { Episode } from '#analysis/episodes/episode.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
 import type { Bookmark } from '#core/scenario/bookmark.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
@@ -63,8 +64,8 @@ export type PresenterCommand =
   | ({ readonly kind: 'replay' } & Pick<Episode, 'start' | 'end'>)
   /** An answer that was entered on the speaker window's picture. */
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)
-  /** Plays a scenario's steps, after which the presentation returns to the current step. */
-  | { readonly kind: 'detour'; readonly scenario: Scenario }
+  /** Plays another lesson, after which the presentation returns to the current step. */
+  | { readonly kind: 'detour'; readonly lesson: Lesson }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly edit: EditOperation }
 

@@ -11,12 +11,12 @@ import { findSelectedServer } from '#engine/client/run/state.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
 import { getPlaybackStatus, seekToViewingTime } from '#services/actions/playback.ts'
 import { replayEpisode } from '#services/actions/replay.ts'
+import { startDetour } from '#services/lesson-player/detour.ts'
 import {
   getCurrentStep,
   getLessonStore,
   isLessonSuspended,
   type LessonState,
-  startDetour,
 } from '#services/lesson-player/lesson-state.ts'
 import { createRandomId } from '#services/persistence/random.ts'
 import { safeSessionStorage } from '#services/persistence/tab-state.ts'
@@ -162,7 +162,7 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       return
     }
     case 'detour':
-      return startDetour(run, command.scenario)
+      return startDetour(run, command.lesson)
     case 'edit': {
       const { edit } = command
       return replayEditOperation(run, edit)

@@ -16,8 +16,8 @@ import type { RunComparison } from './comparison.ts'
 /** Ends the what-if comparison and restores the playback position and selection from when it started. */
 export function cancelRunComparison({ original, initialView }: RunComparison): void {
   pausePlayback(original)
-  setSelection(original, initialView.selection)
   endComparison()
+  setSelection(original, initialView.selection)
   void original.player.seek(initialView)
 }
 

@@ -2,13 +2,10 @@ import { decodeBookmark, type Encoded, encodeBookmark } from '#core/scenario/boo
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { serializeEditJournal } from '#services/persistence/scenario-repository.ts'
-import {
-  COMPARISON_STORAGE_KEY,
-  currentNonScenarioUrlFragment,
-  safeSessionStorage,
-} from '#services/persistence/tab-state.ts'
+import { currentNonScenarioUrlFragment, safeSessionStorage } from '#services/persistence/tab-state.ts'
 import {
   currentUrlFragment,
+  getHistoryEntryOverlay,
   getHistoryEntryScenarioId,
   replaceUrlFragment,
 } from '#services/routing/navigation.ts'
@@ -18,8 +15,8 @@ import type { RunComparison } from './comparison.ts'
 
 /** A comparison as it is stored. */
 interface SavedComparison {
-  /** The `currentLocationKey` at the time of saving. */
-  readonly place: string
+  /** False once it has been closed. Only its own history entry reopens it then. */
+  readonly isOpen: boolean
   /** JSON lines: first the variant's initial scenario, then one line for each edit. */
   readonly journal: string
   /** The playback position and selection at the time of saving. */
@@ -29,60 +26,68 @@ interface SavedComparison {
   readonly title?: string | undefined
 }
 
-/** Identifies the open scenario and route. A saved comparison is restored only if this key matches. */
-const currentLocationKey = (): string => `${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
+/** Returns the storage key of the comparison that belongs to the open scenario and route. */
+const getStorageKey = (): string =>
+  `whitewater.comparison ${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
 
 /**
- * Saves the comparison's variant and its undo history in session storage, to survive a reload. It does not save the
- * original. Returns a cleanup function.
+ * Saves the comparison's variant and its undo history in session storage, for a reload and for the browser's Forward.
+ * It does not save the original. Returns a cleanup function.
  */
 export function autosaveRunComparison(
   { variant, serializedInitialScenario, initialView }: RunComparison,
   { title }: ComparisonOptions,
 ): () => void {
-  const save = () => {
+  let key = getStorageKey()
+  const save = (isOpen = true) => {
+    // A comparison may close because the user has gone to another page.
+    if (isOpen) key = getStorageKey()
     const journal = serializeEditJournal(serializedInitialScenario, variant.state.getState().operations)
     const saved: SavedComparison = {
-      place: currentLocationKey(),
+      isOpen,
       journal,
       view: encodeBookmark(getViewStateToSave(variant)),
       begun: encodeBookmark(initialView),
       title,
     }
-    safeSessionStorage.set(COMPARISON_STORAGE_KEY, JSON.stringify(saved))
+    safeSessionStorage.set(key, JSON.stringify(saved))
   }
   save()
   const cleanups = [
     variant.state.subscribe(({ operations }, before) => {
       if (operations !== before.operations) save()
     }),
-    uiStore.subscribe(({ mode }) => {
-      if (mode.comparison === null) clearSavedComparison()
+    uiStore.subscribe(({ mode }, before) => {
+      if (mode.comparison !== null || before.mode.comparison === null) return
+      save(false)
+      removeComparisonFromUrl()
     }),
   ]
-  addEventListener('pagehide', save)
+  const saveOnLeaving = () => save()
+  addEventListener('pagehide', saveOnLeaving)
   return () => {
     for (const cleanup of cleanups) cleanup()
-    removeEventListener('pagehide', save)
+    removeEventListener('pagehide', saveOnLeaving)
   }
 }
 
-/** Removes the saved what-if comparison from session storage and from the URL. */
-function clearSavedComparison(): void {
-  safeSessionStorage.remove(COMPARISON_STORAGE_KEY)
+function removeComparisonFromUrl(): void {
   const [originalLink = '', variantLink] = currentUrlFragment().split(COMPARISON_LINK_SEPARATOR)
   if (variantLink !== undefined) replaceUrlFragment(originalLink)
 }
 
 /** Reopens the what-if comparison saved for the current scenario and route. Resolves to false if there is none. */
 export async function restoreSavedRunComparison(): Promise<boolean> {
-  const saved = readSavedComparison()
-  if (saved === null) return false
-  const { place, journal, view, begun, title } = saved
+  const key = getStorageKey()
+  const saved = readSavedComparison(key)
+  const isWanted = () =>
+    key === getStorageKey() && (saved?.isOpen || getHistoryEntryOverlay() === 'comparison')
+  if (saved === null || !isWanted()) return false
+  const { journal, view, begun, title } = saved
   const initialView = decodeBookmark(begun) as ScenarioViewState
   const { parseEditJournal } = await import('#services/persistence/journal.ts')
   const parsed = parseEditJournal(journal, view)
-  if (place !== currentLocationKey() || !parsed.ok) return false
+  if (!isWanted() || !parsed.ok) return false
   const [serializedInitialScenario = ''] = journal.split('\n', 1)
   startComparison({
     ...(title !== undefined && { title }),
@@ -92,9 +97,9 @@ export async function restoreSavedRunComparison(): Promise<boolean> {
 }
 
 /** Returns the stored comparison, or `null` if there is none or it is malformed. */
-function readSavedComparison(): SavedComparison | null {
+function readSavedComparison(key: string): SavedComparison | null {
   try {
-    const stored = JSON.parse(safeSessionStorage.get(COMPARISON_STORAGE_KEY) ?? 'null')
+    const stored = JSON.parse(safeSessionStorage.get(key) ?? 'null')
     return typeof stored?.journal === 'string' && Number.isFinite(stored.begun?.at) ? stored : null
   } catch {
     return null

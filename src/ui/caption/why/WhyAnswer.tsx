@@ -21,8 +21,15 @@ import { findCauseSubject } from './cause-subject.ts'
 import { ExampleLinks } from './ExampleLinks.tsx'
 import './why.css'
 
+export interface Props {
+  /** The run whose "Why?" opens the panel, if that is not the one explained, as in a comparison. */
+  readonly opener?: Run
+  /** Whether to say what is explained, in a view that has a caption of another kind. */
+  readonly namesEvent?: boolean
+}
+
 /** The answer as a panel of its own, which takes the focus. It closes instead if a lesson's question is open. */
-export function OpenWhyPanel({ namesEvent, onClose }: { namesEvent: boolean; onClose: () => void }) {
+export function OpenWhyPanel({ onClose, ...props }: Props & { onClose: () => void }) {
   const panel = useRef<HTMLElement>(null)
   const refusal = useLessonPlayback(whyCannotShowDebugger)
   const close = useEffectEvent(onClose)
@@ -36,7 +43,7 @@ export function OpenWhyPanel({ namesEvent, onClose }: { namesEvent: boolean; onC
   if (refusal !== null) return null
   return (
     <section className="why-panel" aria-label={t('Why?')} tabIndex={-1} ref={panel}>
-      <WhyAnswer namesEvent={namesEvent}>
+      <WhyAnswer {...props}>
         <Button variant="quiet" className="why-close" label={t('Close')} onClick={onClose}>
           <X aria-hidden="true" />
         </Button>
@@ -46,7 +53,7 @@ export function OpenWhyPanel({ namesEvent, onClose }: { namesEvent: boolean; onC
 }
 
 /** Follows the caption. Where a step's text has replaced that, or with `namesEvent`, it starts with the headline. */
-export function WhyAnswer({ namesEvent = false, children }: { namesEvent?: boolean; children?: ReactNode }) {
+export function WhyAnswer({ opener, namesEvent = false, children }: Props & { children?: ReactNode }) {
   const run = useRun()
   const { causes } = useStore(getWhyStore(run))
   const { text, isLoading } = useCaption()
@@ -64,7 +71,7 @@ export function WhyAnswer({ namesEvent = false, children }: { namesEvent?: boole
         {!causes && !isLoading && <Reason answer={answer} />}
       </div>
       <div className="why-links">
-        {!causes && answer && <ExampleLinks id={answer.id} />}
+        {!causes && answer && <ExampleLinks id={answer.id} opener={opener ?? run} />}
         {causes && (
           <button type="button" onClick={() => void run.player.seek(causes.from)}>
             <CornerUpLeft aria-hidden="true" />

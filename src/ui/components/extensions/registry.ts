@@ -129,8 +129,8 @@ export function FeatureSlot<Name extends keyof FeatureSlotProps>(
   return createElement(Fragment, null, ...children)
 }
 
-/** Reopens the view that a feature was showing before the page reloaded. Resolves to false if there was none. */
-export async function restoreFeatureViewAfterReload(): Promise<boolean> {
+/** Reopens the view that a feature was showing in the current history entry. Resolves to false if there was none. */
+export async function restoreFeatureView(): Promise<boolean> {
   for (const feature of features) if (await feature.restoreSession?.()) return true
   return false
 }

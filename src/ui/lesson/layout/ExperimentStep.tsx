@@ -1,26 +1,11 @@
-import { Undo2 } from 'lucide-react'
-import { t } from '#core/i18n/translate.ts'
-import { endDetour, getCurrentStep, startDetour } from '#services/lesson-player/lesson-state.ts'
-import { Button } from '../../components/Button.tsx'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
+import { startDetour } from '#services/lesson-player/detour.ts'
 import { FeatureSlot } from '../../components/extensions/registry.ts'
 import { useRun } from '../../components/hooks/run-context.ts'
-import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import {
   isButtonActivationKey,
   isKeyEventInsideElement,
 } from '../../components/keyboard/use-keyboard-commands.ts'
-
-/**
- * Returns the label of the buttons that end a lesson's detour, or `null` if there is no detour. An experiment's run or
- * the feedback on a question can start one.
- */
-export const useDetourEndLabel = (): string | null =>
-  useLessonState(({ detourFrom }) => {
-    if (detourFrom === null) return null
-    return getCurrentStep(detourFrom)?.experiment === undefined
-      ? t('Back to the lesson')
-      : t('Back to the experiment')
-  })
 
 /** Shows an experiment in place of the cluster. A run that the user picks is played as a detour of the lesson. */
 export function ExperimentStep({ source }: { source: string }) {
@@ -30,20 +15,8 @@ export function ExperimentStep({ source }: { source: string }) {
       key={source}
       name="experimentView"
       source={source}
-      onWatch={(scenario) => startDetour(run, scenario)}
+      onWatch={(scenario) => startDetour(run, toLesson(scenario))}
     />
-  )
-}
-
-/** Returns from a detour, such as from one of an experiment's runs to its plot. Renders nothing at other times. */
-export function BackToExperimentButton() {
-  const run = useRun()
-  const label = useDetourEndLabel()
-  if (label === null) return null
-  return (
-    <Button variant="quiet" label={label} onClick={() => endDetour(run)}>
-      <Undo2 aria-hidden="true" />
-    </Button>
   )
 }
 

@@ -1,16 +1,17 @@
 import { Play, RotateCcw } from 'lucide-react'
 import { useMemo } from 'react'
 import { findBug } from '#analysis/decisions/decision.ts'
-import { explainDemonstrationInLesson } from '#content/algorithm/demonstrations/explain-demonstration.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
 import { buildWrongAnswerScenario } from '#content/decisions/wrong-answer-scenario.ts'
+import { explainDemonstration } from '#content/lessons/explain-demonstration.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
 import type { DecisionQuestion } from '#core/scenario/step.ts'
 import { getOmittedDetails, isPredictionStep } from '#services/lesson-player/current-step.ts'
-import { startDetour } from '#services/lesson-player/lesson-state.ts'
+import { startDetour } from '#services/lesson-player/detour.ts'
 import { retryQuestion } from '#services/lesson-player/questions.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../components/hooks/run-context.ts'
@@ -44,7 +45,7 @@ export function DecisionFeedback({ question }: { readonly question: DecisionQues
           <Button onClick={() => void retryQuestion(run)}>
             <RotateCcw aria-hidden="true" /> {t('Try again')}
           </Button>
-          <HarmButton onSelect={(scenario) => startDetour(run, scenario)} />
+          <HarmButton onSelect={(lesson) => startDetour(run, lesson)} />
         </div>
       )}
     </>
@@ -55,25 +56,25 @@ export function DecisionFeedback({ question }: { readonly question: DecisionQues
  * Offers a detour to a run in which the deliberate bug that matches the user's wrong decision does harm. Renders
  * nothing if none is known.
  */
-export function HarmButton({ onSelect }: { readonly onSelect: (scenario: Scenario) => void }) {
+export function HarmButton({ onSelect }: { readonly onSelect: (lesson: Lesson) => void }) {
   const decision = useDecision()
   const chosen = useLessonState((state) => (state.isAnswerRevealed ? state.chosenAnswers[0] : undefined))
   const scene = useCurrentStep()?.scene
   // A step that still hides the names of Figure 2's variables is for beginners. Show them the harm in the step's own
   // scene, instead of in the bug's standard demonstration.
   const hidesVariableNames = useLessonState(getOmittedDetails).includes('names')
-  const harmScenario = useMemo(() => {
+  const harm = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null
     const bugId = findBug(decision, chosen)
     const bug = BUGS.find(({ key }) => key === bugId)
     if (bug === undefined) return null
-    return hidesVariableNames
-      ? buildWrongAnswerScenario(scene, decision, bug)
-      : explainDemonstrationInLesson(bug)
+    if (!hidesVariableNames) return explainDemonstration(bug)
+    const scenario = buildWrongAnswerScenario(scene, decision, bug)
+    return scenario && toLesson(scenario)
   }, [decision, chosen, scene, hidesVariableNames])
-  if (harmScenario === null) return null
+  if (harm === null) return null
   return (
-    <Button onClick={() => onSelect(harmScenario)}>
+    <Button onClick={() => onSelect(harm)}>
       <Play aria-hidden="true" /> {t('Watch this bug do harm')}
     </Button>
   )

@@ -4,11 +4,12 @@
 import { Play } from 'lucide-react'
 import { splitPicks } from '#analysis/decisions/majority-picks.ts'
 import { buildSharedVoterScenario } from '#content/decisions/shared-voter.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
 import type { MajoritiesQuestion } from '#core/scenario/step.ts'
-import { startDetour } from '#services/lesson-player/lesson-state.ts'
+import { startDetour } from '#services/lesson-player/detour.ts'
 import { chooseAnswer, clearMajorityPicks } from '#services/lesson-player/questions.ts'
 import { formatServerName } from '../../components/format.ts'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
@@ -29,7 +30,7 @@ const MIN_SERVERS_TO_FOLLOW = 3
 interface Props {
   readonly question: MajoritiesQuestion
   /** Plays a scenario in which the server in both majorities keeps a committed entry from being lost (§5.4.3). */
-  readonly onFollow: (scenario: Scenario) => void
+  readonly onFollow: (lesson: Lesson) => void
 }
 
 /** Shows the majorities so far, and a button for each server until both are complete. */
@@ -52,7 +53,7 @@ export function MajorityPicker({ question }: Pick<Props, 'question'>) {
               {formatServerName(i + 1)}
             </button>
           ))}
-        <MajorityFollowUps question={question} onFollow={(scenario) => startDetour(run, scenario)} />
+        <MajorityFollowUps question={question} onFollow={(lesson) => startDetour(run, lesson)} />
       </div>
     </>
   )
@@ -63,7 +64,8 @@ export function MajorityFollowUps({ question, onFollow }: Props) {
   const run = useRun()
   const { serverCount, isComplete, first, second, shared } = useMajorityPicks()
   if (!isComplete) return null
-  const follow = () => onFollow(buildSharedVoterScenario({ serverCount, holders: first, voters: second }))
+  const follow = () =>
+    onFollow(toLesson(buildSharedVoterScenario({ serverCount, holders: first, voters: second })))
   return (
     <>
       {question.subject === 'entry' && serverCount >= MIN_SERVERS_TO_FOLLOW && (

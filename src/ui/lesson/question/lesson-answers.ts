@@ -73,10 +73,10 @@ function useReportCompletion(answers: LessonAnswers | undefined, onAnswer: Answe
   }, [isFinished, lesson, answers, onAnswer])
 }
 
-/** Returns the ID of the current step's question, if it is worth a point. */
+/** Returns the ID of the current step's question, if it is worth a point. None is on a detour. */
 export function useStepQuestionId(): string | undefined {
   const lesson = useLessonState((state) => state.lesson)
-  const index = useLessonState((state) => state.index)
+  const index = useLessonState((state) => (state.detourFrom === null ? state.index : -1))
   const points = useMemo(() => listLessonPoints(lesson), [lesson])
   return points.find((point) => 'question' in point && point.stepIndex === index)?.id
 }

@@ -1,9 +1,9 @@
 import { ArrowLeft } from 'lucide-react'
 import { Button } from '../../components/Button.tsx'
-import type { BackAction } from '../../components/hooks/simulator-back-link.ts'
+import type { WayBack } from '../../components/hooks/use-way-back.ts'
 
 /** The button above a step that returns to where the user came from. */
-export const BackButton = ({ label, onSelect }: BackAction) => (
+export const BackButton = ({ label, onSelect }: WayBack) => (
   <Button singleClick onClick={onSelect}>
     <ArrowLeft aria-hidden="true" /> {label}
   </Button>

@@ -8,14 +8,14 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { openDefaultScenario } from '#services/persistence/open-scenario.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { RunContext } from '#ui/components/hooks/run-context.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { useOpenInSimulator } from '#ui/lesson/use-open-in-simulator.ts'
-import { useBackToPreviousPageAction } from './end-actions.ts'
 
 test('the way back to a page survives edits, but not the opening of another scenario', async () => {
   const [run, port] = [new Run(), new InProcessSimulationWorker()]
   run.player.pause()
   run.start(() => port)
-  const { result } = renderHook(() => ({ open: useOpenInSimulator(), back: useBackToPreviousPageAction() }), {
+  const { result } = renderHook(() => ({ open: useOpenInSimulator(), back: useWayBack() }), {
     wrapper: ({ children }) => <RunContext value={run}>{children}</RunContext>,
   })
   const labelAfter = async (action: () => unknown) => {

@@ -3,30 +3,30 @@ import { millis } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import type { DemonstrationOutcome, ProgressFactKind } from '#core/scenario/bugs/demonstration.ts'
-import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
-import { SAFETY_PROPERTY_TEXT } from '../../narration/safety/safety.ts'
-import { buildDemonstrationScenario } from './demonstrations.ts'
+import { buildDemonstrationScenario } from '../algorithm/demonstrations/demonstrations.ts'
+import { SAFETY_PROPERTY_TEXT } from '../narration/safety/safety.ts'
+import { getDemonstrationId, type Lesson } from './lesson.ts'
+import { toLesson } from './scenario-lesson.ts'
 
-/** Builds a bug's demonstration with one step, which says what the bug has led to. Captions tell the way there. */
-export function explainDemonstration(bug: Bug): Scenario {
-  const { outcome } = bug.demonstration
-  const { withBug, withoutBug } = describeOutcome(outcome)
-  return {
-    ...buildDemonstrationScenario(bug),
-    steps: [buildStep(outcome.atMs, joinSentences(bug.about, `**${withBug}**`, withoutBug))],
-  }
+/** Builds a bug's demonstration as a lesson. One step names the bug, and one says what it has led to. */
+export function explainDemonstration(bug: Bug): Lesson {
+  const { name, label, requirement, about, demonstration } = bug
+  const { withBug, withoutBug } = describeOutcome(demonstration.outcome)
+  const steps = [
+    buildStep(0, t('**The bug: {label}.** It breaks the rule “{requirement}”.', { label, requirement })),
+    buildStep(demonstration.outcome.atMs, joinSentences(about, `**${withBug}**`, withoutBug)),
+  ]
+  return { ...toLesson({ ...buildDemonstrationScenario(bug), steps }), id: getDemonstrationId(name) }
 }
 
-/** Builds a bug's demonstration for a lesson's detour. A lesson has no captions, so a first step names the bug. */
-export function explainDemonstrationInLesson(bug: Bug): Scenario {
-  const { label, requirement } = bug
-  const scenario = explainDemonstration(bug)
-  const text = t('**The bug: {label}.** It breaks the rule “{requirement}”.', { label, requirement })
-  const steps = [buildStep(0, text), ...scenario.steps]
-  return { ...scenario, steps: steps.map((step) => ({ ...step, shows: ['logs'] })) }
+/** Returns the demonstration that has a lesson's ID, if there is one. */
+export function findDemonstration(id: string): Lesson | undefined {
+  const bug = BUGS.find(({ name }) => getDemonstrationId(name) === id)
+  return bug && explainDemonstration(bug)
 }
 
 const buildStep = (ms: number, text: string): ScenarioStep => ({
@@ -40,8 +40,7 @@ const buildStep = (ms: number, text: string): ScenarioStep => ({
 
 /**
  * Says what happens with the bug, and what happens in the same run without it. `withoutBug` is empty if the bug does no
- * harm. The sentences must say no more than demonstrations.test.ts checks. They name times instead of saying "now",
- * because a lesson already shows a step's text while playback moves toward the step.
+ * harm. The sentences must say no more than demonstrations.test.ts checks.
  */
 function describeOutcome(outcome: DemonstrationOutcome): { withBug: string; withoutBug: string } {
   const to = outcome.atMs

@@ -1,0 +1,42 @@
+import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { pausePlayback } from '#services/actions/playback.ts'
+import { startDetour } from '#services/lesson-player/detour.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { currentBrowserNavigation, startExcursion } from '#services/routing/navigation.ts'
+import { lessonUrlFragment } from '#services/routing/routes.ts'
+import {
+  closeDialog,
+  endComparison,
+  isPresenting,
+  notifyChunkLoadError,
+} from '#services/ui-state/ui-store.ts'
+
+/**
+ * Opens a built-in lesson or a demonstration, with a way back. In a presentation or a lesson, that is a detour. Anywhere
+ * else, it is an excursion to the lesson's own page.
+ * @param run The page's own run, and not the second one of a comparison.
+ */
+export function visitLesson(run: Run, id: string, stepId?: string): void {
+  closeDialog()
+  pausePlayback(run)
+  const { lesson, detourFrom } = getLessonStore(run).getState()
+  const isInLesson = detourFrom !== null || !explainsScenario(lesson)
+  const { route } = currentBrowserNavigation()
+  if (route.kind === 'cluster' ? isPresenting() : isInLesson && route.kind !== 'lessonEditor')
+    void trackWork(loadDetour(run, id, stepId).catch(notifyChunkLoadError))
+  else startExcursion(lessonUrlFragment(id, stepId))
+}
+
+async function loadDetour(run: Run, id: string, stepId: string | undefined): Promise<void> {
+  const before = getLessonStore(run).getState()
+  const { loadLesson, resolveLessonStep } = await import('#services/lessons/load-lesson.ts')
+  const lesson = await loadLesson(id)
+  const { lesson: shown, index } = getLessonStore(run).getState()
+  // The user may have gone on during the download.
+  if (typeof lesson === 'string' || shown !== before.lesson || index !== before.index) return
+  endComparison()
+  const { stepNumber } = resolveLessonStep(lesson, { stepNumber: 1, ...(stepId && { stepId }) })
+  startDetour(run, lesson, stepNumber - 1)
+}
