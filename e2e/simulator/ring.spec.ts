@@ -239,7 +239,9 @@ test.describe('messages', () => {
     await page.mouse.click(x + 10, y + 10, { button: 'right' })
     await page.clock.resume()
     await expect(page.getByRole('menu', { name: 'S1 → S2 RequestVote' })).toBeVisible()
-    await expectPaused(page)
+    const openedAtMs = await readTimeMs(page)
+    await page.clock.runFor(2000)
+    expect(await readTimeMs(page)).toBe(openedAtMs)
     await expect(page.getByRole('menuitem')).toHaveText([
       'Drop',
       /^Drop others/,

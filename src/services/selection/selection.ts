@@ -19,6 +19,7 @@ import type { ClusterDiagramTool, LinkOrWall, RunState } from '#engine/client/ru
 import { findSelectedServer } from '#engine/client/run/state.ts'
 import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
+import { freezeTime } from '../actions/freeze-time.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { leaveDetailsTab, selectSidePanelTab, showToast } from '../ui-state/ui-store.ts'
 
@@ -72,7 +73,7 @@ export const findSelectedTarget = ({ selection, selectedLink }: RunState): Pictu
 
 /**
  * Activates or deactivates a pointer tool of the ring. If a server is selected, the `crash` and
- * `timeout` tools are applied to that server immediately instead.
+ * `timeout` tools are applied to that server immediately instead. Time stands still until a tool's first use.
  */
 export function toggleRingTool(run: Run, tool: ClusterDiagramTool): void {
   const { frame, tool: current } = run.state.getState()
@@ -82,7 +83,12 @@ export function toggleRingTool(run: Run, tool: ClusterDiagramTool): void {
   if (tool === current) return resetRingTool(run)
   const draftPartition = tool === 'partition' && frame !== null ? frame.servers.map(() => FIRST_GROUP) : []
   run.state.setState({ tool, draftPartition })
+  if (tool !== 'command') freezeTime(run, endsToolWait)
 }
+
+/** Whether a tool no longer waits for its target: it has been used or closed, or playback has been paused or started. */
+const endsToolWait = (state: RunState, before: RunState): boolean =>
+  state.operations !== before.operations || state.tool !== before.tool || state.playing !== before.playing
 
 /** Shows the input for a client command. Unlike `toggleRingTool`, a second call leaves it open. */
 export function openClientCommandInput(run: Run): void {

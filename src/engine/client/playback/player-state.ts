@@ -166,7 +166,7 @@ export interface PlaybackContext {
   readonly autoRate: number
   /** See `RunState`. */
   readonly constantRate: number | null
-  /** Whether time stands still because the user is holding something. */
+  /** Whether this run or the compared one is frozen. See `RunState`. */
   readonly isFrozen: boolean
   /** Whether a click of the user's waits for something to happen in the run, such as an election. */
   readonly isClickWaiting: boolean

@@ -418,7 +418,7 @@ export class Player {
       selectedServer: findSelectedServer(stored),
       autoRate: stored.autoRate,
       constantRate: stored.constantRate,
-      isFrozen: stored.isFrozen,
+      isFrozen: stored.isFrozen || !!compared?.store.getState().isFrozen,
       isClickWaiting: this.isClickWaiting,
       hasFailed: stored.status.kind === 'failed',
       pointedMessage: this.pointedMessage,

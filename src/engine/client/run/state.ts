@@ -66,7 +66,7 @@ export interface RunState extends EditHistory, PlaybackState {
   readonly isEdited: boolean
   /** Goes up whenever another scenario is opened. */
   readonly openCount: number
-  /** Whether time stands still because the user is holding something. Unlike a pause, this interrupts nothing. */
+  /** Whether time stands still because the user is dragging or choosing. Unlike a pause, this interrupts nothing. See `freezeTime`. */
   readonly isFrozen: boolean
   /** Whether the user has changed the network with a drag, and so needs no suggestion to try that. */
   readonly hasDraggedNetwork: boolean

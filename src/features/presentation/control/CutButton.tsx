@@ -10,13 +10,14 @@ import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 export function CutButton() {
   const run = useRun()
   const isActive = useRunState(({ tool }) => tool === 'partition')
-  // A tool that was left open, as in the speaker window, would turn pointing on the next slide into a cut.
-  useEffect(() => {
-    if (!isActive) return
-    return getLessonStore(run).subscribe(({ index }, before) => {
-      if (index !== before.index) resetRingTool(run)
-    })
-  }, [run, isActive])
+  // A tool that was left open, as in the speaker window, would stop the next slide, or turn pointing there into a cut.
+  useEffect(
+    () =>
+      getLessonStore(run).subscribe(({ index }, before) => {
+        if (index !== before.index) resetRingTool(run)
+      }),
+    [run],
+  )
   return (
     <CommandButton command="tool.partition" variant="quiet" label={t('Cut links')} aria-pressed={isActive}>
       <Scissors />

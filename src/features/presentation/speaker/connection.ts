@@ -9,6 +9,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { findSelectedServer } from '#engine/client/run/state.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
+import { freezeTime } from '#services/actions/freeze-time.ts'
 import { getPlaybackStatus, seekToViewingTime } from '#services/actions/playback.ts'
 import { replayEpisode } from '#services/actions/replay.ts'
 import { startDetour } from '#services/lesson-player/detour.ts'
@@ -113,13 +114,20 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
     channel.send({ ...status, ...changes })
     lastSent = { status, sentAtMs: now, scenario, lessonState }
   }
+  let unfreeze: (() => void) | null = null
+  const setFrozen = (isFrozen: boolean) => {
+    unfreeze?.()
+    // The speaker window's copy never plays, so only this window can tell that Play has ended a tool's wait.
+    unfreeze = isFrozen ? freezeTime(run, ({ playing }, before) => playing && !before.playing) : null
+  }
   const channel = openSpeakerWindowChannel(PEER, getPresentationId(), (command) => {
     isConnected = true
     if (command.kind === 'hello') {
       // A speaker window that has just connected needs everything.
       lastSent = null
       onConnect()
-    } else executeCommand(run, command)
+    } else if (command.kind === 'freeze') setFrozen(command.isFrozen)
+    else executeCommand(run, command)
     publish()
   })
   // Reconnect to a speaker window that was opened before this page reloaded.
@@ -129,11 +137,11 @@ function connectSpeakerWindow(run: Run, onConnect: () => void): () => void {
     clearInterval(timer)
     channel.close()
     // The speaker's release can no longer arrive.
-    run.state.setState({ isFrozen: false })
+    setFrozen(false)
   }
 }
 
-function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'hello' }>): void {
+function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'hello' | 'freeze' }>): void {
   const store = getLessonStore(run)
   switch (command.kind) {
     case 'command':
@@ -143,8 +151,6 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
       return void executeUiCommand(run, command.id)
     case 'closeDialog':
       return closeDialog()
-    case 'freeze':
-      return run.state.setState({ isFrozen: command.isFrozen })
     case 'point':
       return isScreenBlank() ? undefined : drawTrail(fromPictureFractions(command.piece))
     case 'goToStep':

@@ -86,6 +86,9 @@ export function mirrorPresentation(
     if (hasAnswerChanged && !cameFromAudienceWindow)
       channel.send({ kind: 'answer', chosenAnswers, isAnswerRevealed })
   })
+  // A window that closes in the middle of a choice must not leave the projector standing still.
+  const unfreeze = () => channel.send({ kind: 'freeze', isFrozen: false })
+  addEventListener('pagehide', unfreeze)
   channel.send({ kind: 'hello' })
   return {
     send: channel.send,
@@ -93,6 +96,8 @@ export function mirrorPresentation(
       stopForwardingEdits()
       stopForwardingPlay()
       stopForwardingAnswers()
+      removeEventListener('pagehide', unfreeze)
+      unfreeze()
       channel.close()
     },
   }

@@ -112,7 +112,7 @@ export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?
 const MAX_PLAYBACK_MS = 30_000
 
 /** The parts of a run's state that are kept equal in both runs. */
-const SHARED_KEYS = ['isFrozen', 'autoRate', 'selection'] as const satisfies readonly (keyof RunState)[]
+const SHARED_KEYS = ['autoRate', 'selection'] as const satisfies readonly (keyof RunState)[]
 
 /** Copies changes of the shared parts from one run to the other. Returns an unsubscribe function. */
 function syncState(from: Run, to: Run): () => void {

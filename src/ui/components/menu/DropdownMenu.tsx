@@ -1,9 +1,9 @@
 import { type ComponentProps, cloneElement, type ReactElement, useId, useState } from 'react'
 import { LazyMenuPopup } from './LazyMenuPopup.tsx'
-import type { InitialFocus } from './MenuPopup.tsx'
+import type { InitialFocus, MenuPopupProps } from './MenuPopup.tsx'
 import type { MenuItems } from './menu-item.ts'
 
-interface Props {
+interface Props extends Pick<MenuPopupProps, 'actsOnCluster'> {
   /** The button that opens the menu and names it. Its `id`, `onClick` and `onKeyDown` are replaced. */
   readonly trigger: ReactElement<ComponentProps<'button'> & { 'data-popup-open'?: true | undefined }>
   /** With `null`, the trigger is a plain button. Switching to or from `null` does not take the focus from it. */
@@ -20,7 +20,7 @@ interface OpenMenu {
 }
 
 /** A button with a menu. Its keys follow https://www.w3.org/WAI/ARIA/apg/patterns/menu-button/. */
-export function DropdownMenu({ trigger, items, side = 'bottom', onOpen }: Props) {
+export function DropdownMenu({ trigger, items, side = 'bottom', onOpen, ...popupProps }: Props) {
   const triggerId = useId()
   const [openMenu, setOpenMenu] = useState<OpenMenu | null>(null)
   if (items === null && openMenu !== null) setOpenMenu(null)
@@ -53,6 +53,7 @@ export function DropdownMenu({ trigger, items, side = 'bottom', onOpen }: Props)
       {items === null ? trigger : triggerWithMenu}
       {isOpen && items !== null && (
         <LazyMenuPopup
+          {...popupProps}
           {...openMenu}
           items={items}
           side={side}

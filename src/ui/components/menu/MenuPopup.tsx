@@ -18,6 +18,8 @@ export interface MenuPopupProps {
   /** The ID of the element that names the menu. */
   readonly labelledBy: string
   readonly initialFocus: InitialFocus
+  /** Whether the items act on the cluster. If so, time stands still while the menu is open. */
+  readonly actsOnCluster?: boolean
   /** Must unmount the menu. The focus returns to where it was, unless the chosen item has moved it. */
   readonly onClose: () => void
 }

@@ -117,7 +117,7 @@ function RestartButton({ button }: Pick<SlotButtonProps, 'button'>) {
       {hasMenu && <ChevronDown aria-hidden="true" />}
     </ActionButton>
   )
-  return <DropdownMenu trigger={trigger} items={hasMenu ? choices : null} side="top" />
+  return <DropdownMenu trigger={trigger} items={hasMenu ? choices : null} side="top" actsOnCluster />
 }
 
 /** Restarting the last server removes its button, so the focus moves to the other one in the slot. */
@@ -171,5 +171,5 @@ function MoreMenu() {
     { kind: 'command', command: 'cluster.split' },
     { kind: 'command', command: 'cluster.heal', showsShortcut: true },
   ]
-  return <DropdownMenu trigger={trigger} items={items} side="top" />
+  return <DropdownMenu trigger={trigger} items={items} side="top" actsOnCluster />
 }

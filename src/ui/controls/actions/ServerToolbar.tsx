@@ -45,7 +45,7 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
           {label}
         </Button>
       ))}
-      <DropdownMenu key={id} trigger={moreButton} items={toMenuItems(menuActions)} side="top" />
+      <DropdownMenu key={id} trigger={moreButton} items={toMenuItems(menuActions)} side="top" actsOnCluster />
       {/* Healing is what usually follows, and the toolbar has taken its button's place. */}
       <ActionButton
         variant="quiet"

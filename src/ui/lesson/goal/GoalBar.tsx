@@ -275,7 +275,7 @@ function LinkMenu({ frame, server: { id } }: { frame: Frame; server: ServerViewM
   const items: MenuItems = frame.servers
     .filter((peer) => peer.id !== id)
     .map((peer) => toActionItem(createGoalLinkAction(run, frame, [id, peer.id])))
-  return <DropdownMenu trigger={renderMenuButton(t('Links'))} items={items} side="top" />
+  return <DropdownMenu trigger={renderMenuButton(t('Links'))} items={items} side="top" actsOnCluster />
 }
 
 /** A menu that selects a message in flight, for users who cannot click it in the picture. */
@@ -289,5 +289,5 @@ function MessageMenu({ messages }: { messages: readonly InFlightMessage[] }) {
     label: formatFlight(message),
     onSelect: () => setSelection(run, { kind: 'message', message: message.id }),
   }))
-  return <DropdownMenu trigger={trigger} items={items} side="top" />
+  return <DropdownMenu trigger={trigger} items={items} side="top" actsOnCluster />
 }

@@ -5,6 +5,7 @@ import type { ServerId } from '#core/base/ids.ts'
 import { onAnimationFrame, requestRedraw } from '#engine/client/run/frame-loop.ts'
 import { findSelectedServer } from '#engine/client/run/state.ts'
 import { addInterventions } from '#services/actions/edit.ts'
+import { freezeTime } from '#services/actions/freeze-time.ts'
 import {
   isPickingHighlights,
   type PictureTarget,
@@ -95,7 +96,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
     const isFlick = () =>
       press.isTouch && press.mode !== 'cutting' && performance.now() - pressedAt < MAX_FLICK_MS
     // Time stands still even before a dwell, so that a message stays under the pointer.
-    run.state.setState({ isFrozen: true })
+    const unfreeze = freezeTime(run)
     return {
       isHolding: () => grip !== null,
       onChange(path) {
@@ -117,9 +118,6 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
       },
     }
   })
-  const unfreeze = () => {
-    if (run.state.getState().isFrozen) run.state.setState({ isFrozen: false })
-  }
 
   const onHover = useEffectEvent((event: PointerEvent, element: HTMLElement) => {
     if (event.buttons !== 0) return

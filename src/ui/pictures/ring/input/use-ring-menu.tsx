@@ -1,7 +1,6 @@
 import { dequal } from 'dequal'
 import { type RefObject, useId, useState } from 'react'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
-import { pauseUntilNextEdit } from '#services/actions/playback.ts'
 import {
   findSelectedTarget,
   isPickingHighlights,
@@ -30,8 +29,7 @@ interface OpenMenu {
 }
 
 /**
- * Gives the ring's servers, messages and links a context menu. Opening it selects its target. For a message, playback
- * also pauses, so that the message does not arrive while the user chooses.
+ * Gives the ring's servers, messages and links a context menu. Opening it selects its target.
  * @returns The menu to render, or `null` while it is closed, and the event handlers for the ring's pane.
  */
 export function useRingMenu(
@@ -56,8 +54,6 @@ export function useRingMenu(
     if (menu === null || frame === null || isPickingHighlights(run)) return false
     if (listItems(run, frame, menu.target).length === 0) return false
     selectTarget(run, menu.target)
-    // Playback resumes once the user has changed the run, such as by dropping the message.
-    if (menu.target.kind === 'message') pauseUntilNextEdit(run)
     setOpenMenu(menu)
     setOpenCount(openCount + 1)
     return true
@@ -132,6 +128,7 @@ function TargetMenu({ target, at, initialFocus, listItems, onClose }: TargetMenu
         align="start"
         labelledBy={titleId}
         initialFocus={initialFocus}
+        actsOnCluster
         onClose={onClose}
       />
     </>

@@ -132,8 +132,8 @@ export function useRingPointer(
     const at = locatePointer(event)
     if (at === null) return
     const flight = catchMessage(at)
-    // Unless a gesture has stopped time, a message may have arrived by the release.
-    if (flight !== null && !run.state.getState().isFrozen) return selectMessage(flight)
+    // Unless time stands still, a message may have arrived by the release. A right click leaves it to the context menu.
+    if (flight !== null && event.button === 0 && !run.state.getState().isFrozen) return selectMessage(flight)
     clickAction.current = () => (flight === null ? selectAt(at) : selectMessage(flight))
   }
 
