@@ -23,7 +23,6 @@ import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { type BarButton, pressBarButton } from '../commands/bar-buttons.ts'
 import { listOneClickButtons } from '../commands/testing/buttons.ts'
-import { uiStore } from '../ui-state/ui-store.ts'
 import {
   addServerToCluster,
   crashAllServers,
@@ -509,13 +508,11 @@ describe('while paused', () => {
 })
 
 describe('without a leader', () => {
-  test('Crash the leader offers to play, and crashes the first one that is elected', async () => {
+  test('Crash the leader starts playback, and crashes the first one that is elected', async () => {
     const { run, frame, click, wait, waiting, script } = await open()
     pausePlayback(run)
     await click('crashLeader')
     await click('crashLeader')
-    expect(run.state.getState().playing).toBe(false)
-    uiStore.getState().toast?.action?.run()
     expect(run.state.getState().playing).toBe(true)
     expect(waiting()).toEqual(['crashLeader'])
     await wait(300)

@@ -13,16 +13,14 @@ import {
 import { canElectLeader, currentLeader } from '#analysis/queries/cluster.ts'
 import { isInOutline } from '#analysis/story/outline.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 import { crashServers } from './cluster.ts'
 import { addIntervention, undoEdit } from './edit.ts'
-import { getPlaybackStatus, resumePlayback } from './playback.ts'
+import { getPlaybackStatus, pausePlayback, resumePlayback } from './playback.ts'
 import { sendCommand } from './send-command.ts'
 import { chooseMinority, findWorkingLeader } from './suggestions.ts'
 
@@ -91,7 +89,7 @@ export const sendsNewCommand = (action: string): boolean => action === 'send' ||
 
 /**
  * Performs a one-click action as an undoable edit. If it is too early, the action is queued, and a paused run
- * resumes or offers to. A new command can be queued several times, but any other action only once.
+ * resumes. A new command can be queued several times, but any other action only once.
  */
 export function requestQuickAction(run: Run, action: QuickAction): void {
   const store = getWaitingActionsStore(run)
@@ -111,18 +109,15 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
       actions: action === 'retry' ? [action, ...actions] : [...actions, action],
       requestedAtEventCount: frame.eventCount,
     })
-    if (isPaused) playOrOfferToPlay(run)
+    letTimeRun(run)
   })
 }
 
-/** Resumes playback, because a waiting action needs time to pass. If the user paused, a toast asks first. */
-function playOrOfferToPlay(run: Run): void {
-  // In a presentation, resume without asking, because a toast would cover the slide.
-  if (isPresenting() || getPlaybackStatus(run) !== 'pausedByUser') return resumePlayback(run)
-  showToast(t('This action waits for a leader, but the run is paused.'), 'plain', {
-    label: t('Play'),
-    run: () => resumePlayback(run),
-  })
+/** Makes playback go on for a waiting action, also past the end of a step forward or of a link's walkthrough. */
+function letTimeRun(run: Run): void {
+  if (run.state.getState().stepping !== null) pausePlayback(run)
+  run.player.setLimit(null)
+  resumePlayback(run)
 }
 
 /** Returns the command that Retry stands for: the one whose retry is waiting, or else the next to retry, or `null`. */

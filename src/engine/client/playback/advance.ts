@@ -145,7 +145,8 @@ export function findReachedEnd(
   // A destination before the limit comes first. If it lies beyond, its arrival is held to the limit.
   if (hasReachedDestination(state, time, context)) {
     if (intent.kind === 'stepping') return intent.destination
-    if (intent.kind === 'heading' && !intent.route.playsOn) return intent.route.to
+    // A click that waits needs time to pass, so playback goes on past a lesson's step.
+    if (intent.kind === 'heading' && !intent.route.playsOn && !context.isClickWaiting) return intent.route.to
   }
   return isAtLimit ? limit.bookmark : null
 }

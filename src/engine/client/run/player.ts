@@ -183,7 +183,7 @@ export class Player {
     this.pointedMessage = message
   }
 
-  /** Tells only the outline for as long as a click of the user's waits for something to happen in the run. */
+  /** While a click of the user's waits for something to happen in the run, tells only the outline and plays on after `playTo`. */
   setClickWaiting(isWaiting: boolean): void {
     this.isClickWaiting = isWaiting
   }

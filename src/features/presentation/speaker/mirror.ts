@@ -37,6 +37,7 @@ export function mirrorPresentation(
   // message arrives, assume that playback is waiting at a slide.
   let playback: PlaybackStatus = 'pausedBySlide'
   setPausedStatusSource(run, () => playback)
+  const isActionWaiting = () => getWaitingActionsStore(run).getState().actions.length > 0
   const showLesson = () => store.setState(toLocalLessonState(audienceState, { isSuspended }), true)
   const channel = openSpeakerWindowChannel(PEER, id, (status) => {
     // The audience window has just started or reloaded, so connect again.
@@ -51,6 +52,9 @@ export function mirrorPresentation(
       lesson: dequal(lesson, audienceState.lesson) ? audienceState.lesson : lesson,
     }
     isSuspended = status.isSuspended
+    // The audience window knows nothing of the actions that wait here, so it stops at its slide.
+    const hasReachedSlide = playback === 'playing' && status.playback === 'pausedBySlide'
+    if (hasReachedSlide && isActionWaiting()) channel.send({ kind: 'command', id: 'time.play' })
     playback = status.playback
     showPosition(run, status)
     getDebuggerStore(run).setState({ tab: status.debuggerTab })
@@ -76,7 +80,7 @@ export function mirrorPresentation(
   // An action that has to wait for a leader starts playback. Only the audience window may play, so pause this copy and
   // start playback there.
   const stopForwardingPlay = run.state.subscribe(({ playing }) => {
-    if (!playing || getWaitingActionsStore(run).getState().actions.length === 0) return
+    if (!playing || !isActionWaiting()) return
     pausePlayback(run)
     if (playback !== 'playing') channel.send({ kind: 'command', id: 'time.play' })
   })
