@@ -117,6 +117,14 @@ describe('in an open menu', { tags: 'slow' }, () => {
   })
 })
 
+test.for([true, false])('an open menu stops time if it acts on the cluster (%s)', async (actsOnCluster) => {
+  const trigger = <button type="button">More</button>
+  await userEvent.click(renderTrigger(<DropdownMenu {...{ trigger, actsOnCluster }} items={ITEMS} />))
+  expect(run.state.getState().isFrozen).toBe(actsOnCluster)
+  cleanup()
+  expect(run.state.getState().isFrozen).toBe(false)
+})
+
 function HelpMenu() {
   const [hasDialog, setHasDialog] = useState(false)
   return (
