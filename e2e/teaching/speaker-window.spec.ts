@@ -3,12 +3,14 @@ import { findQuestionStep } from '#content/lessons/testing/lesson-text.ts'
 import { inOrder, sourceText } from '#dev/testing/source-text.ts'
 import {
   actionBar,
+  chooseAction,
   click,
   logGrid,
   openApp,
   openPaused,
   playheadSlider,
   press,
+  readTimeMs,
   reloadApp,
   runCommand,
   scenarioWithServers,
@@ -274,6 +276,20 @@ test('a crash from the speaker window waits for the next leader', async ({ page 
   for (const window of [page, speaker]) await expect(crashed(window)).toHaveCount(count + 2)
   await press(speaker, 'PageDown')
   for (const window of [page, speaker]) await expect(crashed(window)).toHaveCount(count)
+})
+
+test('time stands still while the speaker chooses a server, and goes on if that window closes', async ({
+  page,
+}) => {
+  await page.clock.install()
+  await openApp(page, '#/learn/raft-in-15-minutes/5')
+  const speaker = await presentWithSpeakerWindow(page)
+  await chooseAction(speaker, 'Time out a server')
+  const chosenAtMs = await readTimeMs(page)
+  await page.clock.runFor(1000)
+  expect(await readTimeMs(page)).toBe(chosenAtMs)
+  await speaker.close({ runBeforeUnload: true })
+  await expect.poll(() => readTimeMs(page)).toBeGreaterThan(chosenAtMs)
 })
 
 test('a saved lesson has its own notes, through an edit in another tab and a reload', async ({ page }) => {
