@@ -30,7 +30,7 @@ test('a demonstration is a detour from the slide, and the speaker window follows
   page,
   context,
 }) => {
-  await presentLesson(page, 'raft-in-15-minutes', 5)
+  await presentLesson(page, 'raft-in-15-minutes', 3)
   const speaker = await openSpeakerWindow(page)
   const slide = await readSlide(page)
   await press(page, 'y')
@@ -43,5 +43,5 @@ test('a demonstration is a detour from the slide, and the speaker window follows
   await expect(speaker.locator('.slide').first()).not.toContainText('The bug:')
 
   await press(page, 'PageDown')
-  await expect(slideCounter(page)).toContainText('6 / ')
+  await expect(slideCounter(page)).toContainText('4 / ')
 })
