@@ -10,7 +10,7 @@ const DRAWINGS =
   '.slide-picture, .majority-legend, .lesson-image-missing, .title-slide-picture:not(:has(img))'
 /** Selects the elements that each become a text box with a single paragraph. */
 const LINES =
-  '.slide-heading, .title-slide-title, .slide-option, .lesson-sources li, .slide-position, .still-slide-link'
+  '.slide-heading, .title-slide-title, .slide-question, .slide-option, .lesson-sources li, .slide-position, .still-slide-link'
 /** Selects everything that becomes a shape. */
 const PARTS = `${DRAWINGS}, ${LINES}, .slide-text, .title-slide-words > p, img`
 

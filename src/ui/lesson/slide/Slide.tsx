@@ -201,14 +201,16 @@ const OPTION_PADDING = 5
 const estimateWidth = (text: string): number => text.replace(/\p{Script=Han}/gu, '..').length
 
 /** The text below the picture, with the answer buttons and, on a lesson's first step, its sources. */
-function Caption({ text, options }: SlideText) {
+function Caption({ text, question: answeredQuestion = '', options }: SlideText) {
   const question = useCurrentStep()?.question
   const sources = useLessonState((state) => {
     // A step that is included from another lesson has its number in that lesson.
     const stepNumber = getCurrentStep(state)?.origin?.stepNumber ?? state.index + 1
     return stepNumber === 1 ? getStepSources(state) : undefined
   })
-  const width = estimateWidth(text) + sum(options, (option) => estimateWidth(option.text) + OPTION_PADDING)
+  const width =
+    estimateWidth(text + answeredQuestion) +
+    sum(options, (option) => estimateWidth(option.text) + OPTION_PADDING)
   return (
     <div className="slide-caption" data-long={width > MAX_SHORT_TEXT_WIDTH || undefined}>
       {text !== '' && (
@@ -218,6 +220,11 @@ function Caption({ text, options }: SlideText) {
       )}
       {options.length > 0 && (
         <div className="slide-options">
+          {answeredQuestion !== '' && (
+            <p className="slide-question">
+              <MarkupText text={answeredQuestion} />
+            </p>
+          )}
           {options.map((option) => (
             <Option key={option.answer} {...option} />
           ))}

@@ -61,6 +61,17 @@ There are three.
   expect(answer(state, 0)).toEqual(['Any two pairs overlap', 'So two suffice.', 'One', '✓ Two'])
 })
 
+test('an answer comes with its question, unless that is still the title or the picture has the answer', () => {
+  const getQuestion = (step: string) => getSlideText({ ...writeStep(step), isAnswerRevealed: true }).question
+  const choice = '## T\n\n### Can it be lost?\n\n- [x] Yes\n- [ ] No\n\nA majority is not enough.'
+  expect(getSlideText(writeStep(choice)).question).toBeUndefined()
+  expect(getQuestion(choice)).toBe('Can it be lost?')
+  expect(getQuestion('## T\n> answer: 0\n\n### How many?')).toBe('How many?')
+  expect(getQuestion('## T\n> answer: [S3]\n\n### Who?')).toBe('Who?')
+  expect(getQuestion('## T\n> answer: 0\n\n### How many?\n\nHow many?')).toBeUndefined()
+  expect(getQuestion('## T\n> be: S1\n> decide: vote\n\n### Do you vote?')).toBeUndefined()
+})
+
 test('on the way to a question, the slide is headed by its text, or else by the question', () => {
   const play = (text: string) =>
     read({ ...writeStep(`## S3 wins\n> answer: [S3]\n\n${text}\n\n### Who?`), isPlayingToStep: true })

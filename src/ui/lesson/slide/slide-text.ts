@@ -33,6 +33,8 @@ export interface SlideText {
   readonly body: string
   /** The line below the picture. */
   readonly text: string
+  /** The question that `options` answer, once the explanation has taken its place as the title. */
+  readonly question?: string
   /** The options of an open question. After the answer, those that are correct or were chosen. */
   readonly options: readonly SlideOption[]
   /** The note in the corner, such as `Elections · 8`. */
@@ -77,11 +79,16 @@ export function getSlideText(state: SlideState): SlideText {
   const options = listOptions(question, step, lesson)
   if (!isAnswerRevealed) return { title: question.text, body, text, options, position }
   const [answerTitle, remainder] = splitExplanation(explain(question, step, state), step)
+  const title = answerTitle || step.title || question.text
+  const answers = [...revealOptions(options, question, state), ...listUnofferedAnswers(question)]
+  // An answer such as "Yes" would otherwise seem to answer the new title.
+  const repeatsQuestion = answers.length > 0 && title !== question.text
   return {
-    title: answerTitle || step.title || question.text,
+    title,
     body,
     text: remainder,
-    options: [...revealOptions(options, question, state), ...listUnofferedAnswers(question)],
+    ...(repeatsQuestion && { question: question.text }),
+    options: answers,
     position,
   }
 }
