@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import { logIndex, term } from '#core/base/ids.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { getClusterQuestionsStore, submitClusterQuestion } from './ask-store.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { getClusterQuestionsStore, getExpandedQuestion, submitClusterQuestion } from './ask-store.ts'
 
 test('the answer about a previously selected entry is discarded', async () => {
   const [run, port] = [new Run(), new InProcessSimulationWorker()]
@@ -24,4 +25,12 @@ test('the answer about a previously selected entry is discarded', async () => {
   resolvers[1]?.('about entry 2' as never)
   await second
   expect(getClusterQuestionsStore(run).getState().answer).toBe('about entry 2')
+})
+
+test('an answer does not stay on for the next step, whose question it could give away', () => {
+  const run = new Run()
+  getClusterQuestionsStore(run).setState({ topic: 'loss' })
+  expect(getExpandedQuestion(run)).toBe('loss')
+  getLessonStore(run).setState({ index: 1 })
+  expect(getExpandedQuestion(run)).toBeNull()
 })

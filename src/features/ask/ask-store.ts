@@ -14,6 +14,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { startComparison } from '#services/ui-state/ui-store.ts'
 
 /**
@@ -62,9 +63,13 @@ const INITIAL_STATE: ClusterQuestionsState = {
 }
 
 /** Returns a run's store for the cluster questions panel: the expanded question and its answer. */
-export const getClusterQuestionsStore = memoizePerRun(() =>
-  createErrorIsolatingStore<ClusterQuestionsState>(INITIAL_STATE),
-)
+export const getClusterQuestionsStore = memoizePerRun((run) => {
+  // A lesson's next step may stay at the same moment, and ask the audience what the expanded question answers.
+  getLessonStore(run).subscribe(({ index }, before) => {
+    if (index !== before.index) collapseClusterQuestion(run)
+  })
+  return createErrorIsolatingStore<ClusterQuestionsState>(INITIAL_STATE)
+})
 
 /**
  * Returns the expanded question, or `null` if there is none. An answer is valid only at the position where it was

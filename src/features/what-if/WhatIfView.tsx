@@ -29,9 +29,10 @@ import { FeatureSlot, type FeatureSlotProps } from '#ui/components/extensions/re
 import { formatMillisWithoutUnit } from '#ui/components/format.ts'
 import { useMediaQuery } from '#ui/components/hooks/browser.ts'
 import { RunContext, useRunState } from '#ui/components/hooks/run-context.ts'
-import { useCurrentStep } from '#ui/components/hooks/use-lesson-state.ts'
+import { AskingRunContext, useCurrentStep } from '#ui/components/hooks/use-lesson-state.ts'
 import { useKeyboardCommands } from '#ui/components/keyboard/use-keyboard-commands.ts'
 import { SimulationClock } from '#ui/components/SimulationClock.tsx'
+import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/controls/playback/SeekBar.tsx'
 import { StepButton } from '#ui/controls/playback/StepButton.tsx'
@@ -65,7 +66,9 @@ export function WhatIfView({ whatIf, ...options }: Props) {
   if (comparison === null) return <div className="what-if" aria-busy="true" />
   return (
     <RunComparisonContext value={comparison}>
-      <ComparisonLayout {...options} />
+      <AskingRunContext value={comparison.original}>
+        <ComparisonLayout {...options} />
+      </AskingRunContext>
     </RunComparisonContext>
   )
 }
@@ -108,11 +111,8 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
       className={presenting ? 'what-if presenting presentation' : 'what-if'}
       data-activity={question === null ? undefined : presenterActivity}
     >
-      {question === null ? (
-        <ComparisonHeader isHomework={isHomework} />
-      ) : (
-        <QuestionHeading question={question} />
-      )}
+      {presenting ? <ToastRegion /> : <ComparisonHeader isHomework={isHomework} />}
+      {question !== null && <QuestionHeading question={question} />}
       <main className="what-if-sides">
         <ComparisonPane
           side={ORIGINAL_SIDE}

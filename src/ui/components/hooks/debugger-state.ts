@@ -7,7 +7,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { closeWhy, isWhyOpen, openWhy } from '#services/actions/why.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
-import { closeDialog, showToast } from '#services/ui-state/ui-store.ts'
+import { closeDialog, setToast, showToast, uiStore } from '#services/ui-state/ui-store.ts'
 
 /** The tabs of the debugger pane that stay open during playback. */
 export const PERSISTENT_DEBUGGER_TABS = ['algorithm', 'variables'] as const
@@ -20,9 +20,11 @@ export type DebuggerTab = PersistentDebuggerTab | 'why'
 
 /** Returns the store with the tab that a run's debugger pane shows apart from "Why?", or `null` if it is closed. */
 export const getDebuggerStore = memoizePerRun((run) => {
-  // Close "Why?" when the lesson moves to another step, because it explains an event of the old one.
-  getLessonStore(run).subscribe(({ index }, before) => {
+  getLessonStore(run).subscribe(({ index, isAnswerRevealed }, before) => {
+    // Close "Why?" when the lesson moves to another step, because it explains an event of the old one.
     if (index !== before.index) closeWhy(run)
+    // On a slide, the toast that refused to open the pane would cover the answer.
+    if (isAnswerRevealed && uiStore.getState().toast?.text === REFUSAL) setToast(null)
   })
   return createStore<{ readonly tab: PersistentDebuggerTab | null }>(() => ({ tab: null }))
 })
@@ -35,12 +37,12 @@ export function whyCannotShowDebugger(run: Run): string | null {
   const state = getLessonStore(run).getState()
   const isAsking =
     hasUnrevealedAnswer(state) && (state.isPlayingToStep || state.isSeeking || isAtStep(run, state))
-  return isAsking
-    ? t(
-        /* id: panelHidesAnswer */ 'This panel could give away the answer, so it stays closed until the answer is shown.',
-      )
-    : null
+  return isAsking ? REFUSAL : null
 }
+
+const REFUSAL = t(
+  /* id: panelHidesAnswer */ 'This panel could give away the answer, so it stays closed until the answer is shown.',
+)
 
 /** Returns the open tab of a run's debugger pane, or `null` if the pane is closed. */
 export function getDebuggerTab(run: Run): DebuggerTab | null {

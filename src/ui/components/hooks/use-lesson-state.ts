@@ -1,3 +1,4 @@
+import { createContext, use } from 'react'
 import { useStore } from 'zustand'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
@@ -17,6 +18,15 @@ import { useRun, useRunState } from './run-context.ts'
 /** Selects a value from the current run's lesson state and re-renders when it changes. */
 export function useLessonState<T>(selector: (state: LessonState) => T): T {
   return useStore(getLessonStore(useRun()), selector)
+}
+
+/** In a comparison, the original run. Its copy has no lesson, but could give away an answer just as well. */
+export const AskingRunContext = createContext<Run | null>(null)
+
+/** Like `useLessonState`, for the lesson whose open question the current run's picture must not answer. */
+export function useAskingLesson<T>(selector: (state: LessonState) => T): T {
+  const run = useRun()
+  return useStore(getLessonStore(use(AskingRunContext) ?? run), selector)
 }
 
 /** Returns the step that is shown or that playback is moving toward, if there is one. */

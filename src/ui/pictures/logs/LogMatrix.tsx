@@ -14,6 +14,7 @@ import { useElementSize, useMediaQuery } from '../../components/hooks/browser.ts
 import { useIsDebuggerOpen } from '../../components/hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
 import {
+  useAskingLesson,
   useCurrentStep,
   useIsLessonSuspended,
   useLessonState,
@@ -70,7 +71,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     selected: useRunState(findSelectedServer),
     subject: useSubject(),
     isAtRest: useIsAtRest(),
-    hasOpenQuestion: useLessonState(hasUnrevealedAnswer),
+    hasOpenQuestion: useAskingLesson(hasUnrevealedAnswer),
     omitted: useLessonState(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),

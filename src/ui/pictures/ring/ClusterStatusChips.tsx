@@ -11,7 +11,7 @@ import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
 import { formatServerName } from '../../components/format.ts'
 import { useIsDebuggerOpen } from '../../components/hooks/debugger-context.ts'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
-import { useIsLessonSuspended, useLessonState } from '../../components/hooks/use-lesson-state.ts'
+import { useAskingLesson, useIsLessonSuspended } from '../../components/hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../components/lazy/lazy-component.tsx'
 import { tRich } from '../../components/rich-message.ts'
 import { describeRequiredMajority } from '../../components/selectors/members.ts'
@@ -51,9 +51,9 @@ export function ClusterStatusChips({ isLesson, isSideBySide, safetyChip, ref }: 
     ),
   )
   const showsSafe = useIsDebuggerOpen() || isSideBySide
-  // Warnings are hidden during a lesson's question, because it may be asking what is about to go wrong.
-  const hasOpenQuestion = useLessonState(hasUnrevealedAnswer)
-  const hidesWarnings = hasOpenQuestion && isLesson
+  // Warnings and "Safe" are hidden during a lesson's question, because it may be asking what is about to go wrong.
+  const hasOpenQuestion = useAskingLesson(hasUnrevealedAnswer)
+  const hidesWarnings = hasOpenQuestion && (isLesson || isSideBySide)
   const hasBug = useRunState(({ frame, scenario }) =>
     hasActiveBug(
       frame?.settings ?? scenario.settings,

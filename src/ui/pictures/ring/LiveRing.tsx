@@ -22,7 +22,12 @@ import {
 import { reducedMotionQuery } from '../../components/hooks/browser.ts'
 import { useCanActFreely } from '../../components/hooks/free-play.ts'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
-import { useCurrentStep, useIsAtStep, useLessonState } from '../../components/hooks/use-lesson-state.ts'
+import {
+  useAskingLesson,
+  useCurrentStep,
+  useIsAtStep,
+  useLessonState,
+} from '../../components/hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../components/lazy/lazy-component.tsx'
 import { formatLabels } from '../../controls/actions/button-labels.ts'
 import { openAndScrollToStateTab } from '../../controls/show-panel.ts'
@@ -82,7 +87,7 @@ export function LiveRing({ options, isLesson, sideBySide, hoveredLink, sceneRef,
   // In a "decide" question, the learner plays one server, which then counts as selected.
   const learnersServer = question?.kind === 'decide' ? question.server : null
   // Retry, like the label of a side that has a majority, could give away the answer to an open question.
-  const hidesHints = isAnswerWithheld(lessonState)
+  const hidesHints = useAskingLesson(isAnswerWithheld)
   const offersRetry = useCanActFreely() && !hidesHints
   const run = useRun()
   const command = useRunState(

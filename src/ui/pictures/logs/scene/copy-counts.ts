@@ -43,7 +43,9 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
   )
   return listCountingLeaders(layout).flatMap((leader) => {
     // A lesson may be asking what an entry still needs, and the usual count would give the answer away.
-    const isWithheld = layout.options.hasOpenQuestion === true && layout.timing.subject.isChosenByLesson
+    // In a comparison, the lesson chooses no subject for the second run.
+    const { hasOpenQuestion, comparison } = layout.options
+    const isWithheld = hasOpenQuestion && (layout.timing.subject.isChosenByLesson || comparison !== undefined)
     const subjectCount = countSubjectCopies(layout, leader)
     const count =
       subjectCount ??

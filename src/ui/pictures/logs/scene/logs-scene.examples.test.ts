@@ -73,6 +73,13 @@ test.for<[string, number, SimulationConfig, Options, string[]]>([
   ['follows a step about a follower’s copy', 75, write(), aboutEntry(2, 1), ['waiting 1']],
   ['is left out of a step about another entry', 75, write(), aboutEntry(1, 2), []],
   ['does not answer a question', 75, write(), { ...aboutEntry(1, 1), hasOpenQuestion: true }, []],
+  [
+    'does not answer it in a comparison',
+    75,
+    write(),
+    { comparison: { differences: [], longest: 1 }, hasOpenQuestion: true },
+    [],
+  ],
   ['ignores an old entry short of a majority', 35, inherited(), aboutEntry(1, 1), []],
   ['holds an old entry on a majority (§5.4.2)', 45, inherited(), aboutEntry(1, 1), ['held 3']],
   ['holds no entry that was committed', 130, write([81, crash(1), timeOut(2)]), {}, []],
