@@ -125,3 +125,50 @@ export function findOutOfView({ entries, commands, servers, isAsking }: Evidence
     ]),
   ]
 }
+
+/**
+ * Runs in the page: describes the text that is cut off, or is larger than the slide's title. `titlePx` stands in where
+ * there is no title. Only the boxes that match `list` may hide text, if scrolling down reaches it.
+ */
+export function findClippedOrLargeText({
+  titlePx,
+  list,
+}: {
+  titlePx: number
+  list: string | undefined
+}): string[] {
+  const TOLERANCE_PX = 2
+  const measureFont = (element: Element) =>
+    Number.parseFloat(getComputedStyle(element).fontSize) *
+    (element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : element.currentCSSZoom)
+  const title = document.querySelector('.slide-heading h2')
+  const maxPx = title === null ? titlePx : measureFont(title)
+
+  function isClipped(line: DOMRect, box: Element | null): boolean {
+    const frame = box?.getBoundingClientRect() ?? new DOMRect(0, 0, innerWidth, innerHeight)
+    const sticksOutAcross = Math.max(frame.left - line.left, line.right - frame.right) > TOLERANCE_PX
+    const sticksOutAlong = Math.max(frame.top - line.top, line.bottom - frame.bottom) > TOLERANCE_PX
+    if (box === null) return sticksOutAcross || sticksOutAlong
+    const { overflowX, overflowY, position } = getComputedStyle(box)
+    const parent = position === 'fixed' ? null : box.parentElement
+    if (overflowX !== 'visible' && sticksOutAcross) return true
+    const scrolls = list !== undefined && box.matches(list) && /auto|scroll/.test(overflowY)
+    if (scrolls) return isClipped(frame, parent)
+    return (overflowY !== 'visible' && sticksOutAlong) || isClipped(line, parent)
+  }
+
+  const found: string[] = []
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+  const range = document.createRange()
+  while (walker.nextNode()) {
+    const { textContent: text, parentElement: parent } = walker.currentNode
+    if (!text?.trim() || !parent?.checkVisibility({ visibilityProperty: true })) continue
+    // An episode's mark hides its whole name if that does not fit, and keeps its icon.
+    if (parent.closest('.visually-hidden, .episode-mark-label') !== null) continue
+    range.selectNode(walker.currentNode)
+    if ([...range.getClientRects()].some((line) => isClipped(line, parent)))
+      found.push(`“${text}” is cut off`)
+    if (measureFont(parent) > maxPx + 0.1) found.push(`“${text}” is larger than the title`)
+  }
+  return found
+}
