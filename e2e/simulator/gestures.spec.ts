@@ -3,7 +3,7 @@ import { millis } from '#core/base/ids.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
-import { lerpPoint, type Point } from '#ui/pictures/shared/geometry.ts'
+import { lerpPoint, type Point } from '#ui/pictures/common/geometry.ts'
 import {
   actionBar,
   chooseAction,

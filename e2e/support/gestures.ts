@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { centerOf, lerpPoint, type Point } from '#ui/pictures/shared/geometry.ts'
+import { centerOf, lerpPoint, type Point } from '#ui/pictures/common/geometry.ts'
 
 /** Selects whatever shows that a drag is under way. */
 export const HELD = '[data-cursor=grabbing], .gesture-home, .gesture-stroke, .gesture-lane, .gesture-outcome'

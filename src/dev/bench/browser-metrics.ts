@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from '@playwright/test'
 import { sum } from 'd3-array'
-import { lerpPoint, type Point } from '#ui/pictures/shared/geometry.ts'
+import { lerpPoint, type Point } from '#ui/pictures/common/geometry.ts'
 import { HELD } from '../../../e2e/support/gestures.ts'
 
 const WARM_UP_MS = 1000

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { createGifWriter } from '#features/export/gif-frame.ts'
-import { lerpPoint, type Point, type Size, smoothstep } from '#ui/pictures/shared/geometry.ts'
+import { lerpPoint, type Point, type Size, smoothstep } from '#ui/pictures/common/geometry.ts'
 import { locate } from '../../../e2e/support/gestures.ts'
 
 const FRAME_MS = 70

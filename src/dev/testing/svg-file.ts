@@ -4,7 +4,7 @@ import { renderToStaticMarkup } from 'react-dom/server'
 import { escapeXml, formatSvgNumber } from '#ui/sharing/svg-export/svg-attributes.ts'
 
 const DRAWING_RULES = [
-  'src/ui/pictures/shared/scene.css',
+  'src/ui/pictures/common/scene.css',
   'src/ui/pictures/ring/drawing/ring.css',
   'src/ui/pictures/ring/drawing/sites.css',
   'src/ui/pictures/logs/logs-drawing.css',

@@ -8,7 +8,7 @@ import { buildCaptionText, type CaptionText } from '#narrator/caption-text.ts'
 import { chooseOpening, formatOpening } from '#narrator/opening.ts'
 import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
 import { getRunSource } from '#ui/caption/use-caption.ts'
-import type { Box, Size } from '#ui/pictures/shared/geometry.ts'
+import type { Box, Size } from '#ui/pictures/common/geometry.ts'
 import { formatSvgColorAttributes } from '#ui/sharing/svg-export/svg-attributes.ts'
 import { measureTextWidth, renderTextAsSvg } from '#ui/sharing/svg-export/svg-text.ts'
 

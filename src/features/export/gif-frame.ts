@@ -1,5 +1,5 @@
 import { applyPalette, GIFEncoder, quantize } from 'gifenc'
-import type { Size } from '#ui/pictures/shared/geometry.ts'
+import type { Size } from '#ui/pictures/common/geometry.ts'
 
 /** The most frequent colors are kept exactly. Otherwise whatever moves over a flat area would leave a faint trail. */
 const EXACT_COLORS = 15

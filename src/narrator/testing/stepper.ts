@@ -6,7 +6,7 @@ import type { PlaybackMoment, RestKind } from '#engine/client/playback/moment.ts
 import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
-import { NO_SUBJECT, type PictureSubject, toRestCaption } from '#ui/pictures/shared/subject.ts'
+import { NO_SUBJECT, type PictureSubject, toRestCaption } from '#ui/pictures/common/subject.ts'
 import { chooseCaption } from '../caption-text.ts'
 import { type CaptionSubject, findCaptionSubject } from '../subject/caption-subject.ts'
 

@@ -1,4 +1,4 @@
-import { EntryGlyph } from '#ui/pictures/shared/EntryGlyph.tsx'
+import { EntryGlyph } from '#ui/pictures/common/EntryGlyph.tsx'
 import { COMMIT_STATUS_LOOKS } from './board-logs.ts'
 import type { CommitStatus } from './model/analyze.ts'
 

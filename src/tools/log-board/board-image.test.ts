@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { sourceText } from '#dev/testing/source-text.ts'
-import { boxesOverlap } from '#ui/pictures/shared/geometry.ts'
+import { boxesOverlap } from '#ui/pictures/common/geometry.ts'
 import { type BoardImage, layOutBoardImage } from './board-image.ts'
 import { analyzeLogBoard } from './model/analyze.ts'
 import { parseClusterLogs } from './model/notation/board-text.ts'

@@ -8,8 +8,8 @@ import {
 import { serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
+import type { EntryLook } from '#ui/pictures/common/EntryGlyph.tsx'
 import type { StaticLog } from '#ui/pictures/logs/static-scene.ts'
-import type { EntryLook } from '#ui/pictures/shared/EntryGlyph.tsx'
 import type { CommitStatus } from './model/analyze.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 

@@ -1,5 +1,5 @@
 import { termColor } from '../components/format.ts'
-import { CROWN_SVG_PATH } from './shared/geometry.ts'
+import { CROWN_SVG_PATH } from './common/geometry.ts'
 import './cluster-thumbnail.css'
 
 // All lengths are in the units of the SVG's `viewBox`.

@@ -12,13 +12,13 @@ import { crash, ELECT_S1, restart, shortRun } from '#core/simulation/testing/sho
 import { type CaptionSubject, listDescribedFacts } from '#narrator/subject/caption-subject.ts'
 import { createDeposedLeaderRun } from '#narrator/testing/deposed-leader.ts'
 import { createRandomRun } from '#narrator/testing/fault-runs.ts'
+import { NO_SUBJECT } from './common/subject.ts'
 import type { LogsScene } from './logs/scene/logs-scene.ts'
 import { ALL_LIBRARY_IDS, buildRunScene, libraryRun, type NamedRun } from './logs/testing/logs-runs.ts'
 import { findProblemsAtRest } from './logs/testing/scene-problems.ts'
 import { listCards, listFollowingCards, listStageCards } from './ring/scene/decision-cards.ts'
 import { buildRingScene } from './ring/scene/ring-scene.ts'
 import type { RingScene } from './ring/scene/shapes.ts'
-import { NO_SUBJECT } from './shared/subject.ts'
 import { stepToRests } from './testing/resting-pictures.ts'
 
 const RESTS = 40

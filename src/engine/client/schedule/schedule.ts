@@ -327,9 +327,9 @@ export class PlaybackSchedule {
     const isOfLevel = isToldAt(level, beat)
     // Routine outcomes, such as the workload's commits, would keep the caption from standing still.
     if (rate !== undefined)
-      return isOfLevel && needsCaption(beat) ? this.tellIfRead(beat, position) : undefined
+      return isOfLevel && needsCaption(beat) ? this.addBeatIfRead(beat, position) : undefined
     const isTold = isOfLevel && !this.isLeftOut(beat, position)
-    if (isTold && beat.canWait) return this.tellIfRead(beat, position)
+    if (isTold && beat.canWait) return this.addBeatIfRead(beat, position)
     // Up to the click, nothing may differ from the usual schedule, not even a wait for a beat that is then left out.
     const waits = isTold || (isOfLevel && position.at === outlined?.after.at)
     if (waits && (this.upcoming === null || position === beat.position)) this.waitForReader(beat, position)
@@ -346,7 +346,7 @@ export class PlaybackSchedule {
   }
 
   /** Tells a beat that can wait, without a hold, or postpones it if the previous caption is still being read. */
-  private tellIfRead(beat: Beat, position: Cursor): void {
+  private addBeatIfRead(beat: Beat, position: Cursor): void {
     if (position !== beat.position) return
     if (this.endMs < (this.beats.at(-1)?.readMs ?? 0)) return void this.postponed.push(beat)
     this.addBeat({ ...this.takePostponed(beat), start: position, startMs: this.endMs })

@@ -14,7 +14,7 @@ import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import type { PersistentDebuggerTab } from '#ui/components/hooks/debugger-state.ts'
-import type { Point } from '#ui/pictures/shared/geometry.ts'
+import type { Point } from '#ui/pictures/common/geometry.ts'
 import type { UpcomingSlide } from '../control/navigation.ts'
 
 /** The presentation's current state, sent from the audience window to the speaker window. */

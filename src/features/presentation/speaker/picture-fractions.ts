@@ -1,6 +1,6 @@
 // The two windows show the slide at different sizes, so they exchange points as fractions of its picture.
 
-import type { Point } from '#ui/pictures/shared/geometry.ts'
+import type { Point } from '#ui/pictures/common/geometry.ts'
 
 /** The title slide has no picture, and counts as a whole. */
 const measurePicture = (): DOMRect => {

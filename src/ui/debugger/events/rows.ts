@@ -14,7 +14,7 @@ import { isServer, type Micros, type ServerId } from '#core/base/ids.ts'
 import type { FactRecord, ServerStatusChange } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { memoizeByObject } from '../../pictures/shared/memoize.ts'
+import { memoizeByObject } from '../../pictures/common/memoize.ts'
 
 /** Which facts the event list shows. */
 export interface EventListFilter {

@@ -1,5 +1,5 @@
 import { clamp } from '#core/base/clamp.ts'
-import type { Point } from '../../pictures/shared/geometry.ts'
+import type { Point } from '../../pictures/common/geometry.ts'
 
 /** Callbacks for gestures on the timeline. Coordinates are in CSS pixels from its top left corner. */
 export interface TimelineGestureHandlers {

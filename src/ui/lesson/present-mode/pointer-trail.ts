@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from 'react'
+import { formatPoint, type Point } from '../../pictures/common/geometry.ts'
 import { type DragListener, trackDrags } from '../../pictures/ring/gestures/track-drags.ts'
-import { formatPoint, type Point } from '../../pictures/shared/geometry.ts'
 import './pointer-trail.css'
 
 const SURFACES = '.presentation > :not(footer), .speaker-slide, .ring-pane'

@@ -6,7 +6,7 @@ import type { Question, ScenarioStep } from '#core/scenario/step.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { RunContext } from '../../components/hooks/run-context.ts'
-import { pointedServerStore } from '../../pictures/shared/use-subject.ts'
+import { pointedServerStore } from '../../pictures/common/use-subject.ts'
 import { StepContent } from './StepContent.tsx'
 
 afterEach(cleanup)

@@ -5,7 +5,7 @@ import { parseTextBlocks, type TextBlock } from '#content/narration/text-blocks.
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { linkGlossaryTerms } from '../../components/GlossaryText.tsx'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
-import { pointedServerStore } from '../../pictures/shared/use-subject.ts'
+import { pointedServerStore } from '../../pictures/common/use-subject.ts'
 import './markup.css'
 
 /**

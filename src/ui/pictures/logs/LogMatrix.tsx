@@ -19,8 +19,8 @@ import {
   useIsLessonSuspended,
   useLessonState,
 } from '../../components/hooks/use-lesson-state.ts'
-import { usePlaybackMoment } from '../shared/use-moment.ts'
-import { useIsAtRest, useSubject } from '../shared/use-subject.ts'
+import { usePlaybackMoment } from '../common/use-moment.ts'
+import { useIsAtRest, useSubject } from '../common/use-subject.ts'
 import { useLogInteractions } from './cell-navigation.ts'
 import { LogsDrawing } from './LogsDrawing.tsx'
 import type { LogColumns } from './scene/columns.ts'

@@ -1,5 +1,5 @@
 import { termColor } from '../../components/format.ts'
-import { CROWN_SVG_PATH, centeredBaseline, type Point } from '../shared/geometry.ts'
+import { CROWN_SVG_PATH, centeredBaseline, type Point } from '../common/geometry.ts'
 import type { NameShape } from './scene/shapes.ts'
 import './logs-drawing.css'
 

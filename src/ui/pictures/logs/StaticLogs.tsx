@@ -2,7 +2,7 @@ import { type ComponentProps, type ReactNode, useLayoutEffect, useRef } from 're
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { useElementSize } from '../../components/hooks/browser.ts'
-import { EntryGlyph, type EntryLook } from '../shared/EntryGlyph.tsx'
+import { EntryGlyph, type EntryLook } from '../common/EntryGlyph.tsx'
 import { Outline } from './RowDrawing.tsx'
 import { ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
 import {

@@ -14,7 +14,7 @@ import {
   initialDiskState,
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
-import { EntryGlyph } from '../shared/EntryGlyph.tsx'
+import { EntryGlyph } from '../common/EntryGlyph.tsx'
 import { stepToRests } from '../testing/resting-pictures.ts'
 import { type LogsScene, listShapeGroups } from './scene/logs-scene.ts'
 import { type EntryShape, formatEntryLabel, type Shape } from './scene/shapes.ts'

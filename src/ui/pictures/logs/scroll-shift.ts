@@ -2,7 +2,7 @@
 // position, which changes constantly. `shiftRight` adds the scrolled distance back, so that the cell's props stay the
 // same and React skips it. `shiftBack` then moves the SVG group of all cells left by that distance.
 
-import type { Box } from '../shared/geometry.ts'
+import type { Box } from '../common/geometry.ts'
 import type { LogColumns } from './scene/columns.ts'
 
 /** The shift wraps around to 0 after this many columns, because large coordinates lose precision. */

@@ -21,7 +21,7 @@ import {
   NO_SUBJECT,
   type PictureSubject,
   toRestCaption,
-} from '../shared/subject.ts'
+} from '../common/subject.ts'
 
 /** A step as it is first shown, or after its answer or solution has played. */
 export interface RestingPicture {

@@ -1,13 +1,13 @@
 import { isOccurrence } from '#analysis/goals/occurrences.ts'
 import { CLOSE_UP_IDS } from '#core/scenario/step.ts'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
+import { type Box, boxesOverlap } from '../common/geometry.ts'
 import { buildLogsScene } from '../logs/scene/logs-scene.ts'
 import { estimateLogLength, measureInitialLength } from '../logs/scene/options.ts'
 import { findEmptyBands, findProblemsAtRest } from '../logs/testing/scene-problems.ts'
 import { listCards } from '../ring/scene/decision-cards.ts'
 import { buildRingScene, type RingOptions } from '../ring/scene/ring-scene.ts'
 import type { RingScene } from '../ring/scene/shapes.ts'
-import { type Box, boxesOverlap } from '../shared/geometry.ts'
 import type { RestingPicture } from './resting-pictures.ts'
 
 type Pane = Pick<RingOptions, 'width' | 'height' | 'minFontSize'>

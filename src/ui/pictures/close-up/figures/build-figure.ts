@@ -1,5 +1,5 @@
 import type { FigureId } from '#core/scenario/step.ts'
-import type { Size } from '../../shared/geometry.ts'
+import type { Size } from '../../common/geometry.ts'
 import type { FigureOptions, FigureScene } from './figure.ts'
 import { buildJointConsensusFigure, measureJointConsensusFigure } from './joint-consensus-figure.ts'
 import { buildRolesFigure, measureRolesFigure } from './roles-figure.ts'

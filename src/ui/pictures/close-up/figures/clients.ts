@@ -9,6 +9,8 @@ import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { ClientViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { isStaleRead, messageProgressFraction } from '../../../components/selectors/messages.ts'
+import type { Point } from '../../common/geometry.ts'
+import { type Box, boxAround, centerOf, estimateLabelWidth, rightOf } from '../../common/geometry.ts'
 import { fitText, labelShape, textShape } from '../../logs/scene/shapes.ts'
 import { JUST_LEFT as FADE_FRACTION } from '../../logs/scene/timing.ts'
 import {
@@ -18,8 +20,6 @@ import {
   pickShownOperation,
 } from '../../ring/scene/clients.ts'
 import { describeReplyToClient, formatCommand } from '../../ring/scene/message-labels.ts'
-import type { Point } from '../../shared/geometry.ts'
-import { type Box, boxAround, centerOf, estimateLabelWidth, rightOf } from '../../shared/geometry.ts'
 import { combineScenes, smallFontSize } from '../scene/scene.ts'
 import { type FigureOptions, type FigureScene, listFacts, progressOf } from './figure.ts'
 import {

@@ -3,6 +3,8 @@
 import { hasQuorum } from '#core/raft/model/configuration.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
+import type { Box, Point } from '../../common/geometry.ts'
+import { boxAround, centeredBaseline, centerOf } from '../../common/geometry.ts'
 import type { ServerLabelSource } from '../../ring/scene/server-labels.ts'
 import {
   describeDisc,
@@ -10,8 +12,6 @@ import {
   listTimers,
   type SceneCrown,
 } from '../../ring/scene/servers.ts'
-import type { Box, Point } from '../../shared/geometry.ts'
-import { boxAround, centeredBaseline, centerOf } from '../../shared/geometry.ts'
 import { colorTermOf, type FigureOptions, progressOf } from './figure.ts'
 import type { ServerShape } from './figure-shapes.ts'
 

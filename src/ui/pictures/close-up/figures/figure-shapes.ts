@@ -3,12 +3,12 @@
 
 import { sum } from 'd3-array'
 import { t } from '#core/i18n/translate.ts'
+import type { Point } from '../../common/geometry.ts'
+import { type Box, distanceBetween, estimateLabelWidth, lerpPoint } from '../../common/geometry.ts'
 import type { TextShape, TextStyle } from '../../logs/scene/shapes.ts'
 import { type Anchor, type Shape, textShape } from '../../logs/scene/shapes.ts'
 import type { Label } from '../../ring/scene/label.ts'
 import type { SceneCrown, SceneTimer, ServerDisc } from '../../ring/scene/servers.ts'
-import type { Point } from '../../shared/geometry.ts'
-import { type Box, distanceBetween, estimateLabelWidth, lerpPoint } from '../../shared/geometry.ts'
 
 interface Painted {
   readonly opacity: number

@@ -12,9 +12,9 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { formatServerIdRanges } from '../../../components/selectors/members.ts'
 import { ROLE_TITLES } from '../../../components/selectors/roles.ts'
+import type { Point, Size } from '../../common/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, inflate, lerp, rightOf } from '../../common/geometry.ts'
 import { type Anchor, fitText, textShape } from '../../logs/scene/shapes.ts'
-import type { Point, Size } from '../../shared/geometry.ts'
-import { type Box, centerOf, estimateLabelWidth, inflate, lerp, rightOf } from '../../shared/geometry.ts'
 import { combineScenes, fitFontSize, MARGIN_EM } from '../scene/scene.ts'
 import {
   type Spot as DiscPosition,

@@ -5,9 +5,9 @@
 import { getSides, listCutsBetween } from '#analysis/queries/partition.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { type Box, boxAround, centerOf, inflate, lerp, lerpBox, rightOf } from '../../common/geometry.ts'
 import { type Label, layOutLabel } from '../../ring/scene/label.ts'
 import { labelSide } from '../../ring/scene/partition-sides.ts'
-import { type Box, boxAround, centerOf, inflate, lerp, lerpBox, rightOf } from '../../shared/geometry.ts'
 import { type FigureOptions, type FigureScene, progressOf } from './figure.ts'
 import { type FigureShape, fadeOutThenIn, lineShape, panelShape } from './figure-shapes.ts'
 

@@ -14,6 +14,18 @@ import { createSkipTest } from '#engine/client/playback/skipped-commands.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { messageProgressFraction } from '../../../components/selectors/messages.ts'
+import type { EntryLook } from '../../common/EntryGlyph.tsx'
+import {
+  type Box,
+  boxAround,
+  centerOf,
+  estimateLabelWidth,
+  inflate,
+  lerpBox,
+  rightOf,
+  type Size,
+  smoothstep,
+} from '../../common/geometry.ts'
 import { getEntryLook } from '../../logs/scene/rows.ts'
 import {
   entryShape,
@@ -25,18 +37,6 @@ import {
 } from '../../logs/scene/shapes.ts'
 import { listStoreAbbreviations } from '../../logs/scene/state-machines.ts'
 import { JUST_LEFT as FADE_FRACTION } from '../../logs/scene/timing.ts'
-import type { EntryLook } from '../../shared/EntryGlyph.tsx'
-import {
-  type Box,
-  boxAround,
-  centerOf,
-  estimateLabelWidth,
-  inflate,
-  lerpBox,
-  rightOf,
-  type Size,
-  smoothstep,
-} from '../../shared/geometry.ts'
 import { fitFontSize, MARGIN_EM, smallFontSize } from '../scene/scene.ts'
 import { buildClients, measureClients } from './clients.ts'
 import { CROWNED_SPACING_RADII, isCutOff, MIN_RADIUS_EM, serverShape } from './discs.ts'

@@ -7,6 +7,14 @@ import { t } from '#core/i18n/translate.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import {
+  type Box,
+  centerOf,
+  estimateLabelWidth,
+  inflate,
+  rightOf,
+  truncateLabel,
+} from '../../common/geometry.ts'
+import {
   entryShape,
   formatEntryLabel,
   pathShape,
@@ -14,14 +22,6 @@ import {
   type Shape,
   textShape,
 } from '../../logs/scene/shapes.ts'
-import {
-  type Box,
-  centerOf,
-  estimateLabelWidth,
-  inflate,
-  rightOf,
-  truncateLabel,
-} from '../../shared/geometry.ts'
 import type { CloseUpScene } from './scene.ts'
 import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isHighlighted, MARGIN_EM } from './scene.ts'
 import { formatFieldName } from './variables.ts'

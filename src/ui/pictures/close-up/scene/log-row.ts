@@ -9,6 +9,8 @@ import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
+import type { Band } from '../../common/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, inflate, rightOf } from '../../common/geometry.ts'
 import { describeLog } from '../../logs/describe-log.ts'
 import { getEntryLook } from '../../logs/scene/rows.ts'
 import {
@@ -21,8 +23,6 @@ import {
   snapshotShape,
   textShape,
 } from '../../logs/scene/shapes.ts'
-import type { Band } from '../../shared/geometry.ts'
-import { type Box, centerOf, estimateLabelWidth, inflate, rightOf } from '../../shared/geometry.ts'
 import type { CloseUpScene } from './scene.ts'
 import { type CloseUpOptions, isBlank, MARGIN_EM } from './scene.ts'
 

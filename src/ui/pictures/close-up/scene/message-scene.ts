@@ -13,8 +13,8 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName, formatStore } from '../../../components/format.ts'
 import { formatCompactConfiguration } from '../../../components/selectors/members.ts'
 import { listMessageFields } from '../../../components/selectors/message-fields.ts'
+import type { Band, Box } from '../../common/geometry.ts'
 import { pathShape, type Shape, textShape } from '../../logs/scene/shapes.ts'
-import type { Band, Box } from '../../shared/geometry.ts'
 import {
   buildCard,
   type CardField,

@@ -5,8 +5,8 @@ import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
 import type { SkipTest } from '#engine/client/playback/skipped-commands.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Size } from '../../common/geometry.ts'
 import type { Shape } from '../../logs/scene/shapes.ts'
-import type { Size } from '../../shared/geometry.ts'
 
 /** A close-up, or a part of one. */
 export interface CloseUpScene<S = Shape> {

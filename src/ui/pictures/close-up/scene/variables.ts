@@ -16,6 +16,8 @@ import type { CloseUpField } from '#core/scenario/close-up-fields.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName, formatStore, NO_VALUE } from '../../../components/format.ts'
 import { formatCompactConfiguration } from '../../../components/selectors/members.ts'
+import type { Band } from '../../common/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, truncateLabel } from '../../common/geometry.ts'
 import { trianglePath } from '../../logs/scene/row-marks.ts'
 import {
   formatEntryLabel,
@@ -25,8 +27,6 @@ import {
   type Shape,
   textShape,
 } from '../../logs/scene/shapes.ts'
-import type { Band } from '../../shared/geometry.ts'
-import { type Box, centerOf, estimateLabelWidth, truncateLabel } from '../../shared/geometry.ts'
 import { INDEX_ZERO_WIDTH_EM, indexBox, type LogGrid, NAME_WIDTH_EM } from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
 import { BLANK_TEXT, type CloseUpOptions, combineScenes, isBlank, isHighlighted, MARGIN_EM } from './scene.ts'

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { findHighlightTargetsForFact } from '#content/narration/fact-highlights.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
-import { toSubject } from '../../shared/subject.ts'
+import { toSubject } from '../../common/subject.ts'
 import { buildRunScene, growingRun, playRun, playToEnd } from '../testing/logs-runs.ts'
 import type { LogsSceneOptions } from './options.ts'
 

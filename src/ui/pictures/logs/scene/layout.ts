@@ -12,8 +12,8 @@ import { sum } from 'd3-array'
 import { listLeaders } from '#analysis/queries/cluster.ts'
 import { clamp } from '#core/base/clamp.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import type { Band, Box } from '../../shared/geometry.ts'
-import { enclose, inflate, lerp } from '../../shared/geometry.ts'
+import type { Band, Box } from '../../common/geometry.ts'
+import { enclose, inflate, lerp } from '../../common/geometry.ts'
 import {
   columnX,
   type LogColumns,

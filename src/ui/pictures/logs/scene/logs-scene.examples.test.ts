@@ -17,7 +17,7 @@ import {
   timeOut,
 } from '#core/simulation/testing/short-scripts.ts'
 import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
-import { getStepSubject } from '../../shared/subject.ts'
+import { getStepSubject } from '../../common/subject.ts'
 import { buildLogsScene } from './logs-scene.ts'
 import { describeErasure } from './lost-entries.ts'
 import { estimateLogLength, type LogsSceneOptions } from './options.ts'

@@ -10,9 +10,9 @@ import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { REPLICATION_BUG_TEXT } from '#core/scenario/bugs/replication.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { type Box, centerOf } from '../../common/geometry.ts'
+import { NO_SUBJECT } from '../../common/subject.ts'
 import { entriesOf } from '../../ring/testing/oracle-run.ts'
-import { type Box, centerOf } from '../../shared/geometry.ts'
-import { NO_SUBJECT } from '../../shared/subject.ts'
 import { LogOracle } from '../testing/log-oracle.ts'
 import {
   ALL_LIBRARY_IDS,

@@ -1,6 +1,6 @@
 import { dequal } from 'dequal'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { Size } from '../../shared/geometry.ts'
+import type { Size } from '../../common/geometry.ts'
 import type { LogColumns } from './columns.ts'
 import { buildForgottenCommit, type ForgottenCommit } from './forgotten-commit.ts'
 import { buildIndexes, buildTitles, type IndexHeading } from './header.ts'

@@ -6,7 +6,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { PictureSubject } from '../../shared/subject.ts'
+import type { PictureSubject } from '../../common/subject.ts'
 
 /** Everything that the picture of the logs depends on, apart from the position of playback. */
 export interface LogsSceneOptions {

@@ -3,7 +3,7 @@
 
 import { sum } from 'd3-array'
 import { clamp } from '#core/base/clamp.ts'
-import { type Band, lerp } from '../../shared/geometry.ts'
+import { type Band, lerp } from '../../common/geometry.ts'
 import type { Gutter, Gutters } from './gutters.ts'
 
 /** Where one server's row is. `emphasis` is the opacity of the shading behind the row and its gutters. */

@@ -8,12 +8,12 @@ import { formatEntryPayload } from '#core/raft/model/format-command.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import { formatConfigurationLabel } from '../../../components/selectors/members.ts'
-import type { EntryLook } from '../../shared/EntryGlyph.tsx'
-import type { Point, Size } from '../../shared/geometry.ts'
-import { type Box, centerOf, estimateLabelWidth, rightOf } from '../../shared/geometry.ts'
-import { type LabelTone, measureLabel } from '../../shared/LabelGlyph.tsx'
-import type { Tally } from '../../shared/TallyGlyph.tsx'
-import { measureTally } from '../../shared/TallyGlyph.tsx'
+import type { EntryLook } from '../../common/EntryGlyph.tsx'
+import type { Point, Size } from '../../common/geometry.ts'
+import { type Box, centerOf, estimateLabelWidth, rightOf } from '../../common/geometry.ts'
+import { type LabelTone, measureLabel } from '../../common/LabelGlyph.tsx'
+import type { Tally } from '../../common/TallyGlyph.tsx'
+import { measureTally } from '../../common/TallyGlyph.tsx'
 
 interface Placed {
   readonly box: Box

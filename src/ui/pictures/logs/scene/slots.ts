@@ -6,7 +6,7 @@
 //               └─────┴─────┴─────┘
 
 import { max, range } from 'd3-array'
-import { type Box, boxesOverlap, inflate } from '../../shared/geometry.ts'
+import { type Box, boxesOverlap, inflate } from '../../common/geometry.ts'
 import { columnOpacity } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import type { LogRow } from './rows.ts'

@@ -15,7 +15,7 @@ import {
   lerp,
   rightOf,
   truncateLabel,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { isInView } from './columns.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import type { TextShape } from './shapes.ts'

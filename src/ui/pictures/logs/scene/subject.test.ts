@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type HighlightTarget, highlightEntry, highlightServers } from '#core/scenario/step.ts'
-import { getStepSubject } from '../../shared/subject.ts'
+import { getStepSubject } from '../../common/subject.ts'
 import { buildRunScene, libraryRun, listMoments, listStageNotes, watchScenes } from '../testing/logs-runs.ts'
 import type { LogsScene } from './logs-scene.ts'
 

@@ -10,7 +10,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { lerp } from '../../shared/geometry.ts'
+import { lerp } from '../../common/geometry.ts'
 import type { SceneTiming } from './timing.ts'
 
 /** How long a follower stays in focus after its transfer last made progress, in milliseconds of playback. */

@@ -1,7 +1,7 @@
 // Checks that any picture of the logs must pass. Each returns a description of every problem that it finds.
 
-import { type Box, boxesOverlap, inflate } from '../../shared/geometry.ts'
-import type { PictureSubject } from '../../shared/subject.ts'
+import { type Box, boxesOverlap, inflate } from '../../common/geometry.ts'
+import type { PictureSubject } from '../../common/subject.ts'
 import { type LogsScene, listShapeGroups } from '../scene/logs-scene.ts'
 import type { Shape } from '../scene/shapes.ts'
 

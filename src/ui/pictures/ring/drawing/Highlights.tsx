@@ -2,7 +2,7 @@ import { isSameMessageId, type MessageId } from '#core/simulation/model/script.t
 import type { LinkOrWall } from '#engine/client/run/state.ts'
 import { getLinkCut } from '#services/actions/cluster.ts'
 import { useRunState } from '../../../components/hooks/run-context.ts'
-import { distanceBetween, inflate, lerpPoint } from '../../shared/geometry.ts'
+import { distanceBetween, inflate, lerpPoint } from '../../common/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'
 import { formatWalls } from './LinkGlyphs.tsx'

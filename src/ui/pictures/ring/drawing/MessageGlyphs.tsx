@@ -6,7 +6,7 @@ import {
   distanceBetween,
   formatPoint,
   moveBy,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { formatPath, type MessagePath } from '../layout/message-paths.ts'
 import { formatSvgTransform, type RingLayout } from '../layout/ring-layout.ts'
 import type { Label } from '../scene/label.ts'

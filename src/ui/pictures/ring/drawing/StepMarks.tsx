@@ -9,9 +9,8 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import { DECORATIVE } from '../../../components/button-props.ts'
 import { useRunState } from '../../../components/hooks/run-context.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '../../../components/hooks/use-lesson-state.ts'
-import { formatEntryLabel } from '../../logs/scene/shapes.ts'
-import { EntryGlyph } from '../../shared/EntryGlyph.tsx'
-import type { Point } from '../../shared/geometry.ts'
+import { EntryGlyph } from '../../common/EntryGlyph.tsx'
+import type { Point } from '../../common/geometry.ts'
 import {
   boxAround,
   centerOf,
@@ -19,7 +18,8 @@ import {
   enclose,
   estimateLabelWidth,
   moveBy,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
+import { formatEntryLabel } from '../../logs/scene/shapes.ts'
 import { cornerAt } from '../layout/polygon.ts'
 import { formatSvgTransform, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import './step-marks.css'

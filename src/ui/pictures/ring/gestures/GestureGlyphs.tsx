@@ -12,7 +12,7 @@ import {
   formatPoint,
   inflate,
   type Point,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { LINE_HEIGHT_EM, type PlacedOutcome } from './outcome-label.ts'
 import './gestures.css'

@@ -15,7 +15,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { offerWalkthrough } from '#services/sharing/link-walkthrough.ts'
 import { setToast, startPresenting } from '#services/ui-state/ui-store.ts'
 import { useKeyboardCommands } from '../../../components/keyboard/use-keyboard-commands.ts'
-import { lerpPoint, type Point } from '../../shared/geometry.ts'
+import { lerpPoint, type Point } from '../../common/geometry.ts'
 import { RingPane } from '../RingPane.tsx'
 import './Gestures.tsx'
 

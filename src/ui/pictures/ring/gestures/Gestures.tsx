@@ -15,7 +15,7 @@ import {
 import { reducedMotionQuery } from '../../../components/hooks/browser.ts'
 import { useRun, useRunState } from '../../../components/hooks/run-context.ts'
 import { useCurrentStep } from '../../../components/hooks/use-lesson-state.ts'
-import { type Size, smoothstep } from '../../shared/geometry.ts'
+import { type Size, smoothstep } from '../../common/geometry.ts'
 import type { RingPreviewStore } from '../drawing/ring-preview.ts'
 import { locateInElement } from '../input/use-ring-pointer.ts'
 import { areServersMoving, type RingScene } from '../scene/shapes.ts'

@@ -3,7 +3,7 @@ import { type AllowedMoves, includesMove } from '#analysis/goals/controls.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { distanceBetween, type Point } from '../../shared/geometry.ts'
+import { distanceBetween, type Point } from '../../common/geometry.ts'
 import type { RingScene } from '../scene/shapes.ts'
 
 /** A pointer that moves less than this, in CSS pixels, makes a click or a long press. */

@@ -10,8 +10,8 @@ import {
   lerp,
   rightOf,
   type Size,
-} from '../../shared/geometry.ts'
-import { memoizeByObject } from '../../shared/memoize.ts'
+} from '../../common/geometry.ts'
+import { memoizeByObject } from '../../common/memoize.ts'
 import { measureOverlap } from '../layout/free-space.ts'
 import { findSideOf, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 

@@ -28,7 +28,7 @@ import {
   lerpPoint,
   moveBy,
   type Point,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { pointOnCircle } from '../layout/polygon.ts'
 import { findSideOf, getNodePosition } from '../layout/ring-layout.ts'
 import type { SceneMessage } from '../scene/messages.ts'

@@ -1,5 +1,5 @@
 import { least, sum } from 'd3-array'
-import { type Box, boxAround, centerOf, estimateLabelWidth, inflate } from '../../shared/geometry.ts'
+import { type Box, boxAround, centerOf, estimateLabelWidth, inflate } from '../../common/geometry.ts'
 import { measureOverlap } from '../layout/free-space.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import { getChipCorner, moveInto } from '../layout/spots.ts'

@@ -13,7 +13,7 @@ import {
   lerp,
   lerpPoint,
   type Point,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { MessageOutlines } from '../drawing/Highlights.tsx'
 import { formatArrowhead, MessageGlyphs } from '../drawing/MessageGlyphs.tsx'
 import type { RingPreview } from '../drawing/ring-preview.ts'

@@ -1,7 +1,7 @@
 // d3-drag does not fit here. It listens to mouse and touch events, so it cannot tell a pen from either. It also keeps
 // them from the click and long-press handlers, and has no way to cancel a drag.
 
-import { distanceBetween, distanceToBox, type Point } from '../../shared/geometry.ts'
+import { distanceBetween, distanceToBox, type Point } from '../../common/geometry.ts'
 import { locateInElement } from '../input/use-ring-pointer.ts'
 import { DRAG_THRESHOLD_PX, type DragPath, endOf } from './drag.ts'
 

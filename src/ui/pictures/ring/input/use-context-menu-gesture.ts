@@ -1,5 +1,5 @@
 import { type MouseEvent, type PointerEvent, type TouchEvent, useEffect, useRef } from 'react'
-import { distanceBetween, type Point } from '../../shared/geometry.ts'
+import { distanceBetween, type Point } from '../../common/geometry.ts'
 
 const LONG_PRESS_MS = 500
 /** How far a finger may drift during a long press, in CSS pixels. */

@@ -32,7 +32,7 @@ import {
 } from '#services/selection/selection.ts'
 import { useRun } from '../../../components/hooks/run-context.ts'
 import { formatLinkName } from '../../../components/selectors/target-names.ts'
-import type { Point } from '../../shared/geometry.ts'
+import type { Point } from '../../common/geometry.ts'
 import { isInsidePolygon } from '../layout/polygon.ts'
 import { findLinkAtPoint, isOnWall } from '../layout/ring-layout.ts'
 import { findMessageAtPoint } from '../scene/messages.ts'

@@ -1,7 +1,7 @@
 // Keeps the ring of servers out from under the status chips, which lie over the top right corner of the ring's pane.
 
 import { range, sort } from 'd3-array'
-import { type Box, boxesOverlap, distanceToBox, lerp, type Point, type Size } from '../../shared/geometry.ts'
+import { type Box, boxesOverlap, distanceToBox, lerp, type Point, type Size } from '../../common/geometry.ts'
 import { getCrownBox, getOuterRadius } from './glyph-metrics.ts'
 
 /** The chips' distance from the top and right edges of the ring's pane, at most. Must match `status-chips.css`. */

@@ -1,8 +1,8 @@
 // Places boxes on a ring that has sites: the sites' names, the latencies between them and the clients. The search is
 // greedy. Each box takes the candidate position with the lowest cost, and the boxes that come later avoid it.
 
-import type { Point, Size } from '../../shared/geometry.ts'
-import { type Box, centerOf } from '../../shared/geometry.ts'
+import type { Point, Size } from '../../common/geometry.ts'
+import { type Box, centerOf } from '../../common/geometry.ts'
 import type { CenteredBox } from './glyph-metrics.ts'
 import { isInsidePolygon } from './polygon.ts'
 

@@ -1,7 +1,7 @@
 // The dimensions of a server as the ring draws it: a disc with timer arcs around its edge, and a crown above it if it
 // is the leader. Both the layout and the drawing use them.
 
-import type { Box, Point, Size } from '../../shared/geometry.ts'
+import type { Box, Point, Size } from '../../common/geometry.ts'
 
 /** A rectangle, given by its center and its size. */
 export type CenteredBox = Point & Size

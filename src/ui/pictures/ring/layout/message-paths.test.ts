@@ -1,7 +1,7 @@
 import { cross, range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
-import { lerpPoint } from '../../shared/geometry.ts'
+import { lerpPoint } from '../../common/geometry.ts'
 import { findBarFraction, getTrack, pointOnPath } from './message-paths.ts'
 import { computeRingLayout, findLinkAtPoint, getNodePosition } from './ring-layout.ts'
 

@@ -4,7 +4,7 @@
 
 import { least, sum } from 'd3-array'
 import { clamp } from '#core/base/clamp.ts'
-import type { Point, Size } from '../../shared/geometry.ts'
+import type { Point, Size } from '../../common/geometry.ts'
 import {
   boxAround,
   boxesOverlap,
@@ -13,8 +13,8 @@ import {
   lerp,
   lerpPoint,
   moveBy,
-} from '../../shared/geometry.ts'
-import { memoizeByObject } from '../../shared/memoize.ts'
+} from '../../common/geometry.ts'
+import { memoizeByObject } from '../../common/memoize.ts'
 import { getCrownBox } from './glyph-metrics.ts'
 import { findCrossing } from './polygon.ts'
 import { areSeparated, getClientBox, getNodePosition, type RingLayout, type Wall } from './ring-layout.ts'

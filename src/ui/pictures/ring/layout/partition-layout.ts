@@ -22,7 +22,7 @@ import {
   type Point,
   rightOf,
   type Size,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { getChipsBox, isClearOfChips } from './chips.ts'
 import { type CenteredBox, CROWN_RADII, getOuterRadius, SERVER_DISC_RADIUS } from './glyph-metrics.ts'
 import { cornerAt, measureSpacing, pointOnCircle } from './polygon.ts'

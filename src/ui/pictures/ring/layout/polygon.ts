@@ -2,8 +2,8 @@
 // where y grows downward.
 
 import { polygonContains } from 'd3-polygon'
-import type { Point } from '../../shared/geometry.ts'
-import { directionTo, distanceBetween, formatPoint, moveBy } from '../../shared/geometry.ts'
+import type { Point } from '../../common/geometry.ts'
+import { directionTo, distanceBetween, formatPoint, moveBy } from '../../common/geometry.ts'
 
 /** Whether a point is inside a polygon, which need not be convex. */
 export const isInsidePolygon = (point: Point, polygon: readonly Point[]): boolean =>

@@ -1,7 +1,7 @@
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { serverId } from '#core/base/ids.ts'
-import { boxAround, boxesOverlap, distanceToBox } from '../../shared/geometry.ts'
+import { boxAround, boxesOverlap, distanceToBox } from '../../common/geometry.ts'
 import { getChipsBox } from './chips.ts'
 import { getCrownBox, getOuterRadius } from './glyph-metrics.ts'
 import { layOutPartition } from './partition-layout.ts'

@@ -8,7 +8,7 @@ import { greatest } from 'd3-array'
 import { clamp } from '#core/base/clamp.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import type { ClientPlace, Site } from '#core/simulation/model/topology.ts'
-import type { Point, Size } from '../../shared/geometry.ts'
+import type { Point, Size } from '../../common/geometry.ts'
 import {
   type Box,
   boxAround,
@@ -17,7 +17,7 @@ import {
   formatPoint,
   lerp,
   lerpPoint,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { getChipsBox, listRingsClearOfChips } from './chips.ts'
 import {
   type CenteredBox,

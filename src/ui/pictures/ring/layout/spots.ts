@@ -5,7 +5,7 @@
 // Each server has a *home*: the box reserved for its status.
 
 import { clamp } from '#core/base/clamp.ts'
-import type { Point, Size } from '../../shared/geometry.ts'
+import type { Point, Size } from '../../common/geometry.ts'
 import {
   type Box,
   boxAround,
@@ -15,8 +15,8 @@ import {
   distanceToBox,
   inflate,
   moveBy,
-} from '../../shared/geometry.ts'
-import { memoizeByObject } from '../../shared/memoize.ts'
+} from '../../common/geometry.ts'
+import { memoizeByObject } from '../../common/memoize.ts'
 import { overlapArea } from './free-space.ts'
 import { type CenteredBox, getCrownBox, getOuterRadius } from './glyph-metrics.ts'
 import {

@@ -5,7 +5,7 @@ import { crashServer, partitionNetwork, scriptItemAtMs } from '#core/simulation/
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
-import { boxesOverlap, inflate } from '../../shared/geometry.ts'
+import { boxesOverlap, inflate } from '../../common/geometry.ts'
 import { buildRingScene } from './ring-scene.ts'
 
 const PANES = [

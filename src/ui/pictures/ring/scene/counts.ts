@@ -7,7 +7,7 @@ import { quorumSize } from '#core/bugs/bugs.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import type { Tally } from '../../shared/TallyGlyph.tsx'
+import type { Tally } from '../../common/TallyGlyph.tsx'
 import type { RecentFact } from './recent-facts.ts'
 
 /** A count toward a majority, as a server knows it. A joint configuration has two tallies (§6). */

@@ -8,7 +8,7 @@ import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import { type Fact, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { formatServerName } from '../../../components/format.ts'
-import { memoizeByObject } from '../../shared/memoize.ts'
+import { memoizeByObject } from '../../common/memoize.ts'
 import { type Label, type LabelPart, strong, termChip, words } from './label.ts'
 import type { VoteRefusal } from './recent-facts.ts'
 

@@ -1,4 +1,4 @@
-import { type Box, boxAround, centerOf, lerpPoint } from '../../shared/geometry.ts'
+import { type Box, boxAround, centerOf, lerpPoint } from '../../common/geometry.ts'
 import type { MessagePath } from '../layout/message-paths.ts'
 import { getNodePosition, interpolateRingLayout } from '../layout/ring-layout.ts'
 import type { RingScene } from './shapes.ts'

@@ -1,4 +1,4 @@
-import { type Box, boxesOverlap, inflate } from '../../shared/geometry.ts'
+import { type Box, boxesOverlap, inflate } from '../../common/geometry.ts'
 import type { RingLayout } from '../layout/ring-layout.ts'
 import { isClearOfLayout, listSpots, type SpotPurpose } from '../layout/spots.ts'
 import { type Label, layOutLabel } from './label.ts'

@@ -2,12 +2,12 @@
 // pictures, with an optional frame around them.
 
 import { displayTerm } from '#core/base/numbering.ts'
-import type { EntryLook } from '../../shared/EntryGlyph.tsx'
-import type { Size } from '../../shared/geometry.ts'
-import { estimateLabelWidth } from '../../shared/geometry.ts'
-import { type LabelTone, measureLabel } from '../../shared/LabelGlyph.tsx'
-import { memoizeByObject } from '../../shared/memoize.ts'
-import { measureTally, type Tally } from '../../shared/TallyGlyph.tsx'
+import type { EntryLook } from '../../common/EntryGlyph.tsx'
+import type { Size } from '../../common/geometry.ts'
+import { estimateLabelWidth } from '../../common/geometry.ts'
+import { type LabelTone, measureLabel } from '../../common/LabelGlyph.tsx'
+import { memoizeByObject } from '../../common/memoize.ts'
+import { measureTally, type Tally } from '../../common/TallyGlyph.tsx'
 
 /** One item in a row of a label. */
 export type LabelPart =

@@ -15,7 +15,7 @@ import {
   lerpPoint,
   type Point,
   smoothstep,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { findBarFraction } from '../layout/message-paths.ts'
 import { areSeparated, getNodePosition, type RingLayout } from '../layout/ring-layout.ts'
 import { countCrossings } from '../layout/spots.ts'

@@ -4,8 +4,8 @@ import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-pr
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { isStageCurrent, type PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import type { Point } from '../../shared/geometry.ts'
-import { distanceBetween } from '../../shared/geometry.ts'
+import type { Point } from '../../common/geometry.ts'
+import { distanceBetween } from '../../common/geometry.ts'
 import {
   fractionOnTrack,
   getTrack,

@@ -8,8 +8,8 @@ import { isStageCurrent, type PlaybackMoment } from '#engine/client/playback/mom
 import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { listUndelivered } from '../../../components/selectors/messages.ts'
-import { listNamedBallots, pickCarriers } from '../../shared/ballots.ts'
-import type { PictureSubject } from '../../shared/subject.ts'
+import { listNamedBallots, pickCarriers } from '../../common/ballots.ts'
+import type { PictureSubject } from '../../common/subject.ts'
 import { isMessageHeld } from './recent-facts.ts'
 
 /** The order in which messages get space for their labels, the lowest first. */

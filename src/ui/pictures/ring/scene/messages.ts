@@ -14,9 +14,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
 import { messageProgressFraction } from '../../../components/selectors/messages.ts'
-import { SceneTiming } from '../../logs/scene/timing.ts'
-import { listTransfers } from '../../logs/scene/transfers.ts'
-import type { Point, Size } from '../../shared/geometry.ts'
+import type { Point, Size } from '../../common/geometry.ts'
 import {
   type Box,
   boxAround,
@@ -27,9 +25,11 @@ import {
   inflate,
   lerp,
   smoothstep,
-} from '../../shared/geometry.ts'
-import { memoizeByObject } from '../../shared/memoize.ts'
-import { NO_SUBJECT, type PictureSubject } from '../../shared/subject.ts'
+} from '../../common/geometry.ts'
+import { memoizeByObject } from '../../common/memoize.ts'
+import { NO_SUBJECT, type PictureSubject } from '../../common/subject.ts'
+import { SceneTiming } from '../../logs/scene/timing.ts'
+import { listTransfers } from '../../logs/scene/transfers.ts'
 import {
   fractionOnTrack,
   getTrack,

@@ -27,7 +27,7 @@ import {
   inflate,
   lerpPoint,
   type Point,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { isInsidePolygon } from '../layout/polygon.ts'
 import { findLinkAtPoint, getNodePosition } from '../layout/ring-layout.ts'

@@ -8,8 +8,8 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import { getTransitionOf, listRecentFacts, type PlaybackMoment } from '#engine/client/playback/moment.ts'
-import { smoothstep } from '../../shared/geometry.ts'
-import { NO_SUBJECT, type PictureSubject } from '../../shared/subject.ts'
+import { smoothstep } from '../../common/geometry.ts'
+import { NO_SUBJECT, type PictureSubject } from '../../common/subject.ts'
 
 /** How long the marks of an event stay on the ring, in milliseconds of viewing time. */
 export const MARK_DURATION_MS = { decision: 3200, tally: 5000, crown: 6000, loss: 2500 } as const

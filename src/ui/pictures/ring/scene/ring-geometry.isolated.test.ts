@@ -18,7 +18,7 @@ import {
   distanceBetween,
   distanceToBox,
   lerp,
-} from '../../shared/geometry.ts'
+} from '../../common/geometry.ts'
 import { getChipsBox } from '../layout/chips.ts'
 import { getCrownBox } from '../layout/glyph-metrics.ts'
 import { computeRingLayout, getNodePosition } from '../layout/ring-layout.ts'

@@ -6,7 +6,7 @@
 
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { smoothstep } from '../../shared/geometry.ts'
+import { smoothstep } from '../../common/geometry.ts'
 import {
   type Answers,
   collectVotes,
