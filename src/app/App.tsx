@@ -1,4 +1,4 @@
-import { type ReactElement, StrictMode, useLayoutEffect, useState } from 'react'
+import { type ReactElement, StrictMode, useCallback, useLayoutEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
@@ -115,7 +115,10 @@ function AppRouter() {
   )
   useFullscreenWhilePresenting()
   useGlobalShortcuts()
-  const { player } = useRun()
+  const run = useRun()
+  const { player } = run
+  // A file opens in the simulator's run, whichever run the page shows.
+  const openFile = useCallback((_: Run, ...files: [File, ...File[]]) => openUserFile(run, ...files), [run])
   // The simulator's clock is stopped while another page is shown.
   useLayoutEffect(() => {
     if (route.kind !== 'cluster') return
@@ -123,7 +126,7 @@ function AppRouter() {
     return () => player.stop()
   }, [player, route.kind])
   return (
-    <FileOpenerContext value={openUserFile}>
+    <FileOpenerContext value={openFile}>
       <RunErrorBoundary
         fallback={(error) => <FailedPage error={error} />}
         onError={resetUiMode}

@@ -59,8 +59,8 @@ export function SimulatorPage() {
   const hasButtonsOnTop = (useIsSmallScreen() && hasDebugger) || hasSteps
   useFocusRecovery()
   usePageTitle(formatScenarioTitle(useRunState(({ scenario }) => scenario.name)))
-  const detourRun = useUiState((state) => state.detourRun)
-  if (detourRun !== null)
+  const detourRun = useUiState(({ detour }) => detour?.run)
+  if (detourRun !== undefined)
     return (
       <RunContext value={detourRun}>
         <WithServerNames>

@@ -9,10 +9,23 @@ import type { Run } from '#engine/client/run/run.ts'
 import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { seekToStart } from '#services/actions/playback.ts'
-import { isPresenting, startComparison, startPresenting } from '#services/ui-state/ui-store.ts'
+import {
+  activeComparison,
+  isPresenting,
+  startComparison,
+  startPresenting,
+} from '#services/ui-state/ui-store.ts'
 import { getCaptionStore } from '#ui/caption/use-caption.ts'
 import { button, clickButton, expectText, region } from './testing/controls.ts'
-import { playUntil, press, reloadApp, renderApp, renderScenario, settled } from './testing/render-app.tsx'
+import {
+  click,
+  playUntil,
+  press,
+  reloadApp,
+  renderApp,
+  renderScenario,
+  settled,
+} from './testing/render-app.tsx'
 import { caption, libraryScenario, readTexts, seekTo } from './testing/simulator.ts'
 
 const panel = () => region('Why?')
@@ -143,6 +156,20 @@ test('what the presenter does on a detour, and a reload there, leave their own r
   await press('2x')
   expect((await reloadApp()).state.getState().scenario.script).toEqual(scenario.script)
   expect(isPresenting()).toBe(true)
+})
+
+test('a detour from a presented comparison returns to that, with its edits', async () => {
+  await renderVote()
+  startPresenting()
+  startComparison({})
+  await settled()
+  await press('2x{Escape}y')
+  const countCrashed = () => document.querySelectorAll('.server[aria-label*=crashed]').length
+  expect(countCrashed()).toBe(3)
+  await click(screen.getAllByRole('button', { name: /Open the lesson/ }).at(-1) ?? expect.unreachable())
+  expect(activeComparison()).toBeNull()
+  await press('{Escape}')
+  expect(countCrashed()).toBe(3)
 })
 
 test('a comparison explains both runs', async () => {

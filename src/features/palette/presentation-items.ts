@@ -90,7 +90,6 @@ function redirect(item: PaletteItem, { sections, goToStep, showDetour }: Present
     .findIndex(({ address }) => dequal(address, { kind, id, step }))
   if (index !== -1)
     return { ...otherFields, category: 'In this presentation', run: () => goToStep(index + 1) }
-  if (showDetour === undefined) return item
   const run = () =>
     void import('#content/built-in/find-includable.ts')
       .then(({ findIncludable: findBuiltInLessonOrScenario }) => {

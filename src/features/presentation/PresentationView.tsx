@@ -10,9 +10,11 @@ import { FeatureSlot } from '#ui/components/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import {
   useCurrentStep,
+  useIsDetour,
   useIsLessonSuspended,
   useLessonState,
 } from '#ui/components/hooks/use-lesson-state.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { DebuggerCaption, DebuggerPane, WhyOutsidePane } from '#ui/debugger/DebuggerPane.tsx'
 import { ViolationBanner } from '#ui/debugger/safety/ViolationBanner.tsx'
@@ -26,7 +28,7 @@ import { usePointerTrail } from '#ui/lesson/present-mode/pointer-trail.ts'
 import { MIN_PRESENTATION_FONT_SIZE_PX } from '#ui/pictures/ring/layout/ring-layout.ts'
 import { BackToSharedRunButton } from '#ui/workspace/WalkthroughButtons.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
-import { getMainLesson, returnToSlide } from './control/navigation.ts'
+import { getMainLesson, returnToPresentation } from './control/navigation.ts'
 import { getShownAnswers } from './control/shown-answers.ts'
 import { useIdling } from './control/use-idling.ts'
 import { PresentationFooter } from './PresentationFooter.tsx'
@@ -123,6 +125,7 @@ function LiveSlide() {
 function EventText() {
   const run = useRun()
   const isSuspended = useIsLessonSuspended()
+  const [isDetour, wayBack] = [useIsDetour(), useWayBack()]
   const needsBanner = useRunState(({ frame, replayMismatchWarning }) => {
     const reasonForStop = frame?.end ?? frame?.violation ?? null
     return reasonForStop !== null || replayMismatchWarning !== null
@@ -136,8 +139,8 @@ function EventText() {
         </ToastErrorBoundary>
       )}
       {isSuspended ? (
-        <Button hotkey="Esc" onClick={() => returnToSlide(run)}>
-          <CornerUpLeft aria-hidden="true" /> {t('Back to the lesson')}
+        <Button hotkey="Esc" onClick={() => returnToPresentation(run)}>
+          <CornerUpLeft aria-hidden="true" /> {(isDetour && wayBack?.label) || t('Back to the lesson')}
         </Button>
       ) : (
         <BackToSharedRunButton />

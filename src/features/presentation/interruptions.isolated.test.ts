@@ -1,7 +1,7 @@
 // A lecture survives any question. Whatever the presenter does on a slide, they get back to it, and go on as rehearsed.
 
 import { range } from 'd3-array'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { getDemonstrationId, type Lesson } from '#content/lessons/lesson.ts'
 import { EXAMPLES } from '#content/reasons/examples.ts'
@@ -14,7 +14,7 @@ import { crashOrRestartServer } from '#services/actions/cluster.ts'
 import { resumePlayback } from '#services/actions/playback.ts'
 import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { openWhy } from '#services/actions/why.ts'
-import { createLessonRun, startDetour } from '#services/lesson-player/detour.ts'
+import { createLessonRun, interruptWithDetour } from '#services/lesson-player/detour.ts'
 import { getGoalPlayer } from '#services/lesson-player/goal-player.ts'
 import {
   getCurrentStep,
@@ -23,7 +23,7 @@ import {
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
 import { loadLesson, resolveLessonStep } from '#services/lessons/load-lesson.ts'
-import { endComparison, startPresenting, stopPresenting } from '#services/ui-state/ui-store.ts'
+import { endComparison, startPresenting, stopPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   advancePresentation,
   goBackInPresentation,
@@ -32,6 +32,8 @@ import {
 } from './control/navigation.ts'
 
 stubAnimationFrames()
+// A detour ends at a navigation, and so listens for one.
+vi.stubGlobal('addEventListener', () => undefined)
 
 /** Where "Why?" can lead. */
 const DESTINATIONS = Object.values(EXAMPLES).flatMap(({ bug, lesson }) => [
@@ -39,12 +41,16 @@ const DESTINATIONS = Object.values(EXAMPLES).flatMap(({ bug, lesson }) => [
   ...(lesson ? [lesson] : []),
 ])
 
+/** Returns the run that the audience sees. */
+const getShown = (run: Run): Run => uiStore.getState().detour?.run ?? run
+
 const readState = (run: Run) => getLessonStore(run).getState()
 
 async function play(run: Run, ms: number): Promise<void> {
   for (const _ of range(0, ms + 1, 250)) {
-    run.player.tick(ms && 250)
-    await run.player.settled()
+    const { player } = getShown(run)
+    player.tick(ms && 250)
+    await player.settled()
     await new Promise((resolve) => setImmediate(resolve))
   }
 }
@@ -92,7 +98,7 @@ async function takeDetour(run: Run, random: RandomSequence): Promise<void> {
   const [id, stepId] = random.pick(DESTINATIONS)
   const lesson = await loadLesson(id)
   if (typeof lesson === 'string') return expect.unreachable(lesson)
-  startDetour(
+  void interruptWithDetour(
     run,
     lesson,
     resolveLessonStep(lesson, { stepNumber: 1, ...(stepId && { stepId }) }).stepNumber - 1,
@@ -100,7 +106,8 @@ async function takeDetour(run: Run, random: RandomSequence): Promise<void> {
 }
 
 /** Does a few things that a question from the hall might lead to. Returns their names. */
-async function interrupt(run: Run, random: RandomSequence): Promise<string[]> {
+async function interrupt(live: Run, random: RandomSequence): Promise<string[]> {
+  let run = live
   const onCluster = {
     crash: () => crashOrRestartServer(run, 1),
     crashLeader: () => requestQuickAction(run, 'crashLeader'),
@@ -114,6 +121,7 @@ async function interrupt(run: Run, random: RandomSequence): Promise<string[]> {
   }
   const names: string[] = []
   for (const _ of range(random.between(1, 4))) {
+    run = getShown(live)
     const state = readState(run)
     // Acting on an open goal is a way to solve it.
     const canAct =
@@ -134,11 +142,11 @@ async function interrupt(run: Run, random: RandomSequence): Promise<string[]> {
 /** Presses Escape, or one key of the clicker, until the presenter is back. */
 async function comeBack(run: Run, random: RandomSequence): Promise<void> {
   const press = random.pick([returnToPresentation, goBackInPresentation, advancePresentation])
-  for (let count = 0; isAwayFromPresentation(run); count++) {
+  for (let count = 0; isAwayFromPresentation(getShown(run)); count++) {
     expect(count, press.name).toBeLessThan(
-      press === advancePresentation ? 60 : 2 + Number(press !== returnToPresentation),
+      press === advancePresentation ? 60 : 3 + Number(press !== returnToPresentation),
     )
-    press(run)
+    press(getShown(run))
     await play(run, 0)
     endComparison()
   }

@@ -256,6 +256,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
   const { original } = comparison
   const playing = useRunState((state) => state.playing)
   const presenting = useUiState(isPresenting)
+  const hasSteps = useCurrentStep() !== undefined
   // Checks both runs again whenever the variant's state changes.
   const isOver = useStore(
     comparison.variant.state,
@@ -264,8 +265,8 @@ function ComparisonFooter({ children }: PropsWithChildren) {
   return (
     <section className="what-if-footer transport" aria-label={t('Playback')}>
       {presenting && (
-        <CommandButton command="presentation.back" variant="quiet" label={t('Back')}>
-          <Undo2 aria-hidden="true" />
+        <CommandButton command="presentation.back" variant="quiet">
+          <Undo2 aria-hidden="true" /> {hasSteps ? t('Back to the lesson') : t('Back to your run')}
         </CommandButton>
       )}
       <div className="transport-main">

@@ -5,46 +5,71 @@ import { BLANK_LESSON, type Lesson, listScenes } from '#content/lessons/lesson.t
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { pausePlayback } from '../actions/playback.ts'
+import { pausePlayback, resumePlayback } from '../actions/playback.ts'
 import { cancelWaitingActions } from '../actions/quick-actions.ts'
 import { closeWhy } from '../actions/why.ts'
-import { isStandaloneSimulator } from '../routing/navigation.ts'
-import { endComparison, isPresenting, setDetourRun, uiStore } from '../ui-state/ui-store.ts'
-import { getLessonStore, startLesson } from './lesson-state.ts'
+import { onNavigation } from '../routing/navigation.ts'
+import { endComparison, isPresenting, setDetour, uiStore } from '../ui-state/ui-store.ts'
+import { getLessonStore, type LessonState, startLesson } from './lesson-state.ts'
 
 /**
- * Plays a lesson from its step `entryIndex`. Going back from that step, or on from the last, returns to the current one.
- * A second detour replaces the first, and returns to the same place.
+ * Plays a lesson in the current run, from its step `entryIndex`, as the sequel to an answer or an experiment. Going back from
+ * that step, or on from the last, returns to the current one. A second detour replaces the first, and returns to the same place.
  */
 export function startDetour(run: Run, lesson: Lesson, entryIndex = 0): void {
   const state = getLessonStore(run).getState()
-  const { index, chosenAnswers, isAnswerRevealed, isRetry, electionForecasts, isAtTitle, isFinished } = state
-  const answer = { chosenAnswers, isAnswerRevealed, isRetry, electionForecasts, isAtTitle, isFinished }
-  const origin = state.detourFrom ?? { lesson: state.lesson, index, answer }
-  cancelWaitingActions(run)
-  closeWhy(run)
-  if (state.detourFrom === null && explainsScenario(state.lesson) && isStandaloneSimulator())
-    startDetourInOwnRun(run, lesson, entryIndex)
-  else void startLesson(run, lesson, entryIndex, { ...origin, entryIndex })
+  void startLesson(run, lesson, entryIndex, { ...(state.detourFrom ?? getOrigin(state)), entryIndex })
 }
 
-/** The simulator's run holds the user's scenario, which a lesson must not replace. It waits until the detour has ended. */
-function startDetourInOwnRun(usersRun: Run, lesson: Lesson, entryIndex: number): void {
-  pausePlayback(usersRun)
+function getOrigin({
+  lesson,
+  index,
+  chosenAnswers,
+  isAnswerRevealed,
+  isRetry,
+  electionForecasts,
+}: LessonState) {
+  // The steps of the user's own scenario are no lesson to go on with.
+  const position = explainsScenario(lesson) ? { lesson: BLANK_LESSON, index: -1 } : { lesson, index }
+  return { ...position, answer: { chosenAnswers, isAnswerRevealed, isRetry, electionForecasts } }
+}
+
+/**
+ * Like `startDetour`, at any moment. The detour gets a run of its own, so the interrupted one keeps its edits, its position
+ * and its attempt at a goal. Any comparison closes. Resolves when the detour has ended, or at once if it replaces another.
+ */
+export function interruptWithDetour(interrupted: Run, lesson: Lesson, entryIndex: number): Promise<void> {
+  const state = getLessonStore(interrupted).getState()
+  cancelWaitingActions(interrupted)
+  closeWhy(interrupted)
+  if (state.detourFrom !== null) {
+    endComparison()
+    return Promise.resolve(startDetour(interrupted, lesson, entryIndex))
+  }
+  pausePlayback(interrupted)
   const run = createLessonRun(lesson)
-  void startLesson(run, lesson, entryIndex, { lesson: BLANK_LESSON, index: -1, answer: {}, entryIndex })
+  void startLesson(run, lesson, entryIndex, { ...getOrigin(state), entryIndex })
   run.player.start()
-  run.start()
-  setDetourRun(run)
-  const stopWatching = [uiStore, getLessonStore(run)].map((store) =>
-    store.subscribe(() => {
-      if (isPresenting() && getLessonStore(run).getState().detourFrom !== null) return
+  run.start(interrupted.makePort ?? undefined)
+  setDetour({ run, interrupted })
+  endComparison()
+  return new Promise((resolve) => {
+    const end = () => {
       for (const stop of stopWatching) stop()
       endComparison()
-      setDetourRun(null)
+      setDetour(null)
       run.close()
-    }),
-  )
+      if (getLessonStore(interrupted).getState().isPlayingToStep) resumePlayback(interrupted)
+      resolve()
+    }
+    const stopWatching = [
+      getLessonStore(run).subscribe(({ detourFrom }) => detourFrom === null && end()),
+      interrupted.state.subscribe(({ openCount }, before) => openCount !== before.openCount && end()),
+      // Outside present mode, the simulator has no view of a lesson.
+      uiStore.subscribe(() => explainsScenario(state.lesson) && !isPresenting() && end()),
+      onNavigation(end),
+    ]
+  })
 }
 
 /** Creates a paused run for a lesson to play in. The caller starts the lesson and the run, and closes it. */

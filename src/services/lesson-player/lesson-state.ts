@@ -67,7 +67,7 @@ export interface LessonState {
 
 /** The step that a detour returns to, and how far the user was with it. */
 interface DetourOrigin extends LessonPosition {
-  readonly answer: Partial<StepAnswer>
+  readonly answer: StepAnswer
   /** The index of the detour's own step at which it began. Going back from there ends it. */
   readonly entryIndex: number
 }
@@ -93,10 +93,7 @@ export interface GoalAttempt {
   readonly resumeAt: Micros | null
 }
 
-type StepAnswer = Pick<
-  LessonState,
-  'chosenAnswers' | 'isAnswerRevealed' | 'isRetry' | 'electionForecasts' | 'isAtTitle' | 'isFinished'
->
+type StepAnswer = Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed' | 'isRetry' | 'electionForecasts'>
 
 /** Returns the step that is shown or that playback is moving toward, if there is one. */
 export const getCurrentStep = ({ lesson, index }: LessonPosition): LessonStep | undefined =>
@@ -295,7 +292,7 @@ export function attachStep(run: Run, { lesson, index }: LessonPosition): void {
   getLessonStore(run).setState({ ...NO_LESSON, lesson, index, opened }, true)
 }
 
-/** Returns to the step at which `startDetour` was called, with its answer. Returns false if there is no detour. */
+/** Returns to the step at which a detour began, with its answer. Returns false if there is no detour. */
 export function endDetour(run: Run): boolean {
   const { detourFrom } = getLessonStore(run).getState()
   if (detourFrom === null) return false

@@ -62,8 +62,8 @@ export interface PresentedLesson {
   /** The current step, starting at 1. It is 0 on the title slide. */
   readonly stepNumber: number
   readonly goToStep: (stepNumber: number) => void
-  /** Shows another lesson, and then returns to the current step. Absent in the speaker window. */
-  readonly showDetour?: ((lesson: Lesson, stepNumber: number) => void) | undefined
+  /** Shows another lesson, and then returns to the current step. */
+  readonly showDetour: (lesson: Lesson, stepNumber: number) => void
 }
 
 /**

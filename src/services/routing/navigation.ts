@@ -154,17 +154,18 @@ export function navigate(fragment: string, { replace = false } = {}): void {
 /** Navigates to a fragment in a new entry, which remembers the current page. */
 export function startExcursion(fragment: string): void {
   const from = currentRoute().kind === 'cluster' ? SIMULATOR_URL_FRAGMENT : currentUrlFragment()
-  addEntry({ from }, fragment)
+  addEntry({ from, fromState: isFramed() ? history.state : null }, fragment)
   reportNavigation()
 }
 
 /** Returns the fragment of the page that the current excursion came from, or `undefined` if this is none. */
 export const getExcursionOrigin = (): string | undefined => history.state?.from
 
-/** Returns to the entry from which the excursion started. A frame shares its history with its parent, so it navigates. */
+/** Returns to the entry from which the excursion started. A frame shares its history with its parent, so it adds a copy. */
 export function endExcursion(): void {
-  if (isFramed()) navigate(getExcursionOrigin() ?? SIMULATOR_URL_FRAGMENT)
-  else history.go(getHistoryEntryOverlay() ? -2 : -1)
+  if (!isFramed()) return history.go(getHistoryEntryOverlay() ? -2 : -1)
+  addEntry(history.state.fromState, history.state.from)
+  reportNavigation()
 }
 
 /** Whether the app is inside another page. */

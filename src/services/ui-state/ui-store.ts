@@ -97,8 +97,8 @@ interface UiMode {
 /** The UI state shared by all runs: display mode, side panel tab, open dialog and toast. */
 export interface UiState {
   readonly mode: UiMode
-  /** The run that present mode shows in place of the simulator's, during a detour from that. */
-  readonly detourRun: Run | null
+  /** During a detour that has a run of its own, that run and the one whose place it takes. */
+  readonly detour: { readonly run: Run; readonly interrupted: Run } | null
   readonly panel: SidePanelId
   /** The tab that was open before `details`, which returns when the selection is cleared. */
   readonly panelBeforeDetails: SidePanelId
@@ -111,7 +111,7 @@ export interface UiState {
 
 const store = createErrorIsolatingStore<UiState>({
   mode: { display: 'normal', comparison: null },
-  detourRun: null,
+  detour: null,
   panel: 'algorithm',
   panelBeforeDetails: 'algorithm',
   stateTab: 'variables',
@@ -174,8 +174,8 @@ export function toggleBlankScreen(): void {
   if (isPresenting()) changeMode({ display: isScreenBlank() ? 'presenting' : 'blank' })
 }
 
-/** Presents another run in place of the simulator's, or with `null`, that one again. */
-export const setDetourRun = (detourRun: Run | null): void => store.setState({ detourRun })
+/** Shows a detour's run in place of the page's own, or with `null`, that one again. */
+export const setDetour = (detour: UiState['detour']): void => store.setState({ detour })
 
 /** Opens a side-by-side comparison of two runs, and closes any dialog that is unavailable during it. */
 export const startComparison = (comparison: ComparisonOptions): void => changeMode({ comparison })

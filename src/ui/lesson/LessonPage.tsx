@@ -125,10 +125,11 @@ export function LessonPage(props: Props) {
   const openInSimulator = useOpenInSimulator()
   const lockNotice = firstStep < initialStep ? STEP_LOCKED_MESSAGE : ''
   useNotice(joinSentences(notice, lockNotice, describeLessonLinkChanges(lesson, firstStep)))
+  const detourRun = useUiState(({ detour }) => detour?.run)
   if (run === null) return <div className="lesson" aria-busy="true" />
   const shuffleSeed = mode.kind === 'assignedLesson' ? mode.shuffleSeed : DEFAULT_SHUFFLE_SEED
   return (
-    <RunContext value={run}>
+    <RunContext value={detourRun ?? run}>
       <ShuffleSeedContext value={shuffleSeed}>
         <ActiveLesson {...props} lesson={revision ?? lesson} onExplore={openInSimulator} />
       </ShuffleSeedContext>
@@ -146,6 +147,7 @@ function findFirstStep({ lesson, mode, answers, initialStep }: Props): number {
 function ActiveLesson(props: ActiveLessonProps) {
   const { onStepChange } = props
   const isDetour = useIsDetour()
+  const hasOwnRun = useUiState(({ detour }) => detour !== null)
   const wayBack = useWayBack()
   const endAction = isDetour ? wayBack : (props.endAction ?? wayBack)
   const index = useLessonState((state) => state.index)
@@ -171,7 +173,8 @@ function ActiveLesson(props: ActiveLessonProps) {
     if (shouldReportStep) onStepChange(index + 1, index === stepCount - 1, address)
   }, [onStepChange, index, stepCount, address, shouldReportStep])
   return (
-    <WithServerNames>
+    // A view keeps some state of its own, which must not carry over to another run.
+    <WithServerNames key={hasOwnRun ? 'detour' : 'lesson'}>
       <DisplayModeRouter endAction={endAction} onExplore={props.onExplore} isHomework={isHomework}>
         <LessonView {...props} endAction={endAction} permissions={permissions} />
       </DisplayModeRouter>

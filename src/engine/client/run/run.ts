@@ -43,7 +43,8 @@ export class Run {
   keepsLaterInterventions = false
   readonly capabilities: RunCapabilities
   private client: SimulationWorkerClient | null = null
-  private makePort: (() => FrameSourcePort) | null = null
+  /** What `start` was given, or `null` while the run is not started. */
+  makePort: (() => FrameSourcePort) | null = null
   /** The scenario's revision number, incremented on every load or edit to recognize outdated frames. */
   private epoch = 0
   /** The actions that wait for an edit or a seek to finish, oldest first. */

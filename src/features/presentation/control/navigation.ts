@@ -11,7 +11,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
 import { cancelWaitingActions, getWaitingActionsStore } from '#services/actions/quick-actions.ts'
 import { stepLessonOrPlayback } from '#services/commands/core-commands.ts'
-import { startDetour } from '#services/lesson-player/detour.ts'
+import { interruptWithDetour } from '#services/lesson-player/detour.ts'
 import {
   endDetour,
   finishLesson,
@@ -31,7 +31,7 @@ import { buildOutline, presentedLessonStore } from '#services/lesson-player/outl
 import { hasUnrevealedAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { leaveTitleSlide, returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { setSelection } from '#services/selection/selection.ts'
-import { activeComparison } from '#services/ui-state/ui-store.ts'
+import { activeComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
@@ -172,7 +172,7 @@ export function returnToPresentation(run: Run): void {
 }
 
 /** Shows the current slide as it was before the presenter acted on its cluster. */
-export function returnToSlide(run: Run): void {
+function returnToSlide(run: Run): void {
   cancelWaitingActions(run)
   setSelection(run, null)
   void returnToStep(run)
@@ -181,8 +181,9 @@ export function returnToSlide(run: Run): void {
 /** Jumps to a step (1-based) of the presentation, out of any title slide, comparison or detour. */
 export function goToPresentationStep(run: Run, stepNumber: number): void {
   leaveComparison(run)
+  const mainRun = uiStore.getState().detour?.interrupted ?? run
   endDetour(run)
-  void jumpToStep(run, stepNumber - 1)
+  void jumpToStep(mainRun, stepNumber - 1)
 }
 
 /** Returns the lesson being presented and the index of its current step, even during a detour. */
@@ -207,7 +208,7 @@ export function useOfferPresentedLesson(onJump: (stepNumber: number) => void): v
         goToStep,
         showDetour(detour, stepNumber) {
           leaveComparison(run)
-          startDetour(run, detour, stepNumber - 1)
+          void interruptWithDetour(run, detour, stepNumber - 1)
         },
       },
       true,

@@ -1,5 +1,7 @@
 import { t } from '#core/i18n/translate.ts'
-import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { useIsDetour, useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/controls/playback/SeekBar.tsx'
 import { CutButton } from '../control/CutButton.tsx'
@@ -22,10 +24,12 @@ interface Props {
  * footer. Renders nothing if the slide has no cluster.
  */
 export function SpeakerActions({ isPlaying, send }: Props) {
+  const [isDetour, wayBack] = [useIsDetour(), useWayBack()]
   if (!useLessonState(showsCluster)) return null
   return (
     <div>
       <div className="speaker-question">
+        {isDetour && <Button onClick={() => send({ kind: 'endDetour' })}>{wayBack?.label}</Button>}
         <QuestionActions onDetour={(lesson) => send({ kind: 'detour', lesson })} />
       </div>
       <ActionBar hasDetails={false} />

@@ -66,6 +66,7 @@ export type PresenterCommand =
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)
   /** Plays another lesson, after which the presentation returns to the current step. */
   | { readonly kind: 'detour'; readonly lesson: Lesson }
+  | { readonly kind: 'endDetour' }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly edit: EditOperation }
 

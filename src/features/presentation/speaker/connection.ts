@@ -39,6 +39,7 @@ import {
   getPresentationNextLabel,
   getUpcomingSlide,
   goToPresentationStep,
+  returnToPresentation,
   useOfferPresentedLesson,
 } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
@@ -169,6 +170,8 @@ function executeCommand(run: Run, command: Exclude<PresenterCommand, { kind: 'he
     }
     case 'detour':
       return startDetour(run, command.lesson)
+    case 'endDetour':
+      return returnToPresentation(run)
     case 'edit': {
       const { edit } = command
       return replayEditOperation(run, edit)

@@ -1,6 +1,7 @@
 import { decodeBookmark, type Encoded, encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { serializeEditJournal } from '#services/persistence/scenario-repository.ts'
 import { currentNonScenarioUrlFragment, safeSessionStorage } from '#services/persistence/tab-state.ts'
 import {
@@ -15,7 +16,7 @@ import type { RunComparison } from './comparison.ts'
 
 /** A comparison as it is stored. */
 interface SavedComparison {
-  /** False once it has been closed. Only its own history entry reopens it then. */
+  /** False once the user has closed it. Only its own history entry reopens it then. */
   readonly isOpen: boolean
   /** JSON lines: first the variant's initial scenario, then one line for each edit. */
   readonly journal: string
@@ -35,13 +36,16 @@ const getStorageKey = (): string =>
  * It does not save the original. Returns a cleanup function.
  */
 export function autosaveRunComparison(
-  { variant, serializedInitialScenario, initialView }: RunComparison,
+  { original, variant, serializedInitialScenario, initialView }: RunComparison,
   { title }: ComparisonOptions,
 ): () => void {
+  // A reload leaves a detour, and the place in storage is that of the interrupted run.
+  if (getLessonStore(original).getState().detourFrom !== null) return () => undefined
   let key = getStorageKey()
-  const save = (isOpen = true) => {
-    // A comparison may close because the user has gone to another page.
-    if (isOpen) key = getStorageKey()
+  const save = (isClosing = false) => {
+    // A comparison that closes only because the user goes elsewhere is open again on their return.
+    const isOpen = !isClosing || key !== getStorageKey() || uiStore.getState().detour !== null
+    if (!isClosing) key = getStorageKey()
     const journal = serializeEditJournal(serializedInitialScenario, variant.state.getState().operations)
     const saved: SavedComparison = {
       isOpen,
@@ -59,7 +63,7 @@ export function autosaveRunComparison(
     }),
     uiStore.subscribe(({ mode }, before) => {
       if (mode.comparison !== null || before.mode.comparison === null) return
-      save(false)
+      save(true)
       removeComparisonFromUrl()
     }),
   ]
@@ -82,7 +86,7 @@ export async function restoreSavedRunComparison(): Promise<boolean> {
   const saved = readSavedComparison(key)
   const isWanted = () =>
     key === getStorageKey() && (saved?.isOpen || getHistoryEntryOverlay() === 'comparison')
-  if (saved === null || !isWanted()) return false
+  if (saved === null || !isWanted() || uiStore.getState().detour !== null) return false
   const { journal, view, begun, title } = saved
   const initialView = decodeBookmark(begun) as ScenarioViewState
   const { parseEditJournal } = await import('#services/persistence/journal.ts')

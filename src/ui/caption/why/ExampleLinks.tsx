@@ -11,6 +11,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { isEmbedded } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { buildUrlAt } from '#services/sharing/public-address.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { useRunState } from '../../components/hooks/run-context.ts'
 import { visitLesson } from './visit-lesson.ts'
 import './why.css'
@@ -58,17 +59,21 @@ interface LessonLinkProps {
   readonly children: ReactNode
 }
 
-/** Opens a lesson in place. An embed is too small for that, so it opens a new tab. */
+/** Opens a lesson in place. An embed is too small for that, and Build Raft would lose its run, so they open a new tab. */
 function LessonLink({ opener, to, title, children }: LessonLinkProps) {
-  if (!isEmbedded())
+  const presenting = useUiState(isPresenting)
+  if (!isEmbedded() && !opener.capabilities.showsCode)
     return (
       <button type="button" title={title} onClick={() => visitLesson(opener, ...to)}>
         {children}
       </button>
     )
+  // A saved page that a mail client or course site shows as `blob:` or `about:srcdoc` has no address to open again.
+  if (presenting || !/^(https?|file):$/.test(location.protocol)) return null
+  const app = isEmbedded() ? new URL('./', location.href) : location
   return (
     <a
-      href={buildUrlAt(new URL('./', location.href).href, lessonUrlFragment(...to), { keepsLanguage: true })}
+      href={buildUrlAt(app.href, lessonUrlFragment(...to), { keepsLanguage: true })}
       target="_blank"
       rel="noreferrer"
       title={t('Opens in a new tab')}

@@ -2,16 +2,12 @@ import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
-import { startDetour } from '#services/lesson-player/detour.ts'
+import { interruptWithDetour } from '#services/lesson-player/detour.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { currentBrowserNavigation, startExcursion } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
-import {
-  closeDialog,
-  endComparison,
-  isPresenting,
-  notifyChunkLoadError,
-} from '#services/ui-state/ui-store.ts'
+import { closeDialog, isPresenting, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
+import { restoreFeatureView } from '../../components/extensions/registry.ts'
 
 /**
  * Opens a built-in lesson or a demonstration, with a way back. In a presentation or a lesson, that is a detour. Anywhere
@@ -31,12 +27,16 @@ export function visitLesson(run: Run, id: string, stepId?: string): void {
 
 async function loadDetour(run: Run, id: string, stepId: string | undefined): Promise<void> {
   const before = getLessonStore(run).getState()
+  const isAtSameStep = () => {
+    const { lesson, index } = getLessonStore(run).getState()
+    return lesson === before.lesson && index === before.index
+  }
   const { loadLesson, resolveLessonStep } = await import('#services/lessons/load-lesson.ts')
   const lesson = await loadLesson(id)
-  const { lesson: shown, index } = getLessonStore(run).getState()
   // The user may have gone on during the download.
-  if (typeof lesson === 'string' || shown !== before.lesson || index !== before.index) return
-  endComparison()
+  if (typeof lesson === 'string' || !isAtSameStep()) return
   const { stepNumber } = resolveLessonStep(lesson, { stepNumber: 1, ...(stepId && { stepId }) })
-  startDetour(run, lesson, stepNumber - 1)
+  void interruptWithDetour(run, lesson, stepNumber - 1).then(
+    () => isAtSameStep() && trackWork(restoreFeatureView()),
+  )
 }
