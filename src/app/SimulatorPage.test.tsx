@@ -279,7 +279,7 @@ describe('scenarios', () => {
     await clickButton('Next')
     await playUntil(() => step().textContent.includes('S1 breaks a rule'))
     expect(step().textContent).not.toMatch(harm)
-    await clickButton('Next')
+    await clickButton('Skip ahead')
     await expectText(step, harm)
   })
 

@@ -262,14 +262,14 @@ describe('an intervention in present mode', () => {
     expect([isSuspended(), isDown()]).toEqual([true, true])
   })
 
-  test('during a transition returns to the previous step', { tags: 'slow' }, async () => {
+  test('during a transition stays on the step that it leads to', { tags: 'slow' }, async () => {
     goToAdjacentStep(run, 1)
     for (let i = 0; i < 4; i++) runStubbedAnimationFrames()
     addIntervention(run, crash)
     await settle()
     goToAdjacentStep(run, -1)
     await settle()
-    expect(stepPosition()).toEqual({ index: 1, isAtStep: true, now: 160 })
+    expect(stepPosition()).toEqual({ index: 2, isAtStep: true, now: 400 })
   })
 
   test('is reverted by jumping to a step', { tags: 'slow' }, async () => {

@@ -211,16 +211,16 @@ describe('the context menu', { tags: 'slow' }, () => {
     expect([hasMenu(), readActionRow()]).toEqual([false, 'Actions'])
   })
 
-  test('of a message pauses playback until an item is chosen', async () => {
+  test('of a message freezes time until an item is chosen', async () => {
     const run = await renderRing(IN_FLIGHT_MS, { ...ELECTION, servers: 2 })
     // A pointer would already pause as it goes down, so only the keyboard shows what the menu does.
     await press('n', 'Space')
     expect(isPlaying()).toBe(true)
     await pressMenuKey()
-    expect([hasMenu(), isPlaying()]).toEqual([true, false])
+    expect([hasMenu(), run.state.getState().isFrozen]).toEqual([true, true])
     await choose('Hold')
     expect(listInterventions(run)[1]).toMatchObject({ kind: 'Delay', by: HOLD_DELAY, message: { to: 2 } })
-    expect(isPlaying()).toBe(true)
+    expect([isPlaying(), run.state.getState().isFrozen]).toEqual([true, false])
   })
 
   test('of a link offers the states that the link is not in', async () => {
