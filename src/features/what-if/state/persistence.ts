@@ -27,9 +27,11 @@ interface SavedComparison {
   readonly title?: string | undefined
 }
 
+const KEY_PREFIX = 'whitewater.comparison '
+
 /** Returns the storage key of the comparison that belongs to the open scenario and route. */
 const getStorageKey = (): string =>
-  `whitewater.comparison ${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
+  `${KEY_PREFIX}${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
 
 /**
  * Saves the comparison's variant and its undo history in session storage, for a reload and for the browser's Forward.
@@ -102,10 +104,12 @@ export async function restoreSavedRunComparison(): Promise<boolean> {
 
 /** Returns the stored comparison, or `null` if there is none or it is malformed. */
 function readSavedComparison(key: string): SavedComparison | null {
-  try {
-    const stored = JSON.parse(safeSessionStorage.get(key) ?? 'null')
-    return typeof stored?.journal === 'string' && Number.isFinite(stored.begun?.at) ? stored : null
-  } catch {
-    return null
-  }
+  const stored = (safeSessionStorage.getJson(key) ?? readOlderComparison(key)) as SavedComparison | null
+  return typeof stored?.journal === 'string' && Number.isFinite(stored.begun?.at) ? stored : null
+}
+
+/** Up to version 1.6, a tab stored only its open comparison, along with the `place` that is now part of the key. */
+function readOlderComparison(key: string): object | null {
+  const stored = safeSessionStorage.getJson('whitewater.beside') as { readonly place?: string } | null
+  return key === KEY_PREFIX + stored?.place ? { ...stored, isOpen: true } : null
 }
