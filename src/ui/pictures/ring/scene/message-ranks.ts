@@ -61,7 +61,7 @@ export function rankMessages(
     flight.message.success
   // `placeHandledRequest` draws the request itself.
   const flights = listUndelivered(frame).filter(
-    (flight) => flight !== moment.request && !coversRequest(flight),
+    (flight) => flight.serial !== moment.request?.serial && !coversRequest(flight),
   )
   const isHeavyLoad = flights.length > HEAVY_LOAD_MESSAGES
   const named = pickCarriers(flights, listNamedBallots(beat))
