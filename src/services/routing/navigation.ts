@@ -161,9 +161,13 @@ export function startExcursion(fragment: string): void {
 /** Returns the fragment of the page that the current excursion came from, or `undefined` if this is none. */
 export const getExcursionOrigin = (): string | undefined => history.state?.from
 
-/** Returns to the entry from which the excursion started. A frame shares its history with its parent, so it adds a copy. */
+/**
+ * Returns to the entry from which the excursion started. Going back could move a frame's parent, and would end a
+ * presentation, so these get a new entry instead.
+ */
 export function endExcursion(): void {
-  if (!isFramed()) return history.go(getHistoryEntryOverlay() ? -2 : -1)
+  const overlay = getHistoryEntryOverlay()
+  if (!isFramed() && overlay !== 'presentation') return history.go(overlay ? -2 : -1)
   addEntry(history.state.fromState, history.state.from)
   reportNavigation()
 }
