@@ -265,7 +265,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
   return (
     <section className="what-if-footer transport" aria-label={t('Playback')}>
       {presenting && (
-        <CommandButton command="presentation.back" variant="quiet">
+        <CommandButton command="presentation.back" variant="quiet" className="what-if-back" hideShortcut>
           <Undo2 aria-hidden="true" /> {hasSteps ? t('Back to the lesson') : t('Back to your run')}
         </CommandButton>
       )}
