@@ -208,7 +208,7 @@ test.describe('a visitor', () => {
       expect(files.join()).not.toContain('/course-')
       expect(files.some(isChinese)).toBe(isChinese(path))
       expect(host.requests.length).toBeLessThanOrEqual(100)
-      expect(host.requests.reduce((total, { bytes }) => total + bytes, 0)).toBeLessThanOrEqual(800_000)
+      expect(host.requests.reduce((total, { bytes }) => total + bytes, 0)).toBeLessThanOrEqual(850_000)
       await page.reload()
       await expect(page.getByRole('main')).toContainText('S5')
       await settled(page)

@@ -239,6 +239,8 @@ test.describe('messages', () => {
     await page.mouse.click(x + 10, y + 10, { button: 'right' })
     await page.clock.resume()
     await expect(page.getByRole('menu', { name: 'S1 → S2 RequestVote' })).toBeVisible()
+    // The slider lags behind the playhead.
+    await page.clock.runFor(500)
     const openedAtMs = await readTimeMs(page)
     await page.clock.runFor(2000)
     expect(await readTimeMs(page)).toBe(openedAtMs)
