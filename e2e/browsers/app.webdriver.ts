@@ -585,27 +585,6 @@ test('runs a saved assignment in a sandboxed frame, and says that it cannot stor
 })
 
 // This comes last, because WebKit's driver never releases the right button.
-test('crashes the leader from its own menu, steps to the next leader, and steps back', async () => {
-  await openElected(500)
-  await driver
-    .actions()
-    .move(await centerOf(LEADER))
-    .contextClick()
-    .perform()
-  await expectShown('[role=menu]')
-  await settled()
-  await driver.findElement(By.xpath('//*[@role="menuitem"][contains(., "Crash")]')).click()
-  await expectGone(LEADER)
-  await expectGone('[role=menu]')
-  const crashed = await read(SERVERS)
-  const stagesToVictory = ['timeOut', 'campaign', 'newTerm', 'vote', 'outcome']
-  await press(...stagesToVictory.map(() => Key.ARROW_RIGHT))
-  await expectShown(LEADER)
-  await expectShown(PLAY)
-  await press(...stagesToVictory.map(() => Key.ARROW_LEFT))
-  await expect.poll(() => read(SERVERS)).toEqual(crashed)
-})
-
 test('the way back, Back, Forward and a reload agree, from a demonstration and from What if', async () => {
   const go = async (direction: 'back' | 'forward' | 'refresh', shown: string) => {
     await driver.navigate()[direction]()
@@ -613,7 +592,7 @@ test('the way back, Back, Forward and a reload agree, from a demonstration and f
     await settled()
   }
   const crashed = '.server[aria-label*="crashed"]'
-  await openElected(500)
+  await openElected(450)
   await press('1', 'x', Key.ESCAPE, 'y')
   await driver.findElement(By.xpath('//button[contains(., "See it fail") or contains(., "Lesson")]')).click()
   await expectShown('.step-header')
@@ -639,4 +618,25 @@ test('the way back, Back, Forward and a reload agree, from a demonstration and f
     await go(direction, '.what-if-sides')
     await expect.poll(() => read(crashed)).toHaveLength(3)
   }
+})
+
+test('crashes the leader from its own menu, steps to the next leader, and steps back', async () => {
+  await openElected(500)
+  await driver
+    .actions()
+    .move(await centerOf(LEADER))
+    .contextClick()
+    .perform()
+  await expectShown('[role=menu]')
+  await settled()
+  await driver.findElement(By.xpath('//*[@role="menuitem"][contains(., "Crash")]')).click()
+  await expectGone(LEADER)
+  await expectGone('[role=menu]')
+  const crashed = await read(SERVERS)
+  const stagesToVictory = ['timeOut', 'campaign', 'newTerm', 'vote', 'outcome']
+  await press(...stagesToVictory.map(() => Key.ARROW_RIGHT))
+  await expectShown(LEADER)
+  await expectShown(PLAY)
+  await press(...stagesToVictory.map(() => Key.ARROW_LEFT))
+  await expect.poll(() => read(SERVERS)).toEqual(crashed)
 })
