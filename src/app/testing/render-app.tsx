@@ -158,11 +158,11 @@ function closeApp(): void {
 }
 
 afterEach(async () => {
-  // What follows closes any overlay. Without its history entry, the app does not go back in the middle of the next test.
-  history.replaceState(null, '')
   closeApp()
-  for (const { name = '' } of await indexedDB.databases()) await deleteDB(name)
   for (const store of SHARED_STORES) store.setState(store.getInitialState(), true)
+  // That has closed any overlay. Without its history entry, the app does not go back in the middle of the next test.
+  history.replaceState(null, '')
+  for (const { name = '' } of await indexedDB.databases()) await deleteDB(name)
   localStorage.clear()
   sessionStorage.clear()
 })

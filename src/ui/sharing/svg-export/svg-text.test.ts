@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import OUTLINES from '../../components/fonts/outlines.json'
 
-const SCENE_FOLDERS = ['shared', 'ring/scene', 'ring/drawing', 'logs/scene'].map(
+const SCENE_FOLDERS = ['common', 'ring/scene', 'ring/drawing', 'logs/scene'].map(
   (name) => `src/ui/pictures/${name}`,
 )
 const COMMENTS = /\/\*[\s\S]*?\*\/|\/\/.*/g
