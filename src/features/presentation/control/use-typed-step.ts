@@ -55,7 +55,8 @@ export function useTypedStep(onJump: (stepNumber: number) => void): {
       // The command's default keys are the digits, and its handler receives the key that was pressed.
       {
         id: 'presentation.goToStep',
-        enabled: () => stepCount > 0,
+        // While a tool waits for its target, a digit names a server.
+        enabled: (run) => stepCount > 0 && !run.state.getState().isFrozen,
         run: (_, digit = '') => setTyped((before) => appendDigit(before, digit)),
       },
       // Enter needs a binding too. When a clicked button has the focus, `useKeyboardCommands` captures Enter with a
