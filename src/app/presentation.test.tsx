@@ -306,6 +306,25 @@ describe('a clicker', () => {
   })
 })
 
+test('a digit names a server while a tool waits for one, and a slide afterward', async () => {
+  await present('> at: 200 ms')
+  await press('x')
+  await press('2')
+  expect(server(2).getAttribute('aria-label')).toMatch(/crashed/)
+  await press('3')
+  expect(readTexts('.presentation-typed b')).toEqual(['3'])
+})
+
+test('a slide goes on playing after its QR code', async () => {
+  await present('> at: 200 ms', 1)
+  for (const key of ['{PageDown}', 'q']) await press(key)
+  expect(document.querySelector('.qr-dialog')).not.toBeNull()
+  await press('{PageDown}')
+  expect(isPlaying()).toBe(true)
+  await playUntil(() => !isPlaying())
+  expect(readTitle()).toBe('The giveaway')
+})
+
 describe('a saved lesson', () => {
   const ASKED = '## Asked\n> answer: [S1]\n\n### Who leads?\n\nS1 won the election.'
   const INSERTED = '## Inserted\n> focus: text\n\n- New'

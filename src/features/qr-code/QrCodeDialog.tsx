@@ -1,7 +1,7 @@
 import { Dialog } from '@base-ui/react/dialog'
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { pausePlayback } from '#services/actions/playback.ts'
+import { freezeTime } from '#services/actions/freeze-time.ts'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
@@ -155,12 +155,12 @@ function closeOnKey(event: KeyboardEvent): void {
   close()
 }
 
-/** Pauses playback and returns the link to the current position, or `null` while it is being built. */
+/** Freezes time while mounted, and returns the link to the current position, or `null` while it is being built. */
 function useQrCodeTarget(): QrCodeTarget | null {
   const run = useRun()
   const [target, setTarget] = useState<QrCodeTarget | null>(null)
   useEffect(() => {
-    pausePlayback(run)
+    const unfreeze = freezeTime(run)
     let isCanceled = false
     getQrCodeTargetForRoute(run).then(
       (newTarget) => !isCanceled && setTarget(newTarget),
@@ -174,6 +174,7 @@ function useQrCodeTarget(): QrCodeTarget | null {
     return () => {
       isCanceled = true
       unsubscribe()
+      unfreeze()
     }
   }, [run])
   return target
