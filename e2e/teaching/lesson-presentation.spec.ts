@@ -94,6 +94,8 @@ test('a typed number jumps to its step wherever the focus is, and a reload stays
   await expect(returnButton(page)).toBeVisible()
   // Any other key discards the digits before it.
   await press(page, '2', 'PageUp')
+  // The clicker leaves no focus ring on the server that was clicked.
+  await expect(serverButton(page, 3)).not.toBeFocused()
   await serverButton(page, 3).press('4')
   await expect(page.getByRole('status')).toContainText(['Go to step 4'])
   await press(page, 'Enter')

@@ -22,6 +22,8 @@ export function useClicker(): void {
       if (isScrollingDialogOpen || isScreenBlank() || isKeyEventInsideElement(event, '[role=menu]')) return
       event.preventDefault()
       event.stopPropagation()
+      // A key would bring out the focus ring of a server that was clicked, and the hall would take it for a highlight.
+      if (wasFocusedByPointer() && event.target instanceof SVGElement) event.target.blur()
       if (dialog === null) executeShortcut(run, key)
       else closeDialog()
     }
