@@ -135,17 +135,19 @@ function nameCaptionBetweenRests(
 
 /**
  * Returns how many beats of Auto speed have passed since the caption on screen, because a click was waiting. Even with
- * none, a wait passes faster, and so keeps a caption for longer. Returns `null` if no wait has kept this one.
+ * none, a wait passes faster, and so keeps a caption for longer. A caption also outlasts an event that has no beat, such as
+ * a command that joins others. Returns `null` if neither has kept this one.
  */
 function countUntoldBeats(
-  { beat, phase, position, schedule }: PlaybackMoment,
+  { beat, phase, position, schedule, frame }: PlaybackMoment,
   context: PlaybackContext,
 ): number | null {
   if (beat?.telling.unit !== 'stage' || phase !== 'new' || !isAuto(schedule.telling)) return null
   const auto = context.getSchedule(AUTO_TELLING)
   const count = auto.countBeatsUpTo(position) - auto.countBeatsUpTo(beat.position)
   const hasWaited = schedule.telling.outlined !== undefined
-  const isKept = isAuto(beat.telling) ? count > 0 || hasWaited : count > 0 && hasWaited
+  const isAtEvent = position.at === frame.lastEventAt && position.stage === undefined
+  const isKept = isAuto(beat.telling) ? count > 0 || hasWaited || isAtEvent : count > 0 && hasWaited
   return isKept ? count : null
 }
 
