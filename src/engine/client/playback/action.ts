@@ -1,6 +1,7 @@
 // What the user sees on acting during playback. The action shows at once, and clicking never stops time.
 
 import type { Frame } from '../../protocol/protocol.ts'
+import { HOLD_MS } from '../schedule/schedule.ts'
 import type { PlaybackMoment } from './moment.ts'
 import {
   type FrameRequest,
@@ -37,7 +38,7 @@ export function showAction(
   const { shown } = state
   const { schedule } = getStartTime(state, shown, context)
   const { lastEventAt: at, eventCount } = frame
-  const standstill = state.standstill?.at === at ? state.standstill : null
+  const standstill = findOngoingStandstill(state, at)
   const remainingMs = measureRemainingMs(shown, standstill)
   const startMs = schedule.viewingTimeOfEvent({ event: eventCount - 1, at })
   const endMs = schedule.viewingTimeOfLeaving({ at, eventCount })
@@ -58,6 +59,12 @@ export function showAction(
       skipped: { fromMs: endMs + Math.min(0, allowanceMs), toMs: endMs },
     },
   }
+}
+
+/** Returns the standstill that an action at a time (µs) belongs to. One that has only just ended goes on. */
+function findOngoingStandstill({ standstill, shown }: PlayerState, at: number): Standstill | null {
+  if (standstill === null || shown === null) return null
+  return standstill.at === at || shown.viewingMs < standstill.skipped.toMs + HOLD_MS ? standstill : null
 }
 
 /** Returns how much longer playback would have stayed at the shown position. */

@@ -101,7 +101,8 @@ export interface Limit {
 
 /**
  * The instant at which the user has last acted during playback. Each action there has a hold and a caption to read, so
- * steady clicking would keep simulated time from ever moving on. After the first, they share a limited allowance.
+ * steady clicking would keep simulated time from ever moving on. After the first, they share a limited allowance,
+ * which is renewed only when time has moved on for a while.
  */
 export interface Standstill {
   /** In µs. */
