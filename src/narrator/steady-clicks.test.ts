@@ -9,7 +9,7 @@ import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { MAX_READING_MS } from '#engine/client/schedule/reading-time.ts'
-import { undoEdit } from '#services/actions/edit.ts'
+import { addIntervention, undoEdit } from '#services/actions/edit.ts'
 import type { BarButton } from '#services/commands/bar-buttons.ts'
 import { Stepper } from './testing/stepper.ts'
 import { readCaption, Viewer } from './testing/story/viewer.ts'
@@ -126,18 +126,23 @@ test('a link to commands that have joined the first opens with all of them, as i
   expect(claims.map(formatClaim)).toEqual(['C1 sends x←1 to S3.'])
 })
 
-test('Undo restores the caption under which commands have joined the first', async () => {
-  const viewer = await Viewer.open(5)
-  await viewer.watch(FIRST_CLICK_MS)
-  for (const _ of range(3)) await viewer.press({ kind: 'send' })
-  viewer.run.player.pause()
-  const { moment: before } = viewer
-  await viewer.press({ kind: 'crashLeader' })
-  undoEdit(viewer.run)
-  await viewer.run.player.settled()
-  expect(viewer.moment.frame.eventCount).toBe(before.frame.eventCount)
-  expect(readCaption(viewer.moment)).toEqual(readCaption(before))
-})
+test.for([0, 1000, 2500, 4000])(
+  'Undo restores the caption under which a command has joined another after %i ms',
+  async (gapMs) => {
+    const viewer = await Viewer.open(5)
+    await viewer.watch(FIRST_CLICK_MS)
+    for (const _ of range(2)) await viewer.press({ kind: 'send' })
+    await viewer.watch(gapMs)
+    await viewer.press({ kind: 'send' })
+    viewer.run.player.pause()
+    const { moment: before } = viewer
+    await viewer.press({ kind: 'crashLeader' })
+    undoEdit(viewer.run)
+    await viewer.run.player.settled()
+    expect(viewer.moment.frame.eventCount).toBe(before.frame.eventCount)
+    expect(readCaption(viewer.moment)).toEqual(readCaption(before))
+  },
+)
 
 const HABIT_CASES = (Object.keys(HABITS) as Clicking['habit'][]).flatMap((habit) =>
   RHYTHMS_MS.map((gapMs) => ({
@@ -163,6 +168,28 @@ test.for(HABIT_CASES)(
     expect(prolongedMs).toBeLessThanOrEqual(MAX_READING_MS / 2)
   },
 )
+
+test('steady faults do not begin one standstill after another', async () => {
+  const seen = await clickSteadily({ habit: 'split and heal', gapMs: 300, count: 40 }, 0)
+  const standstills = groups(seen, ({ at }) => at).filter(([, { length }]) => length * STEP_MS > 1000)
+  expect(standstills.length).toBe(1)
+})
+
+test('commands that wait for a session add no hold', async () => {
+  const measureOpeningMs = async (count: number) => {
+    const viewer = await Viewer.open(5)
+    await viewer.watch(FIRST_CLICK_MS)
+    addIntervention(viewer.run, { kind: 'Change', settings: { sessions: true } })
+    await viewer.watch(6000)
+    let seconds = 0
+    for (; viewer.moment.frame.highestCommitIndex === 0; seconds++) {
+      if (seconds < count) await viewer.press({ kind: 'send' })
+      await viewer.watch(1000)
+    }
+    return 1000 * seconds
+  }
+  expect(await measureOpeningMs(20)).toBeLessThanOrEqual(await measureOpeningMs(1))
+})
 
 test('a command that joins another shows at once, and changes neither the caption nor the time that it has left', async () => {
   const watch = async (clicks: number) => {

@@ -2,6 +2,7 @@
 // are one episode. The story follows the first, and the others ride along.
 
 import { dequal } from 'dequal'
+import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import {
   type FactRecord,
@@ -254,6 +255,9 @@ export class CommandPicker {
       this.requestTimes.clear()
     }
     if (isUsers(beat, 'request')) return this.readRequest(beat, hindsight)
+    // Commands that wait for the session have joined the request for it.
+    if (beat.facts.every(waitsForSession))
+      return beat.at - this.lastRequestAt > (COMMAND_ROUNDS + 1) * hindsight.roundMicros
     // The caption of the commit that follows gives the same rule.
     if (beat.topic === 'commitHeld')
       return !hindsight.listAhead(COMMAND_ROUNDS).some((next) => isUsers(next, 'commit'))
@@ -314,12 +318,16 @@ export class CommandPicker {
 const isAppendUnderWay = (later: Beat, earlier: Beat): boolean =>
   isUsers(later, 'append') && (later.facts[0] as FactRecord).cause < earlier.event
 
+const waitsForSession = ({ fact }: FactRecord): boolean =>
+  fact.kind === 'ClientNeedsSession' && fact.client === MANUAL_CLIENT_ID
+
 /** Of a round of requests, the later ones have joined the first. Returns a beat that ends at that one. */
 function keepFirstRequest(beat: Beat): Beat {
   const [position = beat.position, ...later] = beat.changes
   const facts = beat.facts.filter(({ event }) => event === beat.event)
-  const isJoined =
-    later.length > 0 && beat.facts.every(({ fact }) => 'command' in fact && isKeyValueCommand(fact.command))
+  const canJoin = ({ fact }: FactRecord) =>
+    'command' in fact && (isKeyValueCommand(fact.command) || fact.command.kind === 'OpenSession')
+  const isJoined = later.length > 0 && beat.facts.every(canJoin)
   return isJoined ? { ...beat, facts, changes: [position], position, rest: position, isSummary: true } : beat
 }
 
