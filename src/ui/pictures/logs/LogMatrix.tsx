@@ -71,6 +71,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     selected: useRunState(findSelectedServer),
     subject: useSubject(),
     isAtRest: useIsAtRest(),
+    isPaused: useRunState(({ playing }) => !playing),
     hasOpenQuestion: useAskingLesson(hasUnrevealedAnswer),
     omitted: useLessonState(getOmittedDetails),
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,

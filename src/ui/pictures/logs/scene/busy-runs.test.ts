@@ -15,7 +15,9 @@ import {
 } from '#core/simulation/testing/short-scripts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { NO_SUBJECT } from '../../common/subject.ts'
 import { listStageNotes, PANES } from '../testing/logs-runs.ts'
+import { findProblemsAtRest } from '../testing/scene-problems.ts'
 import { isInView } from './columns.ts'
 import { buildLogsScene } from './logs-scene.ts'
 
@@ -56,6 +58,14 @@ test('the logs return to the newest entries if the follower crashes again', () =
   const { scrollOffset, maxScrollOffset } = buildLogsScene(moment, PANES.laptop).columns
   expect(moment.frame.servers[2]?.lastIndex).toBeLessThan(50)
   expect(scrollOffset).toBe(maxScrollOffset)
+})
+
+test('a pause leaves nothing half faded, even where changes have no hold', () => {
+  const problems = watch(restartUnderLoad(), 3525, 3900, 300)
+    .filter(({ transition }) => transition === 1)
+    .map((moment) => buildLogsScene(moment, { ...PANES.laptop, isPaused: true }))
+    .flatMap((scene) => findProblemsAtRest(scene, NO_SUBJECT))
+  expect(problems).toEqual([])
 })
 
 test('the notes of a repair give many entries as a range', () => {

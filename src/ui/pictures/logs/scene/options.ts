@@ -28,6 +28,8 @@ export interface LogsSceneOptions {
   readonly subject?: PictureSubject
   /** True if stepping has stopped at a rest. Fades then skip to their end. */
   readonly isAtRest?: boolean
+  /** Fades also skip to their end in any other pause, unless the user has scrubbed into a transition. */
+  readonly isPaused?: boolean
   /** Whether to mark the leader's nextIndex and matchIndex in every row, even if it is not selected. */
   readonly hasIndexMarkers?: boolean
   /** False for a recorded trace, which does not show the state machines. */

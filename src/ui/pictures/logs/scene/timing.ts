@@ -62,14 +62,15 @@ export class SceneTiming {
   private readonly moment: PlaybackMoment
   private readonly isAtRest: boolean
   private readonly skipsAnimations: boolean
+  private readonly skipsFades: boolean
 
   /** @param listWholeEventStages Finds the stages to draw where playback has none. It gets the unfinished timing. */
   constructor(
     moment: PlaybackMoment,
-    options: Pick<LogsSceneOptions, 'reducedMotion' | 'isAtRest' | 'subject'>,
+    options: Pick<LogsSceneOptions, 'reducedMotion' | 'isAtRest' | 'isPaused' | 'subject'>,
     listWholeEventStages: (timing: SceneTiming) => StageInView[] = () => [],
   ) {
-    const { reducedMotion = false, isAtRest = false, subject = NO_SUBJECT } = options
+    const { reducedMotion = false, isAtRest = false, isPaused = false, subject = NO_SUBJECT } = options
     this.moment = moment
     this.request = moment.request
     this.findRepairOf = moment.findRepairOf
@@ -77,6 +78,7 @@ export class SceneTiming {
     this.isSkipped = createSkipTest(moment)
     this.isAtRest = isAtRest
     this.skipsAnimations = reducedMotion || isAtRest
+    this.skipsFades = this.skipsAnimations || (isPaused && moment.transition === 1)
     this.facts = moment.facts.slice(-MAX_RECENT_FACTS)
     const told = moment.stages
       .map(({ kind, facts, ageMs, lifetimeMs }) => {
@@ -132,7 +134,7 @@ export class SceneTiming {
 
   /** Eases from 0 to 1 over `EASE_MS`. A negative `elapsedMs` means that the rise has yet to begin. */
   private rise(elapsedMs: number): number {
-    if (elapsedMs >= 0) return this.skipsAnimations ? 1 : this.ease(elapsedMs, [0, EASE_MS])
+    if (elapsedMs >= 0) return this.skipsFades ? 1 : this.ease(elapsedMs, [0, EASE_MS])
     this.steadyMs = Math.min(this.steadyMs, -elapsedMs)
     return 0
   }
