@@ -45,3 +45,19 @@ test('a demonstration is a detour from the slide, and the speaker window follows
   await press(page, 'PageDown')
   await expect(slideCounter(page)).toContainText('4 / ')
 })
+
+test('Escape in the speaker window returns to the slide, and never ends the presentation', async ({
+  page,
+}) => {
+  await presentLesson(page, 'raft-in-15-minutes', 3)
+  const speaker = await openSpeakerWindow(page)
+  const slide = await readSlide(page)
+  await press(page, 'y')
+  await click(demonstrationLink(page))
+  await expect(speaker.locator('.slide').first()).toContainText('The bug:')
+  await press(speaker, 'Escape')
+  await expect(speaker.locator('.slide').first()).not.toContainText('The bug:')
+  expect(await readSlide(page)).toEqual(slide)
+  await press(speaker, 'Escape', 'PageDown')
+  await expect(slideCounter(page)).toContainText('4 / ')
+})

@@ -345,12 +345,15 @@ export function hasActiveRingToolOrSelection(run: Run): boolean {
   return tool !== 'select' || selection !== null || selectedLink !== null || selectedSite !== null
 }
 
-/** Ends the first of these that is active: a tool, "Why?", a selection, the waiting actions, present mode. */
-function handleEscape(run: Run): void {
+/**
+ * Ends the first of these that is active: a tool, "Why?", a selection, the waiting actions, present mode. The speaker
+ * window's Escape arrives without a `key`, and never ends the presentation.
+ */
+function handleEscape(run: Run, key?: string): void {
   if (run.state.getState().tool !== 'select') resetRingTool(run)
   else if (isWhyOpen(run)) closeWhy(run)
   else if (hasActiveRingToolOrSelection(run)) setSelection(run, null)
-  else if (!cancelWaitingActions(run)) stopPresenting()
+  else if (!cancelWaitingActions(run) && key !== undefined) stopPresenting()
 }
 
 /** Acts like a click on the server with this number, if there is one. */

@@ -6,7 +6,9 @@ import { useEffect, useState } from 'react'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
+import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -169,6 +171,14 @@ function SpeakerControls({
       ...status.commands
         .filter((id) => !runsInSpeakerWindow(id) && id !== 'presentation.speakerWindow')
         .map(forwardCommand),
+      {
+        id: 'page.cancel',
+        enabled: (run) => !hasActiveRingToolOrSelection(run),
+        run(run) {
+          cancelWaitingActions(run)
+          send(hasDialog ? { kind: 'closeDialog' } : { kind: 'command', id: 'page.cancel' })
+        },
+      },
       { id: 'dialog.outline', enabled: hasSteps, run: () => openDialog('outline') },
     ],
   })
