@@ -7,7 +7,9 @@ import { millis } from '#core/base/ids.ts'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { getUpcomingSlide } from '#features/presentation/control/navigation.ts'
 import { addLesson, updateLesson } from '#services/lessons/saved-lessons.ts'
+import { executeUiCommand, getActiveViewRun } from '#ui/components/extensions/command-table.ts'
 import { clickButton, queryServer, server } from './testing/controls.ts'
 import { click, playUntil, press, renderApp, settled } from './testing/render-app.tsx'
 import { readTexts } from './testing/simulator.ts'
@@ -225,6 +227,22 @@ test('an allowed move is an attempt at the goal, which the clicker takes back un
   await press('{PageDown}')
   expect(readTitle()).toBe('Last')
 })
+
+test.for(['{Escape}', '{PageDown}', '{PageUp}'])(
+  '%s returns from a comparison to the slide that was still playing, as the speaker window predicts',
+  async (key) => {
+    await present('> at: 200 ms', 1)
+    const run = getActiveViewRun() ?? expect.unreachable()
+    await press('{PageDown}')
+    act(() => executeUiCommand(run, 'whatIf.start'))
+    await settled()
+    expect(getUpcomingSlide(run)).toEqual({ index: 1, kind: 'step' })
+    await press(key)
+    expect([readTitle(), run.player.now]).toEqual(['The giveaway', millis(200)])
+    await press('{PageDown}')
+    expect(readTitle()).toBe('Last')
+  },
+)
 
 test('a comparison is headed by its question and then by its explanation', async () => {
   await present(

@@ -120,8 +120,7 @@ function nextShowsCurrentStep(run: Run, state: LessonState): boolean {
   if (comparison !== null) {
     // Revealing the answer to a "what if" question opens a comparison, with the question's text as its title. From that
     // comparison, Next goes on to the following step. From any other, it returns to the current step.
-    const isAnswerToQuestion = comparison.title === getCurrentStep(state)?.question?.text
-    return !isAnswerToQuestion
+    return comparison.title === undefined || comparison.title !== getCurrentStep(state)?.question?.text
   }
   const { isAtTitle, isPlayingToStep, attempt } = state
   // The presenter can try a goal, or play its solution.

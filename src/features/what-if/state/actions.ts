@@ -1,5 +1,6 @@
 import type { Draft } from 'immer'
 import { findDivergenceTime, rescheduleScriptItem } from '#analysis/compare/script-diff.ts'
+import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -9,16 +10,23 @@ import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { editScenario, undoEdit } from '#services/actions/edit.ts'
 import { pausePlayback, seekToTime, stepPlaybackByEvent } from '#services/actions/playback.ts'
+import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
 import { setSelection } from '#services/selection/selection.ts'
-import { endComparison, showToast } from '#services/ui-state/ui-store.ts'
+import { endComparison, isPresenting, showToast } from '#services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
 
-/** Ends the what-if comparison and restores the playback position and selection from when it started. */
+/**
+ * Ends the what-if comparison and restores the playback position and selection from when it started. A slide that the
+ * presenter has not changed is shown at its own moment, even if it was still playing then.
+ */
 export function cancelRunComparison({ original, initialView }: RunComparison): void {
   pausePlayback(original)
   endComparison()
   setSelection(original, initialView.selection)
-  void original.player.seek(initialView)
+  const state = getLessonStore(original).getState()
+  const isOnSlide = isPresenting() && !explainsScenario(state.lesson)
+  const isChanged = isLessonSuspended(original, state) || state.attempt !== null
+  void (isOnSlide && !isChanged ? returnToStep(original) : original.player.seek(initialView))
 }
 
 /** Ends the comparison and replaces the original scenario with the what-if scenario, as one undoable edit. */
