@@ -333,6 +333,8 @@ export function isAtStep(run: Run, state: LessonState): boolean {
   const { playing, stepping } = run.state.getState()
   const step = getCurrentStep(state)
   if (isLessonSuspended(run, state)) return false
+  // Other servers may decide in the same microsecond, after the one that the question is about.
+  if (step?.question?.kind === 'decide' && player.compareTo(step.question.until) > 0) return state.isIdling
   if (lastsThrough(state, player.now)) return true
   if (playing || state.isPlayingToStep || step === undefined) return false
   // At one position, stepping and a step without a stage have different captions.
