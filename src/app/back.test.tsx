@@ -7,7 +7,7 @@ import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { currentRoute, navigate } from '#services/routing/navigation.ts'
 import { isPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import { clickButton } from './testing/controls.ts'
-import { click, press, renderApp, settled } from './testing/render-app.tsx'
+import { click, press, reloadApp, renderApp, settled } from './testing/render-app.tsx'
 
 const LESSON = '---\ntitle: Two steps\n---\n\n## One\n> focus: text\n\n- a\n\n## Two\n> focus: text\n\n- b\n'
 
@@ -109,6 +109,29 @@ test.for([
   expect(readPage()).toEqual(['lessonEditor', null])
   await go(-1)
   expect(readPage()).toEqual(['teach', null])
+})
+
+test.for([
+  ['Back', () => go(-1)],
+  ['its button', () => clickButton('Back to the lesson')],
+  ['a reload', reloadApp],
+] as const)('%s returns from a detour to the lesson, which keeps its one entry', async ([, end]) => {
+  await visitAfterTeach('#/learn/raft-in-15-minutes/3')
+  const step = location.hash
+  await press('y')
+  await clickButton(/^See it fail/)
+  await end()
+  expect([location.hash, uiStore.getState().detour]).toEqual([step, null])
+  await go(-1)
+  expect(readPage()).toEqual(['teach', null])
+})
+
+test('a lesson does not offer to reopen a scenario that it would hide', async () => {
+  const run = await visitAfterTeach('#/learn/raft-in-15-minutes/3')
+  await clickButton('Open in simulator')
+  act(() => renameScenario(run, 'Mine'))
+  await go(-1)
+  expect(uiStore.getState().toast).toMatchObject({ text: expect.stringContaining('Mine'), action: null })
 })
 
 test('Teach offers slides from the run, in a dialog over the simulator', async () => {

@@ -14,6 +14,7 @@ import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { isPlayingOn, setPlaying } from '../actions/playback.ts'
 import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
+import { currentRoute } from '../routing/navigation.ts'
 import { getScenarioLink, parseRoute, type ScenarioLink } from '../routing/routes.ts'
 import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { addToToast, CHUNK_LOAD_ERROR_MESSAGE, setToast, showToast } from '../ui-state/ui-store.ts'
@@ -218,7 +219,8 @@ function notifySaved(run: Run, { id, name }: SavedScenario): void {
     t(/* id: workSaved */ 'Your work “{name}” is saved under Scenarios.', {
       name: formatScenarioTitle(name),
     }),
-    { label: t('Reopen'), run: reopen },
+    // Any other page would hide the reopened scenario.
+    currentRoute().kind === 'cluster' ? { label: t('Reopen'), run: reopen } : null,
   )
 }
 

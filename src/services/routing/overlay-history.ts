@@ -1,4 +1,4 @@
-// Makes the browser's Back button close an overlay: present mode, a comparison, or a dialog that covers the page.
+// Makes the browser's Back button close an overlay: present mode, a comparison, a dialog that covers the page, or a detour.
 //
 // While an overlay is open, the page has a pair of history entries: its own, and above it one that names the overlay.
 // The two are one page. Whatever the app writes to either, such as a slide's address, holds for both, and moving between
@@ -54,19 +54,21 @@ let current: Entry
 /** Set while this module's own `history.back()` is under way. */
 let closing: { readonly pair: number; readonly finish: () => void } | null = null
 let isUpdateScheduled = false
-let comparison: ComparisonControls
+let controls: OverlayControls
 /** Whether the current entry names a comparison that has yet to reopen, which takes a download and a page to show it. */
 let isAwaitingComparison = false
 
-/** How to close the comparison at the moment at which it began, and how to reopen it with its edits. */
-interface ComparisonControls {
-  close(): void
-  reopen(): Promise<unknown>
+interface OverlayControls {
+  /** Closes the comparison, at the moment at which it began. */
+  closeComparison(): void
+  /** Reopens the comparison with its edits. */
+  reopenComparison(): Promise<unknown>
+  endDetour(): void
 }
 
 /** From now on, keeps the overlays and the browser's history in step. */
-export function keepOverlaysInHistory(comparisonControls: ComparisonControls): void {
-  comparison = comparisonControls
+export function keepOverlaysInHistory(overlayControls: OverlayControls): void {
+  controls = overlayControls
   isAwaitingComparison = getHistoryEntryOverlay() === 'comparison'
   observeHistory({ onEntryChange, handlePopState })
   onNavigation(handleNavigation)
@@ -74,10 +76,11 @@ export function keepOverlaysInHistory(comparisonControls: ComparisonControls): v
   onEntryChange()
 }
 
-/** Returns the overlay that is open. A comparison is part of a presentation, and a dialog part of either. */
+/** Returns the overlay that is open. A comparison is part of a presentation, a dialog part of either, and a detour below all. */
 function getOpenOverlay(): string | undefined {
   if (isPresenting()) return 'presentation'
-  return isAwaitingComparison || activeComparison() !== null ? 'comparison' : getCoveringDialog()
+  if (isAwaitingComparison || activeComparison() !== null) return 'comparison'
+  return getCoveringDialog() ?? (uiStore.getState().detour === null ? undefined : 'detour')
 }
 
 /** Returns the open dialog, unless it is a drawer or the palette. Those cover the page only on a phone. */
@@ -144,7 +147,7 @@ function handlePopState(): boolean {
     if (!isWithinPair) history.pushState(current.state, '', current.href)
   } else if (isWithinPair) {
     showOverlay(overlay)
-    if (isAwaitingComparison) void trackWork(comparison.reopen())
+    if (isAwaitingComparison) void trackWork(controls.reopenComparison())
   } else return false
   onEntryChange()
   return true
@@ -158,8 +161,9 @@ function handleNavigation({ scenarioId }: BrowserNavigation): void {
 }
 
 function showOverlay(overlay: string | undefined): void {
+  if (getOpenOverlay() === 'detour') controls.endDetour()
   // The end of a presentation leaves its comparison open.
-  if (activeComparison() !== null && !isPresenting()) comparison.close()
+  if (activeComparison() !== null && !isPresenting()) controls.closeComparison()
   isAwaitingComparison = overlay === 'comparison' && activeComparison() === null
   const dialog = REOPENED_DIALOGS.find((id) => id === overlay)
   if (dialog !== undefined) openDialog(dialog)
