@@ -244,6 +244,13 @@ test.for(['{Escape}', '{PageDown}', '{PageUp}'])(
   },
 )
 
+test('a citation on a slide opens no other tab', async () => {
+  await present('> at: 200 ms')
+  await press('y')
+  expect(readTexts('.why').join()).toContain('§')
+  expect(document.querySelector('[target=_blank]')).toBeNull()
+})
+
 test('a comparison is headed by its question and then by its explanation', async () => {
   await present(
     '> whatIf: crash S1\n> until: 600 ms\n\n### What if S1 crashes?\n\nAnother server takes over.',

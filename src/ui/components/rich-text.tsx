@@ -5,6 +5,7 @@ import {
 } from '#content/narration/paper-sections.ts'
 import type { SentencePart } from '#content/narration/sentence.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { wrapTextRuns } from './jsx-runtime.ts'
 
 interface PaperSectionLinkProps {
@@ -15,10 +16,11 @@ interface PaperSectionLinkProps {
   readonly tabIndex?: number
 }
 
-/** A link that opens a section of the Raft paper or thesis in a new tab. */
+/** A link that opens a section of the Raft paper or thesis in a new tab. A presentation shows only the citation. */
 export function PaperSectionLink({ rule, className = '', tabIndex }: PaperSectionLinkProps) {
   const citation = formatCitation(rule)
   const title = formatPaperSectionTitle(rule)
+  if (useUiState(isPresenting)) return <span className={className}>{citation}</span>
   return (
     <a
       className={`section ${className}`}
