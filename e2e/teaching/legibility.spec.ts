@@ -18,11 +18,13 @@ const MORE = { name: 'More actions' }
 const WHAT_IF = [TOOLS, { name: 'What if…' }]
 const ASK = [TOOLS, { name: 'Ask about this moment' }]
 const SERVER = { selector: '.ring-svg [data-server-id="2"]' }
+const WAY_BACK = '.presentation-slide-actions button'
 const ANSWER = '.ask-panel-question:has(.ask-panel-footer)'
 
 /**
  * What to open on which slide of the 45-minute lecture, the element that must then be in view, and the list that may
- * scroll, if any. Slide 13 has a ring, 37 has the longest reason, and 42 asks whether an entry can be lost.
+ * scroll, if any. Slide 4 offers both detours, 13 has a ring, 37 has the longest reason, and 42 asks whether an
+ * entry can be lost.
  */
 const VIEWS: readonly (readonly [slide: number, inputs: readonly Input[], shown: string, list?: string])[] = [
   [13, [TOOLS], '.menu'],
@@ -40,6 +42,8 @@ const VIEWS: readonly (readonly [slide: number, inputs: readonly Input[], shown:
   [13, WHAT_IF, '.what-if .chip.safety'],
   [13, [...WHAT_IF, 'y'], '.why'],
   [13, [...WHAT_IF, { name: 'Settings' }], '.dialog', '.dialog'],
+  [4, ['y', { selector: '.why-links .lucide-play' }], WAY_BACK],
+  [4, ['y', { selector: '.why-links .lucide-book-open' }], WAY_BACK],
   [37, ['o'], '.dialog', '.dialog'],
   [37, ['y'], '.why'],
   [37, ['y', { name: 'What led here' }], '.why[data-unfolded]', '.why-body'],

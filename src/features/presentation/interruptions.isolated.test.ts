@@ -26,6 +26,7 @@ import { loadLesson, resolveLessonStep } from '#services/lessons/load-lesson.ts'
 import { endComparison, startPresenting, stopPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   advancePresentation,
+  getMainLesson,
   goBackInPresentation,
   isAwayFromPresentation,
   returnToPresentation,
@@ -173,8 +174,11 @@ test.for(CASES)(
       for (const when of wasPlaying ? ['in mid-play', 'at rest'] : ['at rest']) {
         if (when === 'at rest') await watch(live)
         const actions = await interrupt(live, random)
-        await comeBack(live, random)
         const context = `${expected.slide}, ${when}: ${actions}`
+        // The outline and the speaker window go on naming the slide.
+        const { lesson, index } = getMainLesson(readState(getShown(live)))
+        expect(`${lesson.id} ${index + 1}`, context).toBe(expected.slide)
+        await comeBack(live, random)
         expect(await watch(live, context), context).toEqual(expected)
       }
       isOver = expected.isFinished
