@@ -61,7 +61,7 @@ function explainRun(scenario: Scenario, level: Level = 'detail') {
     text: caption.claims.map(formatClaim).join(' '),
     ids: caption.claims.map(({ id }) => id),
     isStatus: caption.isStatus === true,
-    reason: chooseReason(subject, caption, frame),
+    reason: chooseReason(subject, caption, { frame, facts: playback.records.facts }),
     frame,
     evaluated,
   }))
@@ -87,11 +87,16 @@ const RULES_OF_STATES: Partial<Record<RuleId, StateCheck>> = {
 
 /** Lists the captions, of stepping and of Auto speed, that get no reason, or a rule that had no part in them. */
 const listPoorReasons = (scenario: Scenario): string[] =>
-  [...explainRun(scenario), ...explainRun(scenario, 'main')].flatMap(({ text, reason, frame, evaluated }) => {
-    const isDue = (rule: RuleId) =>
-      evaluated.includes(rule) || frame.servers.some((server) => RULES_OF_STATES[rule]?.(server, frame))
-    return reason !== null && (!isRuleId(reason) || isDue(reason)) ? [] : `${reason}: ${text}`
-  })
+  [...explainRun(scenario), ...explainRun(scenario, 'main')].flatMap(
+    ({ text, ids, reason, frame, evaluated }) => {
+      // A change of settings is explained by the rule that it switches.
+      const isDue = (rule: RuleId) =>
+        ids[0] === 'settingsChanged' ||
+        evaluated.includes(rule) ||
+        frame.servers.some((server) => RULES_OF_STATES[rule]?.(server, frame))
+      return reason !== null && (!isRuleId(reason) || isDue(reason)) ? [] : `${reason}: ${text}`
+    },
+  )
 
 test.for(splitByTestSize(SCENARIO_LIBRARY, 20))(
   'each caption of $id gets a situation, or a rule that was evaluated in its beat or that blocks it',

@@ -8,8 +8,11 @@ import type { Claim, ClaimId } from '#content/narration/facts/claim.ts'
 import type { ReasonId, SituationId } from '#content/reasons/reasons.ts'
 import { BUG_DEFINITIONS } from '#core/bugs/definitions.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
+import type { Settings } from '#core/simulation/model/settings.ts'
+import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { findOvertakenRequest, findReappliedIndex } from './arguments/evidence.ts'
 import type { ChosenCaption } from './caption-text.ts'
 import type { CaptionSubject } from './subject/caption-subject.ts'
 
@@ -91,8 +94,19 @@ const FACT_TRIGGERS: readonly (readonly [SituationId, ...FactKind[]])[] = [
   ['lostDisk', 'StorageLost', 'LogTailLost'],
   ['clock', 'ClockChanged', 'TimerEdited'],
   ['edit', 'VariableEdited', 'LogEdited', 'MessageEdited'],
-  ['settings', 'SettingsChanged'],
   ['contradiction', 'Impossible'],
+]
+
+const FEATURE_REASONS: readonly (readonly [keyof Settings, ReasonId])[] = [
+  ['preVote', 'preVote.start'],
+  ['checkQuorum', 'checkQuorum.stepDown'],
+  ['noOp', 'leader.noOp'],
+  ['sessions', 'session.duplicate'],
+  ['snapshotAt', 'snapshot.take'],
+  ['catchUp', 'membership.catchUp'],
+  ['reads', 'read'],
+  ['followerReads', 'read.askLeader'],
+  ['batchDelay', 'batch.collect'],
 ]
 
 const REASON_OF_REPLY: Partial<Record<ClientCommand['kind'], SituationId>> = {
@@ -110,7 +124,7 @@ const REASON_OF_REPLY: Partial<Record<ClientCommand['kind'], SituationId>> = {
 export function chooseReason(
   subject: CaptionSubject | null,
   { claims, isStatus }: Pick<ChosenCaption, 'claims' | 'isStatus'>,
-  { lastEvent }: Pick<Frame, 'lastEvent'>,
+  moment: Pick<PlaybackMoment, 'frame' | 'facts'>,
 ): ReasonId | null {
   if (subject === null) return 'replication'
   if (isStatus) return chooseStatusReason(claims)
@@ -121,11 +135,12 @@ export function chooseReason(
   const reason =
     'fact' in record
       ? (findTriggered<Claim['id']>(triggers, ids) ??
-        (isLoggedRead(record.fact) ? 'loggedRead' : null) ??
+        findSpecialCase(record, moment) ??
         findRuleOfBeat(stage, record.fact, facts) ??
         findReasonOfFact(record.fact, facts))
       : null
   // A routine event, such as a heartbeat, is explained by the rule that the debugger emphasizes.
+  const { lastEvent } = moment.frame
   const inputs = lastEvent?.event === record.event ? lastEvent.inputs : []
   return reason ?? findDecidingRule(inputs ?? [])?.evaluation.rule ?? null
 }
@@ -137,12 +152,31 @@ export const chooseStatusReason = (claims: readonly Claim[]): ReasonId | null =>
     claims.map(({ id }) => id),
   )
 
-const isLoggedRead = (fact: Fact): boolean => fact.kind === 'CommandAppended' && fact.command.kind === 'Get'
+/** Returns the reason for a fact that is surprising in a way that its usual rule does not explain. */
+function findSpecialCase(
+  record: FactRecord,
+  { frame, facts }: Pick<PlaybackMoment, 'frame' | 'facts'>,
+): SituationId | null {
+  const { fact } = record
+  if (fact.kind === 'CommandAppended' && fact.command.kind === 'Get') return 'loggedRead'
+  if (fact.kind === 'TermAdopted' && fact.role === 'leader') return 'stepDown'
+  if (findOvertakenRequest(record, frame) !== null) return 'strayEntries'
+  return findReappliedIndex(record, facts) === null ? null : 'replay'
+}
+
+/** Returns the first optional feature that a fact switches on or off, with the reason for having it. */
+export function findSwitchedFeature(fact: Fact): { readonly id: ReasonId; readonly isOn: boolean } | null {
+  if (fact.kind !== 'SettingsChanged') return null
+  const [key, id] = FEATURE_REASONS.find(([key]) => key in fact.settings) ?? []
+  return key && id ? { id, isOn: Boolean(fact.settings[key]) } : null
+}
 
 function findReasonOfFact(fact: Fact, others: readonly Fact[]): ReasonId | null {
   switch (fact.kind) {
     case 'BugTriggered':
       return BUG_DEFINITIONS[fact.bug].rules[0] ?? null
+    case 'SettingsChanged':
+      return findSwitchedFeature(fact)?.id ?? 'settings'
     case 'ClientAnswered':
       return REASON_OF_REPLY[fact.command.kind] ?? 'reply'
     default:

@@ -4,28 +4,47 @@ import { getReason, isRuleId, type Reason, type ReasonId } from '#content/reason
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { affectsRule, listActiveBugs } from '#core/scenario/bugs/catalog.ts'
+import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { type RunCapabilities, SIMULATION } from '#engine/client/run/capabilities.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { chooseCaption, type RunSource } from './caption-text.ts'
-import { chooseReason } from './choose-reason.ts'
+import type { Argument } from './arguments/argument.ts'
+import { findArgument } from './arguments/find-argument.ts'
+import { type ChosenCaption, chooseCaption, type RunSource } from './caption-text.ts'
+import { chooseReason, findSwitchedFeature } from './choose-reason.ts'
 import { doGuaranteesHold } from './status/cluster-status.ts'
-import { findCaptionSubject } from './subject/caption-subject.ts'
+import { type CaptionSubject, findCaptionSubject } from './subject/caption-subject.ts'
 
 /** The answer to "Why?", in the active language. */
 export interface Answer extends Reason {
   readonly id: ReasonId
   /** Why the reason may not hold in this run. It is shown before the reason, and is `null` for correct Raft. */
   readonly caveat: string | null
+  /** The same reason in the names of this run. It is shown in place of the general one. */
+  readonly argument?: Argument
 }
 
 /** Returns the answer for the caption at a moment, or `null` if Raft has no part in it. */
 export function explainCaption(moment: PlaybackMoment, source: RunSource = {}): Answer | null {
   const subject = findCaptionSubject(moment)
-  const caption = subject ? chooseCaption(subject, moment, source) : { claims: [] }
-  const id = chooseReason(subject, caption, moment.frame)
-  return id && toAnswer(id, moment.frame, source.capabilities)
+  const caption: ChosenCaption = subject ? chooseCaption(subject, moment, source) : { claims: [] }
+  const id = chooseReason(subject, caption, moment)
+  if (id === null) return null
+  const { frame, facts } = moment
+  const { capabilities = SIMULATION } = source
+  const answer = toAnswer(id, frame, capabilities)
+  const records = subject && !caption.isStatus ? listRecords(subject) : []
+  const feature = records[0] && findSwitchedFeature(records[0].fact)
+  if (feature?.id === id && !feature.isOn)
+    return { ...answer, caveat: t('This is now switched off. With it on:') }
+  const argument =
+    capabilities.areRulesKnown && findArgument(id, { frame, facts, records, claims: caption.claims })
+  return argument ? { ...answer, argument } : answer
 }
+
+/** Lists a subject's facts, headline first. Where logs are being compared, the vote is yet to be shown. */
+const listRecords = ({ record, neighbors, stage }: CaptionSubject): readonly FactRecord[] =>
+  'fact' in record && stage !== 'compare' ? [record, ...neighbors.filter((other) => other !== record)] : []
 
 /** Returns a reason with the caveat that it needs in a frame. */
 export const toAnswer = (id: ReasonId, frame: Frame, capabilities = SIMULATION): Answer => ({

@@ -52,6 +52,13 @@ export const SITUATION_REASONS = {
       'A leader that is cut off cannot know that it was replaced until it hears of a later term. But the majority that elected its successor now rejects its term. So in that term, it cannot commit a write that arrives after the election.',
     ),
   },
+  stepDown: {
+    title: t('A leader steps down when it sees a later term.'),
+    citation: '§5.1',
+    text: t(
+      'A later term means that another election has begun, and it may already have a winner. A majority would then reject the old leader, whose clients would wait in vain. So it gives way, even if that costs a needless election.',
+    ),
+  },
   splitVote: {
     title: t('Random timeouts break ties.'),
     citation: '§5.2',
@@ -92,6 +99,13 @@ export const SITUATION_REASONS = {
     citation: '§5.4.2',
     text: t(
       'An entry is safe once a majority stores it in the term that created it. But only that term’s leader was counting, and its count can be lost with it. A later leader finds out by committing an entry from its own term.',
+    ),
+  },
+  replay: {
+    title: t('A restarted server applies its log again.'),
+    citation: 'Fig. 2',
+    text: t(
+      'A crash erases the state machine, which is only in memory. The log and any snapshot are on disk, so the server rebuilds the state from them as it learns what is committed. The rebuilt state has each command only once.',
     ),
   },
   membership: {

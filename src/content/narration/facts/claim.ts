@@ -36,6 +36,7 @@ import {
 } from '../sentence.ts'
 import { describeLinkSettings, describeSettingsChange, formatClockRate } from '../settings.ts'
 import { formatSiteLatency } from '../sites.ts'
+import type { ArgumentClaimId } from './argument-claims.ts'
 import type { EventClaimId, ReportClaimId } from './claim-ids.ts'
 import { STATE_MESSAGES, type StateClaimId } from './state-claims.ts'
 
@@ -49,7 +50,8 @@ export interface Claim {
 }
 
 /** The ID of any claim. The tests have a table of oracles for each of these types, so no ID can go unchecked. */
-export type ClaimId = EventClaimId | ReportClaimId | BeatClaimId | StateClaimId | OpeningClaimId
+export type ClaimId =
+  EventClaimId | ReportClaimId | BeatClaimId | StateClaimId | OpeningClaimId | ArgumentClaimId
 
 /**
  * Declares a sentence about an event: `claim('voted', '{server} votes for {candidate}.', { server, candidate })`.
@@ -91,9 +93,9 @@ export type BeatClaimId = {
   [Name in keyof BeatMessageTables]: keyof BeatMessageTables[Name]
 }[keyof BeatMessageTables]
 
-/** Returns a function like `stateClaim`, for one of the `BeatMessageTables`. */
+/** Returns a function like `stateClaim`, for another table of messages. */
 export const createClaimFactory =
-  <Id extends BeatClaimId>(messages: Readonly<Record<Id, string>>) =>
+  <Id extends ClaimId>(messages: Readonly<Record<Id, string>>) =>
   (id: Id, values: ClaimValues): Claim => ({ id, message: messages[id], values })
 
 /** Declares a sentence that asserts nothing about the run, such as an invitation or a general truth about Raft. */

@@ -68,7 +68,7 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
   const claims = [...new Set([...caption.claims, ...listContext(subject, moment)])].filter(
     (one) => !isAdvice(one),
   )
-  const reason = chooseReason(subject, { ...caption, claims: dropDetails(claims, LOSS_CLAIMS) }, frame)
+  const reason = chooseReason(subject, { ...caption, claims: dropDetails(claims, LOSS_CLAIMS) }, moment)
   const answer = reason && toAnswer(reason, frame)
   // The page reports a violation beside the caption.
   const violation = frame.violation === null ? [] : describeSafetyViolation(frame.violation).slice(0, 1)

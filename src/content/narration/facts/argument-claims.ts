@@ -1,0 +1,98 @@
+// The sentences with which "Why?" argues about one run. `narrator/arguments` chooses them, and an argument has about 30
+// words. `contents` are some log entries, named by their commands or their indexes, and `needed` servers are a majority.
+
+import { msg } from '#core/i18n/translate.ts'
+
+export const ARGUMENT_MESSAGES = {
+  // A commit
+  haveConfirmed: msg('{servers} have confirmed {contents}, and will refuse a candidate without it.'),
+  laterLeadersHaveIt: msg('Any {needed} voters include one of them, so every later leader has {contents}.'),
+  laterLeadersHaveAll: msg(
+    'Any {needed} voters include one of them, so every later leader has {contents} and all before it.',
+  ),
+
+  // A victory
+  groupsMustOverlap: msg(
+    'Of {total} voters, {copyCount} confirmed {contents} and {votes} elected {leader}, so the groups must overlap.',
+  ),
+  voterIsInBoth: msg('{voter} is in both, and would have refused a candidate without {contents}.'),
+  winnerIsInBoth: msg('{leader} itself is in both, so the new leader has {contents}.'),
+  gaveTheirVotes: msg('{servers} voted for {leader} in term {term}, and nobody votes twice in a term.'),
+  tooFewForRival: msg(
+    '{count, plural, =0 {No vote is left for a rival.} one {The one other vote is too few to elect a rival.} other {The other # votes are too few to elect a rival.}}',
+  ),
+
+  // A write without a majority
+  onlySomeStore: msg('Only {servers} {count, plural, one {stores} other {store}} {contents}.'),
+  othersCouldElect: msg(
+    'The other {count} are enough to elect a leader without it, so {leader} cannot promise anything yet.',
+  ),
+  halfIsTooFew: msg('That is {count} of {total}, and two halves need not share a server.'),
+  cannotPromise: msg('So {leader} cannot promise anything yet.'),
+
+  // Two leaders
+  isUnawareOfSuccessor: msg('{server} does not know that it was replaced.'),
+  arePastTerm: msg('But {servers} are past term {oldTerm}, and reject its requests.'),
+  anyCopiesIncludeOne: msg('A commit takes {needed} copies, and any {needed} include one of them.'),
+
+  // A split vote
+  dividedTheVotes: msg('{servers} have divided the votes, and nobody has the {needed} that it takes.'),
+
+  // The labels of a diagram's groups. `servers` are the group.
+  groupConfirmed: msg('confirmed {contents}'),
+  groupElected: msg('elected {leader}'),
+  groupVotedFor: msg('for {candidate}'),
+  groupStores: msg('{count, plural, one {stores} other {store}} {contents}'),
+  groupLacks: msg('{count, plural, one {lacks it} other {lack it}}'),
+  groupPastTerm: msg('past term {oldTerm}'),
+  groupAnyVoters: msg('any {needed} voters'),
+  groupAnyCopies: msg('any {needed} copies'),
+
+  // A refusal, a deletion and a lost write
+  candidateLacksEntry: msg('{voter} has {contents} from term {term}, and {candidate} does not.'),
+  candidateCouldErase: msg(
+    'A leader makes the other logs match its own, so as leader, {candidate} could erase it.',
+  ),
+  hadConflictingEntry: msg(
+    '{server} had {contents} from term {term}, where {leader} sent an entry from term {leaderTerm}.',
+  ),
+  deletionBreaksNoPromise: msg(
+    '{leader} was elected without it, and that is possible only if it was not committed. So deleting it breaks no promise to a client.',
+  ),
+  wasNeverCommitted: msg(
+    '{commands} {count, plural, one {was} other {were}} appended in term {oldTerm}, but never committed.',
+  ),
+  wonWithoutIt: msg(
+    'So {leader} could win term {term} without {count, plural, one {it} other {them}}, and the leader’s log prevails.',
+  ),
+  wasNeverPromised: msg(
+    '{client} was never told that {count, plural, one {it} other {they}} succeeded, so no promise is broken.',
+  ),
+  hasLaterEntry: msg('{server} already has {contents}, which this older request does not reach.'),
+  keepsLaterEntry: msg(
+    'Nothing conflicts with it, so {server} keeps it. Deleting it could erase a copy that {leader} has counted.',
+  ),
+
+  // A step-down
+  successorHasMajority: msg('{leader} has won term {term}, so a majority now rejects term {oldTerm}.'),
+  couldCommitNothingNew: msg(
+    '{server} could not commit any new write, and its clients would wait in vain. As a follower, it can send them to {leader}.',
+  ),
+  cannotTellIfWon: msg(
+    '{sender} has reached term {term}, and {server} cannot tell whether that term has a winner.',
+  ),
+  givesWayInCase: msg(
+    'If it does, a majority rejects term {oldTerm}. So {server} gives way, even if that costs a needless election.',
+  ),
+
+  // An entry from an earlier term, and one that is applied again
+  entryIsOlder: msg('{leader} leads term {term}, but {contents} is from term {oldTerm}.'),
+  rivalCouldOverwrite: msg(
+    '{other}’s log ends in term {entryTerm}, so it could still be elected, and overwrite {contents} on every server.',
+  ),
+  ownEntryWillCommitIt: msg('Committing an entry from term {term} would commit {contents} too.'),
+  appliedBeforeCrash: msg('{server} had applied {contents}, but its crash erased its state machine.'),
+  rebuildsFromLog: msg('Its log was on disk, so {server} rebuilds that state from it.'),
+}
+
+export type ArgumentClaimId = keyof typeof ARGUMENT_MESSAGES

@@ -1,0 +1,34 @@
+import type { ReasonId } from '#content/reasons/reasons.ts'
+import { doGuaranteesHold } from '../status/cluster-status.ts'
+import type { Arguer, Argument, Situation } from './argument.ts'
+import {
+  argueDeletion,
+  argueLateRequest,
+  argueLostWrite,
+  argueOlderEntry,
+  argueRefusal,
+  argueReplay,
+  argueStepDown,
+} from './entries.ts'
+import { argueCommit, argueSplitVote, argueStuckWrite, argueTwoLeaders, argueVictory } from './majorities.ts'
+
+const ARGUERS: Readonly<Partial<Record<ReasonId, Arguer>>> = {
+  'leader.commit': (situation) =>
+    (situation.claims.some(({ id }) => id === 'writeIsStuck') ? argueStuckWrite : argueCommit)(situation),
+  'candidate.majority': argueVictory,
+  minorityWrite: argueStuckWrite,
+  noMajority: argueStuckWrite,
+  twoLeaders: argueTwoLeaders,
+  splitVote: argueSplitVote,
+  'requestVote.upToDate': argueRefusal,
+  'appendEntries.truncate': argueDeletion,
+  lostWrite: argueLostWrite,
+  strayEntries: argueLateRequest,
+  stepDown: argueStepDown,
+  'leader.ownTerm': argueOlderEntry,
+  replay: argueReplay,
+}
+
+/** Returns a reason's argument about a run of the built-in Raft, or `null` if only the general reason holds there. */
+export const findArgument = (id: ReasonId, situation: Situation): Argument | null =>
+  (doGuaranteesHold(situation.frame) && ARGUERS[id]?.(situation)) || null

@@ -1,0 +1,263 @@
+// The arguments from majorities. They count one set of voters, so they are not made during a membership change.
+
+import { greatest, sort } from 'd3-array'
+import { dequal } from 'dequal'
+import { runningLeaders } from '#analysis/queries/cluster.ts'
+import { remark } from '#content/narration/facts/claim.ts'
+import type { ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { majoritySize } from '#core/raft/model/configuration.ts'
+import { type FactRecord, findRecord } from '#core/simulation/history/records.ts'
+import type { FactOfKind } from '#core/simulation/model/facts.ts'
+import { hasStuckWrite } from '#engine/client/run/cluster-problems.ts'
+import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import {
+  type Arguer,
+  type Argument,
+  type Group,
+  type GroupDiagram,
+  getServer,
+  nameEntry,
+  type Situation,
+  say,
+} from './argument.ts'
+import { findEntryTerm, hasEntry } from './evidence.ts'
+
+type Commit = FactOfKind<'Committed'>
+type Victory = FactOfKind<'BecameLeader'>
+
+/**
+ * Any majority of voters meets the servers that confirmed a commit (§5.4.3). Those confirmed its last entry, which is from
+ * the leader's own term. The earlier ones are safe only through that one (§5.4.2).
+ */
+export const argueCommit: Arguer = ({ records, frame }) => {
+  const commit = findLatestCommit(records)
+  const voters = commit && findVoters(commit.server, frame)
+  if (!voters || !isMajority(commit.storedOn, voters)) return null
+  const confirmed = toConfirmedGroup(commit, frame)
+  const { servers } = confirmed
+  const values = { ...confirmed.label.values, needed: majoritySize(voters) }
+  const isOnlyEntry = findRecord(records, 'Committed')?.fact.first === commit.last
+  return {
+    heading: { title: t('A committed entry outlives its leader.'), citation: '§5.4.1' },
+    claims: [
+      say('haveConfirmed', values),
+      say(isOnlyEntry ? 'laterLeadersHaveIt' : 'laterLeadersHaveAll', values),
+    ],
+    diagram: arrange(voters, [confirmed, pickAnyMajority('groupAnyVoters', voters, servers, commit.server)]),
+    evidence: { servers, index: commit.last },
+  }
+}
+
+/** A winner has the latest commit, or if there is none to show, it has no rival. */
+export const argueVictory: Arguer = ({ records, facts, frame }) => {
+  const record = findRecord(records, 'BecameLeader')
+  const voters = record && findVoters(record.fact.server, frame)
+  if (!voters || !isMajority(record.fact.voters, voters)) return null
+  const commit = findLatestCommit(facts.filter(({ event }) => event < record.event))
+  // Delayed votes can elect a leader after a later one has committed, and it need not have those entries.
+  const isLatestTerm = frame.servers.every(({ lastTerm }) => lastTerm <= record.fact.term)
+  return commit && isLatestTerm && isMajority(commit.storedOn, voters)
+    ? argueCompleteness(record.fact, commit, voters, frame)
+    : argueSingleWinner(record.fact, voters)
+}
+
+/** The paper's Figure 9. */
+function argueCompleteness(victory: Victory, commit: Commit, voters: Voters, frame: Frame): Argument {
+  const leader = victory.server
+  const confirmed = toConfirmedGroup({ ...commit, server: leader }, frame)
+  const elected = toElectedGroup(victory)
+  const shared = confirmed.servers.filter((id) => elected.servers.includes(id))
+  const voter = shared.find((id) => id !== leader)
+  const values = {
+    ...confirmed.label.values,
+    leader,
+    term: victory.term,
+    voters: elected.servers,
+    votes: elected.servers.length,
+    copyCount: confirmed.servers.length,
+    total: voters.length,
+  }
+  return {
+    heading: { title: t('A new leader has every committed entry.'), citation: '§5.4.1' },
+    claims: [
+      say('groupsMustOverlap', values),
+      voter ? say('voterIsInBoth', { ...values, voter }) : say('winnerIsInBoth', values),
+    ],
+    diagram: arrange(voters, [confirmed, elected]),
+    evidence: { servers: shared, index: commit.last },
+  }
+}
+
+function argueSingleWinner(victory: Victory, voters: Voters): Argument {
+  const elected = toElectedGroup(victory)
+  const { servers, label } = elected
+  return {
+    heading: { title: t('A term has at most one leader.'), citation: '§5.2' },
+    claims: [
+      say('gaveTheirVotes', label.values),
+      say('tooFewForRival', { ...label.values, count: voters.length - servers.length }),
+    ],
+    diagram: arrange(voters, [elected, pickAnyMajority('groupAnyVoters', voters, servers, victory.server)]),
+    evidence: { servers },
+  }
+}
+
+/** A leader's last entry is on half of the voters or fewer. */
+export const argueStuckWrite: Arguer = (situation) => {
+  const { frame } = situation
+  const leader = pickNamed(
+    runningLeaders(frame.servers).filter((server) => hasStuckWrite(frame, server)),
+    situation,
+  )
+  const voters = leader && findVoters(leader.id, frame)
+  if (!voters) return null
+  const { id, lastIndex: index, lastTerm: term } = leader
+  const [holders = [], others = []] = [true, false].map((has) =>
+    voters.filter((voter) => hasEntry(getServer(frame, voter), { index, term }) === has),
+  )
+  const isKnown = holders.length + others.length === voters.length
+  if (!isKnown || !holders.includes(id) || holders.length > others.length) return null
+  const entry = { ...nameEntry(id, index, frame), leader: id, total: voters.length }
+  const stores = { ...entry, servers: holders, count: holders.length }
+  const lacks = { ...entry, servers: others, count: others.length }
+  // The other half cannot elect anyone by itself.
+  const isHalf = holders.length === others.length
+  return {
+    heading: {
+      title: isHalf ? t('Half is not a majority.') : t('A minority cannot commit.'),
+      citation: '§5.3',
+    },
+    claims: [
+      say('onlySomeStore', stores),
+      ...(isHalf
+        ? [say('halfIsTooFew', stores), say('cannotPromise', stores)]
+        : [say('othersCouldElect', lacks)]),
+    ],
+    diagram: arrange(voters, [
+      { label: say('groupStores', stores), servers: holders, term },
+      { label: say('groupLacks', lacks), servers: others },
+    ]),
+    evidence: { servers: holders, index },
+  }
+}
+
+/** Any majority of copies meets the servers that have left the old leader's term (§5.1). */
+export const argueTwoLeaders: Arguer = (situation) => {
+  const { frame } = situation
+  const [latest, ...earlier] = runningLeaders(frame.servers)
+  const leader = pickNamed(earlier, situation)
+  const voters = leader && findVoters(leader.id, frame)
+  if (!voters || !latest) return null
+  const oldTerm = leader.currentTerm
+  const servers = voters.filter((id) => getServer(frame, id).currentTerm > oldTerm)
+  if (!isMajority(servers, voters)) return null
+  const values = { server: leader.id, servers, oldTerm, needed: majoritySize(voters) }
+  return {
+    heading: { title: t('The old leader cannot commit a new write.'), citation: '§5.1' },
+    claims: [
+      say('isUnawareOfSuccessor', values),
+      say('arePastTerm', values),
+      say('anyCopiesIncludeOne', values),
+    ],
+    diagram: arrange(voters, [
+      { label: say('groupPastTerm', values), servers, term: latest.currentTerm },
+      pickAnyMajority('groupAnyCopies', voters, servers, latest.id),
+    ]),
+    evidence: { servers },
+  }
+}
+
+export const argueSplitVote: Arguer = ({ records, frame }) => {
+  const split = findRecord(records, 'VoteSplit')?.fact
+  if (split === undefined) return null
+  const { term, tallies, needed } = split
+  const candidates = tallies.map(({ candidate }) => candidate)
+  const voters = findVoters(candidates[0] as ServerId, frame)
+  if (!voters || candidates.length < 2) return null
+  const groups = candidates.map((candidate) => {
+    const servers = voters.filter((id) => {
+      const { currentTerm, votedFor } = getServer(frame, id)
+      return currentTerm === term && votedFor === candidate
+    })
+    return { label: say('groupVotedFor', { candidate, term, servers }), servers, term }
+  })
+  // A voter that has moved on to a later term no longer shows its vote.
+  if (groups.some(({ servers }, i) => servers.length !== tallies[i]?.votes)) return null
+  return {
+    heading: { title: t('Only a majority wins an election.'), citation: '§5.2' },
+    claims: [
+      say('dividedTheVotes', { servers: candidates, term, needed }),
+      remark(
+        'Having the most is not enough: a candidate cannot see its rivals’ counts, so two could each claim to lead.',
+      ),
+    ],
+    diagram: arrange(voters, groups),
+    evidence: { servers: candidates },
+  }
+}
+
+type Voters = readonly ServerId[]
+
+/** Returns a server's voters, if there are several, and no election or commit can be decided by any others. */
+function findVoters(id: ServerId, frame: Frame): Voters | null {
+  const { index, voters, next } = getServer(frame, id).members
+  const views = frame.servers.map(({ members }) => members)
+  const isCommitted = views.some(
+    (view) => view.committed && view.index === index && dequal(view.voters, voters),
+  )
+  const isLatest = views.every((view) => view.index <= index)
+  return next === null && isCommitted && isLatest && voters.length > 1 ? sort(voters) : null
+}
+
+const isMajority = (servers: Voters, voters: Voters): boolean =>
+  servers.length >= majoritySize(voters) && servers.every((id) => voters.includes(id))
+
+const findLatestCommit = (records: readonly FactRecord[]): Commit | undefined =>
+  greatest(
+    records.flatMap(({ fact }) => (fact.kind === 'Committed' ? fact : [])),
+    ({ last }) => last,
+  )
+
+/** Returns the leader that the caption names, or else the first. */
+const pickNamed = (leaders: readonly ServerViewModel[], { claims }: Situation) =>
+  leaders.find(({ id }) => claims.some(({ values }) => id === (values.leader ?? values.server))) ?? leaders[0]
+
+function toConfirmedGroup({ server, last, storedOn }: Commit, frame: Frame): Group {
+  const servers = sort(storedOn)
+  const term = findEntryTerm(getServer(frame, server), last)
+  const label = say('groupConfirmed', { ...nameEntry(server, last, frame), servers })
+  return { label, servers, ...(term && { term }) }
+}
+
+function toElectedGroup({ server: leader, term, voters }: Victory): Group {
+  const servers = sort(voters)
+  return { label: say('groupElected', { leader, term, servers }), servers, term }
+}
+
+/** Returns the majority that avoids a `group` as far as it can. The `leader` would be a misleading one to share. */
+function pickAnyMajority(
+  id: 'groupAnyVoters' | 'groupAnyCopies',
+  voters: Voters,
+  group: Voters,
+  leader: ServerId,
+): Group {
+  const needed = majoritySize(voters)
+  const preferred = sort(
+    voters,
+    (voter) => group.includes(voter),
+    (voter) => voter === leader,
+    (voter) => -voter,
+  )
+  const servers = sort(preferred.slice(0, needed))
+  return { label: say(id, { needed, servers }), servers, isExample: true }
+}
+
+/** Orders the voters by their groups. Those in two stand between them, and those in none come last. */
+function arrange(voters: Voters, groups: readonly Group[]): GroupDiagram {
+  const findPlace = (id: ServerId) => {
+    const has = ({ servers }: Group) => servers.includes(id)
+    return groups.some(has) ? groups.findIndex(has) + groups.findLastIndex(has) : Infinity
+  }
+  return { voters: sort(voters, findPlace), groups }
+}
