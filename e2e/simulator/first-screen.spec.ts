@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
 import {
   chooseClusterOption,
   clickPause,
@@ -205,6 +206,30 @@ test('a side dialog or Why? makes room for itself, and a panel opens the debugge
   await expect(sidePanel(page)).toHaveCount(0)
   await runCommand(page, 'Safety')
   await expect(sidePanel(page).getByRole('heading', { name: /safety properties hold/ })).toBeInViewport()
+})
+
+test('an argument about nine servers fits the panel on a laptop and a phone, and does not resize it', async ({
+  page,
+}) => {
+  await openApp(page, REPORTED_LINKS['two-leaders-of-nine'])
+  await press(page, 'y')
+  const why = page.getByRole('region', { name: 'Why?' })
+  for (const size of [
+    { width: 1366, height: 650 },
+    { width: 390, height: 664 },
+  ]) {
+    await page.setViewportSize(size)
+    await expect(why.getByRole('img')).toBeInViewport({ ratio: 1 })
+    const overflow = await why
+      .locator('.why-body')
+      .evaluate((body) => [body.scrollWidth - body.clientWidth, body.scrollHeight - body.clientHeight])
+    expect(overflow).toEqual([0, 0])
+    await expectNoAxeViolations(page, 'the argument', '.why-panel')
+    const { height } = (await why.boundingBox()) ?? {}
+    await why.getByRole('button', { name: 'In general' }).click()
+    expect((await why.boundingBox())?.height).toBe(height)
+    await why.getByRole('button', { name: 'In this run' }).click()
+  }
 })
 
 test('a bug and its violation stay visible later on, on a phone and when presenting', async ({ page }) => {

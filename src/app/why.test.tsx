@@ -6,7 +6,7 @@ import { getReason } from '#content/reasons/reasons.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { crashServer } from '#core/simulation/model/script-builders.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { loadReportedRun } from '#narrator/testing/reported-runs.ts'
+import { loadReportedRun, REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { seekToStart } from '#services/actions/playback.ts'
 import {
@@ -87,11 +87,29 @@ test('What led here starts with the caption at every stage of a repair, and its 
 test('at a lost write, the reason and the causes are those of the loss', async () => {
   await renderScenario(await loadReportedRun('minority-while-playing'), 3000)
   await press('y')
+  await expectText(panel, /y←2 was appended in term\s1/)
+  await clickButton('In general')
   await expectText(panel, getReason('lostWrite').text)
   await clickButton('What led here')
   const [headline, cause] = readTexts('li', panel())
   expect(headline).toContain('y←2 is lost')
   expect(cause).toMatch(/S4 deleted entry 2/)
+})
+
+test('an argument has a diagram that reads as sentences, and the ring points out its shared server', async () => {
+  await renderApp(REPORTED_LINKS['one-survivor'])
+  const listHighlighted = () =>
+    [...document.querySelectorAll('.server.highlighted')].map((server) =>
+      server.getAttribute('data-server-id'),
+    )
+  await press('y')
+  const diagram = await within(panel()).findByRole('img')
+  expect(diagram.getAttribute('aria-label')).toMatch(
+    /“confirmed x←1” consists of S3, S4 and S5.*Both groups include S5/,
+  )
+  expect(listHighlighted()).toEqual(['5'])
+  await press('{Escape}')
+  expect(listHighlighted()).toEqual([])
 })
 
 describe('the way back', () => {

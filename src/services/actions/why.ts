@@ -3,6 +3,7 @@
 import { createStore } from 'zustand/vanilla'
 import type { Micros } from '#core/base/ids.ts'
 import type { Bookmark } from '#core/scenario/bookmark.ts'
+import type { HighlightTarget } from '#core/scenario/step.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { CauseTopic } from '#engine/protocol/protocol.ts'
 import { isPlayingOn, pausePlayback } from './playback.ts'
@@ -25,6 +26,8 @@ interface WhyState {
   readonly isOpen: boolean
   /** The unfolded list, with where playback was then. It stays the same while the user visits the causes. */
   readonly causes: (CauseSubject & { readonly from: Bookmark }) | null
+  /** What the argument on screen rests on, for the pictures to point out. */
+  readonly highlights: readonly HighlightTarget[]
 }
 
 /** Returns the store that says whether a run's answer is open. Playing or editing closes it, but stepping does not. */
@@ -32,7 +35,7 @@ export const getWhyStore = memoizePerRun((run) => {
   run.state.subscribe(({ operations }, before) => {
     if (isWhyOpen(run) && (isPlayingOn(run) || operations !== before.operations)) closeWhy(run)
   })
-  return createStore<WhyState>(() => ({ isOpen: false, causes: null }))
+  return createStore<WhyState>(() => ({ isOpen: false, causes: null, highlights: [] }))
 })
 
 export const isWhyOpen = (run: Run): boolean => getWhyStore(run).getState().isOpen

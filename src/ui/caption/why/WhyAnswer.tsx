@@ -1,10 +1,15 @@
 // The answer to "Why?": the rule and its reason, with links to examples, or else the list of what led here.
 
+import { dequal } from 'dequal'
 import { ChevronDown, ChevronRight, CornerUpLeft, X } from 'lucide-react'
-import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { useStore } from 'zustand'
+import { formatClaim } from '#content/narration/facts/claim.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { highlightServers } from '#core/scenario/step.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { Argument } from '#narrator/arguments/argument.ts'
 import { type Answer, explainCaption } from '#narrator/explain-caption.ts'
 import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
 import { getWhyStore, openWhy } from '#services/actions/why.ts'
@@ -12,13 +17,14 @@ import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { whyCannotShowDebugger } from '../../components/hooks/debugger-state.ts'
-import { useRun } from '../../components/hooks/run-context.ts'
+import { useRun, useRunState } from '../../components/hooks/run-context.ts'
 import { useLessonPlayback, useShowsStep } from '../../components/hooks/use-lesson-state.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { getRunSource, useCaption } from '../use-caption.ts'
 import { CauseList } from './CauseList.tsx'
 import { findCauseSubject } from './cause-subject.ts'
 import { ExampleLinks } from './ExampleLinks.tsx'
+import { GroupDiagram } from './GroupDiagram.tsx'
 import './why.css'
 
 export interface Props {
@@ -59,6 +65,9 @@ export function WhyAnswer({ opener, namesEvent = false, children }: Props & { ch
   const { text, isLoading } = useCaption()
   const showsHeadline = useShowsStep() || namesEvent
   const answer = explainShownCaption(run)
+  const [prefersGeneral, setPrefersGeneral] = useState(false)
+  const argument = prefersGeneral || causes ? undefined : answer?.argument
+  useHighlights(argument?.evidence)
   // A learner's program does not report what its decisions depend on.
   const hasCauses = causes !== null || (text !== null && !run.capabilities.showsCode)
   const toggleCauses = () => openWhy(run, causes ? undefined : findCauseSubject(run, answer?.id))
@@ -68,7 +77,7 @@ export function WhyAnswer({ opener, namesEvent = false, children }: Props & { ch
       <div className="why-body" tabIndex={0} aria-live={causes ? 'off' : 'polite'} aria-busy={isLoading}>
         {causes && <CauseList key={causes.event} {...causes} />}
         {!causes && showsHeadline && <p className="why-event">{text?.headline}</p>}
-        {!causes && !isLoading && <Reason answer={answer} />}
+        {!causes && !isLoading && <Reason answer={answer} argument={argument} />}
       </div>
       <div className="why-links">
         {!causes && answer && <ExampleLinks id={answer.id} opener={opener ?? run} />}
@@ -78,12 +87,19 @@ export function WhyAnswer({ opener, namesEvent = false, children }: Props & { ch
             {t('Back to {time} ms', { time: formatMillisWithoutUnit(causes.from.at) })}
           </button>
         )}
-        {hasCauses && (
-          <button type="button" className="why-fold" aria-expanded={causes !== null} onClick={toggleCauses}>
-            {causes ? <ChevronDown aria-hidden="true" /> : <ChevronRight aria-hidden="true" />}
-            {t('What led here')}
-          </button>
-        )}
+        <div className="why-views">
+          {hasCauses && (
+            <button type="button" aria-expanded={causes !== null} onClick={toggleCauses}>
+              {causes ? <ChevronDown aria-hidden="true" /> : <ChevronRight aria-hidden="true" />}
+              {t('What led here')}
+            </button>
+          )}
+          {!causes && answer?.argument && (
+            <button type="button" onClick={() => setPrefersGeneral(!prefersGeneral)}>
+              {prefersGeneral ? t('In this run') : t('In general')}
+            </button>
+          )}
+        </div>
       </div>
       {children}
     </div>
@@ -97,17 +113,34 @@ function explainShownCaption(run: Run): Answer | null {
   return explainCaption(moment, subject ? getRunSource(run, subject) : { capabilities: run.capabilities })
 }
 
-function Reason({ answer }: { answer: Answer | null }) {
+/** Points out an argument's evidence in the ring and the logs, unless the run is playing. */
+function useHighlights(evidence: Argument['evidence'] | undefined): void {
+  const store = getWhyStore(useRun())
+  const isPlaying = useRunState(({ playing }) => playing)
+  const { servers = [], index } = (!isPlaying && evidence) || {}
+  const entries = index ? servers.map((server) => ({ kind: 'entry', server, index }) as const) : []
+  const highlights = [...highlightServers(...servers), ...entries]
+  useEffect(() => {
+    if (!dequal(highlights, store.getState().highlights)) store.setState({ highlights })
+  })
+  useEffect(() => () => store.setState({ highlights: [] }), [store])
+}
+
+function Reason({ answer, argument }: { answer: Answer | null; argument: Argument | undefined }) {
   if (answer === null) return <p>{t('No rule of Raft decides this.')}</p>
-  const { title, citation, caveat, text } = answer
+  const { title, citation } = argument?.heading ?? answer
+  const text = argument ? joinSentences(...argument.claims.map(formatClaim)) : answer.text
   return (
-    <>
-      <p>
-        <b>{title}</b> {citation && <PaperSectionLink rule={citation} />}
-      </p>
-      <p>
-        {caveat && <em className="why-caveat">{caveat}</em>} {text}
-      </p>
-    </>
+    <div className="why-reason">
+      <div className="why-text">
+        <p>
+          <b>{title}</b> {citation && <PaperSectionLink rule={citation} />}
+        </p>
+        <p>
+          {answer.caveat && <em className="why-caveat">{answer.caveat}</em>} {text}
+        </p>
+      </div>
+      {argument?.diagram && <GroupDiagram {...argument.diagram} />}
+    </div>
   )
 }

@@ -10,6 +10,7 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import { isStageCurrent } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { findCaptionFact, findCaptionSubject, toCaptionSubject } from '#narrator/subject/caption-subject.ts'
+import { getWhyStore } from '#services/actions/why.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
 import { useDecidingRule } from '../../components/hooks/use-deciding-rule.ts'
@@ -44,9 +45,19 @@ export function usePointedSubject(): PictureSubject | null {
  *   highlights nothing.
  * - After an ordinary pause, it is the last event.
  *
- * The last two also include any log entries that Raft compared in the last event, as in a consistency check.
+ * The last two also include any log entries that Raft compared in the last event, as in a consistency check. While
+ * "Why?" shows an argument, its servers and entries replace the subject's.
  */
 export function useSubject(): PictureSubject {
+  const subject = usePlaybackSubject()
+  const highlights = useStore(getWhyStore(useRun()), (state) => state.highlights)
+  return useMemo(() => {
+    const { servers, entries } = toSubject(highlights)
+    return highlights.length === 0 ? subject : { ...subject, servers, entries }
+  }, [subject, highlights])
+}
+
+function usePlaybackSubject(): PictureSubject {
   const lessonStep = useCurrentStep()
   // What the lesson asserts to have happened by this step, such as a refused vote. The pictures point that out.
   const evidence = useLessonState((state) => getCurrentStep(state)?.assertions.happened)
