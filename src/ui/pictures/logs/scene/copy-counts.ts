@@ -15,6 +15,7 @@ import { isLeaderAppend } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Tally } from '../../common/TallyGlyph.tsx'
 import type { LogsLayout } from './layout.ts'
+import { isLostEntry } from './losses.ts'
 import type { LogStageInView } from './stages.ts'
 import { sumFocus } from './transfers.ts'
 
@@ -102,13 +103,13 @@ function isLeftOut(layout: LogsLayout, { leader, index }: CopyCount): boolean {
 }
 
 /** Whether a lesson step is about a leader's entry, or about a copy of it in another log. */
-function isSubjectEntry({ frame, timing }: LogsLayout, leader: number, index: number): boolean {
+function isSubjectEntry({ frame, timing, losses }: LogsLayout, leader: number, index: number): boolean {
   const termOn = (server: number) =>
     frame.servers[server - 1]?.entries.find((entry) => entry.index === index)?.term
   const { isChosenByLesson, entries } = timing.subject
   if (!isChosenByLesson) return false
   return entries.some((target) => {
-    if (target.index !== index) return false
+    if (target.index !== index || isLostEntry(losses, target)) return false
     // A target that names no server means this index in every log. Equal terms at an index mean the same entry.
     const holder = target.server ?? leader
     return termOn(holder) === termOn(leader)

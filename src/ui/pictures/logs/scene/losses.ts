@@ -7,6 +7,7 @@
 import { isDivisibleEvent } from '#analysis/story/topics.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
+import type { PictureSubject } from '../../common/subject.ts'
 import type { Phase, SceneTiming, Topic } from './timing.ts'
 
 /** How long erased entries stay visible. */
@@ -76,11 +77,20 @@ function listLatestLosses(timing: SceneTiming): Loss[] {
 
 /**
  * Whether a fact that removes entries is a loss. A repair's deletion is not: `stage-marks.ts` draws it within the row.
- * But an event that involves a fault, a bug or a safety violation has no stages.
+ * But an event that involves a fault, a bug or a safety violation has no stages. And a step that highlights the place of
+ * a deleted entry must show that entry, which its replacement would cover.
  */
 export const isLoss = (timing: SceneTiming, record: FactRecord): boolean =>
   record.fact.kind !== 'EntriesErased' ||
+  (timing.showsWholeEvents &&
+    timing.isSubjectEntry({ server: record.fact.server, index: record.fact.first })) ||
   !isDivisibleEvent(timing.facts.filter(({ event }) => event === record.event))
+
+/** Whether a highlight in one server's log means an entry that is drawn as lost, and so not its replacement. */
+export const isLostEntry = (losses: readonly Loss[], target: PictureSubject['entries'][number]): boolean =>
+  losses.some(
+    ({ server, entries }) => server === target.server && entries.some(({ index }) => index === target.index),
+  )
 
 /**
  * Returns the entries that a fact removes from the end of a log, with the server and the index of the first.

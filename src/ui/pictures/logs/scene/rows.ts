@@ -15,7 +15,7 @@ import type { Band, Box } from '../../common/geometry.ts'
 import { lerpBand } from '../../common/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
 import { cellBox, type LogsLayout, laneOf, prefixBox, rowOf } from './layout.ts'
-import { PUSH_PHASE } from './losses.ts'
+import { isLostEntry, PUSH_PHASE } from './losses.ts'
 import { hasNumbers, omits } from './options.ts'
 import { FOLD_PHASE, findSnapshotChange, measureSnapshotState } from './snapshots.ts'
 import { addsEntry } from './stages.ts'
@@ -263,7 +263,7 @@ function findForgottenCommitIndex(frame: Frame, id: number): number {
 
 /** Returns the outline of a cell or snapshot in a server's row. `covers` says which log indexes it stands for. */
 function findOutline(
-  { frame, options, timing: { subject } }: LogsLayout,
+  { frame, options, losses, timing: { subject } }: LogsLayout,
   id: number,
   covers: (index: number) => boolean,
 ): CellOutline {
@@ -274,7 +274,9 @@ function findOutline(
       ? 'different'
       : null
   // A highlighted entry without a `server` is meant in every log.
-  const isHighlighted = subject.entries.some(({ server, index }) => (server ?? id) === id && covers(index))
+  const isHighlighted = subject.entries.some(
+    (target) => (target.server ?? id) === id && covers(target.index) && !isLostEntry(losses, target),
+  )
   return isHighlighted ? 'highlighted' : null
 }
 

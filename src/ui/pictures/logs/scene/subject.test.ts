@@ -55,3 +55,22 @@ test('a refusal stays in a step about its follower, however long the leader take
   }
   expect.fail('no request is refused')
 })
+
+test('a step about a replaced entry shows it struck out, and outlines its replacement only as part of a column', () => {
+  const run = libraryRun('figure-7')
+  const end = listMoments(run).at(-1) ?? expect.unreachable()
+  const read = (targets: readonly HighlightTarget[]) => {
+    const { losses, rows } = buildRunScene(run, end, about(targets))
+    const shapes = losses.find(({ server }) => server === 7)?.shapes ?? []
+    return {
+      isStruck: shapes.some(
+        (shape) => shape.kind === 'entry' && shape.look === 'erased' && shape.index === 4,
+      ),
+      isOutlined: rows[6]?.cells.some(({ outline }) => outline === 'highlighted'),
+    }
+  }
+  expect(read(highlightEntry(4))).toEqual({ isStruck: true, isOutlined: true })
+  expect(read(highlightEntry(4, 7))).toEqual({ isStruck: true, isOutlined: false })
+  // The replacement's copies are not counted either.
+  expect(buildRunScene(run, end, about(highlightEntry(11, 4))).tallies).toEqual([])
+})

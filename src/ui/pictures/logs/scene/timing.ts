@@ -45,6 +45,8 @@ export class SceneTiming {
   /** The latest facts, oldest first. */
   readonly facts: readonly FactRecord[]
   readonly isSkipped: SkipTest
+  /** Whether playback has no stages, as in most of a lesson's steps. */
+  readonly showsWholeEvents: boolean
   /** The servers, entries and messages that the picture emphasizes. */
   readonly subject: PictureSubject
   /** Latest first: the stage that the caption describes and the one that is fading, or those of whole events. */
@@ -89,10 +91,10 @@ export class SceneTiming {
       })
       // A stage that begins at this very moment is kept, although it has not faded in yet.
       .filter(({ opacity }, i) => opacity > 0 || moment.stages[i]?.ageMs === 0)
-    const { telling } = moment.schedule
+    this.showsWholeEvents = moment.schedule.telling.unit === 'event'
     // Right after a switch to whole events, the last stages that were told are still in view.
     const lastToldEvent = moment.stages[0]?.event ?? -Infinity
-    const ofWholeEvents = (telling.unit === 'event' ? listWholeEventStages(this) : []).filter(
+    const ofWholeEvents = (this.showsWholeEvents ? listWholeEventStages(this) : []).filter(
       ({ facts, opacity }) =>
         facts.every(({ event }) => event > lastToldEvent) &&
         (opacity > 0 || facts.some((record) => moment.ageOf(record) === 0 && !this.skipsAnimations)),
@@ -192,10 +194,18 @@ export class SceneTiming {
   }
 
   /** Whether a lesson's author chose what to emphasize, and included this server or entry. */
-  isSubject({ server, index }: Topic): boolean {
-    const { isChosenByLesson, servers, entries } = this.subject
-    const isEntry = entries.some((entry) => (entry.server ?? server) === server && entry.index === index)
-    return isChosenByLesson && (isEntry || servers.some((id) => id === server))
+  isSubject(topic: Topic): boolean {
+    const { isChosenByLesson, servers } = this.subject
+    return this.isSubjectEntry(topic) || (isChosenByLesson && servers.some((id) => id === topic.server))
+  }
+
+  /** Like `isSubject`, but it is not enough that the entry's server is included. */
+  isSubjectEntry({ server, index }: Topic): boolean {
+    const { isChosenByLesson, entries } = this.subject
+    return (
+      isChosenByLesson &&
+      entries.some((entry) => (entry.server ?? server) === server && entry.index === index)
+    )
   }
 
   /** Whether a lesson's step names a server, one of its entries, or a link or message to it. True if it names nothing. */
