@@ -1,7 +1,7 @@
 // The caption below the ring, which narrates the run: a bold headline, a detail sentence, an optional technical line
 // and the "Why?" button. Before anything has happened, it shows an opening.
 
-import { currentLeader, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
+import { findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Advice, CaptionText } from '#narrator/caption-text.ts'
 import { chooseOpening, formatOpening } from '#narrator/opening.ts'
@@ -127,16 +127,15 @@ type CaptionOrOpening = Omit<CaptionText, 'event'> & { readonly event: string | 
 
 /** Returns the caption's text or, before anything has happened, the opening. Returns `null` while loading. */
 function useCaptionOrOpening(): CaptionOrOpening | null {
-  const { record: captionedEvent, text, isLoading } = useCaption()
+  const { record: captionedEvent, text, openingLeader, isLoading } = useCaption()
   const { isStateKnown } = useRun().capabilities
   const isAtStart = useRunState(({ frame, scenario }) => (frame?.time ?? scenario.view.at) === 0)
   const serverCount = useRunState(({ scenario }) => scenario.servers)
-  const leader = useRunState(({ frame }) => currentLeader(frame?.servers ?? [])?.id)
   // Past the start, a caption that is still loading probably has an event, so the opening must not flash up.
   const mayHaveEvent = captionedEvent !== null || (!isAtStart && isLoading)
   if (mayHaveEvent) return text
   const headline = isStateKnown
-    ? formatOpening(chooseOpening(serverCount, leader))
+    ? formatOpening(chooseOpening(serverCount, openingLeader))
     : t('Play or step through your trace.')
   return { headline, detail: '', event: null, rule: null }
 }

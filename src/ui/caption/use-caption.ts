@@ -3,6 +3,8 @@
 
 import { dequal } from 'dequal'
 import { useStore } from 'zustand'
+import { currentLeader } from '#analysis/queries/cluster.ts'
+import type { ServerId } from '#core/base/ids.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
@@ -23,6 +25,8 @@ interface Caption {
   readonly firstEvent: number | null
   /** The stage that is being shown, if the event has stages. */
   readonly stage?: Stage | undefined
+  /** Who leads while there is nothing to describe. It is of the same moment, so a victory cannot show here first. */
+  readonly openingLeader?: ServerId | undefined
   /** Also `null` until `loadCaptionSentences` has finished. */
   readonly text: CaptionText | null
   /** Whether the facts up to the displayed position are still arriving. Until then, there is no caption. */
@@ -62,8 +66,10 @@ export const getCaptionStore = memoizePerRun((run) => {
         ? wordingModule.buildCaptionText(subject, moment, getRunSource(run, subject))
         : null
     const before = caption.getState()
+    const openingLeader = subject === null ? currentLeader(moment.frame.servers)?.id : undefined
     const isSame = record === before.record && firstEvent === before.firstEvent && dequal(text, before.text)
-    if (!isSame || before.isLoading) caption.setState({ record, firstEvent, stage, text, isLoading: false })
+    if (!isSame || before.isLoading || openingLeader !== before.openingLeader)
+      caption.setState({ record, firstEvent, stage, openingLeader, text, isLoading: false })
   }
   if (wordingModule === undefined) void loadCaptionSentences().then(update)
   onThrottledTick(run, update)
