@@ -98,3 +98,9 @@ test.for([
     findMs(watchRun(await loadReportedRun(name), { viewingMs: 110_000, stepMs: 1000 }), id),
   ).toBeLessThan(Infinity)
 })
+
+test('a client is not said to give up on a command whose retry has succeeded', async () => {
+  const samples = watchRun(await loadReportedRun('retry-succeeds'), { viewingMs: 125_000, stepMs: 1000 })
+  expect(findMs(samples, 'commandSucceeded')).toBeLessThan(Infinity)
+  expect(findMs(samples, 'clientGaveUp')).toBe(Infinity)
+})

@@ -4,7 +4,7 @@
 import { dequal } from 'dequal'
 import type { ClientId, Micros } from '#core/base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
-import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import { type ClientOperation, isRetryOf } from '#core/simulation/cluster/clients.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { ClusterSummary } from './cluster.ts'
@@ -107,7 +107,3 @@ function findFailureEventIndex(operation: ClientOperation): number | null {
   const { state, lostIn, cause: stateChangeEventIndex } = operation
   return lostIn ?? (state === 'given up' ? stateChangeEventIndex : null)
 }
-
-/** Whether the first operation sends the same command as `earlier`, at a later time. */
-const isRetryOf = ({ serial, command }: ClientOperation, earlier: ClientOperation): boolean =>
-  serial > earlier.serial && dequal(command, earlier.command)

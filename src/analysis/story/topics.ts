@@ -181,7 +181,6 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], Topic>> = {
   TransferAbandoned: 'transfer',
   CommandLost: 'lostWrite',
   CommandDuplicated: 'duplicate',
-  ClientGaveUp: 'gaveUp',
   ClientLostSession: 'gaveUp',
   Committed: 'commit',
   CommitHeld: 'commitHeld',
@@ -226,6 +225,8 @@ function findCategoryOfFact(fact: Fact): Category | null {
     case 'AppendRefused':
       if (fact.why.kind === 'StaleTerm') return { topic: 'staleTerm', kind, reason: 'StaleTerm' }
       return { topic: 'appendRefused', kind }
+    case 'ClientGaveUp':
+      return fact.wasRetried ? null : { topic: 'gaveUp', kind }
     default: {
       const topic = TOPIC_OF_FACT[kind] ?? findConditionalTopic(fact)
       return topic === null ? null : { topic, kind }

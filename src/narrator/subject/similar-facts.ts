@@ -78,7 +78,7 @@ function getCommandGroupingKey(fact: Fact): readonly unknown[] | null {
     case 'ClientAnswered':
       return fact.result.kind === 'Done' ? SHARED_BY_ALL : null
     case 'ClientGaveUp':
-      return SHARED_BY_ALL
+      return fact.wasRetried ? null : SHARED_BY_ALL
     case 'CommandLost':
       return fact.hasOtherAttempt ? null : SHARED_BY_ALL
     default:

@@ -86,6 +86,13 @@ export const REPORTED_LINKS = {
     '#w0.Qt9rE4cBBgIfAAAAAwMEJEEgdm90ZXIgdGltZXMgb3V0IHJpZ2h0IGFmdGVyIHZvdGluZwcBo-8UAUUIo-8UAwAACYxW9gI',
   'committed-unknown':
     '#w1.RaWVXVNjZGOSZ2BgYFHwyS_OzEtXKMlIVchJTUxJLVJIKS0CiSQqlBdllqSyM63bIVHIwshYwWi4ZzqbEkfz-clMQJ2c7Z2qzwE',
+  'removed-and-leaderless':
+    '#w0.TRkjF5kBBgIfAAAABBFMb3NpbmcgdGhlIGxlYWRlcgcEgOowcQQBAXgBMQEBGaIC05wIAR0AAQHljAIBIgiFt0sCAAAWB3RpbWVPdXQJnZEv1w',
+  'loner-returns': '#w0.Nt7MOv8BBgIOAAAABA1sb25lci1yZXR1cm5zBwPQD0ew0gkJAgEBBAIDBAWA8lcNCL4MAAAACQ3rgpE',
+  'retry-succeeds':
+    '#w1.Th6yaNJjZGOSZ2BgYFHwyS_OzEtXKMlIVchJTUxJLVJIKS0CiSQqlBdllqSyMz9aJlbIwshYwWh4dgULo9KtHTKFzGAuR_OqRYxAQzg_bi48DAA',
+  'three-leaders-crash':
+    '#w0.SS1-pEIBBgIfAAAABBNMb3NpbmcgdGhlIG1ham9yaXR5BwSKnBcimdAbASPpxRkBJMz0RisIuYyWAQIAABYKbWFpbi9ldmVudAkz31cy',
 }
 
 /** Decodes one of `REPORTED_LINKS`. Its `view` is where the link opens. */

@@ -225,6 +225,7 @@ export type EventClaimId =
   | 'clientResent'
   | 'clientSent'
   | 'clientTimedOut'
+  | 'gaveUpEarlierAttempt'
   | 'commandHasNoSession'
   | 'commandIsClosed' // The client no longer waits for it.
   | 'commandIsRepeated'

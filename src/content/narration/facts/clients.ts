@@ -109,16 +109,19 @@ const CLIENT_SIDE_FORMATTERS: FactFormatters<ClientSideFact['kind'] | 'CommandLo
       ],
     }
   },
-  ClientGaveUp: ({ command, waited }, client) => ({
-    ...describeGivingUp({ client, command }),
-    explanation: [
-      claim(
-        'ranOutOfPatience',
-        'It has no result after {duration} and cannot tell whether the command will take effect.',
-        { client, command, duration: waited },
-      ),
-    ],
-  }),
+  ClientGaveUp: ({ command, waited, wasRetried }, client) =>
+    wasRetried
+      ? describeEndOfAttempt({ client, command })
+      : {
+          ...describeGivingUp({ client, command }),
+          explanation: [
+            claim(
+              'ranOutOfPatience',
+              'It has no result after {duration} and cannot tell whether the command will take effect.',
+              { client, command, duration: waited },
+            ),
+          ],
+        },
   // No server has the command's entry anymore. `hasOtherAttempt` means that the command was submitted a second time,
   // for example with the Retry button, and that the second attempt is not lost.
   CommandLost: ({ command, index, term, hasOtherAttempt }, client) => ({
@@ -277,6 +280,14 @@ const describeGivingUp = (values: ClaimValues): FactDescription => ({
     claim('clientGaveUp', 'It does not know the outcome.'),
   ],
   statement: claim('clientGaveUp', '{client} <b>gave up on {command}</b>.', values),
+})
+
+const describeEndOfAttempt = (values: ClaimValues): FactDescription => ({
+  statement: claim(
+    'gaveUpEarlierAttempt',
+    '{client} <b>gave up on an earlier attempt</b> at {command}.',
+    values,
+  ),
 })
 
 /** Describes a write that is committed again because its request was repeated. `copyCount` includes this copy. */

@@ -2,6 +2,7 @@
 // until it gets a result or its `clientPatience` runs out. It follows a redirect, backs off if no leader is ready, and
 // tries another server after a timeout.
 
+import { dequal } from 'dequal'
 import {
   type ClientId,
   type LogIndex,
@@ -404,6 +405,10 @@ export function fireDueClientTimers(client: Client, context: ClientContext): voi
   issueClientCommand(client, { command, server }, context)
 }
 
+/** Whether the first operation sends the same command as `earlier`, at a later time. */
+export const isRetryOf = ({ serial, command }: ClientOperation, earlier: ClientOperation): boolean =>
+  serial > earlier.serial && dequal(command, earlier.command)
+
 /**
  * Retries an operation, usually with another server (§8). Abandons it once `clientPatience` has elapsed, or if it
  * was to be sent once and got no reply.
@@ -418,7 +423,15 @@ export function retryOrAbandonClientOperation(
   const waited = (now - operation.issuedAt) as Micros
   if (waited >= settings.clientPatience || (operation.once && operation.state === 'waiting')) {
     finish(client, { ...operation, state: 'given up', dueAt: now, cause: context.event })
-    context.fact({ kind: 'ClientGaveUp', client: client.id, command, waited })
+    const wasRetried =
+      operation.once && [...client.pending, ...client.done].some((later) => isRetryOf(later, operation))
+    context.fact({
+      kind: 'ClientGaveUp',
+      client: client.id,
+      command,
+      waited,
+      ...(wasRetried && { wasRetried }),
+    })
     // The abandoned command may have been the OpenSession that other commands are waiting for.
     if (client.pending.some(({ state }) => state === 'no session')) requestSession(client, server, context)
     return

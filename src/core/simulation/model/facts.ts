@@ -307,7 +307,8 @@ type ClientCommandFact =
   /** The session has expired, so it is unknown whether the command took effect (Thesis §6.3). */
   | { readonly kind: 'ClientLostSession'; readonly server: ServerId }
   | { readonly kind: 'ClientTimedOut'; readonly server: ServerId; readonly waited: Micros }
-  | { readonly kind: 'ClientGaveUp'; readonly waited: Micros }
+  /** `wasRetried` is set if the user has sent the command again, so that only an earlier attempt ends. */
+  | { readonly kind: 'ClientGaveUp'; readonly waited: Micros; readonly wasRetried?: true }
   | {
       readonly kind: 'ClientAnswered'
       readonly server: ServerId

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import type { ClientId } from '#core/base/ids.ts'
 import { isKeyValueCommand, isSamePayload } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -104,6 +105,15 @@ export const CLIENT_ORACLES = {
         },
     ),
   clientGaveUp: (e) => listChanged(e, 'given up').map(({ command }) => ({ command })),
+  gaveUpEarlierAttempt(e) {
+    const { pending, done } = clientIn(e, e.event.after)
+    return listChanged(e, 'given up').map(
+      ({ serial, command }) =>
+        [...pending, ...done].some((later) => later.serial > serial && dequal(later.command, command)) && {
+          command,
+        },
+    )
+  },
   committedAgain: listDuplicates,
   duplicateHasSession: (e) => listDuplicates(e).some(({ session }) => session > 0),
   duplicateLacksSession: (e) => listDuplicates(e).some(({ session }) => session === 0),

@@ -54,7 +54,10 @@ export const CLIENT_FACT_SAMPLES = {
     { ...c1, index: 2, copyCount: 2, hasSession: true },
     { ...c1, index: 3, copyCount: 3, hasSession: false },
   ],
-  ClientGaveUp: [{ ...c1, waited: 10_000_000 }],
+  ClientGaveUp: [
+    { ...c1, waited: 10_000_000 },
+    { ...c1, waited: 10_000_000, wasRetried: true },
+  ],
   ClientAnswered: [
     answer,
     { ...answer, command: get, result: { kind: 'Found', value: null } },

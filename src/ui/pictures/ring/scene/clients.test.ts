@@ -2,7 +2,12 @@ import { expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { scenarioFromJson } from '#core/scenario/file.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { isolateServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
+import {
+  expireElectionTimer,
+  HEAL_NETWORK,
+  isolateServer,
+  scriptItemAtMs,
+} from '#core/simulation/model/script-builders.ts'
 import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import { BUILT_IN_LESSONS, listRestingPictures } from '../../testing/resting-pictures.ts'
 import { getLibraryScenario, stepThrough } from '../testing/ring-runs.ts'
@@ -56,6 +61,28 @@ test('a retry does not hide the other writes that have had no reply', () => {
   const moment = playTo(450, scenario)
   const parts = buildRingScene(moment, { width: 620, height: 480 }).clients[0]?.label.rows.flat() ?? []
   expect(parts).toContainEqual(expect.objectContaining({ text: 'b←1: no reply' }))
+})
+
+test('a lost write is no longer counted once it has been retried', () => {
+  const send = (ms: number, server: number, key: string) =>
+    scriptItemAtMs(ms, {
+      kind: 'Command',
+      server: serverId(server),
+      command: { kind: 'Put', key, value: '1' },
+      once: true,
+    })
+  const script = [
+    scriptItemAtMs(200, isolateServer(3)),
+    send(210, 3, 'a'),
+    send(220, 3, 'b'),
+    scriptItemAtMs(230, expireElectionTimer(1)),
+    send(300, 1, 'c'),
+    scriptItemAtMs(400, HEAL_NETWORK),
+    send(700, 1, 'a'),
+  ]
+  const { clients } = buildRingScene(playTo(800, { ...FRESH_SCENARIO, script }), { width: 620, height: 480 })
+  const texts = clients[0]?.label.rows.flat().map((part) => 'text' in part && part.text)
+  expect(texts).toEqual(expect.arrayContaining(['a←1: done', 'b←1: lost']))
 })
 
 test('a write that its client has given up is shown beside a later one, until the next is issued', () => {

@@ -7,7 +7,7 @@ import { describeClientPlace } from '#content/narration/sites.ts'
 import { type ClientId, formatNodeName } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
+import { type ClientOperation, isRetryOf } from '#core/simulation/cluster/clients.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -132,7 +132,17 @@ function chooseActivity(
         (write) => write !== shown && write.once && finished.includes(write),
       )
     : []
-  return { id, pending, staleRead, shown, others: [...failed, ...others] }
+  const isSuperseded = (write: ClientOperation) =>
+    write.once &&
+    !expectsReply(write, pending, frame) &&
+    [...pending, ...finished].some((later) => isRetryOf(later, write))
+  return {
+    id,
+    pending,
+    staleRead,
+    shown,
+    others: [...failed, ...others.filter((write) => !isSuperseded(write))],
+  }
 }
 
 const expectsReply = (
