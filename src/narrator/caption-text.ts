@@ -199,7 +199,8 @@ function chooseStatus(
   const statusMs = Math.max(0, moment.viewingMs - (moment.beat?.endMs ?? 0))
   // The story leaves out the repeats of a futile election, so the status that follows one begins by summing them up.
   // The cause must come first, though, unless the election's own caption has named it.
-  const sumsUpRepeats = ({ claims }: Caption) => claims.some(({ id }) => id === 'keepTimingOut')
+  const sumsUpRepeats = ({ claims }: Caption) =>
+    claims.some(({ id }) => id === 'keepTimingOut' || id === 'termKeepsRising')
   const isCauseTold = moment.beat?.topic === 'timeout' && findNoQuorumWarning(moment.frame) !== null
   const first = isCauseTold ? Math.max(0, turns.findIndex(sumsUpRepeats)) : 0
   return turns[(first + Math.floor(statusMs / STATUS_TURN_MS)) % turns.length]

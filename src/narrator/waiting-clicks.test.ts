@@ -2,7 +2,7 @@
 
 import { max, median, range } from 'd3-array'
 import { expect, test } from 'vitest'
-import { formatClaim } from '#content/narration/facts/claim.ts'
+import { type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
@@ -12,6 +12,8 @@ import { setPlaybackSpeed } from '#services/actions/playback.ts'
 import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
 import type { BarButton } from '#services/commands/bar-buttons.ts'
 import { encodeRunLink } from '#services/sharing/share.ts'
+import { ELECTION_ORACLES } from './testing/stages/election-oracles.ts'
+import { StateEvidence } from './testing/state-evidence.ts'
 import { Stepper } from './testing/stepper.ts'
 import { listChanges } from './testing/story/changes.ts'
 import { listClusterStates } from './testing/story/cluster-state.ts'
@@ -101,6 +103,49 @@ test('a wait tells the actions and the outcomes, each for its whole reading time
   // Without the interruptions, a caption gets no allowance for being cut short by an action.
   const samples = listSinceFirstClick(viewer).filter(({ atMs }) => atMs > FIRST_CLICK_MS + 4000)
   expect(listHurriedCaptions(samples)).toEqual([])
+})
+
+test('a wait says that an election has failed, for as long as that takes to read', async () => {
+  // Three candidates split the first vote.
+  const viewer = await Viewer.open(9, 1)
+  await viewer.watch(7000)
+  await viewer.press(SEND)
+  await watchWaits(viewer)
+  const samples = viewer.viewing.samples.filter(({ isWaiting }) => isWaiting)
+  const captions = new Set(samples.map(({ claims }) => claims.map(formatClaim).join(' ')))
+  expect([...captions].slice(1)).toEqual([
+    'S2 and S6 compete for term 2. Nobody won term 1.',
+    'S2 is the leader of term 2. Random timeouts broke the tie.',
+  ])
+  expect(listHurriedCaptions(viewer.viewing.samples).join()).not.toContain('Nobody won')
+})
+
+test('each term that a wait skips is said to have had no winner', { tags: 'sized' }, async () => {
+  let failureCount = 0
+  for (const seed of range(1, byTestSize({ quick: 8, full: 80 }))) {
+    const viewer = await Viewer.open(seed % 2 === 0 ? 4 : 9, seed)
+    await viewer.press(CRASH)
+    await viewer.press(SEND)
+    await watchWaits(viewer)
+    const { scenario, samples } = viewer.viewing
+    const run = new StateEvidence(scenario)
+    const told = new Set<number | undefined>()
+    for (const { claims, eventCount } of samples) {
+      run.advanceTo(eventCount)
+      // Once elections wear off, their standing cause takes the place of each one's caption.
+      if (claims[0]?.id === 'electionsRepeat') told.add((run.promotions.at(-1)?.term ?? 0) - 1)
+      for (const { values } of claims.filter(({ id }) => id === 'nobodyWonTerm')) {
+        const evidence = { run, told: [], past: [] }
+        expect(ELECTION_ORACLES.nobodyWonTerm(values as Required<ClaimValues>, evidence)).toBe(true)
+        told.add(values.term)
+      }
+    }
+    const won = run.promotions.flatMap(({ role, term }) => (role === 'leader' ? term : []))
+    const skipped = range(1, max(won) ?? 0).filter((term) => !won.includes(term))
+    expect([...told], `seed ${seed}`).toEqual(skipped)
+    failureCount += skipped.length
+  }
+  expect(failureCount).toBeGreaterThan(0)
 })
 
 test('at another speed than Auto, a wait tells as much as ever', async () => {

@@ -265,11 +265,12 @@ function replayTimeout(
 
 /**
  * Returns the obstacle `Removed` if a server is not a member, or else `null`. No leader sends a removed server
- * anything, so it times out regardless of how its last election went (§6).
+ * anything, so it times out regardless of how its last election went (§6). While nobody leads, members get no
+ * heartbeats either, so the removal explains nothing.
  */
 function findRemoval(server: ServerId, world: World): ElectionObstacle | null {
-  const members = listMembers(clusterConfiguration(summarizeCluster(world).servers))
-  return members.includes(server)
+  const { servers } = summarizeCluster(world)
+  return listMembers(clusterConfiguration(servers)).includes(server) || runningLeaders(servers).length === 0
     ? null
     : { kind: 'Removed', missed: 'heartbeats', server, from: server, to: server }
 }

@@ -35,6 +35,8 @@ export interface BeatContent extends Category {
   readonly repair?: Readonly<Repair>
   /** Set if it is how an episode ends, although beats of its topic usually are not. */
   readonly isOutcome?: true
+  /** For the first campaign after an election that nobody has won, that election's term. */
+  readonly failedTerm?: number
   /** Set if more of the event follows. */
   readonly endsAfter?: InnerStage | undefined
 }

@@ -8,7 +8,7 @@ import {
   type RecordedEvent,
   type RecordOf,
 } from '#core/simulation/history/records.ts'
-import type { Fact, FactKind, FactOfKind } from '#core/simulation/model/facts.ts'
+import { type Fact, type FactKind, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { BeatContent } from './beat.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
 import { findCategory, isFaultTopic } from './topics.ts'
@@ -31,6 +31,8 @@ export class ElectionStages {
   private campaignAt = -Infinity
   /** The index of the latest event that was a fault, after which every candidacy is news again. */
   private faultEvent = -1
+  /** The term of the latest election, until a victory. The elections of a minority do not count. */
+  private openTerm: number | null = null
 
   constructor(selected: number | null) {
     this.votes = new VoteStages(selected)
@@ -51,7 +53,7 @@ export class ElectionStages {
     for (const { fact } of facts) if (endsCandidacy(fact)) this.close(fact.server, 'open')
     if (victory !== undefined) return this.listVictory(victory, ahead)
     const stages = [
-      ...this.listCampaign(event, roundMicros, hasRunOutOfTime),
+      ...this.listCampaign(event, ahead, roundMicros, hasRunOutOfTime),
       ...this.votes.read(event, ahead),
     ]
     for (const tally of split?.fact.tallies ?? []) this.close(tally.candidate, 'open')
@@ -69,6 +71,7 @@ export class ElectionStages {
   /** @param hasRunOutOfTime Whether the candidate's last election has had no other outcome than this new one. */
   private listCampaign(
     { facts, at }: RecordedEvent,
+    ahead: readonly RecordedEvent[],
     roundMicros: number,
     hasRunOutOfTime: boolean,
   ): BeatContent[] {
@@ -91,14 +94,32 @@ export class ElectionStages {
     )
     this.campaignAt = at
     const stage = candidacy && 'campaign'
-    const campaign = { ...toStage(stage, record), ...(hasRunOutOfTime && { isOutcome: true as const }) }
+    const campaign = {
+      ...toStage(stage, record),
+      ...(hasRunOutOfTime && { isOutcome: true as const }),
+      ...(candidacy && this.openElection(candidacy, ahead)),
+    }
     return isFirstOfRound && !isRetry && isFollowerTimeout(fact)
       ? [toRule('timeOut', record), campaign]
       : [campaign]
   }
 
+  /** Notes a candidacy, and returns the term whose failure it makes plain, if any. */
+  private openElection(
+    { fact, minority }: RecordOf<'BecameCandidate'>,
+    ahead: readonly RecordedEvent[],
+  ): Pick<BeatContent, 'failedTerm'> {
+    const { openTerm } = this
+    if (minority || fact.term <= (openTerm ?? 0)) return {}
+    this.openTerm = fact.term
+    const hasFailed =
+      openTerm !== null && !isForcedTimeout(fact) && !isComing(ahead, openTerm, 'BecameLeader')
+    return hasFailed ? { failedTerm: openTerm } : {}
+  }
+
   private listVictory(record: RecordOf<'BecameLeader'>, ahead: readonly RecordedEvent[]): BeatContent[] {
     const { server, term } = record.fact
+    if (term >= (this.openTerm ?? 0)) this.openTerm = null
     for (const earlier of this.campaigns.keys()) this.close(earlier, 'won')
     // A rival that gives way shows better what the heartbeat does.
     this.campaigns.set(server, { state: isComing(ahead, term, 'YieldedToLeader') ? 'closed' : 'won', record })

@@ -28,7 +28,7 @@ import type { FactSubject } from '../subject/caption-subject.ts'
 import { listCurrentClaims } from '../subject/describe-caption.ts'
 import { groupSimilarFacts, listServersWith } from '../subject/group-facts.ts'
 import type { Describers } from './describer.ts'
-import { explainTimeouts } from './timeouts.ts'
+import { explainTimeouts, findElectionCause } from './timeouts.ts'
 import { describeGroup, describeGroups, listStatements } from './whole-events.ts'
 
 /** `count` is the number of `servers`. */
@@ -38,6 +38,7 @@ export const ELECTION_MESSAGES = {
     '{servers} {count, plural, one {raises its term to {term} and starts an election} other {raise their terms to {term} and compete}}.',
   ),
   asksForVotes: msg('{count, plural, one {It} other {Each}} votes for itself and asks the others.'),
+  nobodyWonTerm: msg('Nobody won term {term}.'),
   candidateLacksMajority: msg('But {server} cannot reach a majority.'),
 
   // A server takes a newer term.
@@ -46,6 +47,7 @@ export const ELECTION_MESSAGES = {
   learnsTermFromRejection: msg('{server} learns of term {term} from {sender}’s rejection.'),
   takesTerm: msg('It takes that term, in which it has not voted yet.'),
   takesTermAndStepsDown: msg('It takes that term and steps down.'),
+  healthyLeaderStepsDown: msg('Even a healthy leader must step down.'),
   takesTermAndWithdraws: msg('It takes that term and abandons its own election.'),
 
   // A voter compares the logs. That of `server` is more up-to-date than that of `other`.
@@ -99,7 +101,7 @@ export const ELECTION_DESCRIBERS: Describers = {
       describeVictory(subject, moment) ?? describeSplit(subject, moment) ?? describeDefeat(subject, moment),
     announce: describeAnnouncement,
   },
-  topics: { voteGranted: summarizeVotes, newLeader: summarizeVictory },
+  topics: { timeout: summarizeCampaign, voteGranted: summarizeVotes, newLeader: summarizeVictory },
 }
 
 type Ballot = RecordOf<'VoteGranted' | 'VoteRefused'>
@@ -141,6 +143,14 @@ function describeCampaign(subject: FactSubject, moment: PlaybackMoment): Claim[]
   return [headline, ...details.slice(-2)]
 }
 
+/** A campaign is told by its facts, unless it follows a failed election and no fault is to blame. */
+function summarizeCampaign(subject: FactSubject, moment: PlaybackMoment): Claim[] | null {
+  const { failedTerm: term, neighbors } = subject
+  if (term === undefined || findNoQuorumWarning(moment.frame) || findElectionCause(neighbors, moment))
+    return null
+  return [...listStatements(describeGroups(subject, moment)), say('nobodyWonTerm', { term })]
+}
+
 const SOURCES_OF_TERM: Partial<Record<MessageKind, keyof typeof ELECTION_MESSAGES>> = {
   RequestVote: 'learnsTermFromRequest',
   AppendEntries: 'learnsTermFromLeader',
@@ -149,8 +159,9 @@ const SOURCES_OF_TERM: Partial<Record<MessageKind, keyof typeof ELECTION_MESSAGE
   AppendEntriesReply: 'learnsTermFromRejection',
 }
 
-function describeNewTerm({ record: { fact } }: FactSubject, { frame }: PlaybackMoment): Claim[] | null {
+function describeNewTerm({ record: { fact } }: FactSubject, moment: PlaybackMoment): Claim[] | null {
   if (fact.kind !== 'TermAdopted') return null
+  const { frame } = moment
   const { server, term, from, message, role } = fact
   const source = SOURCES_OF_TERM[message]
   // With this bug, a reply from a higher term need not be a rejection.
@@ -158,8 +169,31 @@ function describeNewTerm({ record: { fact } }: FactSubject, { frame }: PlaybackM
     return null
   const values = { server, term, sender: from }
   const headline = say(source, values)
-  if (role === 'leader') return [headline, say('takesTermAndStepsDown', values)]
+  if (role === 'leader')
+    return [
+      headline,
+      say(isDisruption(fact, moment) ? 'healthyLeaderStepsDown' : 'takesTermAndStepsDown', values),
+    ]
   return [headline, say(role === 'candidate' ? 'takesTermAndWithdraws' : 'takesTerm', values)]
+}
+
+/** Whether a leader steps down only because a minority has campaigned while it was cut off (Thesis §9.6). */
+function isDisruption(
+  { server, oldTerm }: FactOfKind<'TermAdopted'>,
+  { frame, facts }: PlaybackMoment,
+): boolean {
+  const since = facts.flatMap(({ fact, minority }) =>
+    (fact.kind === 'BecameCandidate' || fact.kind === 'BecameLeader') && fact.term > oldTerm
+      ? { ...fact, minority }
+      : [],
+  )
+  const cutOff = since[0]?.minority
+  return (
+    cutOff !== undefined &&
+    !cutOff.includes(server) &&
+    since.every((fact) => fact.kind === 'BecameCandidate' && cutOff.includes(fact.server)) &&
+    canServerReachQuorum(frame, getServer(frame, server))
+  )
 }
 
 function describeComparison({ record: { fact } }: FactSubject): Claim[] | null {

@@ -3,7 +3,8 @@ import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { crash, ELECT_S1, type Step, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
-import { listReadings } from '../testing/story/reading-times.ts'
+import { loadReportedRun } from '../testing/reported-runs.ts'
+import { listHurriedCaptions, listReadings } from '../testing/story/reading-times.ts'
 import { watchRun } from '../testing/watch-run.ts'
 
 const [FIRST, SPLIT] = ['randomTimeoutWasFirst', 'randomTimeoutsEndedSplit']
@@ -32,4 +33,17 @@ test('a lone server’s victory gives its reason, and not the candidacy before i
   const samples = watchRun(shortRun({ servers: 1 }), { viewingMs: 10_000 })
   const victory = samples.find(({ claims }) => claims[0]?.id === 'isLeader')
   expect(victory?.claims.map(({ id }) => id)).toEqual(['isLeader', 'isOnlyMember'])
+})
+
+test('a removed server’s timeout is not blamed on its removal while nobody leads', async () => {
+  const samples = watchRun(await loadReportedRun('removed-and-leaderless'), { viewingMs: 44_000 })
+  const campaign = samples.findLast(({ claims }) => claims[0]?.id === 'startsElection')
+  expect(campaign?.claims).toMatchObject([{ values: { server: 1 } }, { id: 'electionTimerExpired' }])
+})
+
+test('a server that is cut off is said to raise its term, and then to depose a healthy leader', async () => {
+  const samples = watchRun(await loadReportedRun('loner-returns'), { viewingMs: 40_000 })
+  const ids = samples.flatMap(({ claims }) => claims.map(({ id }) => id))
+  expect(ids).toEqual(expect.arrayContaining(['termKeepsRising', 'healthyLeaderStepsDown']))
+  expect(listHurriedCaptions(samples).join()).not.toMatch(/rises|healthy/)
 })

@@ -20,7 +20,7 @@ test.for<[situation: string, acts: Act[], laterMs: number, ids: string]>([
   ['a paused leader can be replaced', [pause(1)], 0, ''],
   ['a crashed leader can be replaced', [crash(1)], 0, 'noLeader'],
   ['a follower is cut off', [isolate(3)], 0, 'serversCutOff healToRejoin'],
-  ['it has timed out', [isolate(3), timeOut(3)], 0, 'serversCutOff keepTimingOut healToRejoin'],
+  ['it has timed out', [isolate(3), timeOut(3)], 0, 'serversCutOff termKeepsRising healToRejoin'],
   ['one follower cannot hear another', [cut(2, 3)], 0, 'leads cannotHear'],
   ['only a crashed server’s link is cut', [cut(2, 3), crash(3)], 0, 'serversStopped majorityRemains'],
   ['four commands are missed', [crash(3), ...puts(4)], 90, 'serversStopped lackCommands bringBackToCatchUp'],
@@ -43,7 +43,7 @@ test('the status names the held entry that a commit waits for', () => {
 
 test('further findings get another caption, with the same headline and advice', () => {
   expect(describeClusterStatus(frameUnderS1([isolate(3), timeOut(3), put()], 50))).toMatchObject(
-    ['keepTimingOut', 'lackCommands'].map((id) => ({
+    ['termKeepsRising', 'lackCommands'].map((id) => ({
       isCutOff: true,
       claims: [{ id: 'serversCutOff' }, { id, values: { servers: [3] } }, { id: 'healToRejoin' }],
     })),

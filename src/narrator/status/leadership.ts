@@ -116,10 +116,15 @@ export function suggestHealing({ servers }: Frame): Claim {
   return down.length === 0 ? stateClaim('healForMajority') : stateClaim('healAndRestart', nameServers(down))
 }
 
-/** Names the voters that keep timing out, if there are any. */
-export function describeFutileElections(cluster: Cluster): Claim[] {
+/**
+ * Names the voters that keep timing out, if there are any.
+ * @param hasLeader Whether the others have a leader, which a higher term will depose once they hear of it (Thesis §9.6).
+ */
+export function describeFutileElections(cluster: Cluster, hasLeader = false): Claim[] {
   const servers = listServersWith('FutileElections', cluster)
-  return servers.length === 0 ? [] : [stateClaim('keepTimingOut', nameServers(servers))]
+  const isTermRising = hasLeader && cluster.isSound && !cluster.frame.settings.preVote
+  const id = isTermRising ? 'termKeepsRising' : 'keepTimingOut'
+  return servers.length === 0 ? [] : [stateClaim(id, nameServers(servers))]
 }
 
 /** Names the membership changes that a leader without a majority keeps postponing. */

@@ -167,7 +167,7 @@ function describeCutOffServers(servers: readonly ServerViewModel[], cluster: Clu
       ...describeOneWayLinks(oneWay),
       ...(isDueToLoss ? describeLoss(frame) : []),
       ...describePostponedChanges(cluster),
-      ...describeFutileElections(cluster),
+      ...describeFutileElections(cluster, true),
       ...logs.findings,
     ],
     commands: logs.commands,

@@ -15,7 +15,7 @@ export type DisplayedEvent = NonNullable<Frame['lastEvent']>
 
 /** What a caption is about: a beat, or else a single event to which the user has moved. */
 export interface CaptionSubject
-  extends Partial<Pick<Beat, 'topic' | 'stage' | 'entries' | 'messages' | 'isSummary'>> {
+  extends Partial<Pick<Beat, 'topic' | 'stage' | 'entries' | 'messages' | 'isSummary' | 'failedTerm'>> {
   /** The index of the first of the events that share the caption. */
   readonly firstEvent: number
   /** The fact in the headline, or else an event whose facts are not recorded, such as a heartbeat. */
@@ -92,7 +92,7 @@ function findSubjectOfEvent(lastEvent: DisplayedEvent, { facts }: PlaybackMoment
 
 /** Returns a beat as a subject, as far as its events have happened. */
 export function toCaptionSubject(beat: Beat, moment: PlaybackMoment): FactSubject {
-  const { topic, stage, entries, messages, isSummary, recap = [], event: firstEvent } = beat
+  const { topic, stage, entries, messages, isSummary, failedTerm, recap = [], event: firstEvent } = beat
   const neighbors = beat.facts.filter(({ event }) => event < moment.frame.eventCount)
   const fields = {
     topic,
@@ -100,6 +100,7 @@ export function toCaptionSubject(beat: Beat, moment: PlaybackMoment): FactSubjec
     entries,
     messages,
     ...(isSummary && { isSummary }),
+    ...(failedTerm && { failedTerm }),
     firstEvent,
     phase: 'new',
   } as const

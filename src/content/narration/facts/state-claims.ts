@@ -26,7 +26,7 @@ export const ADVICE_MESSAGES = {
   restartAndHeal: msg('Restart {count, plural, one {a server} other {# servers}} and heal the network.'),
   healAndRestart: msg('Heal the network, and restart {servers}.'),
   healForMajority: msg('Heal the network so that a majority can communicate.'),
-  healToRejoin: msg(/* id: healToRejoin */ 'Heal the network so that {servers} can rejoin.'),
+  healToRejoin: msg(/* id: healToRejoin */ 'Heal the network to let {servers} rejoin.'),
   // These let the cluster settle on one leader when elections keep repeating.
   healToSettle: msg('Heal the network to end this.'),
   restoreLinkToSettle: msg('Restore the link to end this.'),
@@ -65,6 +65,9 @@ export const STATE_MESSAGES = {
   ),
   serversArePaused: msg('{servers} {count, plural, one {is} other {are}} paused.'),
   keepTimingOut: msg('{servers} will keep timing out.'),
+  termKeepsRising: msg(
+    '{count, plural, one {{servers}’s term rises} other {The terms of {servers} rise}} with each timeout.',
+  ),
   ...ONE_WAY_MESSAGES,
 
   // Faults that the cluster copes with

@@ -370,9 +370,12 @@ export class PlaybackSchedule {
     return recap.length === 0 ? beat : { ...beat, recap, level: 'outline' }
   }
 
-  /** Whether a change falls in the outlined part and is not told there. Of elections, that part tells only who wins. */
-  private isLeftOut({ level, topic, stage }: Beat, position: Cursor): boolean {
-    if (level === 'outline' && !ELECTION_TOPICS.includes(topic)) return false
+  /**
+   * Whether a change falls in the outlined part and is not told there. Of an election, that part tells only who wins, or
+   * else the campaign that shows it to have failed.
+   */
+  private isLeftOut({ level, topic, stage, failedTerm }: Beat, position: Cursor): boolean {
+    if ((level === 'outline' && !ELECTION_TOPICS.includes(topic)) || failedTerm !== undefined) return false
     // The copying is how the repair that the story follows ends.
     if (stage === 'copy') return false
     // A reply is news unless it follows the caption of its commit, which an action may have cut short.

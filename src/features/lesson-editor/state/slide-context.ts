@@ -2,12 +2,11 @@
 // shown. Only slides have them, so their oracles are in `run-slides.isolated.test.ts`.
 
 import { max } from 'd3-array'
-import { canServerReachQuorum, listLeaders, runningLeaders } from '#analysis/queries/cluster.ts'
+import { listLeaders, runningLeaders } from '#analysis/queries/cluster.ts'
 import type { Claim, ClaimValues } from '#content/narration/facts/claim.ts'
 import { msg } from '#core/i18n/translate.ts'
-import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { explainByRandomTimeouts } from '#narrator/beats/timeouts.ts'
 import type { CaptionSubject } from '#narrator/subject/caption-subject.ts'
 
@@ -16,9 +15,6 @@ export const CONTEXT_MESSAGES = {
   pausedRival: msg('{server} is paused, and does not know that it has been replaced.'),
   termIsAhead: msg(
     'Each election raises the term, so {servers} {count, plural, one {has} other {have}} reached term {term}, while {leader} still leads term {oldTerm}.',
-  ),
-  losesHealthyLeader: msg(
-    '{server} can reach a majority and has not been replaced, so the cluster needlessly loses a healthy leader.',
   ),
 }
 
@@ -33,8 +29,6 @@ export function listContext({ record, stage, phase }: CaptionSubject, moment: Pl
   if (phase === 'stuck' || !('fact' in record)) return []
   const { fact } = record
   if (fact.kind === 'Healed') return describeHigherTerm(moment.frame)
-  if (fact.kind === 'TermAdopted' && isDisruption(fact, moment))
-    return [say('losesHealthyLeader', { server: fact.server })]
   if (fact.kind !== 'BecameLeader' || stage !== 'outcome') return []
   const tieBreak = explainByRandomTimeouts([record], moment)
   const paused = listLeaders(moment.frame.servers).filter(
@@ -64,24 +58,4 @@ function describeHigherTerm({ servers: all }: Frame): Claim[] {
   const servers = all.flatMap(({ id, currentTerm }) => (currentTerm === term ? id : []))
   const values = { servers, count: servers.length, term, leader: leader.id, oldTerm: leader.currentTerm }
   return [say('termIsAhead', values)]
-}
-
-/** Whether a leader steps down only because a minority has campaigned while it was cut off (Thesis §9.6). */
-function isDisruption(
-  { server, role, oldTerm }: FactOfKind<'TermAdopted'>,
-  { frame, facts }: PlaybackMoment,
-): boolean {
-  if (role !== 'leader') return false
-  const since = facts.flatMap(({ fact, minority }) =>
-    (fact.kind === 'BecameCandidate' || fact.kind === 'BecameLeader') && fact.term > oldTerm
-      ? { ...fact, minority }
-      : [],
-  )
-  const cutOff = since[0]?.minority
-  return (
-    cutOff !== undefined &&
-    !cutOff.includes(server) &&
-    since.every((fact) => fact.kind === 'BecameCandidate' && cutOff.includes(fact.server)) &&
-    canServerReachQuorum(frame, frame.servers[server - 1] as ServerViewModel)
-  )
 }

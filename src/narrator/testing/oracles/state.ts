@@ -64,6 +64,10 @@ const LEADERSHIP_ORACLES = {
           (leader) => run.canSend(leader, id) && run.server(leader).currentTerm >= run.server(id).currentTerm,
         ),
     ),
+  termKeepsRising: ({ servers }, run) =>
+    each(servers, (id) =>
+      run.after().reaches((later) => later.server(id).currentTerm >= run.server(id).currentTerm + 2),
+    ),
   onlyReaches: ({ server, peers }, run) =>
     each(peers, (id) => run.canSend(server, id) && !run.canSend(id, server)),
   onlyHears: ({ server, peers }, run) =>

@@ -30,6 +30,9 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
       const hasAsked = messages.some((it) => it.kind === 'RequestVote' && it.from === id && it.term === term)
       return hasAsked && listSupporters(id, term, evidence).includes(id)
     }),
+  nobodyWonTerm: ({ term }, { run: { promotions } }) =>
+    promotions.some((it) => it.term === term && it.role === 'candidate') &&
+    !promotions.some((it) => it.term === term && it.role === 'leader'),
   candidateLacksMajority: ({ server }, { run }) => !run.hasMajority(serverId(server)),
 
   learnsTermFromRequest: learnsTermFrom(({ kind }) => kind === 'RequestVote'),
@@ -39,6 +42,10 @@ export const ELECTION_ORACLES: Readonly<Record<keyof typeof ELECTION_MESSAGES, S
   ),
   takesTerm: takesTermAs('follower', 'pre-candidate'),
   takesTermAndStepsDown: takesTermAs('leader'),
+  healthyLeaderStepsDown: (values, evidence) =>
+    takesTermAs('leader')(values, evidence) &&
+    evidence.run.hasMajority(serverId(values.server)) &&
+    evidence.run.promotions.findLast(({ role }) => role === 'leader')?.id === values.server,
   takesTermAndWithdraws: takesTermAs('candidate'),
 
   lastTermsDiffer: ({ server, other, term, oldTerm }, evidence) =>

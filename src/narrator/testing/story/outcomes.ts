@@ -21,7 +21,12 @@ const MAX_DELAY_EVENTS = 30
 /** After this many terms without a fault or a lasting leader, elections have worn off. */
 const FRESH_TERMS = 3
 
-const STANDING_CLAIMS: readonly Claim['id'][] = ['electionsRepeat', 'deposeEachOther', 'keepTimingOut']
+const STANDING_CLAIMS: readonly Claim['id'][] = [
+  'electionsRepeat',
+  'deposeEachOther',
+  'keepTimingOut',
+  'termKeepsRising',
+]
 
 /**
  * Lists the candidacies and writes that get no outcome.

@@ -33,6 +33,7 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
     'becameCandidateAgain',
     'groupStoodForElection',
     'keepTimingOut',
+    'termKeepsRising',
   ],
   victory: ['isLeader', 'wasElected', 'wasElectedAlone', 'wasElectedByOthers', 'wasElectedWithoutOwnVote'],
   stepDown: [
@@ -41,6 +42,7 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
     'steppedDown',
     'stepsDownForHigherTerm',
     'takesTermAndStepsDown',
+    'healthyLeaderStepsDown',
   ],
   withdrawal: [
     ...DAMAGED_RESTARTS,
@@ -77,7 +79,7 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   defeat: ['lacksVotes', 'cannotWin', 'candidateLacksMajority', 'startsAnotherElection', 'lostElection'],
   stuckWrite: ['writeIsStuck', 'appendsWithoutMajority'],
   unanswered: ['requestWasLost', 'clientGaveUp', 'commandsWereGivenUp'],
-  repeatedElections: ['keepTimingOut'],
+  repeatedElections: ['keepTimingOut', 'termKeepsRising'],
 
   // What is unsettled at rest
   noMajority: [

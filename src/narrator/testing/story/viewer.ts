@@ -58,8 +58,8 @@ export class Viewer {
   private readonly samples: CaptionSample[] = []
   private nowMs = 0
 
-  static async open(servers: number): Promise<Viewer> {
-    const viewer = new Viewer({ ...FRESH_SCENARIO, servers })
+  static async open(servers: number, seed = FRESH_SCENARIO.seed): Promise<Viewer> {
+    const viewer = new Viewer({ ...FRESH_SCENARIO, servers, seed })
     await viewer.settle()
     return viewer
   }

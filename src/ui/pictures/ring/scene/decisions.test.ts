@@ -3,6 +3,7 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { highlightServers } from '#core/scenario/step.ts'
+import { Viewer } from '#narrator/testing/story/viewer.ts'
 import { toSubject } from '../../common/subject.ts'
 import { listRestingPictures } from '../../testing/resting-pictures.ts'
 import { stepThrough } from '../testing/ring-runs.ts'
@@ -48,4 +49,17 @@ test.for([
     listRestingPictures(steps).find((other) => other.name === name) ?? expect.unreachable()
   const cards = readCards(buildRingScene(moment, { ...PANE, subject, isAtRest: true }))
   expect(cards).toEqual([expect.stringMatching(card)])
+})
+
+test('votes that get no caption while a click waits get no card', async () => {
+  const viewer = await Viewer.open(5)
+  await viewer.watch(14_000)
+  await viewer.press({ kind: 'crashLeader' })
+  await viewer.press({ kind: 'send' })
+  const cards: string[] = []
+  while (viewer.isClickWaiting) {
+    cards.push(...readCards(buildRingScene(viewer.moment, PANE)))
+    await viewer.watch(100)
+  }
+  expect(cards).toEqual([])
 })

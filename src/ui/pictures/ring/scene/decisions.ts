@@ -182,11 +182,18 @@ function chooseDecisions(
     case 'overview': {
       const showsWrongGrantsFirst = isAtRest && subject.messages.length === 0
       const wrongGrants = showsWrongGrantsFirst ? latest.filter(({ fact }) => isWrongGrant(fact)) : []
-      const others = latest.filter(({ fact }) => !(beat?.topic === 'newLeader' && isRefusal(fact)))
+      const others = latest.filter(
+        ({ fact }) => !(beat?.topic === 'newLeader' && isRefusal(fact)) && !isPassedOver(fact, moment),
+      )
       return [...wrongGrants, ...bySubjectServers, ...(subject.isChosenByLesson ? [] : others)]
     }
   }
 }
+
+/** Whether a decision gets no caption because a click is waiting. */
+const isPassedOver = (fact: Fact, { schedule, beatsInView }: PlaybackMoment): boolean =>
+  schedule.telling.outlined !== undefined &&
+  !beatsInView.some(({ facts }) => facts.some((record) => dequal(record.fact, fact)))
 
 /** Whether the part of a request's handling that is on screen includes the adoption of its term. */
 function isAboutTerm({ position, stages }: PlaybackMoment, { caption }: PictureSubject): boolean {
