@@ -6,7 +6,6 @@ import type { Claim } from '#content/narration/facts/claim.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Fact, FactKind } from '#core/simulation/model/facts.ts'
 import type { RunSlide } from './rest-slides.ts'
-import { CONTEXT_MESSAGES } from './slide-context.ts'
 
 type Test = (deck: readonly RunSlide[]) => boolean
 
@@ -36,9 +35,6 @@ const afterLastingSplit = (then: Test): Test =>
 
 const crashesLeader = shows((fact) => fact.kind === 'ServerCrashed' && fact.wasLeader === true)
 
-const losesHealthyLeader: Test = (deck) =>
-  deck.some(({ claims }) => claims.some(({ message }) => message === CONTEXT_MESSAGES.losesHealthyLeader))
-
 const hasFault = shows((fact) => isFaultTopic(findCategory([{ fact }])?.topic ?? 'stage'))
 
 const RETRY_POINT = t('A retry can commit a write twice')
@@ -55,10 +51,13 @@ export const POINTS: readonly (readonly [title: string, fits: Test])[] = [
   [t('Membership changes go through the log'), has('ConfigurationAppended')],
   [t('A leader can hand over to a follower'), after(has('TransferStarted'), has('BecameLeader'))],
   [t('A leader cannot commit without a majority'), says('writeIsStuck', 'appendsWithoutMajority')],
-  [t('A rejoining server can depose a healthy leader'), losesHealthyLeader],
+  [t('A rejoining server can depose a healthy leader'), says('healthyLeaderStepsDown')],
   [t('A write can be committed although its client gets no reply'), says('committedWithoutReply')],
   [t('A new leader commits earlier entries only along with its own'), says('cannotCommitYet')],
-  [t('Without a majority, the cluster waits'), says('tooFewUp', 'noLeaderAndNoMajority')],
+  [
+    t('Without a majority, the cluster waits'),
+    says('tooFewUp', 'noLeaderAndNoMajority', 'noLeaderPossible', 'noMajorityUp'),
+  ],
   [t('A leader may not know that it has been replaced'), says('rivalStillLeads')],
   [
     t('Servers do not vote for a candidate whose log is behind'),

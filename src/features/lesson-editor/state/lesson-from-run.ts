@@ -75,7 +75,7 @@ function hasUserIntervenedSince(run: Run, { at }: StoredPosition): boolean {
 /** Lists the chosen steps, with IDs. The scenario's own come first. */
 export function listChosenSteps(choice: RunChoice): LessonStep[] {
   const { ownSteps, keepsOwnSteps, slides, chosenParts, fullParts } = choice
-  const generated = listSlides(slides, chosenParts, fullParts).map(addSpeakerNotes)
+  const generated = addSpeakerNotes(listSlides(slides, chosenParts, fullParts))
   return [...(keepsOwnSteps ? ownSteps : []), ...generated].map((step, i) => ({
     ...step,
     id: `step-${i + 1}`,

@@ -16,7 +16,7 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import { highlightEntry, highlightServers } from '#core/scenario/step.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
+import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -53,13 +53,18 @@ export const LOSS_CLAIMS: readonly Claim['id'][] = [
 const dropDetails = (claims: readonly Claim[], ids: readonly Claim['id'][]): Claim[] =>
   claims.filter(({ id }, i) => i === 0 || !ids.includes(id))
 
-/** Returns a slide's step, with its answer to "Why?" at the top of its notes. */
-export function addSpeakerNotes({ step, answer }: RunSlide): LessonStep {
-  if (answer === null) return step
-  const { caveat, title, citation, text } = answer
-  const rule = joinSentences(caveat ?? '', title, citation ? `(${formatCitation(citation)})` : '')
-  return { ...step, notes: `${rule}\n${text}\n\n${step.notes}`.trim() }
+/** Returns the steps of a deck, each with its answer to "Why?" at the top of its notes, unless an earlier one has it. */
+export function addSpeakerNotes(deck: readonly RunSlide[]): LessonStep[] {
+  const reasons = deck.map(({ answer }) => (answer === null ? '' : formatAnswer(answer)))
+  return deck.map(({ step }, i) =>
+    reasons.indexOf(reasons[i] as string) < i
+      ? step
+      : { ...step, notes: `${reasons[i]}\n\n${step.notes}`.trim() },
+  )
 }
+
+const formatAnswer = ({ caveat, title, citation, text }: Answer): string =>
+  `${joinSentences(caveat ?? '', title, citation ? `(${formatCitation(citation)})` : '')}\n${text}`
 
 /** Returns the slide for the rest at which a run is paused. Advice is left out, since a slide has no buttons. */
 export function createRestSlide(run: Run, subject: CaptionSubject, moment: PlaybackMoment): RunSlide {
@@ -89,7 +94,7 @@ export function createRestSlide(run: Run, subject: CaptionSubject, moment: Playb
 }
 
 /** Returns the slide about the writes that are lost at a rest, if any. It shows the rest's event as complete. */
-export function createLossSlide({ step, facts }: RunSlide, frame: Frame): RunSlide | undefined {
+export function createLossSlide({ step, facts }: RunSlide, moment: PlaybackMoment): RunSlide | undefined {
   const losses = facts.flatMap((fact) => (fact.kind === 'CommandLost' && !fact.hasOtherAttempt ? fact : []))
   if (losses.length === 0) return undefined
   const values = nameCommands(losses.map(({ command }) => command))
@@ -99,13 +104,22 @@ export function createLossSlide({ step, facts }: RunSlide, frame: Frame): RunSli
       ...step,
       ...toWords(claims),
       stage: undefined,
-      targets: highlightEntry(losses[0]?.index ?? 0),
+      targets: moment.facts.flatMap(({ fact }) => highlightErasure(fact, losses)),
       notes: '',
     },
     claims,
     facts: losses,
-    answer: toAnswer('lostWrite', frame),
+    answer: toAnswer('lostWrite', moment.frame),
   }
+}
+
+/** Highlights the entries that a fact erases, if one of them is a lost write. Other logs hold another command there. */
+function highlightErasure(fact: Fact, losses: readonly FactOfKind<'CommandLost'>[]): LessonStep['targets'] {
+  if (fact.kind !== 'EntriesErased') return []
+  const hasLostWrite = fact.removed?.some((entry) =>
+    losses.some(({ index, term }) => entry.index === index && entry.term === term),
+  )
+  return hasLostWrite ? highlightEntry(fact.first, fact.server) : []
 }
 
 /** Returns a slide without the sentences that have some IDs. Its headline stays in any case. */

@@ -16,6 +16,7 @@ import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import { entriesBetween, lastIndex } from '#core/raft/model/log.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { highlightEntry } from '#core/scenario/step.ts'
 import {
   advanceWorldTo,
   hasRunAllEventsBefore,
@@ -348,6 +349,16 @@ test.for(COVERS)('the cover says “%s”, and no slide repeats it', async ([tit
   expect(listShortDeck(slides).map(({ step }) => step.title)).not.toContain(title)
 })
 
+test('a deck in which the majority is lost for a while is about that', async () => {
+  const slides = await makeSlides(toScene(await loadReportedRun('three-leaders-crash')))
+  expect(getCover(slides).title).toBe('Without a majority, the cluster waits')
+})
+
+test('the slide of a lost write highlights it only in the logs that had it', async () => {
+  const deck = listShortDeck(await makeSlides(toScene(await loadReportedRun('split-write-heal'))))
+  expect(deck.at(-1)?.step.targets).toEqual(highlightEntry(1, 4, 3))
+})
+
 test('a run’s own name stays its title, above the point', async () => {
   expect(getCover(await makeSlides(createScene([[300, send(3, 1)]])), 'Week 6')).toEqual({
     title: 'Week 6',
@@ -355,9 +366,9 @@ test('a run’s own name stays its title, above the point', async () => {
   })
 })
 
-test('the notes give each slide’s rule and reason, even if an earlier slide has them too', async () => {
+test('the notes give each rule and reason once, on the first slide that has them', async () => {
   const deck = listShortDeck(await makeSlides(toScene(await loadReportedRun('minority-while-playing'))))
-  const notes = deck.map((slide) => addSpeakerNotes(slide).notes)
+  const notes = addSpeakerNotes(deck).map((step) => step.notes)
   expect(deck.map(({ answer }) => answer?.id)).toEqual([
     'replication',
     'leader.commit',
@@ -373,7 +384,7 @@ test('the notes give each slide’s rule and reason, even if an earlier slide ha
   ])
   const { title, text } = getReason('leader.commit')
   expect(notes[1]).toContain(`${title} (§5.3)\n${text}`)
-  expect(notes[5]).toContain(`${title} (§5.3)\n${text}`)
+  expect(notes.filter((note) => note.includes(text))).toHaveLength(1)
 })
 
 test('a commit that dooms other writes has the notes of a commit', async () => {
@@ -467,7 +478,7 @@ test('a rejoining server’s deck says what its term costs, and follows that ser
       "All servers can reach each other again | Each election raises the term, so S1 has reached term 5, while S5 still leads term 1.",
       "S5 appends x←2 to its log | It is not committed yet.",
       "S4 does not vote for S1 | S4’s log is more up-to-date than S1’s. This rule protects committed entry 1, which S1 lacks.",
-      "S5 learns of term 5 from S1’s vote request | It takes that term and steps down. S5 can reach a majority and has not been replaced, so the cluster needlessly loses a healthy leader.",
+      "S5 learns of term 5 from S1’s vote request | Even a healthy leader must step down.",
       "S2 is the leader of term 8 | The votes of S2, S3 and S4 make a majority: 3 of 5. Nobody won terms 2 to 7.",
       "S1 stores x←1 and x←2 from S2 and catches up | A follower appends the entries that it does not have yet.",
       "S2 leads, but cannot commit x←2 yet | It needs an entry from its own term first. The next command will commit x←2 too.",
@@ -591,7 +602,7 @@ test('a violation has a slide', async () => {
   const slides = await makeSlides(toScene(libraryRun('lost-vote').scenario))
   expect(listShortDeck(slides).at(-1)).toMatchObject({ topic: 'violation' })
   expect(getCover(slides).title).toBe('Raft is safe only while its rules and assumptions hold')
-  expect(listShortDeck(slides).map(addSpeakerNotes).at(-1)?.notes).toMatch(/^This run .* In correct Raft:/)
+  expect(addSpeakerNotes(listShortDeck(slides)).at(-1)?.notes).toMatch(/^This run .* In correct Raft:/)
 })
 
 test('under a workload, the faults are suggested, and a cut is reported', { tags: 'slow' }, async () => {
@@ -719,8 +730,6 @@ const CONTEXT_ORACLES: Readonly<Record<string, StateOracle>> = {
     run.leaders.includes(leader) &&
     run.server(leader).currentTerm === oldTerm &&
     oldTerm < term,
-  [CONTEXT_MESSAGES.losesHealthyLeader]: ({ server }, run) =>
-    listVictories(run).at(-1)?.id === server && run.hasMajority(server) && !run.leaders.includes(server),
 }
 
 const keepContext = (slide: RunSlide): RunSlide => ({

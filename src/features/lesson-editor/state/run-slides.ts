@@ -145,7 +145,7 @@ function readRest(run: Run): RestSlides | null {
   return {
     ...slide,
     short: told && createShortSlide(run, told, moment, slide),
-    loss: stepping === 'beat' ? createLossSlide(slide, moment.frame) : undefined,
+    loss: stepping === 'beat' ? createLossSlide(slide, moment) : undefined,
     told,
     firstEvent: subject.firstEvent,
     lastEvent: Math.max(subject.firstEvent, ...subject.neighbors.map(({ event }) => event)),
