@@ -377,7 +377,7 @@ test('the notes give each rule and reason once, on the first slide that has them
     'twoLeaders',
     'leader.commit',
     'healing',
-    'server.higherTerm',
+    'stepDown',
     'appendEntries.prevLog',
     'appendEntries.truncate',
     'lostWrite',
