@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { includeSteps } from '#content/lessons/include.ts'
 import { BLANK_LESSON } from '#content/lessons/lesson.ts'
@@ -11,7 +12,9 @@ import { keepResultsInPresentation, listOutlineItems } from './presentation-item
 
 /** Searches the palette during a lecture of the given lessons. */
 function search(query: string, ...lessons: string[]) {
-  const steps = lessons.flatMap((id) => includeSteps(getLesson(id)))
+  const steps = lessons.flatMap((id) =>
+    includeSteps(READY_LECTURES.find((it) => it.id === id) ?? getLesson(id)),
+  )
   const state = {
     sections: buildOutline({ ...BLANK_LESSON, steps }),
     stepNumber: 1,
@@ -47,4 +50,9 @@ test('the results do not quote the lessons, whose answers the audience would see
   const { results } = search('can there be two leaders at once', 'two-leaders')
   expect(results.map(({ label }) => label)).toContain(getLesson('two-leaders').title)
   expect(results.filter(({ excerpt }) => excerpt !== undefined)).toEqual([])
+})
+
+test('a slide whose text merely has the words somewhere is not moved to the top', () => {
+  const { results } = search('add a server', 'raft-in-45-minutes')
+  expect(results.map(({ category }) => category).indexOf('In this presentation')).toBeGreaterThan(0)
 })

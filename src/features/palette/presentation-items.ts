@@ -2,6 +2,7 @@
 // avoids ending the presentation: another lesson opens as a detour.
 
 import { dequal } from 'dequal'
+import { escapePattern } from '#content/narration/terms.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PresentedLesson } from '#services/lesson-player/outline.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
@@ -52,19 +53,25 @@ const withoutRepeatedSteps = (items: readonly PaletteItem[]): PaletteItem[] =>
   items.filter((item, i) => !isInPresentation(item) || items.findIndex((other) => isSame(item, other)) === i)
 
 /**
- * Ranks the presentation's steps above the results that open another lesson or scenario. The exception is a result
- * whose exact name the presenter has typed: steps are not moved up merely to pass it.
+ * Ranks the presentation's steps that match well above the results that open another lesson or scenario. The exception
+ * is a result whose exact name the presenter has typed: steps are not moved up merely to pass it.
  */
 function promotePresentedSteps(items: readonly PaletteItem[], query: string): readonly PaletteItem[] {
   const isExactMatch = ({ label }: PaletteItem) => label.toLowerCase() === query.trim().toLowerCase()
   const firstOutside = items.findIndex((item) => opensLessonOrScenario(item) && !isExactMatch(item))
   if (firstOutside === -1) return items
   const later = items.slice(firstOutside)
-  return [
-    ...items.slice(0, firstOutside),
-    ...later.filter(isInPresentation),
-    ...later.filter((item) => !isInPresentation(item)),
-  ]
+  const promoted = later.filter((item) => isInPresentation(item) && matchesWell(item, query))
+  return [...items.slice(0, firstOutside), ...new Set([...promoted, ...later])]
+}
+
+/** False for a step that was found only because the query's words are scattered over its text. */
+function matchesWell({ label, description }: PaletteItem, query: string): boolean {
+  const has = (text: string, part: string) => new RegExp(`(?:^|\\W)${escapePattern(part)}`, 'i').test(text)
+  const words = query.trim().split(/\s+/)
+  return (
+    description === undefined || has(description, words.join(' ')) || words.every((word) => has(label, word))
+  )
 }
 
 /** Hides a result's excerpt, which may be the answer to a question that the audience has yet to be asked. */
