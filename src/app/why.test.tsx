@@ -207,3 +207,20 @@ test('Why? stays closed while a lesson’s question is open', async () => {
   expect(queryPanel()).toBeNull()
   await expectText(() => document.querySelector('.toast'), 'could give away the answer')
 })
+
+test('a slide gets its own reason without a headline, until the presenter acts', async () => {
+  await renderApp('#/learn/raft-in-15-minutes/heartbeats')
+  await press('p')
+  await press('y')
+  await expectText(panel, getReason('leader.heartbeat').text)
+  expect(panel().querySelector('.why-event')).toBeNull()
+  await clickButton('Crash the leader')
+  await press('y')
+  await expectText(panel, getReason('crash').text)
+})
+
+test('a step that names no reason gets that of its first rule', async () => {
+  await renderApp('#/learn/who-decides-who-leads/candidate')
+  await press('y')
+  await expectText(panel, getReason('follower.timeout').text)
+})

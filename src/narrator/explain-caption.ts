@@ -24,11 +24,18 @@ export interface Answer extends Reason {
   readonly argument?: Argument
 }
 
-/** Returns the answer for the caption at a moment, or `null` if Raft has no part in it. */
-export function explainCaption(moment: PlaybackMoment, source: RunSource = {}): Answer | null {
+/**
+ * Returns the answer for the caption at a moment, or `null` if Raft has no part in it.
+ * @param named The reason of the lesson's step that is shown in place of the caption.
+ */
+export function explainCaption(
+  moment: PlaybackMoment,
+  source: RunSource = {},
+  named?: ReasonId,
+): Answer | null {
   const subject = findCaptionSubject(moment)
   const caption: ChosenCaption = subject ? chooseCaption(subject, moment, source) : { claims: [] }
-  const id = chooseReason(subject, caption, moment)
+  const id = named ?? chooseReason(subject, caption, moment)
   if (id === null) return null
   const { frame, facts } = moment
   const { capabilities = SIMULATION } = source

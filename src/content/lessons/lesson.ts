@@ -8,6 +8,7 @@ import { LINK_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
+import type { ReasonId } from '../reasons/reasons.ts'
 
 /** The course's chapter titles, in order. They are also identifiers, so show them with `t`. */
 export const LESSON_CHAPTERS = [
@@ -174,6 +175,8 @@ export interface StepDetails {
   readonly assertions: LessonStepAssertions
   /** The rules that the step teaches. The Algorithm panel is shown beside the step with these marked. */
   readonly rules: readonly RuleId[]
+  /** The answer to "Why?" that the step names. See `getStepReason`. */
+  readonly reason?: ReasonId
   /** The properties of Figure 3 and other named concepts that the step teaches, such as `Log Matching`, in English. */
   readonly teaches: readonly string[]
   /** Whether the step's question comes before its answer has been taught, so that it is not graded. */
@@ -279,6 +282,9 @@ function findRunStretch(
 /** Whether a step shows neither a run nor an experiment. */
 export const isTextStep = ({ scene, experiment }: LessonStep): boolean =>
   scene === null && experiment === undefined
+
+/** Returns the answer to "Why?" at a step, or `undefined` if that is left to its caption. */
+export const getStepReason = ({ reason, rules }: LessonStep): ReasonId | undefined => reason ?? rules[0]
 
 /** Some kinds of question continue the run from their step, which must therefore lie between two events. */
 export const canStopAtStage = ({ question }: Pick<ScenarioStep, 'question'>): boolean =>

@@ -27,6 +27,8 @@ export interface StepOverrides {
   readonly highlight?: LessonStep['targets']
   /** The details to leave out of the picture. */
   readonly omit?: NonNullable<LessonStep['omits']>
+  /** The answer to "Why?". */
+  readonly reason?: NonNullable<LessonStep['reason']>
 }
 
 /** Returns a step with its overrides applied. Overrides for a question or an option that it lacks are ignored. */
@@ -37,9 +39,19 @@ export function applyOverrides(step: LessonStep, overrides: StepOverrides): Less
     focus = step.shows,
     highlight = step.targets,
     omit,
+    reason,
   } = overrides
   const question = step.question && rewordQuestion(step.question, overrides)
-  return { ...step, title, text, question, shows: focus, targets: highlight, ...(omit && { omits: omit }) }
+  return {
+    ...step,
+    title,
+    text,
+    question,
+    shows: focus,
+    targets: highlight,
+    ...(omit && { omits: omit }),
+    ...(reason && { reason }),
+  }
 }
 
 function rewordQuestion(original: Question, { question, reply, options }: StepOverrides): Question {
@@ -67,7 +79,7 @@ export const findOverrides = (step: LessonStep): StepOverrides => {
   }
 }
 
-const getOverridableFields = ({ title, text, question, shows, targets, omits = [] }: LessonStep) => ({
+const getOverridableFields = ({ title, text, question, shows, targets, omits = [], reason }: LessonStep) => ({
   title,
   text,
   ...(question && { question: question.text }),
@@ -75,6 +87,7 @@ const getOverridableFields = ({ title, text, question, shows, targets, omits = [
   focus: shows,
   highlight: targets,
   omit: omits,
+  ...(reason && { reason }),
 })
 
 const listOptions = ({ question }: LessonStep) => (question?.kind === 'choice' ? question.options : [])

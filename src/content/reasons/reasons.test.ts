@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import COMPATIBILITY from '../../../docs/compatibility.md?raw'
 import { getReason, REASON_IDS } from './reasons.ts'
 
 test('a reason has two to four sentences and at most 50 words', () => {
@@ -14,4 +15,9 @@ test('a title can be read without the list of rules around it', () => {
   const titles = REASON_IDS.map((id) => getReason(id).title)
   expect(titles.filter((title) => /^(\d|But |Then |Otherwise|Not in)/.test(title))).toEqual([])
   expect(new Set(titles).size).toBe(titles.length)
+})
+
+test('the IDs are those that lessons may rely on, from which none must ever be removed', () => {
+  const [, section = ''] = /### The IDs of reasons(.*?)\n#/s.exec(COMPATIBILITY) ?? []
+  expect(section.match(/(?<=`)[\w.]+(?=`)/g)?.sort()).toEqual(REASON_IDS.toSorted())
 })

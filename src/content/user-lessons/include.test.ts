@@ -49,6 +49,22 @@ test('the lesson’s own run continues after included steps', () => {
   expect([after?.scene === before?.scene, after?.at]).toEqual([true, 70_000])
 })
 
+test('a step names its reason, and an included one keeps it or gets another', () => {
+  const included = (...fields: string[]) => fromIntroduction('steps: random', ...fields)
+  const steps = readSteps('## A\n> reason: lostWrite', included(), included('reason: clock'))
+  expect(steps.map(({ reason }) => reason)).toEqual(['lostWrite', 'splitVote', 'clock'])
+})
+
+test('the reason of a built-in step is not written into a lesson that includes it', () => {
+  const parsed = read(fromIntroduction('steps: random', 'title: Mine'))
+  expect(parsed.ok && formatLesson(parsed.lesson)).not.toContain('reason')
+})
+
+test.for(['## A\n> reason: splitVotes', fromIntroduction('reason: splitVotes')])(
+  'an unknown reason is a mistake, for which the closest is suggested',
+  (piece) => expect(JSON.stringify(read(piece))).toContain('is not known here. The choices are: splitVote,'),
+)
+
 test('any step of a section stands for all of it', () =>
   expect(listOriginIds(fromIntroduction('sectionOf: crash'))).toEqual(['store', 'crash', 'copies']))
 

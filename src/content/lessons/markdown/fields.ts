@@ -8,6 +8,7 @@ import type { Stage } from '#core/scenario/stages.ts'
 import type { HighlightTarget, PictureId } from '#core/scenario/step.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
+import { REASON_IDS, type ReasonId } from '../../reasons/reasons.ts'
 import { EXPERIMENT_SUMMARIES } from '../experiment-summaries.ts'
 import { formatImage, parseImage } from '../image-text.ts'
 import {
@@ -121,6 +122,8 @@ export interface StepFields extends QuestionFields {
   readonly omit?: NonNullable<StepDetails['omits']>
   /** The rules of Raft to show beside the step. */
   readonly rules?: readonly RuleId[]
+  /** The answer to "Why?" at the step. */
+  readonly reason?: ReasonId
   /** The concepts that the step introduces. */
   readonly teaches?: readonly string[]
   /** Whether the question comes before its answer is taught, and so is not graded. */
@@ -153,6 +156,7 @@ const STEP_FIELD_SYNTAXES: FieldSyntaxes<StepFields> = {
   highlight: highlightSyntax,
   omit: listSyntax(choiceSyntax(OMITTABLE_DETAILS)),
   rules: listSyntax(choiceSyntax(RULE_IDS)),
+  reason: choiceSyntax(REASON_IDS),
   teaches: listSyntax(textSyntax),
   predict: booleanSyntax,
   ...QUESTION_FIELD_SYNTAXES,

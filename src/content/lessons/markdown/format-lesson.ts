@@ -250,7 +250,7 @@ const formatSceneCached = memoize(formatScene)
 const formatStep = memoize((step: LessonStep): string => {
   const { id, title, assertions, rules, teaches, isPrediction, omits, deadEnd, experiment, needsReview } =
     step
-  const { scene, at, skip, stage, text, targets, shows, question, notes, image = null } = step
+  const { scene, at, skip, stage, text, targets, shows, question, notes, reason, image = null } = step
   const { fields: questionFields, ...questionText } = question === null ? {} : writeQuestion(question)
   const position = { at, skip }
   const fields = stepFieldsSyntax.write({
@@ -262,6 +262,7 @@ const formatStep = memoize((step: LessonStep): string => {
     ...(targets.length > 0 && { highlight: targets }),
     ...(omits !== undefined && omits.length > 0 && { omit: omits }),
     ...(rules.length > 0 && { rules }),
+    ...(reason && { reason }),
     ...(teaches.length > 0 && { teaches }),
     ...(isPrediction && { predict: true }),
     ...questionFields,

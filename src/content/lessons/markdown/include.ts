@@ -8,6 +8,7 @@
 
 import { t } from '#core/i18n/translate.ts'
 import { MAX_STEP_NOTES_LENGTH, pickScenarioStep } from '#core/scenario/step.ts'
+import { REASON_IDS } from '../../reasons/reasons.ts'
 import { includeSteps, moveToSection } from '../include.ts'
 import { type BuiltInId, FULL_LECTURE, type Lesson, type LessonStep, OMITTABLE_DETAILS } from '../lesson.ts'
 import { applyOverrides, findOverrides, type OptionOverrides, type StepOverrides } from '../overrides.ts'
@@ -64,6 +65,7 @@ const includeSyntax = objectSyntax<IncludeFields>({
   focus: includedFocusSyntax,
   highlight: highlightSyntax,
   omit: listSyntax(choiceSyntax(OMITTABLE_DETAILS)),
+  reason: choiceSyntax(REASON_IDS),
 })
 
 /**

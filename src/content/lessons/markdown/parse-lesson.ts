@@ -195,7 +195,7 @@ function readSteps(sections: readonly Section[]): PlacedStep[] {
 /** Returns the fields that a lesson's step has in addition to those of a `ScenarioStep`, apart from its scene. */
 function readStepDetails({ id, title, group, image }: Section, fields: StepFields) {
   const { expect: assertions = {}, rules = [], teaches = [], predict: isPrediction = false } = fields
-  const { stage, omit: omits, deadEnd, experiment, review } = fields
+  const { stage, omit: omits, reason, deadEnd, experiment, review } = fields
   return {
     id,
     title,
@@ -206,6 +206,7 @@ function readStepDetails({ id, title, group, image }: Section, fields: StepField
     isPrediction,
     ...(stage && { stage }),
     ...(omits && { omits }),
+    ...(reason && { reason }),
     ...(deadEnd && { deadEnd }),
     ...(experiment && { experiment }),
     ...(image && { image }),

@@ -5,6 +5,7 @@ import { ChevronDown, ChevronRight, CornerUpLeft, X } from 'lucide-react'
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { formatClaim } from '#content/narration/facts/claim.ts'
+import type { ReasonId } from '#content/reasons/reasons.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { highlightServers } from '#core/scenario/step.ts'
@@ -25,6 +26,7 @@ import { CauseList } from './CauseList.tsx'
 import { findCauseSubject } from './cause-subject.ts'
 import { ExampleLinks } from './ExampleLinks.tsx'
 import { GroupDiagram } from './GroupDiagram.tsx'
+import { useStepReason } from './use-step-reason.ts'
 import './why.css'
 
 export interface Props {
@@ -63,14 +65,16 @@ export function WhyAnswer({ opener, namesEvent = false, children }: Props & { ch
   const run = useRun()
   const { causes } = useStore(getWhyStore(run))
   const { text, isLoading } = useCaption()
-  const showsHeadline = useShowsStep() || namesEvent
-  const answer = explainShownCaption(run)
+  const named = useStepReason({ isEnabled: !namesEvent })
+  const showsHeadline = (useShowsStep() || namesEvent) && named === undefined
+  const answer = explainShownCaption(run, named)
   const [prefersGeneral, setPrefersGeneral] = useState(false)
   const argument = prefersGeneral || causes ? undefined : answer?.argument
   useHighlights(argument?.evidence)
   // A learner's program does not report what its decisions depend on.
   const hasCauses = causes !== null || (text !== null && !run.capabilities.showsCode)
-  const toggleCauses = () => openWhy(run, causes ? undefined : findCauseSubject(run, answer?.id))
+  const toggleCauses = () =>
+    openWhy(run, causes ? undefined : findCauseSubject(run, explainShownCaption(run)?.id))
   return (
     <div className="why" data-unfolded={causes !== null || undefined}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard has to be able to scroll it. */}
@@ -106,11 +110,15 @@ export function WhyAnswer({ opener, namesEvent = false, children }: Props & { ch
   )
 }
 
-function explainShownCaption(run: Run): Answer | null {
+function explainShownCaption(run: Run, named?: ReasonId): Answer | null {
   const moment = run.player.getMoment()
   if (moment === null) return null
   const subject = findCaptionSubject(moment)
-  return explainCaption(moment, subject ? getRunSource(run, subject) : { capabilities: run.capabilities })
+  return explainCaption(
+    moment,
+    subject ? getRunSource(run, subject) : { capabilities: run.capabilities },
+    named,
+  )
 }
 
 /** Points out an argument's evidence in the ring and the logs, unless the run is playing. */
