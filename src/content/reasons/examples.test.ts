@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { affectsRule, BUGS } from '#core/scenario/bugs/catalog.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
@@ -24,57 +24,21 @@ const UNDERLYING_RULES: Partial<Record<ReasonId, RuleId>> = {
   lostDisk: 'server.restart',
 }
 
-/** What a step says about a situation, or about a rule that it neither marks nor shows taking effect. */
+/** What a step says about a reason that it neither names, marks nor shows taking effect. */
 const QUOTES: Partial<Record<ReasonId, string>> = {
-  'appendEntries.term': 'rejects a request from a term older than its own',
-  'appendEntries.prevLog': 'only if it has an entry at prevLogIndex',
-  'appendEntries.append': 'Storing an entry is not the same as applying it',
-  'requestVote.upToDate': 'so it compares logs',
-  'server.restart': 'survive a crash',
-  'candidate.majority': 'Suppose that two votes win an election',
-  'candidate.yield': 'A candidate follows the leader of its own term',
-  'preVote.leaderContact': 'if it has recently heard from a leader',
-  'checkQuorum.stepDown': 'steps down if it has not heard from a majority',
-  'read.askLeader': 'gets the commit index from the leader',
   'read.followerAnswer': 'applies its log up to that index',
-  'membership.oneChange': 'only once the previous change is committed',
-  'membership.overlap': 'need not overlap',
-  'membership.force': 'force a new configuration',
 
-  replication: 'Every server runs the same commands',
-  noLeader: 'nobody has noticed',
   noMajority: 'Without a quorum, the cluster waits',
-  absentMinority: 'Five servers tolerate two crashes',
   twoLeaders: 'Two leaders have different terms',
-  stepDown: 'A higher term makes a leader step down',
-  replay: 'Everything else can be rebuilt',
-  splitVote: 'Random timeouts',
-  minorityWrite: 'once a majority of the servers store it',
-  futileCampaign: 'term keeps rising',
-  longerLog: 'the longer one contains the shorter',
-  laterTerm: 'Compare last terms first',
-  strayEntries: 'Extra entries stay until something conflicts',
-  unknownCommit: 'committed without anyone knowing',
-  membership: 'whose votes count',
-  removedServer: 'may not know that it was removed',
+  minorityWrite: 'The old leader cannot commit a new write',
+  removedServer: 'does not know that it was removed',
   timing: 'broadcast time ≪ election timeout',
-  partialConnectivity: 'gets no heartbeats and starts an election',
-  request: 'Only the leader may decide the order',
-  reply: 'replies to the client only once',
-  read: 'Reads that skip the log can be stale',
-  noReply: 'The client hears nothing',
-  lostWrite: 'Only committed writes are promised',
-  duplicate: 'in the log twice',
+  request: 'The leader appends the command to its own log',
   crash: 'may also crash at any moment',
   pause: 'A long pause',
   partition: 'Nothing tells a leader that it is cut off',
-  healing: 'Heal the network',
-  unreliableMessages: 'lose, delay, duplicate or reorder',
-  slowDisk: 'Writing to disk takes time',
-  lostDisk: 'has lost its disk',
+  healing: 'The network has healed',
   clock: 'cannot trust each other’s clocks',
-  edit: 'does not tolerate lies',
-  contradiction: 'Safety holds only within the model',
 }
 
 const ROWS = Object.entries(EXAMPLES) as [ReasonId, Examples][]
@@ -100,16 +64,61 @@ test.for(ROWS.filter(([, { bug }]) => bug))(
   },
 )
 
-test.for(ROWS.filter(([, { lesson }]) => lesson))(
-  'the step for %s exists, and is about it',
-  ([id, examples]) => {
-    const [lessonId, stepId] = examples.lesson ?? []
-    const { steps } = COURSE_LESSONS.find(({ id }) => id === lessonId) ?? expect.unreachable('no such lesson')
-    const index = steps.findIndex(({ id }) => id === stepId)
-    const step = steps[index] ?? expect.unreachable('no such step')
-    const quote = QUOTES[id]
-    if (quote === undefined)
-      expect([...step.rules, ...listRulesInEffect(step, steps[index - 1])]).toContain(id)
-    else expect(JSON.stringify([step.title, step.text, step.question]).replaceAll('**', '')).toContain(quote)
+/** A lesson may open this many steps before the one that is about the reason. */
+const MAX_LEAD_UP = 4
+
+/** The questions in the middle of a lesson that need no earlier step, because their own text sets up the situation. */
+const SELF_CONTAINED_QUESTIONS = [
+  'completing-a-change/grow',
+  'completing-a-change/rivals',
+  'failure-model/byzantine',
+  'install-snapshot/prefix',
+  'install-snapshot/turn-back-time',
+  'is-my-request-lost/redirect',
+  'two-ask-at-once/split-the-vote',
+  'what-must-be-on-disk/forget-log',
+  'what-must-be-on-disk/when-to-save',
+  'who-decides-who-leads/asked-again',
+]
+
+function findOpening(id: ReasonId) {
+  const [lessonId, stepId] = EXAMPLES[id]?.lesson ?? []
+  const { steps } = COURSE_LESSONS.find(({ id }) => id === lessonId) ?? expect.unreachable('no such lesson')
+  const index = steps.findIndex(({ id }) => id === stepId)
+  const step = steps[index] ?? expect.unreachable('no such step')
+  return { steps, index, step, address: `${lessonId}/${stepId}` }
+}
+
+function isAbout(id: ReasonId, step: LessonStep, previous: LessonStep | undefined): boolean {
+  const quote = QUOTES[id]
+  return quote === undefined
+    ? [step.reason, ...step.rules, ...listRulesInEffect(step, previous)].includes(id)
+    : JSON.stringify([step.title, step.text, step.question]).replaceAll('**', '').includes(quote)
+}
+
+describe.for(ROWS.flatMap(([id, { lesson }]) => (lesson ? id : [])))('the lesson for %s', (id) => {
+  test('opens at a step about it, or shortly before', () => {
+    const { steps, index } = findOpening(id)
+    const opening = steps.slice(index, index + MAX_LEAD_UP + 1)
+    expect(opening.some((step, i) => isAbout(id, step, steps[index + i - 1]))).toBe(true)
+  })
+
+  test('does not open on a question that depends on earlier steps', () => {
+    const { index, step, address } = findOpening(id)
+    if (index > 0 && step.question !== null) expect(SELF_CONTAINED_QUESTIONS).toContain(address)
+  })
+})
+
+test.for(['appendEntries.truncate', 'leader.backUp'] as const)(
+  'the lesson for %s opens on logs that conflict',
+  (id) => {
+    const { scene, at, skip } = findOpening(id).step
+    const world = new World(scene ?? expect.unreachable())
+    advanceWorldTo(world, at, skip ?? undefined)
+    const logs = world.hosts.map(({ server: { log } }) =>
+      log.buffer.slice(0, log.length).map(({ term }) => term),
+    )
+    const conflict = (a: number[], b: number[]) => a.some((term, i) => term !== (b[i] ?? term))
+    expect(logs.some((a) => logs.some((b) => conflict(a, b)))).toBe(true)
   },
 )
