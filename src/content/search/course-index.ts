@@ -30,6 +30,8 @@ export interface PassageMatch<PassageType = LessonPassage | LibraryPassage> {
   readonly terms: readonly string[]
 }
 
+type PassageText = Pick<Passage, 'headings' | 'paragraphs'>
+
 /** The weight of a match in a heading, and of a matching pair of adjacent terms. A term in the text has weight 1. */
 const BOOST = { heading: 2, pair: 0.25 } as const
 /** Text is tokenized before MiniSearch gets it, and is passed as its terms joined by this separator. */
@@ -120,6 +122,13 @@ export class CourseIndex {
   }
 }
 
+/** Indexes texts that are not part of the course. The result ranks them for some terms, each by its position in `texts`. */
+export function createTextSearch(texts: readonly PassageText[]) {
+  const engine = createEngine()
+  engine.addAll(texts.map((text, id) => ({ id, ...toFields(text) })))
+  return (terms: readonly string[]) => search(engine, terms)
+}
+
 /** Lists the passages in the active language: the course's by lesson, and all of them, with the library's last. */
 function listPassages(course: readonly Lesson[]) {
   const byLesson = listCoursePassages(course)
@@ -130,7 +139,7 @@ const createEngine = () =>
   new MiniSearch({ fields: ['heading', 'text'], tokenize: (text) => text.split(SEPARATOR) })
 
 /** Converts a passage to the two fields of a MiniSearch document. */
-function toFields({ headings, paragraphs }: Passage) {
+function toFields({ headings, paragraphs }: PassageText) {
   const toField = (texts: readonly string[]) =>
     texts.map(listQueryTerms).flatMap(addPhraseTerms).join(SEPARATOR)
   return { heading: toField(headings), text: toField(paragraphs) }

@@ -5,7 +5,13 @@ import { sum } from 'd3-array'
 import MiniSearch from 'minisearch'
 import { GLOSSARY } from '../narration/glossary.ts'
 import { isCitation, listTerms, splitCamelCase, tokenize, UNSPACED } from './tokenize.ts'
-import { HOW_TO_PHRASES, QUESTION_WORDS, SUGGESTIVE_WORDS, UNAMBIGUOUS_WORDS } from './vocabulary.ts'
+import {
+  HOW_TO_PHRASES,
+  QUESTION_WORDS,
+  SUGGESTIVE_WORDS,
+  UNAMBIGUOUS_WORDS,
+  WHY_PHRASES,
+} from './vocabulary.ts'
 
 const LATIN_WORD = /\p{sc=Latin}+/gu
 const LAST_OF_SEVERAL_WORDS = /\S\s+([a-z]+)$/i
@@ -16,6 +22,9 @@ export const isQuestion = (query: string): boolean =>
 
 /** Whether a query asks how to do something. */
 export const isHowToQuestion = (query: string): boolean => hasOpeningPhrase(query, HOW_TO_PHRASES)
+
+/** Whether a query asks for a reason. */
+export const isWhyQuestion = (query: string): boolean => hasOpeningPhrase(query, WHY_PHRASES)
 
 /** Whether a query starts with one of `phrases`. A phrase in a script without spaces, like Chinese, may be anywhere. */
 function hasOpeningPhrase(query: string, phrases: readonly string[]): boolean {

@@ -207,6 +207,9 @@ export const HOW_TO_PHRASES = listSearchTerms(
   msg('how do I, how can I, how to, can I, where can I, where is, I want to'),
 )
 
+/** Words that show that a question asks for a reason. */
+export const WHY_PHRASES = listSearchTerms(msg('why'))
+
 /** Words that suggest that a query is about Raft, besides those of the glossary. Their synonyms count too. */
 export const SUGGESTIVE_WORDS =
   'server, cluster, client, election, vote, timeout, member, crash, disk, stale, minority, data center, fsync, retry, failure, failover'

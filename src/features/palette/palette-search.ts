@@ -1,14 +1,15 @@
 // Ranks the command palette's results. It combines three sources: items that contain the typed words literally, lessons
 // that the course's full-text search finds, and commands (such as actions, settings and pages) that share terms with
 // the query. Terms are the normalized words that the course's search uses. This module is downloaded with the course,
-// after the palette has opened.
+// after the palette has opened. A question that starts with "why" also finds its reason.
 
 import { sort } from 'd3-array'
 import { dequal } from 'dequal'
-import { isHowToQuestion, isQuestion, listQueryTerms } from '#content/search/query.ts'
+import { isHowToQuestion, isQuestion, isWhyQuestion, listQueryTerms } from '#content/search/query.ts'
 import { type CourseSearchResult, dropUnfinishedWord, searchCourse } from '#content/search/search.ts'
 import { isCitation } from '#content/search/tokenize.ts'
 import { linkToLesson, type PaletteItem, searchPaletteItems } from './palette-items.ts'
+import { findReasonItem } from './reason-search.ts'
 
 /** The most commands that are offered because they share terms with the query. */
 const MAX_SUGGESTED_COMMANDS = 3
@@ -58,9 +59,12 @@ function rankResults(
   const askedActions = commands.filter(
     (item) => isHowTo && item.category === 'Action' && hasAllTermsInName(item),
   )
+  // No lesson is found for a question on another topic, or during homework, where a reason could be the answer.
+  const reason = isWhyQuestion(query) && lessons[0] && findReasonItem(items, terms, lessons[0])
   const byDescription = literal.filter((item) => mentionsAll(item, terms))
   return withoutRepeats([
     ...byName,
+    ...(reason ? [reason] : []),
     ...definitions,
     ...askedActions,
     ...lessons,

@@ -1,0 +1,52 @@
+// @module-tag slow
+
+import { expect, test } from 'vitest'
+import { importInChinese } from '#content/locales/testing/chinese.ts'
+import type { ReasonId } from '#content/reasons/reasons.ts'
+import { getQueryLocale } from '#content/search/typed-query.ts'
+import WHY_QUESTIONS from './testing/why-questions.jsonl?raw'
+
+/** Loads the palette. The result returns the ID of the reason that a query finds first, if it finds one first. */
+async function loadSearch() {
+  const { COURSE_LESSONS } = await import('#content/lessons/course/course.ts')
+  const { getReason, REASON_IDS } = await import('#content/reasons/reasons.ts')
+  const { Run } = await import('#engine/client/run/run.ts')
+  const { listPaletteItems } = await import('./palette-items.ts')
+  const { findLessonItems, searchPalette } = await import('./palette-search.ts')
+  const items = listPaletteItems(new Run(), COURSE_LESSONS)
+  return (query: string, lessons = findLessonItems(query)) => {
+    const [first] = searchPalette(items, query, lessons)
+    return REASON_IDS.find((id) => first?.category === 'Why?' && getReason(id).title === first.label)
+  }
+}
+
+const searchInEnglish = await loadSearch()
+const searchInChinese = await importInChinese(loadSearch)
+const search = (query: string) => (getQueryLocale(query) === 'en' ? searchInEnglish : searchInChinese)(query)
+
+test.for([
+  ['why does the new leader use an uncommitted configuration', 'membership.adopt'],
+  ['why does the follower commit later than the leader', 'appendEntries.commit'],
+  ['why adopt a higher term', 'server.higherTerm'],
+  ['why send heartbeats', 'leader.heartbeat'],
+  ['领导者为什么要发送心跳', 'leader.heartbeat'],
+  ['why use an odd number of servers', undefined],
+  ['why is my team leader angry', undefined],
+  ['who sends heartbeats', undefined],
+] as const)('the reason that "%s" finds first is %s', ([query, id]) => expect(search(query)).toBe(id))
+
+test('no reason is put first where the lessons are withheld, as during homework', () =>
+  expect(searchInEnglish('why does the leader keep sending empty messages', [])).toBeUndefined())
+
+test('most of a beginner’s questions find a right reason first, and few a wrong one', () => {
+  const questions = WHY_QUESTIONS.trim()
+    .split('\n')
+    .map((line): { question: string; reasons: ReasonId[] } => JSON.parse(line))
+  const verdicts = questions.flatMap(({ question, reasons }) => {
+    const found = search(question)
+    return found ? reasons.includes(found) : []
+  })
+  const answerable = questions.filter(({ reasons }) => reasons.length > 0)
+  expect(verdicts.filter((isRight) => isRight).length).toBeGreaterThan(0.5 * answerable.length)
+  expect(verdicts.filter((isRight) => !isRight).length).toBeLessThan(0.125 * questions.length)
+})
