@@ -46,7 +46,8 @@ export function explainCaption(
     return { ...answer, caveat: t('This is now switched off. With it on:') }
   const argument =
     capabilities.areRulesKnown && findArgument(id, { frame, facts, records, claims: caption.claims })
-  return argument ? { ...answer, argument } : answer
+  // An argument without a diagram is about the last event's entry, and a step may be about another.
+  return argument && (named === undefined || argument.diagram) ? { ...answer, argument } : answer
 }
 
 /** Lists a subject's facts, headline first. Where logs are being compared, the vote is yet to be shown. */

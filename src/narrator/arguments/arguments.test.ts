@@ -11,20 +11,26 @@ import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
+  type Act,
   change,
   crash,
+  cut,
+  delay,
   ELECT_S1,
   put,
   restart,
   type Step,
   shortRun,
+  slowLink,
   timeOut,
+  transfer,
 } from '#core/simulation/testing/short-scripts.ts'
 import { PROGRAM, TRACE } from '#engine/client/run/capabilities.ts'
-import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { HeadlessPlayback, playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import { explainCaption } from '../explain-caption.ts'
 import { listFalseParts, listSoundStates } from '../testing/argument-oracles.ts'
 import { createRandomRun, SCRIPTED_RUNS } from '../testing/fault-runs.ts'
+import { RARE_CAPTION_SCENARIOS } from '../testing/rare-caption-scenarios.ts'
 import { loadReportedRun } from '../testing/reported-runs.ts'
 import { createEventfulRun } from '../testing/stages/stage-situations.ts'
 import { Stepper } from '../testing/stepper.ts'
@@ -89,7 +95,7 @@ test.for([
   ['a command that was lost long ago', 'arePastTerm', { server: 1, servers: [2, 3], oldTerm: 1 }],
   ['a command that was lost long ago', 'successorHasMajority', { server: 1, oldTerm: 1 }],
   ['a command that was lost long ago', 'wonWithoutIt', { oldTerm: 1 }],
-  ['a removed server', 'cannotTellIfWon', { server: 1, sender: 4 }],
+  ['a removed server', 'doesNotAwaitWinner', { server: 1, sender: 4 }],
   ['a removed server', 'candidateLacksEntry', { voter: 1, candidate: 4 }],
   ['an entry from an earlier term', 'entryIsOlder', { leader: 2, term: 2, oldTerm: 1 }],
   ['slow disks', 'dividedTheVotes', { servers: [2, 3], needed: 2 }],
@@ -150,6 +156,86 @@ test('no voters are counted while the membership changes', () => {
   ])
 })
 
+const isolate = (server: number): Act => ({ kind: 'Isolate', server })
+const send = (server: number, value: string): Act => ({
+  kind: 'Command',
+  server,
+  command: { kind: 'Put', key: 'x', value },
+  once: true,
+})
+
+test.for<[string, Claim['id'], SimulationConfig]>([
+  ['a transfer', 'handsOver', shortRun({}, ELECT_S1, [50, transfer(1, 2)])],
+  [
+    'a commit of an older entry too',
+    'laterLeadersHaveAll',
+    shortRun({}, ELECT_S1, [50, put()], [75, crash(1), timeOut(2)], [120, put(2)]),
+  ],
+  [
+    'a stuck write that a learner stores',
+    'onlySomeVotersStore',
+    shortRun(
+      {},
+      ELECT_S1,
+      [50, put()],
+      [100, { kind: 'AddLearner', server: 4 }],
+      [250, crash(2), crash(3), send(1, '2')],
+    ),
+  ],
+  [
+    'a refusal by a voter with a snapshot',
+    'candidateLacksEntry',
+    shortRun(
+      { settings: { snapshotAt: 1 } },
+      ELECT_S1,
+      [30, crash(3)],
+      [50, put()],
+      [200, crash(1), restart(3), timeOut(3)],
+    ),
+  ],
+])('%s gets the argument %s', ([, id, setup]) => {
+  expect(findAnswer(setup, id)).toBeDefined()
+})
+
+test('a leader that a delayed vote elects is not said to have a later term’s commit', () => {
+  const setup = shortRun(
+    {},
+    [0, cut(1, 3), cut(3, 1)],
+    ELECT_S1,
+    [15, delay(2, 1, 1, 100), cut(1, 2), timeOut(3), timeOut(3)],
+    [50, put(3)],
+  )
+  const { argument } = explainCaption(playTo(122, setup), {}, 'candidate.majority') ?? {}
+  expect(argument?.claims[0]).toMatchObject({ id: 'gaveTheirVotes', values: { leader: 1, term: 1 } })
+})
+
+test('a write that was sent again is not said to have had no reply', () => {
+  const steps: Step[] = [
+    [50, isolate(1), send(1, '1'), timeOut(2)],
+    [100, send(2, '1')],
+    [200, { kind: 'Heal' }],
+  ]
+  const answers = explainRun(shortRun({}, ELECT_S1, ...steps))
+  expect(answers.map(({ id }) => id)).toContain('lostWrite')
+  expect(answers.flatMap(({ problems }) => problems)).toEqual([])
+})
+
+test('a delayed request that deletes a committed entry gets only the general reason', () => {
+  const setup = shortRun(
+    { servers: 5, logs: ['12', '12', '12', '1', '13'] },
+    [0, cut(5, 1), cut(5, 2), cut(1, 3), cut(1, 5), timeOut(5)],
+    [15, cut(5, 4)],
+    [35, slowLink(5, 3, 100), timeOut(1), timeOut(1), timeOut(1)],
+    [70, put()],
+  )
+  expect(explainRun(setup).find(({ id }) => id === 'appendEntries.truncate')).not.toHaveProperty('argument')
+})
+
+test('a step’s own reason gets an argument only if that counts servers', async () => {
+  expect(explainCaption(await openLink('one-survivor'), {}, 'candidate.majority')).toHaveProperty('argument')
+  expect(explainCaption(await openLink('applies-again'), {}, 'replay')).not.toHaveProperty('argument')
+})
+
 test('a trace and a learner’s program get only the general reason', async () => {
   const moment = await openLink('one-survivor')
   for (const capabilities of [TRACE, PROGRAM])
@@ -171,6 +257,10 @@ test.for(SCENARIO_LIBRARY)('the arguments about $id are true', { tags: 'slow' },
 
 test('so are those about the scripted runs', { tags: 'slow' }, () => {
   expect(Object.values(SCRIPTED_RUNS).flatMap(listProblems)).toEqual([])
+})
+
+test('so are those about the runs with rare captions', { tags: 'slow' }, () => {
+  expect(Object.values(RARE_CAPTION_SCENARIOS).flatMap(listProblems)).toEqual([])
 })
 
 test('so are those about the runs with a bug', { tags: 'slow' }, () => {

@@ -94,18 +94,25 @@ export const argueLateRequest: Arguer = ({ records, frame }) => {
 }
 
 /** A leader steps down whether or not the later term has a winner (§5.1). */
-export const argueStepDown: Arguer = ({ records, frame }) => {
+export const argueStepDown: Arguer = ({ records, facts, frame }) => {
   const [adoption] = records.flatMap(({ fact }) =>
     fact.kind === 'TermAdopted' && fact.role === 'leader' ? fact : [],
   )
   if (adoption === undefined) return null
   const { server, from: sender, term, oldTerm } = adoption
+  const [candidate] = facts.flatMap(({ fact }) =>
+    fact.kind === 'BecameCandidate' && fact.why === 'Transfer' && fact.term === oldTerm + 1
+      ? fact.server
+      : [],
+  )
+  if (candidate !== undefined && term === oldTerm + 1)
+    return { claims: [say('handsOver', { server, candidate })], evidence: { servers: [server, candidate] } }
   const winner = frame.servers.find(({ role, currentTerm }) => role === 'leader' && currentTerm === term)
   const values = { server, sender, term, oldTerm, ...(winner && { leader: winner.id }) }
   return {
     claims: winner
       ? [say('successorHasMajority', values), say('couldCommitNothingNew', values)]
-      : [say('cannotTellIfWon', values), say('givesWayInCase', values)],
+      : [say('doesNotAwaitWinner', values), say('givesWayInCase', values)],
     evidence: { servers: [server, winner?.id ?? sender] },
   }
 }

@@ -7,7 +7,9 @@ import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 
 /** Returns the term of a server's entry, or `undefined` if the frame does not have it. */
 export const findEntryTerm = (server: ServerViewModel, index: number): number | undefined =>
-  findTermAt(server, index) ?? server.entries.find((entry) => entry.index === index)?.term
+  index === server.lastIndex
+    ? server.lastTerm
+    : (findTermAt(server, index) ?? server.entries.find((entry) => entry.index === index)?.term)
 
 /** Whether a server's log has an entry, or `undefined` if the frame does not show that. */
 export function hasEntry(

@@ -17,7 +17,8 @@ const ARGUERS: Readonly<Partial<Record<ReasonId, Arguer>>> = {
     (situation.claims.some(({ id }) => id === 'writeIsStuck') ? argueStuckWrite : argueCommit)(situation),
   'candidate.majority': argueVictory,
   minorityWrite: argueStuckWrite,
-  noMajority: argueStuckWrite,
+  noMajority: (situation) =>
+    situation.claims.some(({ values }) => values.commands?.length) ? argueStuckWrite(situation) : null,
   twoLeaders: argueTwoLeaders,
   splitVote: argueSplitVote,
   'requestVote.upToDate': argueRefusal,

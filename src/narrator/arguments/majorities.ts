@@ -121,6 +121,9 @@ export const argueStuckWrite: Arguer = (situation) => {
   const entry = { ...nameEntry(id, index, frame), leader: id, total: voters.length }
   const stores = { ...entry, servers: holders, count: holders.length }
   const lacks = { ...entry, servers: others, count: others.length }
+  const isOnLearner = frame.servers.some(
+    (server) => !voters.includes(server.id) && hasEntry(server, { index, term }) !== false,
+  )
   // The other half cannot elect anyone by itself.
   const isHalf = holders.length === others.length
   return {
@@ -129,7 +132,7 @@ export const argueStuckWrite: Arguer = (situation) => {
       citation: '§5.3',
     },
     claims: [
-      say('onlySomeStore', stores),
+      say(isOnLearner ? 'onlySomeVotersStore' : 'onlySomeStore', stores),
       ...(isHalf
         ? [say('halfIsTooFew', stores), say('cannotPromise', stores)]
         : [say('othersCouldElect', lacks)]),
@@ -168,28 +171,29 @@ export const argueTwoLeaders: Arguer = (situation) => {
   }
 }
 
-export const argueSplitVote: Arguer = ({ records, frame }) => {
+export const argueSplitVote: Arguer = ({ records, facts, frame }) => {
   const split = findRecord(records, 'VoteSplit')?.fact
   if (split === undefined) return null
   const { term, tallies, needed } = split
   const candidates = tallies.map(({ candidate }) => candidate)
   const voters = findVoters(candidates[0] as ServerId, frame)
-  if (!voters || candidates.length < 2) return null
+  // A candidate can still be counting the voters of an older configuration.
+  if (!voters || candidates.length < 2 || needed !== majoritySize(voters)) return null
+  const ballots = facts.flatMap(({ fact }) => (fact.kind === 'VoteGranted' && fact.term === term ? fact : []))
   const groups = candidates.map((candidate) => {
-    const servers = voters.filter((id) => {
-      const { currentTerm, votedFor } = getServer(frame, id)
-      return currentTerm === term && votedFor === candidate
-    })
+    const servers = voters.filter(
+      (id) =>
+        id === candidate || ballots.some((ballot) => ballot.server === id && ballot.candidate === candidate),
+    )
     return { label: say('groupVotedFor', { candidate, term, servers }), servers, term }
   })
-  // A voter that has moved on to a later term no longer shows its vote.
   if (groups.some(({ servers }, i) => servers.length !== tallies[i]?.votes)) return null
   return {
     heading: { title: t('Only a majority wins an election.'), citation: '§5.2' },
     claims: [
       say('dividedTheVotes', { servers: candidates, term, needed }),
       remark(
-        'Having the most is not enough: a candidate cannot see its rivals’ counts, so two could each claim to lead.',
+        'Having the most would not be enough: a candidate cannot see its rivals’ counts, so two could each claim to lead.',
       ),
     ],
     diagram: arrange(voters, groups),

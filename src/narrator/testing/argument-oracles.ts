@@ -30,7 +30,12 @@ export function listSoundStates(setup: SimulationConfig, until: number): State[]
 const OUTSIDE_THE_LOG = ['reads', 'followerReads', 'sessions']
 
 const isSound = ({ hosts, settings }: World): boolean =>
-  hosts.every((host) => host.diskFailureCount + host.unsafeEditCount === 0 && !host.hasLostLogTail) &&
+  hosts.every(
+    (host) =>
+      host.diskFailureCount + host.unsafeEditCount === 0 &&
+      !host.hasLostLogTail &&
+      !host.wasConfigurationForced,
+  ) &&
   listActiveBugs(settings, []).every(({ harm, key }) => harm !== 'safety' || OUTSIDE_THE_LOG.includes(key))
 
 type State = ReturnType<typeof readState>
@@ -47,7 +52,8 @@ function readState({ hosts, clients }: World, committed: LogEntry[]) {
     const last = { index: kept.length, term: tail.at(-1)?.term ?? server.snapshot?.lastIncludedTerm ?? 0 }
     const matches = new Map<number, number>(peers.map((peer) => [peer.id, peer.matchIndex]))
     const members = currentConfiguration(server)
-    return { id, role, term, votedFor, commitIndex, lastApplied, log, last, matches, members }
+    const successor = server.transfer?.to
+    return { id, role, term, votedFor, successor, commitIndex, lastApplied, log, last, matches, members }
   })
   const answered = clients.flatMap(({ done }) =>
     done.flatMap(({ command, result }) => (result ? command : [])),
@@ -262,7 +268,10 @@ const ORACLES: Readonly<Record<ArgumentClaimId, (values: Values, run: Evidence) 
     return others.length === v.count && !run.isMajority(others) && !hasRival
   },
 
-  onlySomeStore: areAllWho(true),
+  onlySomeStore: (v, run) =>
+    areAllWho(true)(v, run) &&
+    run.now.filter((server) => has(server, run.entry(v, v.leader))).length === v.count,
+  onlySomeVotersStore: areAllWho(true),
   groupStores: areAllWho(true),
   groupLacks: areAllWho(false),
   othersCouldElect(v, run) {
@@ -333,7 +342,8 @@ const ORACLES: Readonly<Record<ArgumentClaimId, (values: Values, run: Evidence) 
     )
   },
   couldCommitNothingNew: commitsNothingNew,
-  cannotTellIfWon: (v, run) =>
+  handsOver: (v, run) => run.was(v.server, ({ successor }) => successor === v.candidate),
+  doesNotAwaitWinner: (v, run) =>
     run.was(v.sender, ({ term }) => term === v.term) && run.led(v.server, v.oldTerm),
   givesWayInCase: (v, run) => run.server(v.server).term > v.oldTerm,
 

@@ -24,8 +24,11 @@ export const ARGUMENT_MESSAGES = {
 
   // A write without a majority
   onlySomeStore: msg('Only {servers} {count, plural, one {stores} other {store}} {contents}.'),
+  onlySomeVotersStore: msg(
+    'Of the voters, only {servers} {count, plural, one {stores} other {store}} {contents}.',
+  ),
   othersCouldElect: msg(
-    'The other {count} are enough to elect a leader without it, so {leader} cannot promise anything yet.',
+    'The other {count} would be enough to elect a leader without it, so {leader} cannot promise anything yet.',
   ),
   halfIsTooFew: msg('That is {count} of {total}, and two halves need not share a server.'),
   cannotPromise: msg('So {leader} cannot promise anything yet.'),
@@ -76,10 +79,13 @@ export const ARGUMENT_MESSAGES = {
   // A step-down
   successorHasMajority: msg('{leader} has won term {term}, so a majority now rejects term {oldTerm}.'),
   couldCommitNothingNew: msg(
-    '{server} could not commit any new write, and its clients would wait in vain. As a follower, it can send them to {leader}.',
+    '{server} could not commit any new write, and its clients would wait in vain. So it gives way.',
   ),
-  cannotTellIfWon: msg(
-    '{sender} has reached term {term}, and {server} cannot tell whether that term has a winner.',
+  handsOver: msg(
+    '{server} has asked {candidate} to take over, and that takes an election in a new term. So {server} steps down as it intended.',
+  ),
+  doesNotAwaitWinner: msg(
+    '{sender} has reached term {term}, and {server} does not wait to see whether that term gets a winner.',
   ),
   givesWayInCase: msg(
     'If it does, a majority rejects term {oldTerm}. So {server} gives way, even if that costs a needless election.',
@@ -92,7 +98,7 @@ export const ARGUMENT_MESSAGES = {
   ),
   ownEntryWillCommitIt: msg('Committing an entry from term {term} would commit {contents} too.'),
   appliedBeforeCrash: msg('{server} had applied {contents}, but its crash erased its state machine.'),
-  rebuildsFromLog: msg('Its log was on disk, so {server} rebuilds that state from it.'),
+  rebuildsFromLog: msg('So {server} applies the committed entries again, to rebuild that state.'),
 }
 
 export type ArgumentClaimId = keyof typeof ARGUMENT_MESSAGES
