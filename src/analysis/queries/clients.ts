@@ -3,8 +3,8 @@
 
 import { dequal } from 'dequal'
 import type { ClientId, Micros } from '#core/base/ids.ts'
-import { isKeyValueCommand, type KeyValueCommand } from '#core/raft/model/commands.ts'
-import { type ClientOperation, isRetryOf } from '#core/simulation/cluster/clients.ts'
+import { isKeyValueCommand, isRetryOf, type KeyValueCommand } from '#core/raft/model/commands.ts'
+import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { ClusterSummary } from './cluster.ts'

@@ -1,5 +1,6 @@
 // What clients can ask of the cluster, what log entries contain, and the results that clients get back.
 
+import { dequal } from 'dequal'
 import { unreachable } from '../../base/assert.ts'
 import type { ClientId, LogIndex, ServerId } from '../../base/ids.ts'
 import { type Configuration, isSameConfiguration } from './configuration.ts'
@@ -119,3 +120,9 @@ export function isSamePayload(a: EntryPayload, b: EntryPayload): boolean {
       return unreachable(a)
   }
 }
+
+type NumberedCommand = { readonly serial: number; readonly command: ClientCommand }
+
+/** Whether one of a client's operations sends the same command as `earlier`, at a later time. */
+export const isRetryOf = ({ serial, command }: NumberedCommand, earlier: NumberedCommand): boolean =>
+  serial > earlier.serial && dequal(command, earlier.command)

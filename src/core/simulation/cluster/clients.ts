@@ -2,7 +2,6 @@
 // until it gets a result or its `clientPatience` runs out. It follows a redirect, backs off if no leader is ready, and
 // tries another server after a timeout.
 
-import { dequal } from 'dequal'
 import {
   type ClientId,
   type LogIndex,
@@ -17,6 +16,7 @@ import {
   type ClientCommand,
   type CommandResult,
   isKeyValueCommand,
+  isRetryOf,
   type KeyValueCommand,
 } from '../../raft/model/commands.ts'
 import type { ClientReply, ClientRequest } from '../../raft/model/messages.ts'
@@ -404,10 +404,6 @@ export function fireDueClientTimers(client: Client, context: ClientContext): voi
   const server = goesToRandomServer ? randomServer(client, client.lastSerial + 1, context) : null
   issueClientCommand(client, { command, server }, context)
 }
-
-/** Whether the first operation sends the same command as `earlier`, at a later time. */
-export const isRetryOf = ({ serial, command }: ClientOperation, earlier: ClientOperation): boolean =>
-  serial > earlier.serial && dequal(command, earlier.command)
 
 /**
  * Retries an operation, usually with another server (§8). Abandons it once `clientPatience` has elapsed, or if it
