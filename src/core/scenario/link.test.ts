@@ -17,8 +17,9 @@ import {
   type InterventionFieldFactories,
 } from '../simulation/testing/observed-run.ts'
 import { buildRandomEdit } from '../simulation/testing/random-edit.ts'
+import { toBase64url } from './encoding/base64url.ts'
 import { ByteWriter } from './encoding/bytes.ts'
-import { crc32, toBase64url } from './encoding/url-fragment.ts'
+import { crc32 } from './encoding/url-fragment.ts'
 import {
   decodeScenarioLink,
   describeSharedReplayMismatch,

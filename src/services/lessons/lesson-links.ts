@@ -7,11 +7,8 @@ import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { describeLessonMistake, loadLessonFile } from '#content/user-lessons/read-lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import {
-  decodeUrlFragment,
-  encodeUrlFragment,
-  WEB_PAGE_LIMITS,
-} from '#core/scenario/encoding/url-fragment.ts'
+import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/fragment-size.ts'
+import { decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { isRetiredLectureLink, RETIRED_LECTURE_MESSAGE } from '../compatibility/retired-lectures.ts'
 import { takeImages } from './images.ts'

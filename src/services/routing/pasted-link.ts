@@ -4,7 +4,7 @@
 
 import { t } from '#core/i18n/translate.ts'
 import { cleanUrlFragment } from '#core/scenario/encoding/clean-fragment.ts'
-import { getEncodedDataLength } from '#core/scenario/encoding/url-fragment.ts'
+import { getEncodedDataLength } from '#core/scenario/encoding/fragment-size.ts'
 import { isPageFragment } from './page-document.ts'
 import { getScenarioLink, parseRoute } from './routes.ts'
 

@@ -1,7 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
+import { fromBase64url, toBase64url } from './base64url.ts'
 import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
-import { crc32, deflate, fromBase64url, inflate, toBase64url } from './url-fragment.ts'
+import { crc32, deflate, inflate } from './url-fragment.ts'
 
 const ascii = (text: string) => Uint8Array.from(text, (character) => character.charCodeAt(0))
 

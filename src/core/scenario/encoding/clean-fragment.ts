@@ -3,7 +3,7 @@
 // easy to recognize. An address is a route such as `#/learn/two-leaders`, encoded data such as `#w1.…`, or a log board
 // such as `#/board/112.11`, a page that shows logs which the user has typed.
 
-import { getEncodedDataLength } from './url-fragment.ts'
+import { getEncodedDataLength } from './fragment-size.ts'
 
 /** Line breaks from wrapping, invisible characters such as the zero-width space, and Markdown's backslash escapes. */
 const INSERTED_CHARACTERS = /[\r\n\p{Default_Ignorable_Code_Point}]|\\(?=[_.~-])/gu

@@ -1,23 +1,9 @@
 // Packs bytes into the fragment of a URL and unpacks them, so that a link can carry a whole scenario, lesson or
 // assignment. The bytes are compressed, given a length and a checksum, and written as base64url.
 
+import { fromBase64url, toBase64url } from './base64url.ts'
 import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
-
-/** How large a fragment `decodeUrlFragment` accepts. */
-export interface FragmentLimits {
-  /** The maximum length of the fragment, in characters. */
-  readonly length: number
-  /** The maximum size of the data after decompression. */
-  readonly payloadBytes: number
-}
-
-/** The limits of a link that is sent to someone. Version 1.0 of the app cannot open a larger link. */
-export const LINK_LIMITS: FragmentLimits = { length: 16_384, payloadBytes: 65_536 }
-/**
- * The limits for opening a scenario, lesson or assignment. They are higher than `LINK_LIMITS` because the fragment may
- * come from a saved web page. They fit the longest lesson, and stay within Firefox's limit of 1 MiB for a URL.
- */
-export const WEB_PAGE_LIMITS: FragmentLimits = { length: 1_000_000, payloadBytes: 1_000_000 }
+import { type FragmentLimits, LINK_LIMITS } from './fragment-size.ts'
 
 // The values of a fragment's compression flag.
 const PLAIN = 0
@@ -113,62 +99,6 @@ function readBody(
     // Running out of bytes here means that the link was truncated within the header.
     return reader.atEnd ? 'cut short' : 'damaged'
   }
-}
-
-/**
- * Returns how many characters the `data` of a fragment has when it is complete, according to the length in its header.
- * Returns `Infinity` if that length is unreadable.
- */
-export function getEncodedDataLength(data: string): number {
-  try {
-    // Eight characters are six bytes, which is enough for the varint of any valid length.
-    const bodyLength = new ByteReader(fromBase64url(data.slice(0, 8))?.bytes ?? new Uint8Array()).varint()
-    const headerLength = new ByteWriter().varint(bodyLength).uint32(0).toBytes().length
-    // A byte has 8 bits, and a character holds 6.
-    return Math.ceil(((headerLength + bodyLength) * 8) / 6)
-  } catch {
-    return Infinity
-  }
-}
-
-const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
-const VALUES_BY_CHARACTER = new Map(Array.from(ALPHABET, (character, value) => [character, value]))
-
-/** Encodes bytes as unpadded base64url (RFC 4648 §5), which needs no escaping in a URL. */
-export function toBase64url(bytes: Uint8Array): string {
-  let text = ''
-  // `pending` holds the bits that are not yet written. There are at most 12, so the 14-bit mask 0x3fff loses none.
-  let pending = 0
-  let pendingBitCount = 0
-  for (const byte of bytes) {
-    pending = ((pending << 8) | byte) & 0x3fff
-    pendingBitCount += 8
-    while (pendingBitCount >= 6) {
-      pendingBitCount -= 6
-      text += ALPHABET[(pending >> pendingBitCount) & 63]
-    }
-  }
-  return pendingBitCount === 0 ? text : text + ALPHABET[(pending << (6 - pendingBitCount)) & 63]
-}
-
-/** Decodes unpadded base64url, or returns `null` on an invalid character. `whole` is false if it ends mid-byte. */
-export function fromBase64url(text: string): { bytes: Uint8Array<ArrayBuffer>; whole: boolean } | null {
-  const bytes = new Uint8Array(Math.floor((text.length * 6) / 8))
-  // Each character adds 6 bits to `pending`, and every 8 of them become a byte.
-  let pending = 0
-  let pendingBitCount = 0
-  let length = 0
-  for (const character of text) {
-    const value = VALUES_BY_CHARACTER.get(character)
-    if (value === undefined) return null
-    pending = ((pending << 6) | value) & 0x3fff
-    pendingBitCount += 6
-    if (pendingBitCount < 8) continue
-    pendingBitCount -= 8
-    bytes[length++] = (pending >> pendingBitCount) & 0xff
-  }
-  // Complete data leaves only padding: fewer than 6 bits, all of them zero.
-  return { bytes, whole: pendingBitCount < 6 && (pending & ((1 << pendingBitCount) - 1)) === 0 }
 }
 
 const POLYNOMIAL = 0xedb88320

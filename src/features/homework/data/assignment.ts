@@ -14,14 +14,8 @@ import { isJsonObject } from '#core/base/json.ts'
 import { sanitizeDisplayName } from '#core/base/visible.ts'
 import { ByteReader, ByteWriter, DecodeError } from '#core/scenario/encoding/bytes.ts'
 import { arrayCodec, enumCodec, integerCodec, objectCodec, textCodec } from '#core/scenario/encoding/codec.ts'
-import {
-  crc32,
-  decodeUrlFragment,
-  encodeUrlFragment,
-  type FragmentLimits,
-  LINK_LIMITS,
-  WEB_PAGE_LIMITS,
-} from '#core/scenario/encoding/url-fragment.ts'
+import { type FragmentLimits, LINK_LIMITS, WEB_PAGE_LIMITS } from '#core/scenario/encoding/fragment-size.ts'
+import { crc32, decodeUrlFragment, encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { CHALLENGE_REPLACEMENTS } from '#services/compatibility/removed-challenges.ts'
 import { listLessonPoints } from '#services/lessons/grading.ts'

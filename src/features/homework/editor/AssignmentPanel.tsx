@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/url-fragment.ts'
+import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/fragment-size.ts'
 import { listAssignablePoints, listLessonPoints } from '#services/lessons/grading.ts'
 import { assignmentUrlFragment } from '#services/routing/routes.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
