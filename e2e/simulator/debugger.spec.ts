@@ -80,9 +80,9 @@ test('a rule’s demonstration plays to its outcome, and there are two ways back
     const row = rule(page, RULE_TEXT['requestVote.votedFor'].text)
     await row.getByRole('button', { name: RULE_TEXT['requestVote.votedFor'].text, exact: true }).click()
     await row.getByRole('button', { name: 'Break this rule' }).click()
-    await row.getByRole('button', { name: 'Show the harm' }).first().click()
+    await row.getByRole('button', { name: 'See it fail' }).first().click()
     await expect(stepPanel(page)).toContainText('The bug:')
-    await press(page, 'ArrowRight', 'ArrowRight')
+    await press(page, 'ArrowRight', 'ArrowRight', 'ArrowRight')
     await expect(stepPanel(page)).toContainText(
       sourcePattern('demonstratedViolation', { property: 'Election Safety' }),
     )

@@ -187,11 +187,11 @@ test('the speaker enters the class’s decision, shows its harm and returns with
   await expect(button(page, /^Accept/)).toHaveAttribute('aria-pressed', 'true')
   await expectNoAxeViolations(speaker, 'a decision in the speaker window')
   await button(speaker, 'Check answer').click()
-  await button(speaker, 'Watch this bug').click()
+  await button(speaker, 'See it fail').click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Your answer')
   await expect(button(page, 'Back to the lesson')).toBeVisible()
   await speaker.keyboard.press('PageUp')
-  await expect(button(page, 'Watch this bug')).toBeVisible()
+  await expect(button(page, 'See it fail')).toBeVisible()
 })
 
 test('majorities can be picked in the speaker window, completed with the clicker and picked again', async ({

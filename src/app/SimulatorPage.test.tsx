@@ -12,7 +12,7 @@ import { crashServer, scriptItemAtMs } from '#core/simulation/model/script-build
 import { inOrder, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { button, clickButton, expectText, region, runCommand, server } from './testing/controls.ts'
-import { click, playUntil, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
+import { click, press, renderApp, renderScenario, settled } from './testing/render-app.tsx'
 import {
   afterOneWrite,
   bugsChip,
@@ -269,18 +269,20 @@ describe('scenarios', () => {
     expect(server(2).ariaLabel).toContain('crashed')
   })
 
-  test('a demonstration has captions while it plays, and then says what the harm is', async () => {
+  test('a demonstration blames the mistake, tells the harm, and then adds the rule', async () => {
     await renderScenario(FRESH_SCENARIO, 300)
     await chooseFromMenu('Cluster options', /^Break a rule/)
     await fill(screen.getByRole('searchbox'), 'match-own-last-index')
-    await clickButton(/^Show the harm/)
+    await clickButton(/^See it fail/)
     const step = () => region('Current step')
     const harm = sourcePattern('demonstratedViolation', { property: 'Leader Completeness' })
     await clickButton('Next')
-    await playUntil(() => step().textContent.includes('S1 breaks a rule'))
+    await expectText(step, 'S1 makes the mistake')
     expect(step().textContent).not.toMatch(harm)
-    await clickButton('Skip ahead')
+    await press('{ArrowRight}{ArrowRight}')
     await expectText(step, harm)
+    await press('{ArrowRight}{ArrowRight}')
+    await expectText(step, 'With the rule')
   })
 
   test('in a split vote, voters name their candidates, and the caption links to the paper', async () => {

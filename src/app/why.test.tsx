@@ -148,7 +148,7 @@ describe('the way back', () => {
 test.for([
   ['Escape', '{Escape}'],
   ['the clicker’s Back', '{PageUp}'],
-  ['the clicker’s Next', '{PageDown}{PageDown}{PageDown}'],
+  ['the clicker’s Next', '{PageDown}'.repeat(7)],
 ] as const)('a presented run shows a demonstration as a detour, and %s returns to it', async ([, keys]) => {
   const run = await renderVote()
   startPresenting()

@@ -143,7 +143,7 @@ function explainEmptyResult({ bugs, wanted }: Options): string {
   return joinSentences(
     'Breaking this does harm progress, but the search reports only a cluster that is still stuck after time for 30 elections on a healthy network.',
     'It misses shorter delays, and stalls that end when the network heals.',
-    'To see the harm, use “Show the harm” under “Break a rule” on the page.',
+    'To see the harm, use “See it fail” under “Break a rule” on the page.',
   )
 }
 

@@ -9,8 +9,7 @@ import { BLANK_LESSON, BLANK_STEP, type Lesson } from './lesson.ts'
  */
 export function toLesson(scene: Scenario): Lesson {
   const hasOwnPictures = scene.steps.some(({ shows }) => shows.length > 0)
-  // An empty list shows only the ring.
-  const defaultPictures: readonly PictureId[] = hasOnlyElections(scene) ? [] : ['ring', 'logs']
+  const defaultPictures = chooseDefaultPictures(scene)
   return {
     ...BLANK_LESSON,
     title: translateStoredName(scene.name),
@@ -24,6 +23,10 @@ export function toLesson(scene: Scenario): Lesson {
     })),
   }
 }
+
+/** Returns the pictures for a step that asks for none. An empty list shows only the ring. */
+export const chooseDefaultPictures = (scene: Scenario): readonly PictureId[] =>
+  hasOnlyElections(scene) ? [] : ['ring', 'logs']
 
 /** Whether a lesson comes from `toLesson`. It has an empty ID, because it has no page or run of its own. */
 export const explainsScenario = ({ id }: Lesson): boolean => id === ''

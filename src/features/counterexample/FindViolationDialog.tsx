@@ -318,7 +318,7 @@ function describeStoppedSearch(
       ),
       hasBugs
         ? t(
-            /* id: searchMissesDelays */ 'The search does not report a bug that only delays progress, or that blocks it only until the network heals. To see such harm, use “Show the harm” under “Break a rule”.',
+            /* id: searchMissesDelays */ 'The search does not report a bug that only delays progress, or that blocks it only until the network heals. To see such harm, use “See it fail” under “Break a rule”.',
           )
         : '',
     )

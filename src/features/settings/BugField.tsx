@@ -85,7 +85,7 @@ export function BugField({ bug, editor }: BugFieldProps) {
             aria-describedby={id}
             onClick={() => visitLesson(run, getDemonstrationId(bug.name))}
           >
-            <Play aria-hidden="true" /> {harm === 'none' ? t('Show a run') : t('Show the harm')}
+            <Play aria-hidden="true" /> {harm === 'none' ? t('Show a run') : t('See it fail')}
           </button>
         )}
       </p>

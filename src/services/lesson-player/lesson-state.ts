@@ -11,7 +11,6 @@ import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import {
   BLANK_LESSON,
   findMomentInsertionIndex,
-  isDemonstration,
   isSameScene,
   type Lesson,
   type LessonStep,
@@ -107,11 +106,11 @@ export const isLiveGoalStep = (state: LessonState): boolean =>
   getCurrentStep(state)?.question?.kind === 'goal' && !explainsScenario(state.lesson)
 
 /**
- * Whether playback is moving toward a scenario's only step, or the harm in a bug's demonstration. That step says how the
- * run turns out, so it waits while the ordinary captions tell the way there.
+ * Whether playback is moving toward a scenario's only step. That step says how the run turns out, so it waits while the
+ * ordinary captions tell the way there.
  */
 export const isPlayingWithCaptions = ({ lesson, isPlayingToStep }: LessonState): boolean =>
-  isPlayingToStep && ((explainsScenario(lesson) && lesson.steps.length === 1) || isDemonstration(lesson.id))
+  isPlayingToStep && explainsScenario(lesson) && lesson.steps.length === 1
 
 /** The part of the state that is reset at each step. */
 const INITIAL_STEP_STATE = {

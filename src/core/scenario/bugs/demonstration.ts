@@ -11,7 +11,7 @@ import type { Settings } from '../../simulation/model/settings.ts'
 /**
  * A short scripted run that shows what happens without one rule, when the user asks to see a bug's harm. Every message
  * takes 10 ms, so a server that times out at 1 ms leads from 21 ms, and a command sent at t is appended at t + 10 and
- * committed at t + 30.
+ * committed at t + 30. The steps that tell it are in content/algorithm/demonstrations/stories.ts.
  */
 export interface Demonstration {
   /** The number of servers. Defaults to the length of `initial`, or to 3. */
@@ -26,7 +26,7 @@ export interface Demonstration {
 }
 
 /** The kinds of progress that a stalled cluster fails to make: electing a leader, or committing an entry. */
-export type ProgressFactKind = 'BecameLeader' | 'Committed'
+type ProgressFactKind = 'BecameLeader' | 'Committed'
 
 /** What a demonstration has shown by `atMs`. With the rule intact, the same script shows no harm. */
 export type DemonstrationOutcome = { readonly atMs: number } & (

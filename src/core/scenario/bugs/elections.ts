@@ -49,7 +49,6 @@ export const ELECTION_BUG_TEXT = {
     warning: t(
       'Leader Completeness can be violated. To see this, let a server miss a committed entry, then make it start an election.',
     ),
-    // S3 misses a committed entry, and is then the first to time out.
     demonstration: {
       script: [
         [1, timeOut(1)],
@@ -94,7 +93,6 @@ export const ELECTION_BUG_TEXT = {
     warning: t(
       'Leader Completeness can be violated. To see this, send commands to a leader that is cut off, let a new leader commit fewer entries, then make the old leader start an election.',
     ),
-    // S3 has two uncommitted entries from term 1. While it is away, S1 commits one entry in term 2.
     demonstration: {
       initial: [initialDiskState(1, 3, ''), initialDiskState(1, 3, ''), initialDiskState(1, 3, '11')],
       script: [
@@ -117,7 +115,6 @@ export const ELECTION_BUG_TEXT = {
     warning: t(
       'Election Safety can be violated. To see this, delay a vote until its candidate has started another election.',
     ),
-    // S2's vote for S1 in term 1 is still in flight when S2 wins term 2. S1 then runs in term 2, and counts that vote.
     demonstration: {
       script: [
         [1, cutLink(1, 3), timeOut(1)],
@@ -245,7 +242,10 @@ export const ELECTION_BUG_TEXT = {
       'Elections can stall. To see this, turn off PreVote and let all servers start an election at the same time.',
     ),
     demonstration: {
-      script: [[1, timeOut(1), timeOut(2), timeOut(3)]],
+      script: [
+        [1, timeOut(1), timeOut(2), timeOut(3)],
+        [200, put(2, 'x', '1')],
+      ],
       outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 0, atMs: 700 },
     },
   },
@@ -260,6 +260,7 @@ export const ELECTION_BUG_TEXT = {
       script: [
         [1, timeOut(1)],
         [50, crashServer(1)],
+        [300, put(3, 'x', '1')],
       ],
       outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 50, atMs: 700 },
     },
@@ -273,7 +274,6 @@ export const ELECTION_BUG_TEXT = {
     warning: t(
       'Election Safety can be violated. To see this, cut off the leader until another is elected, then let it reach a follower.',
     ),
-    // S3's reply to S1's next heartbeat carries term 2.
     demonstration: {
       script: S1_IS_DEPOSED,
       outcome: { kind: 'violation', property: 'ElectionSafety', atMs: 91 },

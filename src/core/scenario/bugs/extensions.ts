@@ -58,7 +58,6 @@ export const EXTENSION_BUG_TEXT = {
     warning: t(
       'Reads can be stale. To see this, ask a new leader for a value before it has committed an entry from its own term.',
     ),
-    // S1 crashes before any follower has learned that the write is committed, so its successor has not applied it.
     demonstration: {
       settings: { reads: 'readIndex' },
       script: [
@@ -66,6 +65,8 @@ export const EXTENSION_BUG_TEXT = {
         [50, put(1, 'x', '1')],
         [91, crashServer(1), timeOut(2)],
         [120, get(2, 'x')],
+        // With the rule, the read waits for this write.
+        [165, put(2, 'y', '1')],
       ],
       outcome: staleReadAt(160),
     },
@@ -151,14 +152,14 @@ export const EXTENSION_BUG_TEXT = {
     about: t(
       'A leader that can send but not receive commits nothing, while its heartbeats keep the others from electing a new leader.',
     ),
-    // Only the links toward S1 are cut, so its heartbeats still arrive.
     demonstration: {
       settings: { checkQuorum: true },
       script: [
         [1, timeOut(1)],
         [50, cutLink(2, 1), cutLink(3, 1)],
+        [500, put(3, 'x', '1')],
       ],
-      outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 50, atMs: 900 },
+      outcome: { kind: 'stall', missing: 'BecameLeader', fromMs: 50, atMs: 760 },
     },
   },
   clearVoteOnLostQuorum: {

@@ -1,3 +1,4 @@
+import { logIndex } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
 import {
   crashServer,
@@ -42,7 +43,6 @@ export const REPLICATION_BUG_TEXT = {
     warning: t(
       'Election Safety can be violated. To see this, partition the cluster and let each side elect a leader.',
     ),
-    // S1 commits x←1 on only two of five servers. S3 is then elected without that entry.
     demonstration: {
       servers: 5,
       script: [
@@ -98,7 +98,6 @@ export const REPLICATION_BUG_TEXT = {
     warning: t(
       'Stored entries can disappear. To see this, delay an AppendEntries until later ones have arrived.',
     ),
-    // S1's first heartbeat reaches S2 after the entry that followed it has been committed.
     demonstration: {
       script: [
         [1, crashServer(3), timeOut(1)],
@@ -118,14 +117,14 @@ export const REPLICATION_BUG_TEXT = {
     warning: t(
       'Log Matching can be violated. To see this, give a follower entries that no other server has, then let another leader replicate to that follower.',
     ),
-    // S3's first entry differs from S1's, but S3 appends S1's second entry anyway.
     demonstration: {
-      initial: [initialDiskState(2, 1, '2'), initialDiskState(2, 1, '2'), initialDiskState(1, 3, '1')],
-      script: [
-        [1, timeOut(1)],
-        [40, put(1, 'x', '3')],
+      initial: [
+        { ...initialDiskState(2, 1, '2'), commitIndex: logIndex(1) },
+        { ...initialDiskState(2, 1, '2'), commitIndex: logIndex(1) },
+        initialDiskState(1, 3, '1'),
       ],
-      outcome: { kind: 'violation', property: 'LogMatching', atMs: 60 },
+      script: [[1, timeOut(1)]],
+      outcome: { kind: 'violation', property: 'StateMachineSafety', atMs: 31 },
     },
   },
   applyUncommitted: {
@@ -204,7 +203,6 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A follower accepts AppendEntries from an earlier term. A deposed leader can then overwrite entries that its successor has committed.',
     ),
-    // S2 commits x←2 on S3, and then the deposed S1 overwrites that entry in S3's log.
     demonstration: {
       script: [...RIVAL_WRITES, [92, crashServer(2), HEAL_NETWORK], [120, timeOut(3)]],
       outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 140 },
@@ -233,7 +231,6 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'On success, a leader sets matchIndex to its own last index. Its log may have grown since it sent the request, so it can commit an entry that only a minority has.',
     ),
-    // The acknowledgment of entry 1 arrives after S1 has appended entry 2, which never leaves S1.
     demonstration: {
       script: [
         [1, timeOut(1)],
@@ -266,7 +263,6 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A leader reports success as soon as it has appended a write. A later leader can still replace that entry, so an acknowledged write can be lost.',
     ),
-    // S1 acknowledges x←1 while it is cut off. A later read from the new leader, S2, misses that write.
     demonstration: {
       script: [
         [1, timeOut(1)],
@@ -327,7 +323,6 @@ export const REPLICATION_BUG_TEXT = {
     about: t(
       'A server does not resend an unanswered request. After a lost vote request, a candidate may have to wait for another election. With pipelining, a follower that misses entries can stay behind for the rest of the term.',
     ),
-    // S3 is down, and S1's only vote request to S2 is lost.
     demonstration: {
       script: [
         [1, crashServer(3), timeOut(1)],

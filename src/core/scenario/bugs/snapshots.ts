@@ -59,7 +59,6 @@ export const SNAPSHOT_BUG_TEXT = {
     warning: t(
       'Commit indexes can go backward. To see this, delay an InstallSnapshot or let it arrive twice.',
     ),
-    // S1's first snapshot is delayed, and reaches S3 after S3 has caught up and committed a later write.
     demonstration: {
       settings: { snapshotAt: 2 },
       script: [...S3_FALLS_BEHIND, [105, delay(1, 3, 5, 200)], [180, put(1, 'z', '1')]],
@@ -151,7 +150,6 @@ export const SNAPSHOT_BUG_TEXT = {
     warning: t(
       'Terms in a log can go backward. To see this, give a cut-off leader entries that no other server has, then let its successor send it a snapshot.',
     ),
-    // S3's entry 3 from term 1 ends up after a snapshot that ends in term 3.
     demonstration: {
       settings: { snapshotAt: 2 },
       initial: [

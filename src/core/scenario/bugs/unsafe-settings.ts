@@ -1,6 +1,7 @@
 import { millis } from '../../base/ids.ts'
 import { t } from '../../i18n/translate.ts'
 import {
+  clientRequest,
   crashServer,
   isolateServer,
   membershipChange,
@@ -30,16 +31,16 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: '§6',
     unsafeSettings: { membership: 'jump' },
     safeSettings: { membership: 'single' },
-    // S1 commits with a majority of the new members, while S2 wins with a majority of the old ones.
     demonstration: {
       settings: { catchUp: false },
       script: [
         [1, timeOut(1)],
         [30, put(1, 'x', '1')],
         [80, membershipChange([4, 5], [2, 3]), partitionNetwork([1, 4, 5], [2, 3])],
-        [180, timeOut(2)],
+        [145, put(1, 'x', '2')],
+        [190, timeOut(2)],
       ],
-      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 200 },
+      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 210 },
     },
   },
   {
@@ -55,8 +56,6 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: '2015 erratum',
     unsafeSettings: { membership: 'single', changeAfterOwnEntry: false },
     safeSettings: { changeAfterOwnEntry: true },
-    // S1 removes S4, and its successor, S2, removes S3. Then S1 and S3 are a majority of S1's configuration, and S2
-    // and S4 are a majority of S2's.
     demonstration: {
       servers: 4,
       script: [
@@ -65,9 +64,10 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
         [80, isolateServer(1), membershipChange([], [4])],
         [100, timeOut(2)],
         [125, partitionNetwork([1, 3], [2, 4]), membershipChange([], [3])],
-        [200, timeOut(1)],
+        [190, put(2, 'x', '2')],
+        [235, timeOut(1)],
       ],
-      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 220 },
+      outcome: { kind: 'violation', property: 'LeaderCompleteness', atMs: 255 },
     },
   },
   {
@@ -83,7 +83,6 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: 'Thesis §6.4',
     unsafeSettings: { reads: 'local' },
     safeSettings: { reads: 'log' },
-    // S1 is cut off and still believes that it leads, so it answers a read without the write that S2 has committed.
     demonstration: {
       script: [
         [1, timeOut(1)],
@@ -107,7 +106,6 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: 'Thesis §6.4',
     unsafeSettings: { followerReads: 'stale' },
     safeSettings: { followerReads: 'readIndex' },
-    // S2 stores the write, but has not yet heard that it is committed.
     demonstration: {
       script: [
         [1, timeOut(1)],
@@ -157,7 +155,6 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: 'Fig. 2',
     unsafeSettings: { replyBeforeFsync: true },
     safeSettings: { replyBeforeFsync: false },
-    // A write is committed, and every server loses power before it has flushed the entry.
     demonstration: {
       script: [
         [1, timeOut(1)],
@@ -180,14 +177,13 @@ export const UNSAFE_SETTING_BUGS: readonly Bug[] = [
     section: '§8',
     unsafeSettings: { sessions: false },
     safeSettings: { sessions: true },
-    // S1 replicates the second write, but crashes before it can reply. The client retries, so the write is applied
-    // twice. The first write is there to open a session when the same script runs with sessions on.
+    // The first write also opens a session when the same script runs with sessions on.
     demonstration: {
       settings: { clientTimeout: millis(100) },
       script: [
         [1, timeOut(1)],
         [30, put(1, 'x', '1')],
-        [120, put(1, 'y', '1')],
+        [120, clientRequest(1, { kind: 'Increment', key: 'x' })],
         [145, crashServer(1), timeOut(2)],
       ],
       outcome: { kind: 'violation', property: 'ExactlyOnce', atMs: 250 },

@@ -124,7 +124,7 @@ test('the introduction shows the harm of a bug on its own cluster, and still omi
     'check',
   )
   await answer(APPEND_ANSWERS.accept)
-  await click(/^Watch/)
+  await click(/^See it fail/)
   await perform(() => goToAdjacentStep(run, 1))
   expect(getCurrentStep(getLessonState())?.text.replaceAll('**', '')).toBe(
     sourceText('wrongAnswerConflict', { server: 'S1', ownCommand: 'x←8', command: 'x←9' }),

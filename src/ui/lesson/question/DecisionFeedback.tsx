@@ -3,16 +3,17 @@ import { useMemo } from 'react'
 import { findBug } from '#analysis/decisions/decision.ts'
 import { explainDecision } from '#content/decisions/explanation.ts'
 import { buildWrongAnswerScenario } from '#content/decisions/wrong-answer-scenario.ts'
-import { explainDemonstration } from '#content/lessons/explain-demonstration.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import type { DecisionQuestion } from '#core/scenario/step.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import { getOmittedDetails, isPredictionStep } from '#services/lesson-player/current-step.ts'
 import { startDetour } from '#services/lesson-player/detour.ts'
 import { retryQuestion } from '#services/lesson-player/questions.ts'
+import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../components/hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '../../components/hooks/use-lesson-state.ts'
@@ -63,19 +64,20 @@ export function HarmButton({ onSelect }: { readonly onSelect: (lesson: Lesson) =
   // A step that still hides the names of Figure 2's variables is for beginners. Show them the harm in the step's own
   // scene, instead of in the bug's standard demonstration.
   const hidesVariableNames = useLessonState(getOmittedDetails).includes('names')
-  const harm = useMemo(() => {
+  const loadHarm = useMemo(() => {
     if (decision === null || chosen === undefined || !scene) return null
     const bugId = findBug(decision, chosen)
     const bug = BUGS.find(({ key }) => key === bugId)
     if (bug === undefined) return null
-    if (!hidesVariableNames) return explainDemonstration(bug)
+    if (!hidesVariableNames)
+      return async () => (await import('#content/lessons/explain-demonstration.ts')).explainDemonstration(bug)
     const scenario = buildWrongAnswerScenario(scene, decision, bug)
-    return scenario && toLesson(scenario)
+    return scenario && (async () => toLesson(scenario))
   }, [decision, chosen, scene, hidesVariableNames])
-  if (harm === null) return null
+  if (loadHarm === null) return null
   return (
-    <Button onClick={() => onSelect(harm)}>
-      <Play aria-hidden="true" /> {t('Watch this bug do harm')}
+    <Button onClick={() => void trackWork(loadHarm().then(onSelect, notifyChunkLoadError))}>
+      <Play aria-hidden="true" /> {t('See it fail')}
     </Button>
   )
 }
