@@ -173,7 +173,7 @@ test.for<Example>([
   ['a command to a crashed server', 'undelivered', 'noReply'],
   ['a follower that is down', 'serversStopped', 'absentMinority'],
   ['a little loss', 'networkLoses', 'unreliableMessages'],
-  ['one cut link with CheckQuorum', 'serversCutOff', 'absentMinority'],
+  ['one cut link with CheckQuorum', 'termKeepsRising', 'futileCampaign'],
   ['no fault', 'heartbeatsResetTimers', 'leader.heartbeat'],
   ['one server', 'leads', 'replication'],
 ])('with %s, the last status that says %s is explained by %s', ([name, id, reason]) => {

@@ -34,6 +34,8 @@ const BEAT_TRIGGERS: Triggers<ClaimId> = [
   ['laterTerm', 'laterTermDecides'],
   ['longerLog', 'lengthDecides'],
   ['unknownCommit', 'commitIsUnknown', 'doesNotKnowCommit', 'couldNotTellCommit', 'learnedEarlierCommit'],
+  // Followers have stored an entry, and their leader is not there to count it.
+  ['unknownCommit', 'serversAreStopped'],
   ['removedServer', 'wasLeftOut'],
   ['unreliableMessages', 'sendsAgain', 'resentEntries'],
 ]
@@ -64,6 +66,7 @@ const STATUS_TRIGGERS: Triggers<ClaimId> = [
   ['pause', 'leaderIsPaused'],
   ['noLeader', 'noLeader'],
   ['noReply', 'noReply', 'noReplyMayRetry', 'committedWithoutReply', 'undelivered'],
+  ['futileCampaign', 'termKeepsRising'],
   ['absentMinority', 'serversCutOff', 'serversStopped'],
   ['leader.send', 'stillCopying', 'stillCatchingUp'],
   ['unreliableMessages', 'networkIsSlow', 'networkReorders', 'networkLoses', 'linksAreSlow', 'linksLose'],

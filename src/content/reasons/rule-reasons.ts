@@ -63,13 +63,13 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'requestVote.grant': {
     title: t('Give the term’s one vote to the first suitable candidate.'),
     text: t(
-      'Any candidate whose log is up-to-date will do, so there is no point in waiting for a better one. But a server votes only once per term. Any two majorities share a server, so two candidates cannot both win.',
+      'A voter can compare a candidate’s log only with its own. If it is not behind, there is no point in waiting for a better one. But a server votes only once per term. Any two majorities share a server, so two candidates cannot both win.',
     ),
   },
 
   'server.higherTerm': {
     text: t(
-      'Servers share no clock, so terms are how they tell old news from new. A higher term means that a newer election has begun. It may already have a winner, so the receiver adopts the term, even from a weak candidate. Otherwise, it could work against that winner.',
+      'Servers share no clock, so terms are how they tell old news from new. A higher term means that a newer election has begun. It may already have a winner, so the receiver adopts the term, whoever sent it. Otherwise, it could work against that winner.',
     ),
   },
   'server.apply': {
@@ -84,7 +84,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'server.restart': {
     text: t(
-      'Others have counted this server’s vote and entries, and its term keeps it from obeying a replaced leader. So all three must survive a crash. The rest it can learn again. It returns as a follower, since another server may have been elected meanwhile.',
+      'Others have counted this server’s vote and entries, and its term keeps it from obeying a replaced leader, so all three survive a crash. It forgets what is committed, and rebuilds its state machine once it learns that again. It returns as a follower, since another server may now lead.',
     ),
   },
   'server.retry': {
@@ -119,7 +119,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'candidate.start': {
     title: t('Start a new term, vote for yourself and ask the others.'),
     text: t(
-      'Each server has one vote per term, and the old term’s may be spent. A new term gives every voter a new one, and the candidate’s own normally counts too. It must still ask, because it may have a rival, or its log may lack committed entries.',
+      'A term is a numbered period with at most one leader, and each server has one vote in it. The old term’s votes may be spent, so a candidate starts a new one. It must still ask, because it may have a rival, or its log may lack committed entries.',
     ),
   },
   'candidate.majority': {
@@ -174,7 +174,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'leader.backUp': {
     title: t('After a rejection, try again from an earlier entry.'),
     text: t(
-      'The leader cannot see where a follower’s log stops matching its own. A rejection shows that it guessed too far, so it lowers nextIndex, the first entry to send. This search always ends, since all logs agree before their first entry.',
+      'The leader cannot see where a follower’s log stops matching its own. A rejection shows that it guessed too far, and can hint how far. So it lowers nextIndex, the first entry to send. This search always ends, since all logs agree before their first entry.',
     ),
   },
   'leader.commit': {
@@ -389,7 +389,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'membership.adopt': {
     text: t(
-      'Followers learn of a commit late. If they switched only then, the leader could not easily tell who had switched. Because they switch on storing the entry, its commit shows that a majority already uses the new configuration.',
+      'Unlike an applied command, an uncommitted configuration can be undone if a new leader replaces it. So using it need not wait. Because servers switch on storing the entry, its commit shows that a majority has switched. The leader must know that before the next change.',
     ),
   },
   'membership.leaveJoint': {

@@ -42,7 +42,7 @@ export const SITUATION_REASONS = {
     title: t('A candidate cannot tell that it is cut off.'),
     citation: '§5.2',
     text: t(
-      'Silence could also mean a slow network, so it tries anyway, and again at each timeout. It cannot win without a majority, which is what keeps two sides from each electing a leader. But its term can keep rising, and disrupt a working leader later.',
+      'Silence could also mean a slow network, so it tries anyway, and again at each timeout. It cannot win without a majority, which is what keeps two sides from each electing a leader. But its term can keep rising, and later depose a working leader, though never undo a commit.',
     ),
   },
   twoLeaders: {
@@ -91,7 +91,7 @@ export const SITUATION_REASONS = {
     title: t('Only a conflict deletes entries.'),
     citation: '§5.3',
     text: t(
-      'A request with fewer entries may just be an old, delayed one, so a follower keeps what comes after them. Leftover entries are not applied unless they are committed. This leader’s next entry would replace them, but until then a later leader could still commit them.',
+      'Entries flow only from the leader. A request that omits an entry may just be old and delayed, so a follower keeps it. Leftover entries are not applied unless they are committed. This leader’s next entry would replace them, but until then a later leader could still commit them.',
     ),
   },
   unknownCommit: {

@@ -90,7 +90,8 @@ test.for([
 })
 
 test.for([
-  ['no fault', 'tooFewForRival', { servers: [1, 2], count: 1 }],
+  ['no fault', 'noRivalCanWin', { servers: [1, 2], peers: [2] }],
+  ['one cut link with CheckQuorum', 'needsMoreVotes', { votes: 1, needed: 2 }],
   ['a command that was lost long ago', 'othersCouldElect', { leader: 1, servers: [2, 3] }],
   ['a command that was lost long ago', 'arePastTerm', { server: 1, servers: [2, 3], oldTerm: 1 }],
   ['a command that was lost long ago', 'successorHasMajority', { server: 1, oldTerm: 1 }],
@@ -165,10 +166,20 @@ const send = (server: number, value: string): Act => ({
 })
 
 test.for<[string, Claim['id'], SimulationConfig]>([
+  [
+    'a commit of two entries',
+    'laterLeadersHaveAll',
+    shortRun({}, ELECT_S1, [50, put()], [75, crash(1), timeOut(2)], [120, put(2)]),
+  ],
+  [
+    'a victory despite a refusal',
+    'refusedOverEntry',
+    shortRun({ logs: ['', '1', ''] }, [1, timeOut(1), timeOut(1)]),
+  ],
   ['a transfer', 'handsOver', shortRun({}, ELECT_S1, [50, transfer(1, 2)])],
   [
     'a commit of an older entry too',
-    'laterLeadersHaveAll',
+    'haveConfirmedOwnEntry',
     shortRun({}, ELECT_S1, [50, put()], [75, crash(1), timeOut(2)], [120, put(2)]),
   ],
   [

@@ -12,7 +12,7 @@ import { type Arguer, getServer, nameEntry, type Situation, say } from './argume
 import { findEntryTerm, findOvertakenRequest, findReappliedIndex, hasEntry } from './evidence.ts'
 
 /** A log that is behind the voter's lacks the voter's last entry (§5.4.1). */
-export const argueRefusal: Arguer = ({ records, frame }) => {
+export const argueRefusal: Arguer = ({ records, claims, frame }) => {
   const [refusal] = records.flatMap(({ fact }) =>
     (fact.kind === 'VoteRefused' || fact.kind === 'PreVoteRefused') && fact.why.kind === 'LogBehind'
       ? { voter: fact.server, candidate: fact.candidate, ...fact.why.voterLast }
@@ -28,7 +28,11 @@ export const argueRefusal: Arguer = ({ records, frame }) => {
     claims: [
       say('candidateLacksEntry', values),
       say('candidateCouldErase', values),
-      remark('A voter cannot always tell which entries are committed, so it takes no chances.'),
+      claims.some(({ id }) => id === 'ruleProtectsEntry')
+        ? remark(
+            'A committed entry is on a majority, so a candidate without it cannot find enough votes elsewhere.',
+          )
+        : remark('A voter cannot always tell which entries are committed, so it takes no chances.'),
     ],
     evidence: { servers: [voter, candidate], index },
   }

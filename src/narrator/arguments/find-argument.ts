@@ -10,12 +10,19 @@ import {
   argueReplay,
   argueStepDown,
 } from './entries.ts'
-import { argueCommit, argueSplitVote, argueStuckWrite, argueTwoLeaders, argueVictory } from './majorities.ts'
+import {
+  argueCommit,
+  argueSplitVote,
+  argueStuckWrite,
+  argueTooFewVotes,
+  argueTwoLeaders,
+  argueVictory,
+} from './majorities.ts'
 
 const ARGUERS: Readonly<Partial<Record<ReasonId, Arguer>>> = {
   'leader.commit': (situation) =>
     (situation.claims.some(({ id }) => id === 'writeIsStuck') ? argueStuckWrite : argueCommit)(situation),
-  'candidate.majority': argueVictory,
+  'candidate.majority': (situation) => argueVictory(situation) ?? argueTooFewVotes(situation),
   minorityWrite: argueStuckWrite,
   noMajority: (situation) =>
     situation.claims.some(({ values }) => values.commands?.length) ? argueStuckWrite(situation) : null,

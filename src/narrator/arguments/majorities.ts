@@ -36,30 +36,62 @@ export const argueCommit: Arguer = ({ records, frame }) => {
   if (!voters || !isMajority(commit.storedOn, voters)) return null
   const confirmed = toConfirmedGroup(commit, frame)
   const { servers } = confirmed
-  const values = { ...confirmed.label.values, needed: majoritySize(voters) }
+  const example = pickAnyMajority('groupAnyVoters', voters, servers, commit.server)
+  const values = { ...example.label.values, ...confirmed.label.values }
+  const hasOlderEntries = records.some(({ fact }) => fact.kind === 'Committed' && fact.oldTermEntryCount > 0)
   const isOnlyEntry = findRecord(records, 'Committed')?.fact.first === commit.last
   return {
     heading: { title: t('A committed entry outlives its leader.'), citation: '§5.4.1' },
     claims: [
-      say('haveConfirmed', values),
+      say(hasOlderEntries ? 'haveConfirmedOwnEntry' : 'haveConfirmed', values),
       say(isOnlyEntry ? 'laterLeadersHaveIt' : 'laterLeadersHaveAll', values),
     ],
-    diagram: arrange(voters, [confirmed, pickAnyMajority('groupAnyVoters', voters, servers, commit.server)]),
+    diagram: arrange(voters, [confirmed, example]),
     evidence: { servers, index: commit.last },
   }
 }
 
-/** A winner has the latest commit, or if there is none to show, it has no rival. */
-export const argueVictory: Arguer = ({ records, facts, frame }) => {
+/** A winner has the latest commit, or if there is none to show, it has no rival. A refusal in the caption comes first. */
+export const argueVictory: Arguer = (situation) => {
+  const { records, facts, frame } = situation
   const record = findRecord(records, 'BecameLeader')
   const voters = record && findVoters(record.fact.server, frame)
   if (!voters || !isMajority(record.fact.voters, voters)) return null
-  const commit = findLatestCommit(facts.filter(({ event }) => event < record.event))
+  const victory = record.fact
   // Delayed votes can elect a leader after a later one has committed, and it need not have those entries.
-  const isLatestTerm = frame.servers.every(({ lastTerm }) => lastTerm <= record.fact.term)
-  return commit && isLatestTerm && isMajority(commit.storedOn, voters)
-    ? argueCompleteness(record.fact, commit, voters, frame)
-    : argueSingleWinner(record.fact, voters)
+  if (frame.servers.some(({ lastTerm }) => lastTerm > victory.term)) return argueSingleWinner(victory, voters)
+  const commit = findLatestCommit(facts.filter(({ event }) => event < record.event))
+  return (
+    argueDespiteRefusal(victory, voters, situation) ??
+    (commit && isMajority(commit.storedOn, voters)
+      ? argueCompleteness(victory, commit, voters, frame)
+      : argueSingleWinner(victory, voters))
+  )
+}
+
+/** A voter's last entry is missing from the winner's log, and from those of all who elected it. */
+function argueDespiteRefusal(
+  victory: Victory,
+  voters: Voters,
+  { claims, frame }: Situation,
+): Argument | null {
+  const refuser = claims.find(({ id }) => id === 'wonDespiteRefusal')?.values.servers?.[0]
+  if (refuser === undefined) return null
+  const { id: voter, lastIndex: index, lastTerm: term } = getServer(frame, refuser)
+  const elected = toElectedGroup(victory)
+  const { holders } = divideByEntry(voters, { index, term }, frame) ?? {}
+  if (!holders?.includes(voter) || holders.some((id) => elected.servers.includes(id))) return null
+  const values = { ...nameEntry(voter, index, frame), voter, leader: victory.server }
+  const label = say('groupStores', { ...values, servers: holders, count: holders.length })
+  return {
+    heading: { title: t('A leader needs only the committed entries.'), citation: '§5.4.1' },
+    claims: [
+      say('refusedOverEntry', values),
+      say('voterWouldHaveRefused', { ...values, voters: elected.servers }),
+    ],
+    diagram: arrange(voters, [{ label, servers: holders, term }, elected]),
+    evidence: { servers: holders, index },
+  }
 }
 
 /** The paper's Figure 9. */
@@ -91,14 +123,42 @@ function argueCompleteness(victory: Victory, commit: Commit, voters: Voters, fra
 
 function argueSingleWinner(victory: Victory, voters: Voters): Argument {
   const elected = toElectedGroup(victory)
-  const { servers, label } = elected
+  const example = pickAnyMajority('groupAnyVoters', voters, elected.servers, victory.server)
+  const values = { ...example.label.values, ...elected.label.values }
   return {
     heading: { title: t('A term has at most one leader.'), citation: '§5.2' },
+    claims: [say('gaveTheirVotes', values), say('noRivalCanWin', values)],
+    diagram: arrange(voters, [elected, example]),
+    evidence: { servers: elected.servers },
+  }
+}
+
+/** A candidate's votes would leave as many for a rival. */
+export const argueTooFewVotes: Arguer = ({ claims, frame }) => {
+  const id = claims.find(({ id }) => id === 'lacksVotes')?.values.server
+  if (id === undefined) return null
+  const { id: candidate, currentTerm: term, peers } = getServer(frame, id)
+  const voters = findVoters(candidate, frame)
+  if (!voters?.includes(candidate)) return null
+  const servers = voters.filter(
+    (voter) => voter === candidate || peers.some((peer) => peer.id === voter && peer.vote === 'granted'),
+  )
+  if (isMajority(servers, voters)) return null
+  const values = {
+    candidate,
+    term,
+    servers,
+    votes: servers.length,
+    needed: majoritySize(voters),
+    total: voters.length,
+  }
+  return {
+    heading: { title: t('Only a majority wins an election.'), citation: '§5.2' },
     claims: [
-      say('gaveTheirVotes', label.values),
-      say('tooFewForRival', { ...label.values, count: voters.length - servers.length }),
+      say('needsMoreVotes', values),
+      remark('Until more votes come, it waits for a leader or for its next timeout.'),
     ],
-    diagram: arrange(voters, [elected, pickAnyMajority('groupAnyVoters', voters, servers, victory.server)]),
+    diagram: arrange(voters, [{ label: say('groupCounted', values), servers, term }]),
     evidence: { servers },
   }
 }
@@ -113,11 +173,8 @@ export const argueStuckWrite: Arguer = (situation) => {
   const voters = leader && findVoters(leader.id, frame)
   if (!voters) return null
   const { id, lastIndex: index, lastTerm: term } = leader
-  const [holders = [], others = []] = [true, false].map((has) =>
-    voters.filter((voter) => hasEntry(getServer(frame, voter), { index, term }) === has),
-  )
-  const isKnown = holders.length + others.length === voters.length
-  if (!isKnown || !holders.includes(id) || holders.length > others.length) return null
+  const { holders = [], others = [] } = divideByEntry(voters, { index, term }, frame) ?? {}
+  if (!holders.includes(id) || holders.length > others.length) return null
   const entry = { ...nameEntry(id, index, frame), leader: id, total: voters.length }
   const stores = { ...entry, servers: holders, count: holders.length }
   const lacks = { ...entry, servers: others, count: others.length }
@@ -155,7 +212,8 @@ export const argueTwoLeaders: Arguer = (situation) => {
   const oldTerm = leader.currentTerm
   const servers = voters.filter((id) => getServer(frame, id).currentTerm > oldTerm)
   if (!isMajority(servers, voters)) return null
-  const values = { server: leader.id, servers, oldTerm, needed: majoritySize(voters) }
+  const example = pickAnyMajority('groupAnyCopies', voters, servers, latest.id)
+  const values = { ...example.label.values, server: leader.id, servers, oldTerm }
   return {
     heading: { title: t('The old leader cannot commit a new write.'), citation: '§5.1' },
     claims: [
@@ -165,7 +223,7 @@ export const argueTwoLeaders: Arguer = (situation) => {
     ],
     diagram: arrange(voters, [
       { label: say('groupPastTerm', values), servers, term: latest.currentTerm },
-      pickAnyMajority('groupAnyCopies', voters, servers, latest.id),
+      example,
     ]),
     evidence: { servers },
   }
@@ -217,6 +275,13 @@ function findVoters(id: ServerId, frame: Frame): Voters | null {
 const isMajority = (servers: Voters, voters: Voters): boolean =>
   servers.length >= majoritySize(voters) && servers.every((id) => voters.includes(id))
 
+/** Divides the voters into those that store an entry and the others. `null` if the frame does not show that of each. */
+function divideByEntry(voters: Voters, entry: { index: number; term: number }, frame: Frame) {
+  const list = (has: boolean) => voters.filter((id) => hasEntry(getServer(frame, id), entry) === has)
+  const [holders, others] = [list(true), list(false)]
+  return holders.length + others.length === voters.length ? { holders, others } : null
+}
+
 const findLatestCommit = (records: readonly FactRecord[]): Commit | undefined =>
   greatest(
     records.flatMap(({ fact }) => (fact.kind === 'Committed' ? fact : [])),
@@ -254,7 +319,8 @@ function pickAnyMajority(
     (voter) => -voter,
   )
   const servers = sort(preferred.slice(0, needed))
-  return { label: say(id, { needed, servers }), servers, isExample: true }
+  const peers = servers.filter((voter) => group.includes(voter))
+  return { label: say(id, { needed, servers, peers }), servers, isExample: true }
 }
 
 /** Orders the voters by their groups. Those in two stand between them, and those in none come last. */

@@ -180,7 +180,9 @@ function doLaterLeadersHaveAll(values: Values, run: Evidence): boolean {
   return log.slice(0, values.contents.last).every((entry) => doLaterLeadersHave(entry, term, run))
 }
 
-const doAllMajoritiesMeet = ({ needed, servers }: Values, run: Evidence) =>
+const doAllMajoritiesMeet = ({ needed, servers, peers }: Values, run: Evidence) =>
+  peers.length > 0 &&
+  peers.every((id) => servers.includes(id)) &&
   run.isSmallestMajority(needed) &&
   run.listSets(needed).every((set) => servers.some((id) => set.includes(id)))
 
@@ -191,7 +193,7 @@ const haveElected = ({ servers, leader, term }: Values, run: Evidence) =>
   run.led(leader, term) && servers.every((id) => run.votedFor(id, leader, term))
 
 const areAllWho = (stores: boolean) => (values: Values, run: Evidence) => {
-  const entry = run.entry(values, values.leader)
+  const entry = run.entry(values, values.voter ?? values.leader)
   const matching = run.voters.filter((id) => has(run.server(id), entry) === stores)
   return (
     entry !== undefined &&
@@ -237,6 +239,8 @@ const findDeletedEntry = ({ server, contents, term }: Values, run: Evidence) =>
 const ORACLES: Readonly<Record<ArgumentClaimId, (values: Values, run: Evidence) => boolean>> = {
   haveConfirmed: (v, run) =>
     wasConfirmed(v, run) && v.servers.every((id) => refusesWithout(run.entry(v, id), id, run.future)),
+  haveConfirmedOwnEntry: (v, run) =>
+    wasConfirmed(v, run) && v.servers.every((id) => refusesWithout(run.entry(v, id), id, run.future)),
   groupConfirmed: wasConfirmed,
   laterLeadersHaveIt: (v, run) => doAllMajoritiesMeet(v, run) && doLaterLeadersHaveAll(v, run),
   laterLeadersHaveAll: (v, run) => doAllMajoritiesMeet(v, run) && doLaterLeadersHaveAll(v, run),
@@ -262,11 +266,22 @@ const ORACLES: Readonly<Record<ArgumentClaimId, (values: Values, run: Evidence) 
     ) && run.entry(v, v.leader) !== undefined,
   gaveTheirVotes: haveElected,
   groupElected: haveElected,
-  tooFewForRival(v, run) {
-    const others = run.voters.filter((id) => !v.servers.some((voter) => voter === id))
-    const hasRival = run.ever(({ id, role, term }) => role === 'leader' && term === v.term && id !== v.leader)
-    return others.length === v.count && !run.isMajority(others) && !hasRival
+  noRivalCanWin: (v, run) =>
+    doAllMajoritiesMeet(v, run) &&
+    !run.ever(({ id, role, term }) => role === 'leader' && term === v.term && id !== v.leader),
+  refusedOverEntry(v, run) {
+    const entry = run.entry(v, v.voter)
+    const isCommitted = entry === undefined || run.now.some((server) => isCommittedBy(server, entry))
+    return !isCommitted && !has(run.server(v.leader), entry) && run.server(v.voter).votedFor !== v.leader
   },
+  voterWouldHaveRefused: (v, run) =>
+    run.isMajority(v.voters) && !v.voters.some((id) => has(run.server(id), run.entry(v, v.voter))),
+  needsMoreVotes: (v, run) =>
+    run.isSmallestMajority(v.needed) &&
+    v.total === run.voters.length &&
+    v.votes === v.servers.length &&
+    2 * v.votes <= v.total,
+  groupCounted: (v, run) => v.servers.every((id) => run.votedFor(id, v.candidate, v.term)),
 
   onlySomeStore: (v, run) =>
     areAllWho(true)(v, run) &&

@@ -1,14 +1,20 @@
 // The sentences with which "Why?" argues about one run. `narrator/arguments` chooses them, and an argument has about 30
 // words. `contents` are some log entries, named by their commands or their indexes, and `needed` servers are a majority.
+// `peers` are the servers that the diagram's example of a majority shares with the group.
 
 import { msg } from '#core/i18n/translate.ts'
 
 export const ARGUMENT_MESSAGES = {
   // A commit
   haveConfirmed: msg('{servers} have confirmed {contents}, and will refuse a candidate without it.'),
-  laterLeadersHaveIt: msg('Any {needed} voters include one of them, so every later leader has {contents}.'),
+  haveConfirmedOwnEntry: msg(
+    '{servers} have confirmed {contents}. It is from this term, so no log without it can outrank theirs.',
+  ),
+  laterLeadersHaveIt: msg(
+    'Any {needed} voters include one of them (here, {peers}), so every later leader has {contents}.',
+  ),
   laterLeadersHaveAll: msg(
-    'Any {needed} voters include one of them, so every later leader has {contents} and all before it.',
+    'Any {needed} voters include one of them (here, {peers}), so every later leader has {contents} and all before it.',
   ),
 
   // A victory
@@ -17,9 +23,20 @@ export const ARGUMENT_MESSAGES = {
   ),
   voterIsInBoth: msg('{voter} is in both, and would have refused a candidate without {contents}.'),
   winnerIsInBoth: msg('{leader} itself is in both, so the new leader has {contents}.'),
-  gaveTheirVotes: msg('{servers} voted for {leader} in term {term}, and nobody votes twice in a term.'),
-  tooFewForRival: msg(
-    '{count, plural, =0 {No vote is left for a rival.} one {The one other vote is too few to elect a rival.} other {The other # votes are too few to elect a rival.}}',
+  gaveTheirVotes: msg('{servers} voted for {leader} in term {term}.'),
+  noRivalCanWin: msg(
+    'Any {needed} voters include one of them (here, {peers}), and nobody votes twice in a term. So no rival can win it.',
+  ),
+  refusedOverEntry: msg(
+    '{voter} refused because {leader} lacks {contents}, but that entry is not committed.',
+  ),
+  voterWouldHaveRefused: msg(
+    'If it were, a majority would have it, and one of {leader}’s voters would have refused too.',
+  ),
+
+  // A candidate without a majority
+  needsMoreVotes: msg(
+    '{candidate} needs {needed} of all {total} voters, running or not. If {votes} would do, the others could elect a second leader.',
   ),
 
   // A write without a majority
@@ -35,8 +52,10 @@ export const ARGUMENT_MESSAGES = {
 
   // Two leaders
   isUnawareOfSuccessor: msg('{server} does not know that it was replaced.'),
-  arePastTerm: msg('But {servers} are past term {oldTerm}, and reject its requests.'),
-  anyCopiesIncludeOne: msg('A commit takes {needed} copies, and any {needed} include one of them.'),
+  arePastTerm: msg('But {servers} have moved on from term {oldTerm}, and reject its requests.'),
+  anyCopiesIncludeOne: msg(
+    'A commit takes {needed} copies, and any {needed} include one of them (here, {peers}).',
+  ),
 
   // A split vote
   dividedTheVotes: msg('{servers} have divided the votes, and nobody has the {needed} that it takes.'),
@@ -45,9 +64,10 @@ export const ARGUMENT_MESSAGES = {
   groupConfirmed: msg('confirmed {contents}'),
   groupElected: msg('elected {leader}'),
   groupVotedFor: msg('for {candidate}'),
+  groupCounted: msg('counted by {candidate}'),
   groupStores: msg('{count, plural, one {stores} other {store}} {contents}'),
   groupLacks: msg('{count, plural, one {lacks it} other {lack it}}'),
-  groupPastTerm: msg('past term {oldTerm}'),
+  groupPastTerm: msg('in a later term'),
   groupAnyVoters: msg('any {needed} voters'),
   groupAnyCopies: msg('any {needed} copies'),
 
@@ -57,7 +77,7 @@ export const ARGUMENT_MESSAGES = {
     'A leader makes the other logs match its own, so as leader, {candidate} could erase it.',
   ),
   hadConflictingEntry: msg(
-    '{server} had {contents} from term {term}, where {leader} sent an entry from term {leaderTerm}.',
+    '{server} had {contents} from term {term}, but {leader}’s entry at that index is from term {leaderTerm}.',
   ),
   deletionBreaksNoPromise: msg(
     '{leader} was elected without it, and that is possible only if it was not committed. So deleting it breaks no promise to a client.',
@@ -69,7 +89,7 @@ export const ARGUMENT_MESSAGES = {
     'So {leader} could win term {term} without {count, plural, one {it} other {them}}, and the leader’s log prevails.',
   ),
   wasNeverPromised: msg(
-    '{client} was never told that {count, plural, one {it} other {they}} succeeded, so no promise is broken.',
+    'A leader replies only after a commit, so no promise is broken, and it is up to {client} to try again.',
   ),
   hasLaterEntry: msg('{server} already has {contents}, which this older request does not reach.'),
   keepsLaterEntry: msg(
