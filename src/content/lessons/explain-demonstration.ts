@@ -31,6 +31,7 @@ export function explainDemonstration(bug: Bug): Lesson {
     ...afterEventsAt(millis(ms)),
     id,
     scene,
+    ...(bug.rules[0] && { reason: bug.rules[0] }),
     shows: chooseDefaultPictures(scene),
     targets: [
       ...highlightServers(...servers),
@@ -64,7 +65,9 @@ export function explainDemonstration(bug: Bug): Lesson {
   const ruleStep: LessonStep = {
     ...buildStep('rule', intact, plot.ruleAt ?? outcome.atMs, [...new Set([plot.by, ...plot.servers])]),
     title: harm.ruleTitle,
-    text: story.rule ?? t('This is the same script with the rule “{requirement}”.', { requirement }),
+    text: story.rule
+      ? joinSentences(t('This is the same script again.'), story.rule)
+      : t('This is the same script with the rule “{requirement}”.', { requirement }),
   }
   const steps = [bugStep, ...(mistakeStep ? [mistakeStep] : []), harmStep, ruleStep]
   return { ...BLANK_LESSON, id: getDemonstrationId(name), title: label, isDeck: true, steps }

@@ -175,7 +175,7 @@ export const STORIES: Readonly<Record<BugName, Story>> = {
       'S3 takes the silence for a crash, and **replaces a leader that was working.** This will keep happening, and clients have to wait during each election.',
     ),
     rule: t(
-      '**S1’s heartbeats keep resetting the timers.** Nobody starts an election, and S1 remains the leader.',
+      '**S1’s heartbeats keep resetting the timers.** Nobody starts another election, and S1 remains the leader.',
     ),
   },
 
@@ -183,7 +183,7 @@ export const STORIES: Readonly<Record<BugName, Story>> = {
   'count-minority': {
     plot: { kind: 'lostWrite', by: 1, at: 65, servers: [1, 3], index: 1, from: 35 },
     watch: t(
-      'Here, two of five servers count as a majority. S1 and S2 are cut off from the other three, and C1 is sending x←1 to S1. Watch x←1.',
+      'Here, servers wrongly take two of five for a majority. S1 and S2 are cut off from the other three, and C1 is sending x←1 to S1. Watch x←1.',
     ),
     mistake: t(
       '**S1 commits x←1 with only two copies,** and replies “done”. The other three servers have never seen it.',
@@ -260,7 +260,7 @@ export const STORIES: Readonly<Record<BugName, Story>> = {
       'S1 crashes with the only copy. **C1 was told that x←1 succeeded, but the new leader, S2, no longer has it.**',
     ),
     rule: t(
-      'Nothing in the old heartbeat conflicts with x←1, so **S2 keeps it,** and still has it as the new leader.',
+      'Only a conflict deletes an entry, and the old heartbeat has none. **S2 keeps x←1,** and still has it as the new leader.',
     ),
   },
   'match-own-last-index': {
@@ -279,18 +279,18 @@ export const STORIES: Readonly<Record<BugName, Story>> = {
     ),
   },
   'commit-old-terms': {
-    plot: { kind: 'lostCommit', by: 1, at: 61, servers: [1, 3], index: 1, from: 21 },
+    plot: { kind: 'lostCommit', by: 1, at: 61, servers: [1, 3], index: 1, from: 21, ruleAt: 61 },
     watch: t(
-      'Here, a leader commits any entry that a majority stores, however old. S1 leads term 3, and has x←1 from term 1. S3 has x←2 from term 2. Watch x←1.',
+      'Here, a leader commits any entry that a majority stores, however old. S1 leads term 3, and has x←1 from term 1. S3 is cut off, with x←2 from term 2. Watch x←1.',
     ),
     mistake: t(
       'S1 copies x←1 to S2. That makes two of three, so **S1 commits and applies x←1,** although it is from an earlier term.',
     ),
     harm: t(
-      'S1 crashes, and S3 wins, because its entry is from a later term. **S3 will overwrite x←1,** although a client may have been told that it succeeded.',
+      'S1 crashes. S3 returns and wins, because its entry is from a later term. **S3 will overwrite x←1, so any client that was told “done”, or has read x = 1, was misled.**',
     ),
     rule: t(
-      '**S1 does not commit x←1** until a majority also stores an entry from term 3. S3 can still overwrite x←1, but nobody has relied on it.',
+      '**S1 does not commit x←1 yet,** so nobody relies on it. S1 waits until S2 also stores an entry from term 3. That would outrank S3’s entry, so S3 could no longer win.',
     ),
   },
   'never-back-up': {
@@ -381,9 +381,11 @@ export const STORIES: Readonly<Record<BugName, Story>> = {
       'Here, a follower installs any snapshot, even an old one. S3 has caught up and applied z←1, but a delayed snapshot from before that write is still on its way. Watch S3.',
     ),
     harm: t(
-      'S3 installs the old snapshot, and **loses z←1, which it had already confirmed and applied.** C1’s write now has one copy fewer than the leader believes.',
+      'S3 installs the old snapshot, and **loses z←1, which it had already confirmed and applied.** The leader still counts that copy. If it had been needed for the majority, one crash could now lose C1’s write.',
     ),
-    rule: t('S3 already has everything in the old snapshot, so **it ignores the snapshot** and keeps z←1.'),
+    rule: t(
+      'S3 catches up as before. The delayed snapshot then has nothing new, so **S3 ignores it** and keeps z←1.',
+    ),
   },
   'discard-log-on-snapshot': {
     plot: { kind: 'lostWrite', by: 3, at: 82, servers: [2, 3], index: 2, from: 75 },
@@ -538,7 +540,7 @@ export const STORIES: Readonly<Record<BugName, Story>> = {
       'S1’s side commits x←2, and the other side elects S2. **C1 was told that x←2 succeeded, but the new leader, S2, does not have it.**',
     ),
     rule: t(
-      '**S1 refuses to change more than one member at a time.** It still needs S2 or S3 to commit x←2, so C1 gets no “done” yet, and no promise is broken.',
+      '**S1 refuses to change more than one member at a time,** because only then do old and new majorities share a server. It still needs S2 or S3 to commit x←2, so C1 is promised nothing.',
     ),
   },
   'change-before-own-entry': {
