@@ -7,7 +7,7 @@ export const SITUATION_REASONS = {
   replication: {
     title: t('Several servers keep the same log.'),
     text: t(
-      'One server can crash and take the service with it. If several apply the same commands in the same order, they hold the same data, and the others can carry on. Raft is how they agree on that order.',
+      'One server can crash and take the service with it. If several apply the same commands in the same order, they hold the same data, and a majority of them can carry on without the rest. Raft is how they agree on that order.',
     ),
   },
   noLeader: {

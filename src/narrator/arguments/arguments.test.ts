@@ -220,6 +220,15 @@ test('a leader that a delayed vote elects is not said to have a later term’s c
   expect(argument?.claims[0]).toMatchObject({ id: 'gaveTheirVotes', values: { leader: 1, term: 1 } })
 })
 
+test('a write that a majority stores is stuck for lack of replies', async () => {
+  const setup = shortRun({}, ELECT_S1, [50, cut(2, 1), cut(3, 1), send(1, '1')])
+  const rests = await (await Stepper.open(setup)).press(1, 15)
+  const { moment } = rests.find(({ claims }) => claims[0]?.id === 'writeIsStuck') ?? expect.unreachable()
+  const argument = explainCaption(moment)?.argument ?? expect.unreachable()
+  expect(argument.claims[0]).toMatchObject({ id: 'lacksReplies', values: { servers: [1, 2, 3] } })
+  expect(listFalseParts(argument, listSoundStates(setup, millis(500)), moment.frame.eventCount)).toEqual([])
+})
+
 test('a write that was sent again is not said to have had no reply', () => {
   const steps: Step[] = [
     [50, isolate(1), send(1, '1'), timeOut(2)],

@@ -3,7 +3,7 @@
 import { greatest, sort } from 'd3-array'
 import { dequal } from 'dequal'
 import { runningLeaders } from '#analysis/queries/cluster.ts'
-import { remark } from '#content/narration/facts/claim.ts'
+import { type ClaimValues, remark } from '#content/narration/facts/claim.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { majoritySize } from '#core/raft/model/configuration.ts'
@@ -163,7 +163,7 @@ export const argueTooFewVotes: Arguer = ({ claims, frame }) => {
   }
 }
 
-/** A leader's last entry is on half of the voters or fewer. */
+/** Too few voters store a leader's last entry, or too few have said so. */
 export const argueStuckWrite: Arguer = (situation) => {
   const { frame } = situation
   const leader = pickNamed(
@@ -174,10 +174,11 @@ export const argueStuckWrite: Arguer = (situation) => {
   if (!voters) return null
   const { id, lastIndex: index, lastTerm: term } = leader
   const { holders = [], others = [] } = divideByEntry(voters, { index, term }, frame) ?? {}
-  if (!holders.includes(id) || holders.length > others.length) return null
+  if (!holders.includes(id)) return null
   const entry = { ...nameEntry(id, index, frame), leader: id, total: voters.length }
   const stores = { ...entry, servers: holders, count: holders.length }
   const lacks = { ...entry, servers: others, count: others.length }
+  if (holders.length > others.length) return argueMissingReplies(stores, leader, voters)
   const isOnLearner = frame.servers.some(
     (server) => !voters.includes(server.id) && hasEntry(server, { index, term }) !== false,
   )
@@ -199,6 +200,26 @@ export const argueStuckWrite: Arguer = (situation) => {
       { label: say('groupLacks', lacks), servers: others },
     ]),
     evidence: { servers: holders, index },
+  }
+}
+
+/** A majority stores a stuck write, but their replies do not get through. */
+function argueMissingReplies(
+  values: ClaimValues & { servers: Voters },
+  { peers, lastIndex: index }: ServerViewModel,
+  voters: Voters,
+): Argument | null {
+  const confirmations = peers.filter(({ id, matchIndex }) => voters.includes(id) && matchIndex >= index)
+  // A leader whose own disk has stalled may have every reply.
+  if (confirmations.length + 1 >= majoritySize(voters)) return null
+  return {
+    heading: { title: t('A copy counts only once it is confirmed.'), citation: '§5.3' },
+    claims: [
+      say('lacksReplies', values),
+      remark('A leader cannot see the other logs, so replies are its only evidence.'),
+      say('cannotPromise', values),
+    ],
+    evidence: { servers: values.servers, index },
   }
 }
 

@@ -65,7 +65,11 @@ function readState({ hosts, clients }: World, committed: LogEntry[]) {
 export function listFalseParts(argument: Argument, states: readonly State[], eventCount: number): string[] {
   const { claims, diagram } = argument
   if (states[eventCount] === undefined) return ['an argument where Raft guarantees nothing']
-  const run = new Evidence(states, eventCount, diagram?.voters ?? [])
+  const run = new Evidence(
+    states,
+    eventCount,
+    diagram?.voters ?? states[eventCount].servers[(claims[0]?.values.leader ?? 0) - 1]?.members.voters ?? [],
+  )
   const falseClaims = [...claims, ...(diagram?.groups.map(({ label }) => label) ?? [])].filter(
     ({ id, values }) => id !== null && !ORACLES[id as ArgumentClaimId](values as Values, run),
   )
@@ -295,8 +299,13 @@ const ORACLES: Readonly<Record<ArgumentClaimId, (values: Values, run: Evidence) 
       areAllWho(false)(v, run) && isUncommitted(v, run) && others.some((server) => canWin(server, others))
     )
   },
+  lacksReplies(v, run) {
+    const { matches } = run.server(v.leader)
+    const counted = run.voters.filter((id) => id === v.leader || (matches.get(id) ?? 0) >= v.contents.last)
+    return areAllWho(true)(v, run) && !run.isMajority(counted)
+  },
   halfIsTooFew: (v, run) => v.total === run.voters.length && 2 * v.servers.length === v.total,
-  cannotPromise: isUncommitted,
+  cannotPromise: (v, run) => run.server(v.leader).commitIndex < v.contents.last,
 
   isUnawareOfSuccessor: (v, run) =>
     dequal([run.server(v.server).role, run.server(v.server).term], ['leader', v.oldTerm]) &&

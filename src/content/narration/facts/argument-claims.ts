@@ -47,6 +47,7 @@ export const ARGUMENT_MESSAGES = {
   othersCouldElect: msg(
     'The other {count} would be enough to elect a leader without it, so {leader} cannot promise anything yet.',
   ),
+  lacksReplies: msg('{servers} store {contents}, but {leader} has heard of too few of those copies.'),
   halfIsTooFew: msg('That is {count} of {total}, and two halves need not share a server.'),
   cannotPromise: msg('So {leader} cannot promise anything yet.'),
 
