@@ -116,7 +116,7 @@ test.for([
   ['its button', () => clickButton('Back to the lesson')],
   ['a reload', reloadApp],
 ] as const)('%s returns from a detour to the lesson, which keeps its one entry', async ([, end]) => {
-  await visitAfterTeach('#/learn/raft-in-15-minutes/3')
+  await visitAfterTeach('#/learn/raft-in-15-minutes/heartbeats')
   const step = location.hash
   await press('y')
   await clickButton(/^See it fail/)
