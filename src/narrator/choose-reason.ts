@@ -57,7 +57,7 @@ const STATUS_TRIGGERS: Triggers<ClaimId> = [
   ['strayEntries', 'strayEntries', 'strayCommands'],
   ['membership.catchUp', 'awaitsNewServers'],
   ['splitVote', 'votesKeepSplitting'],
-  ['partialConnectivity', 'deposeEachOther', 'restoreLinkToSettle', 'healToSettle'],
+  ['partialConnectivity', 'deposeEachOther', 'restoreLinkToSettle', 'healToSettle', 'thirdServerWillWin'],
   ['removedServer', 'wasLeftOut'],
   ['timing', 'electionsRepeat'],
   ['slowDisk', 'commitAwaitsDisks', 'disksAreSlow', 'diskIsSlow', 'disksHaveStalled'],
@@ -83,7 +83,7 @@ const FACT_TRIGGERS: readonly (readonly [SituationId, ...FactKind[]])[] = [
   ['splitVote', 'VoteSplit'],
   ['membership', 'ServerAdded', 'ChangeRefused', 'ChangeNeedless'],
   ['request', 'ClientSent', 'ClientRedirected', 'ClientToldNoLeader'],
-  ['noReply', 'ClientTimedOut', 'ClientGaveUp', 'RequestLost'],
+  ['noReply', 'ClientTimedOut', 'ClientGaveUp'],
   ['lostWrite', 'CommandLost'],
   ['duplicate', 'CommandDuplicated', 'ClientNeedsSession', 'ClientLostSession'],
   ['crash', 'ServerCrashed', 'SiteCrashed'],
@@ -178,6 +178,9 @@ function findReasonOfFact(fact: Fact, others: readonly Fact[]): ReasonId | null 
   switch (fact.kind) {
     case 'BugTriggered':
       return BUG_DEFINITIONS[fact.bug].rules[0] ?? null
+    case 'RequestLost':
+      // The surprise is that a client has tried a server that is down.
+      return fact.why === 'ServerDown' ? 'request' : 'noReply'
     case 'SettingsChanged':
       return findSwitchedFeature(fact)?.id ?? 'settings'
     case 'ClientAnswered':

@@ -174,7 +174,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   'leader.backUp': {
     title: t('After a rejection, try again from an earlier entry.'),
     text: t(
-      'The leader cannot see where a follower’s log stops matching its own. A rejection shows that it guessed too far, and can hint how far. So it lowers nextIndex, the first entry to send. This search always ends, since all logs agree before their first entry.',
+      'The leader cannot see where a follower’s log stops matching its own. A rejection shows that it guessed too far, and can say where that log ends, or which term conflicts. So it lowers nextIndex, the first entry to send, until the logs agree.',
     ),
   },
   'leader.commit': {
@@ -197,7 +197,7 @@ export const RULE_REASONS: Readonly<Record<RuleId, RuleReason>> = {
   },
   'snapshot.send': {
     text: t(
-      'The leader has discarded the entries that this follower needs, so it cannot send them. Its snapshot holds their combined effect, and brings the follower to the same state.',
+      'To keep its log from growing forever, the leader has discarded old entries that this follower needs. Its snapshot holds their combined effect, and brings the follower to the same state.',
     ),
   },
   'snapshot.resume': {

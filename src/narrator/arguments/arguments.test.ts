@@ -176,6 +176,11 @@ test.for<[string, Claim['id'], SimulationConfig]>([
     'refusedOverEntry',
     shortRun({ logs: ['', '1', ''] }, [1, timeOut(1), timeOut(1)]),
   ],
+  [
+    'a candidate that is refused and cut off',
+    'refusedOverLog',
+    shortRun({ logs: ['', '1', '1'] }, [1, crash(3), timeOut(1), timeOut(1)]),
+  ],
   ['a transfer', 'handsOver', shortRun({}, ELECT_S1, [50, transfer(1, 2)])],
   [
     'a commit of an older entry too',

@@ -147,7 +147,7 @@ export const argueOlderEntry: Arguer = ({ records, frame }) => {
       rival
         ? say('rivalCouldOverwrite', { ...values, other: rival.id, entryTerm: rival.lastTerm })
         : remark(
-            'An older entry can be on a majority and still be overwritten, so a leader never counts its copies.',
+            'Even if a majority stores it, a log that ends in a later term could win and overwrite it, and a leader cannot see whether one exists.',
           ),
       say('ownEntryWillCommitIt', values),
     ],

@@ -3,7 +3,7 @@
 import { greatest, sort } from 'd3-array'
 import { dequal } from 'dequal'
 import { runningLeaders } from '#analysis/queries/cluster.ts'
-import { type ClaimValues, remark } from '#content/narration/facts/claim.ts'
+import { type Claim, type ClaimValues, remark } from '#content/narration/facts/claim.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { majoritySize } from '#core/raft/model/configuration.ts'
@@ -134,7 +134,7 @@ function argueSingleWinner(victory: Victory, voters: Voters): Argument {
 }
 
 /** A candidate's votes would leave as many for a rival. */
-export const argueTooFewVotes: Arguer = ({ claims, frame }) => {
+export const argueTooFewVotes: Arguer = ({ claims, facts, frame }) => {
   const id = claims.find(({ id }) => id === 'lacksVotes')?.values.server
   if (id === undefined) return null
   const { id: candidate, currentTerm: term, peers } = getServer(frame, id)
@@ -156,11 +156,27 @@ export const argueTooFewVotes: Arguer = ({ claims, frame }) => {
     heading: { title: t('Only a majority wins an election.'), citation: '§5.2' },
     claims: [
       say('needsMoreVotes', values),
-      remark('Until more votes come, it waits for a leader or for its next timeout.'),
+      explainRefusals(candidate, term, facts) ??
+        remark('Until more votes come, it waits for a leader or for its next timeout.'),
     ],
     diagram: arrange(voters, [{ label: say('groupCounted', values), servers, term }]),
     evidence: { servers },
   }
+}
+
+/** Says why voters have refused a candidate: over its log if any did, and otherwise because their votes were spent. */
+function explainRefusals(candidate: ServerId, term: number, facts: readonly FactRecord[]): Claim | null {
+  const refusals = facts.flatMap(({ fact }) =>
+    fact.kind === 'VoteRefused' && fact.candidate === candidate && fact.term === term ? fact : [],
+  )
+  for (const [kind, id] of [
+    ['LogBehind', 'refusedOverLog'],
+    ['AlreadyVoted', 'votedForOthers'],
+  ] as const) {
+    const servers = sort(new Set(refusals.flatMap(({ server, why }) => (why.kind === kind ? server : []))))
+    if (servers.length > 0) return say(id, { servers, candidate, term })
+  }
+  return null
 }
 
 /** Too few voters store a leader's last entry, or too few have said so. */

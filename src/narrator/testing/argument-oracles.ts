@@ -285,6 +285,14 @@ const ORACLES: Readonly<Record<ArgumentClaimId, (values: Values, run: Evidence) 
     v.total === run.voters.length &&
     v.votes === v.servers.length &&
     2 * v.votes <= v.total,
+  refusedOverLog: (v, run) =>
+    v.servers.every(
+      (id) => isBehind(run.server(v.candidate), run.server(id)) && !run.votedFor(id, v.candidate, v.term),
+    ),
+  votedForOthers: (v, run) =>
+    v.servers.every((id) =>
+      run.was(id, ({ term, votedFor }) => term === v.term && votedFor !== null && votedFor !== v.candidate),
+    ),
   groupCounted: (v, run) => v.servers.every((id) => run.votedFor(id, v.candidate, v.term)),
 
   onlySomeStore: (v, run) =>

@@ -38,6 +38,8 @@ export const ARGUMENT_MESSAGES = {
   needsMoreVotes: msg(
     '{candidate} needs {needed} of all {total} voters, running or not. If {votes} would do, the others could elect a second leader.',
   ),
+  refusedOverLog: msg('{servers} refused because its log is behind.'),
+  votedForOthers: msg('{servers} had already voted in term {term}.'),
 
   // A write without a majority
   onlySomeStore: msg('Only {servers} {count, plural, one {stores} other {store}} {contents}.'),
@@ -53,7 +55,7 @@ export const ARGUMENT_MESSAGES = {
 
   // Two leaders
   isUnawareOfSuccessor: msg('{server} does not know that it was replaced.'),
-  arePastTerm: msg('But {servers} have moved on from term {oldTerm}, and reject its requests.'),
+  arePastTerm: msg('But {servers} have moved on from term {oldTerm}, and would reject its requests.'),
   anyCopiesIncludeOne: msg(
     'A commit takes {needed} copies, and any {needed} include one of them (here, {peers}).',
   ),
@@ -117,7 +119,9 @@ export const ARGUMENT_MESSAGES = {
   rivalCouldOverwrite: msg(
     '{other}’s log ends in term {entryTerm}, so it could still be elected, and overwrite {contents} on every server.',
   ),
-  ownEntryWillCommitIt: msg('Committing an entry from term {term} would commit {contents} too.'),
+  ownEntryWillCommitIt: msg(
+    'Once a majority stores an entry from term {term}, every winner has that entry, and so {contents} too.',
+  ),
   appliedBeforeCrash: msg('{server} had applied {contents}, but its crash erased its state machine.'),
   rebuildsFromLog: msg('So {server} applies the committed entries again, to rebuild that state.'),
 }
