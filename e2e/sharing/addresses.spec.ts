@@ -186,7 +186,7 @@ test.describe('on a classroom network', () => {
     const saving = student.waitForEvent('download')
     await button(student, 'Save result file').click()
     const result = await (await saving).path()
-    await click(button(page, 'Grade results'))
+    await click(button(page, 'Grade homework'))
     await page.locator('input[type=file]').first().setInputFiles(result)
     await settled(page)
     await expect(page.getByRole('row', { name: /Ada/ })).toContainText('1')

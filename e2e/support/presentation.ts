@@ -13,7 +13,7 @@ export const slideCounter = (page: Page): Locator => page.locator('.presentation
 
 /** Locates the button that a slide has only while the presenter has left the lesson to try something. */
 export const returnButton = (page: Page): Locator =>
-  page.locator('.slide').getByRole('button', { name: 'Back to the lesson' })
+  page.locator('.slide').getByRole('button', { name: 'Back to the lecture' })
 
 /** Returns the ID at which a lesson with this Markdown opens. */
 export const encodeLessonId = async (text: string): Promise<string> =>

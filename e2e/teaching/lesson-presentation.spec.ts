@@ -97,7 +97,7 @@ test('a typed number jumps to its step wherever the focus is, and a reload stays
   // The clicker leaves no focus ring on the server that was clicked.
   await expect(serverButton(page, 3)).not.toBeFocused()
   await serverButton(page, 3).press('4')
-  await expect(page.getByRole('status')).toContainText(['Go to step 4'])
+  await expect(page.getByRole('status')).toContainText(['Go to slide 4'])
   await press(page, 'Enter')
   await expect(slideCounter(page)).toHaveText(/ 4 \/ \d+$/)
   await expect(returnButton(page)).toBeHidden()

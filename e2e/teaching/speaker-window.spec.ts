@@ -189,7 +189,7 @@ test('the speaker enters the class’s decision, shows its harm and returns with
   await button(speaker, 'Check answer').click()
   await button(speaker, 'See it fail').click()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Your answer')
-  await expect(button(page, 'Back to the lesson')).toBeVisible()
+  await expect(button(page, 'Back to the lecture')).toBeVisible()
   await speaker.keyboard.press('PageUp')
   await expect(button(page, 'See it fail')).toBeVisible()
 })
@@ -208,7 +208,7 @@ test('majorities can be picked in the speaker window, completed with the clicker
   await expect(firstMajority).not.toContainText('S4')
   await speaker.keyboard.press('PageDown')
   await button(speaker, /^Follow S/).click()
-  await expect(button(page, 'Back to the lesson')).toBeVisible()
+  await expect(button(page, 'Back to the lecture')).toBeVisible()
 })
 
 test('the command palette opens the speaker window, whose controls fit in one row', async ({ page }) => {

@@ -375,7 +375,7 @@ describe('membership', () => {
 
   test('a learner is added from the palette, and promoted from its menu', async () => {
     const run = await renderScenario(afterOneWrite(), 300)
-    await runCommand('Add a learner')
+    await runCommand('Add learner')
     await seekTo(run, 600)
     await chooseFromMenu('More for S4', /^Promote to voter/)
     await seekTo(run, 900)

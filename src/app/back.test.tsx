@@ -113,7 +113,7 @@ test.for([
 
 test.for([
   ['Back', () => go(-1)],
-  ['its button', () => clickButton('Back to the lesson')],
+  ['its button', () => clickButton('Back to the lecture')],
   ['a reload', reloadApp],
 ] as const)('%s returns from a detour to the lesson, which keeps its one entry', async ([, end]) => {
   await visitAfterTeach('#/learn/raft-in-15-minutes/heartbeats')

@@ -1,5 +1,6 @@
 import { act, renderHook } from '@testing-library/react'
 import { expect, test } from 'vitest'
+import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { crashServer } from '#core/simulation/model/script-builders.ts'
 import { Run } from '#engine/client/run/run.ts'
@@ -11,7 +12,7 @@ import { RunContext } from '#ui/components/hooks/run-context.ts'
 import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { useOpenInSimulator } from '#ui/lesson/use-open-in-simulator.ts'
 
-test('the way back to a page survives edits, but not the opening of another scenario', async () => {
+test('the way back names its page and survives edits, but not the opening of another scenario', async () => {
   const [run, port] = [new Run(), new InProcessSimulationWorker()]
   run.player.pause()
   run.start(() => port)
@@ -29,4 +30,10 @@ test('the way back to a page survives edits, but not the opening of another scen
   expect(await labelAfter(() => result.current.open(FRESH_SCENARIO))).toBe('Back to the logs')
   expect(await labelAfter(() => addIntervention(run, crashServer(1)))).toBe('Back to the logs')
   expect(await labelAfter(() => openDefaultScenario(run))).toBeUndefined()
+  const labelFrom = (lessonId: string) => {
+    navigate(`#/learn/${lessonId}`)
+    return labelAfter(() => result.current.open(FRESH_SCENARIO))
+  }
+  expect(await labelFrom('raft-in-ten-minutes')).toBe('Back to the lesson')
+  for (const { id } of READY_LECTURES) expect(await labelFrom(id), id).toBe('Back to the lecture')
 })

@@ -337,6 +337,9 @@ export const hasCredits = ({ author, course, image }: TitleSlideFields): boolean
  */
 export const hasLink = ({ id, savedId }: Lesson): boolean => id !== savedId && id.length < LINK_LIMITS.length
 
+/** Whether an ID is that of a built-in lecture. This needs no download, unlike `findLessonEntry`. */
+export const isLecture = (lessonId: string): boolean => /^raft-in-\d+-minutes$/.test(lessonId)
+
 const DEMONSTRATION_PREFIX = 'bug-'
 
 /** Returns the ID of the lesson that demonstrates a bug, given the bug's `name`. */

@@ -42,7 +42,7 @@ export function CourseSearch() {
     <>
       <label className="learn-search">
         <Search aria-hidden="true" />
-        <span className="visually-hidden">{t('Search the lessons')}</span>
+        <span className="visually-hidden">{t('Search the course')}</span>
         <input
           type="search"
           placeholder={t('Search terms, figures and questions')}

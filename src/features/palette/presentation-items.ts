@@ -18,7 +18,7 @@ export const listOutlineItems = ({ sections, goToStep }: PresentedLesson): Palet
       return {
         category: 'In this presentation',
         label,
-        detail: t('Step {step}, in “{title}”', { step, title }),
+        detail: t('Slide {step}, in “{title}”', { step, title }),
         description: text,
         run: () => goToStep(step),
       }

@@ -61,7 +61,7 @@ export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) 
       </div>
       {typedStep !== '' && (
         <p className="presentation-typed" role="status">
-          {tRich('Go to step <b>{number}</b> <kbd>Enter</kbd>', { number: typedStep })}
+          {tRich('Go to slide <b>{number}</b> <kbd>Enter</kbd>', { number: typedStep })}
         </p>
       )}
     </footer>

@@ -140,7 +140,7 @@ function EventText() {
       )}
       {isSuspended ? (
         <Button hotkey="Esc" onClick={() => returnToPresentation(run)}>
-          <CornerUpLeft aria-hidden="true" /> {(isDetour && wayBack?.label) || t('Back to the lesson')}
+          <CornerUpLeft aria-hidden="true" /> {(isDetour && wayBack?.label) || t('Back to the lecture')}
         </Button>
       ) : (
         <BackToSharedRunButton />

@@ -20,7 +20,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   },
   {
     id: 'presentation.next',
-    label: t('Show the answer, or go to the next step'),
+    label: t('Show the answer, or go to the next slide'),
     keys: ['PageDown'],
     helpKeys: ['PageDown', 'Space'],
     group,
@@ -30,7 +30,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
   {
     id: 'presentation.goToStep',
     // The presenter types any slide's number and then Enter. The help shows 12 as an example.
-    label: t('Go to step 12'),
+    label: t('Go to slide 12'),
     keys: [...'0123456789'],
     helpKeys: ['12+Enter'],
     keyboardOnly: true,

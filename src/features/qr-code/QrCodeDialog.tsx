@@ -14,7 +14,7 @@ import {
   type QrCodeTarget,
 } from '#services/sharing/qr-target.ts'
 import { getSharedName } from '#services/sharing/shared-name.ts'
-import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
+import { closeDialog, isPresenting, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
@@ -191,7 +191,9 @@ function Heading({ fragment }: { fragment: string | null }) {
       <Dialog.Title className="qr-dialog-title">{heading?.title ?? t('QR code')}</Dialog.Title>
       {heading?.step && (
         <p className="qr-dialog-step">
-          {t('Step {number} of {total}', { number: heading.step.number, total: heading.step.total })}
+          {isPresenting()
+            ? t('Slide {number} of {total}', heading.step)
+            : t('Step {number} of {total}', heading.step)}
         </p>
       )}
     </>

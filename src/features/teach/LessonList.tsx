@@ -58,7 +58,7 @@ export function LessonList({ onShare }: Props) {
           </Button>
           {rows.length > 0 && (
             <Button variant="quiet" singleClick onClick={makeSlides}>
-              {t('Slides from your run')}
+              {t('Make slides…')}
             </Button>
           )}
           <Button variant="primary" singleClick onClick={() => navigate(lessonEditorUrlFragment())}>

@@ -28,7 +28,7 @@ export function TeachPage() {
     <PageLayout title={t('Teach with a live cluster')} aside={<OfflineStatus />}>
       <p className="page-about">
         {t(
-          'Present with a clicker or the space bar. At any step, you can crash a server or cut a link live.',
+          'Present with a clicker or the space bar. On any slide, you can crash a server or cut a link live.',
         )}
       </p>
       <section aria-label={t('Ready lectures')}>
@@ -80,7 +80,7 @@ function LectureCard({ lecture, onShare }: { readonly lecture: Lesson; readonly 
         </h3>
         <p>{description}</p>
         <p className="teach-details">
-          {t('{count, plural, one {# step} other {# steps}}', { count: steps.length })}
+          {t('{count, plural, one {# slide} other {# slides}}', { count: steps.length })}
         </p>
       </div>
       <fieldset className="button-row" aria-label={title}>

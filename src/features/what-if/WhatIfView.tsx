@@ -266,7 +266,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
     <section className="what-if-footer transport" aria-label={t('Playback')}>
       {presenting && (
         <CommandButton command="presentation.back" variant="quiet" className="what-if-back" hideShortcut>
-          <Undo2 aria-hidden="true" /> {hasSteps ? t('Back to the lesson') : t('Back to your run')}
+          <Undo2 aria-hidden="true" /> {hasSteps ? t('Back to the lecture') : t('Back to your run')}
         </CommandButton>
       )}
       <div className="transport-main">

@@ -262,7 +262,7 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   },
   {
     id: 'cluster.addLearner',
-    label: t('Add a learner'),
+    label: t('Add learner'),
     keywords: [t('non-voting member'), t('read replica')],
     enabled: canEditRun,
     run: (run) => addServerToCluster(run, 'learner'),

@@ -39,7 +39,7 @@ export function BoardActions({ board }: { board: LogBoardState }) {
       label: t('Copy link'),
       onSelect: () => void copyLink(buildPublicUrl(`${LOG_BOARD_URL_FRAGMENT}/${logs}`)),
     },
-    { kind: 'command', command: 'dialog.qrCode', label: t('Show QR code') },
+    { kind: 'command', command: 'dialog.qrCode', label: t('Show a QR code') },
     { kind: 'action', label: t('Export image'), onSelect: () => openDialog('exportLogs') },
     { kind: 'link', label: t('Open as an exercise'), href: puzzleUrlFragment(logs) },
   ]

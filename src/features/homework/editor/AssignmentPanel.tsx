@@ -90,7 +90,7 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
           {t('Preview')}
         </Button>
         <Button disabledReason={problem} onClick={() => void openGradingPage(draft)}>
-          {t('Grade results')}
+          {t('Grade homework')}
         </Button>
       </LinkField>
       {webPageAdvice !== null && <p className="notice">{webPageAdvice}</p>}

@@ -24,7 +24,7 @@ export function useTypedStep(onJump: (stepNumber: number) => void): {
   const jump = () => {
     if (Number(typed) <= stepCount) return onJump(Number(typed))
     showToast(
-      t('{length, plural, one {There is only # step.} other {There are only # steps.}}', {
+      t('{length, plural, one {There is only # slide.} other {There are only # slides.}}', {
         length: stepCount,
       }),
     )

@@ -106,7 +106,7 @@ const Disconnected = () => (
     <h1>{t('The lecture is not open')}</h1>
     <p>
       {t(
-        'This window shows your notes and the next step while the lecture runs in another window of this browser.',
+        'This window shows your notes and the next slide while the lecture runs in another window of this browser.',
       )}
     </p>
   </main>
@@ -188,7 +188,7 @@ function SpeakerControls({
         <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary" className="speaker-next">
-        {isSuspended ? t('Back to the lesson') : nextLabel} <ChevronRight aria-hidden="true" />
+        {isSuspended ? t('Back to the lecture') : nextLabel} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> {t('Blank the screen')}
@@ -207,9 +207,9 @@ function SpeakerControls({
         </Button>
       )}
       {typed === '' ? (
-        stepNumber > 0 && <p>{t('Step {number} of {total}', { number: stepNumber, total: stepCount })}</p>
+        stepNumber > 0 && <p>{t('Slide {number} of {total}', { number: stepNumber, total: stepCount })}</p>
       ) : (
-        <p role="status">{tRich('Go to step <b>{number}</b> <kbd>Enter</kbd>', { number: typed })}</p>
+        <p role="status">{tRich('Go to slide <b>{number}</b> <kbd>Enter</kbd>', { number: typed })}</p>
       )}
     </footer>
   )

@@ -31,7 +31,7 @@ export function ProgramMenu() {
       label: t('Save to file'),
       onSelect: () => downloadProgram(session.state.getState().source),
     },
-    { kind: 'action', label: t('Open a file…'), onSelect: openFileDialog },
+    { kind: 'action', label: t('Open file…'), onSelect: openFileDialog },
     {
       kind: 'action',
       label: t('Reset the code'),

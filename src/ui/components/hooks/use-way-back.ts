@@ -1,7 +1,9 @@
+import { isLecture } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { endDetour, getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { endExcursion, getExcursionOrigin } from '#services/routing/navigation.ts'
 import { parseRoute, type Route } from '#services/routing/routes.ts'
+import { isPresenting } from '#services/ui-state/ui-store.ts'
 import { useRun, useRunState } from './run-context.ts'
 import { useLessonState } from './use-lesson-state.ts'
 
@@ -21,21 +23,27 @@ const LABELS: Partial<Record<Route['kind'], string>> = {
   trace: t('Back to your run'),
 }
 
-const getLabel = (kind: Route['kind']): string => LABELS[kind] ?? t('Back to the lesson')
+const getLessonLabel = (isInLecture: boolean): string =>
+  isInLecture ? t('Back to the lecture') : t('Back to the lesson')
 
-function getDetourOrigin({ detourFrom }: LessonState): Route['kind'] | undefined {
+const getRouteLabel = (route: Route): string =>
+  LABELS[route.kind] ?? getLessonLabel(route.kind === 'lesson' && isLecture(route.id))
+
+/** Whatever is being presented counts as a lecture. */
+function getDetourLabel({ detourFrom }: LessonState): string | undefined {
   if (detourFrom === null) return undefined
   const step = getCurrentStep(detourFrom)
-  if (step === undefined) return 'cluster'
-  return step.experiment === undefined ? 'lesson' : 'experiments'
+  if (step === undefined) return LABELS.cluster
+  if (step.experiment !== undefined) return LABELS.experiments
+  return getLessonLabel(isPresenting() || isLecture(detourFrom.lesson.id))
 }
 
 /** Returns the way back from a detour, or else from an excursion to this page, or `null` if the user is on neither. */
 export function useWayBack(): WayBack | null {
   const run = useRun()
-  const detourOrigin = useLessonState(getDetourOrigin)
+  const detourLabel = useLessonState(getDetourLabel)
   // Another history entry means another page or another scenario, so the run's changes are enough to notice it.
   const origin = useRunState(getExcursionOrigin)
-  if (detourOrigin !== undefined) return { label: getLabel(detourOrigin), onSelect: () => endDetour(run) }
-  return origin === undefined ? null : { label: getLabel(parseRoute(origin).kind), onSelect: endExcursion }
+  if (detourLabel !== undefined) return { label: detourLabel, onSelect: () => endDetour(run) }
+  return origin === undefined ? null : { label: getRouteLabel(parseRoute(origin)), onSelect: endExcursion }
 }
