@@ -46,6 +46,7 @@ export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props
   const offersEditing = isEditable && !hasEditButton
   const items: MenuItems = [
     isSmallScreen && open !== null && { kind: 'action', ...open },
+    hasCluster && { kind: 'command', command: 'time.why', label: t('Why?') },
     hasCluster && debuggerItem,
     hasCluster && { kind: 'command', command: 'dialog.ask' },
     hasCluster && { kind: 'command', command: 'whatIf.start', label: t('What if…') },
