@@ -5,6 +5,7 @@ import { createContext, useEffect, useLayoutEffect, useMemo } from 'react'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { submitAnswer } from '#services/lesson-player/questions.ts'
 import { getCompletionPoint, type LessonAnswers, listLessonPoints } from '#services/lessons/grading.ts'
+import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../components/hooks/run-context.ts'
 import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
@@ -30,6 +31,33 @@ export function useLessonAnswers(
   useRestoreAnswer(savedAnswer)
   useReportAnswer(savedAnswer === undefined ? questionId : undefined, onAnswer)
   useReportCompletion(answers, onAnswer)
+  useUngradedAnswerAfterReload(questionId === undefined)
+}
+
+const UNGRADED_ANSWER_KEY = 'whitewater.ungradedAnswer'
+
+/**
+ * Keeps the answer on screen across a reload, which is also how the language is switched. The host page saves only the
+ * answers that it scores, which leaves out predictions.
+ */
+function useUngradedAnswerAfterReload(isUngraded: boolean): void {
+  const run = useRun()
+  const step = useLessonState(({ lesson, index }) => `${lesson.id}/${index}`)
+  const isShown = useLessonState((state) => !state.isPlayingToStep && !state.isSeeking)
+  useEffect(() => {
+    if (!isUngraded || !isShown) return
+    const kept = safeSessionStorage.getJson(UNGRADED_ANSWER_KEY) as Partial<LessonAnswers> | null
+    safeSessionStorage.remove(UNGRADED_ANSWER_KEY)
+    const answer = kept?.[step]
+    if (Array.isArray(answer)) submitAnswer(run, answer)
+    const keep = () => {
+      const { isAnswerRevealed, chosenAnswers } = getLessonStore(run).getState()
+      if (isAnswerRevealed && chosenAnswers.length > 0)
+        safeSessionStorage.set(UNGRADED_ANSWER_KEY, JSON.stringify({ [step]: chosenAnswers }))
+    }
+    addEventListener('pagehide', keep)
+    return () => removeEventListener('pagehide', keep)
+  }, [run, step, isUngraded, isShown])
 }
 
 /**
