@@ -151,9 +151,7 @@ function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }
 function ServerOptions({ isSingle }: { isSingle: boolean }) {
   const run = useRun()
   const chosen = useLessonState((state) => state.chosenAnswers)
-  const serverStates = useRunState(
-    useShallow(({ frame }) => (frame?.servers ?? []).map(({ state }) => state)),
-  )
+  const servers = useRunState(useShallow(({ frame }) => (frame?.servers ?? []).map(({ id }) => id)))
   return (
     <>
       <p className="question-hint">
@@ -162,24 +160,17 @@ function ServerOptions({ isSingle }: { isSingle: boolean }) {
           : t('Select all that apply, here or in the diagram.')}
       </p>
       <div className="question-options">
-        {serverStates.map((state, i) => {
-          const server = i + 1
-          return (
-            <button
-              key={i}
-              type="button"
-              className="question-option"
-              aria-pressed={chosen.includes(server)}
-              disabled={state === 'down'}
-              title={
-                state === 'down' ? t('{server} is down', { server: formatServerName(server) }) : undefined
-              }
-              onClick={() => chooseAnswer(run, server)}
-            >
-              {formatServerName(server)}
-            </button>
-          )
-        })}
+        {servers.map((server) => (
+          <button
+            key={server}
+            type="button"
+            className="question-option"
+            aria-pressed={chosen.includes(server)}
+            onClick={() => chooseAnswer(run, server)}
+          >
+            {formatServerName(server)}
+          </button>
+        ))}
         {!isSingle && (
           <button
             type="button"

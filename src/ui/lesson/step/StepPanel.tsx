@@ -1,4 +1,4 @@
-import { type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
+import { type ReactNode, type Ref, type RefObject, useLayoutEffect, useRef } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { getSlideHeading, getStepSources } from '#services/lesson-player/current-step.ts'
 import { getCurrentStep, isLiveGoalStep, returnToStep } from '#services/lesson-player/lesson-state.ts'
@@ -41,6 +41,7 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
   const isAway = !useShowsStep()
   const isReplaced = isAway && !isSeeking && whileAway !== undefined
   const contentRef = useNeededHeight(!isSeeking && !isReplaced)
+  useScrollToTop(contentRef)
   function renderContent(): ReactNode {
     if (showsSummary) return summary
     // The text refers to the picture, so after a jump it waits until the simulation has reached the step.
@@ -64,6 +65,14 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
       <StepNavigation {...navigation} hasSummary={hasSummary} />
     </section>
   )
+}
+
+/** Shows each step, and the summary, from its beginning, however far the one before was scrolled. */
+function useScrollToTop(contentRef: RefObject<HTMLElement | null>): void {
+  const page = useLessonState((state) => (state.isFinished ? 'summary' : getCurrentStep(state)))
+  useLayoutEffect(() => {
+    if (page !== undefined && contentRef.current !== null) contentRef.current.scrollTop = 0
+  }, [contentRef, page])
 }
 
 /**
