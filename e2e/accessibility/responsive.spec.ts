@@ -173,7 +173,7 @@ test('at 400% zoom, a lesson’s picture keeps its height, and the page scrolls 
   for (const fragment of ['#/learn/two-leaders/3', '#/scenario/leader-crash']) {
     await openApp(page, fragment)
     expect((await page.locator('.step-picture').boundingBox())?.height).toBeGreaterThan(240)
-    for (const part of [page.locator('.step-text'), page.locator('.step-nav .primary')]) {
+    for (const part of [page.locator('.step-text'), page.locator('.step-forward')]) {
       await part.scrollIntoViewIfNeeded()
       await expect(part).toBeInViewport({ ratio: 0.95 })
     }

@@ -69,7 +69,7 @@ function findEvidence(step: LessonStep): Omit<Evidence, 'isAsking'> {
 /** Presses the forward button, and again to skip whatever the answer plays. */
 async function revealAnswer(page: Page): Promise<void> {
   do {
-    await page.locator('.step-nav .primary').dispatchEvent('click')
+    await page.locator('.step-forward').dispatchEvent('click')
     await settled(page)
   } while ((await page.locator('[data-animating], .goal-bar[data-phase=showing]').count()) > 0)
 }

@@ -75,6 +75,38 @@ describe('a lesson', () => {
     )
   })
 
+  test('offers a crashed server as an answer, and makes Next primary only once there is one', async () => {
+    await renderApp('#/learn/completing-a-change/second-phase')
+    expect(readTexts('.button.primary')).toEqual([])
+    for (const name of ['S1', 'S4', 'S5']) await clickButton(name, step())
+    expect(readTexts('.button.primary')).toEqual([expect.stringContaining('Check answer')])
+    await clickButton('Check answer', step())
+    await expectText(step, sourceText('answerCorrect'))
+  })
+
+  test('opens each step at its top', async () => {
+    await renderApp('#/learn/completing-a-change/never-both')
+    const content = step().querySelector('.step-content') ?? expect.unreachable()
+    content.scrollTop = 80
+    await clickButton(/^Next/, step())
+    expect(content.scrollTop).toBe(0)
+  })
+
+  test('keeps an answered prediction across a reload, which also switches the language', async () => {
+    await renderApp(`#/learn/${INTRODUCTION}/check`)
+    await clickButton(/^Reject/, await screen.findByRole('region', { name: 'Your decision' }))
+    await expectText(step, 'That is what Raft does.')
+    fireEvent(window, new Event('pagehide'))
+    await renderApp(location.hash)
+    await expectText(step, 'That is what Raft does.')
+  })
+
+  test('has “Why?” in its menu, for those without a keyboard', async () => {
+    await renderApp('#/learn/completing-a-change/never-both')
+    await chooseLessonOption('Why?')
+    await screen.findByRole('region', { name: /^Why/ })
+  })
+
   test('resumes at its step after a comparison or an example', async () => {
     await renderApp('#/learn/two-leaders/2')
     await chooseLessonOption('What if…')
@@ -229,14 +261,11 @@ describe('the introduction', () => {
       return playUntil(() => goalBar().dataset['phase'] === 'shown')
     }
     for (const { act } of solution) {
-      await playUntil(() => within(goalBar()).queryByRole('button', { name: /^Play/ }))
+      await playUntil(() => within(goalBar()).queryByRole('button', { name: /^Pause/ }) === null)
       const offered =
         goalBar().querySelectorAll('.goal-action')[buttons.findIndex((other) => dequal(other, act))]
-      if (offered !== undefined) await click(offered)
-      else if ('server' in act && act.server !== null) {
-        await click(server(act.server))
-        await click(goalBar().querySelector('.selection-toolbar .goal-action') ?? expect.unreachable())
-      } else await clickButton('Heal the network', goalBar())
+      expect(document.querySelectorAll('.button.primary').length).toBeLessThanOrEqual(1)
+      await click(offered ?? button('Heal the network', goalBar()))
     }
     await playUntilGoalIsReached()
   }
@@ -253,6 +282,9 @@ describe('the introduction', () => {
         await clickButton(/^Reject/, region('Your decision'))
       }
     }
+    await clickButton('Finish lesson', step())
+    for (const rule of getLesson(INTRODUCTION).recap) await expectText(step, toShownText(rule))
+    expect(readTexts('.button.primary')).toEqual(['Next lesson'])
   })
 
   test('calls the election of the wrong server a dead end, from which Reset recovers', async () => {

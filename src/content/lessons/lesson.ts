@@ -53,7 +53,7 @@ export interface Lesson {
   /** The mistaken belief that the lesson corrects. */
   readonly misconception: string
   readonly steps: readonly LessonStep[]
-  /** Two to four sentences that sum up the lesson. They are shown with the score and may use step markup. */
+  /** A few sentences that sum up the lesson. They are shown with the score and may use step markup. */
   readonly recap: readonly string[]
   /** The usual names of what the whole lesson teaches. A search for one leads to the lesson's start. */
   readonly topics?: readonly string[]

@@ -152,7 +152,11 @@ class GoalPlayer {
   }
 
   private onGoalReached({ scene, step, question }: GoalStep): void {
-    this.setAttempt({ phase: 'reached', resumeAt: findSolutionEnd(scene, step, question).at })
+    this.setAttempt({
+      phase: 'reached',
+      goalAhead: null,
+      resumeAt: findSolutionEnd(scene, step, question).at,
+    })
     this.saveScript(null)
     getLessonStore(this.run).setState({ isAnswerRevealed: true })
   }
@@ -208,7 +212,9 @@ class GoalPlayer {
     this.isPausedForChoice = false
     setSelection(run, null)
     resetRingTool(run)
-    this.setAttempt({ phase: 'trying', isAtDeadEnd: false })
+    const goalAhead =
+      goalForecast.kind === 'reached' ? { at: goalForecast.at, skip: goalForecast.skip } : null
+    this.setAttempt({ phase: 'trying', isAtDeadEnd: false, goalAhead })
     const { scenario, positionAfterEdit } = run.state.getState()
     const now = cause === 'move' ? positionAfterEdit.at : micros(Math.floor(run.player.now))
     // Once the user has pressed Pause, every goal waits for Play, as a `manual` one does.
@@ -259,7 +265,13 @@ class GoalPlayer {
     getLessonStore(this.run).setState({
       // `scene: null` tells the lesson that the run holds an attempt, and not the step's own scene.
       opened: { scene: null, scenario },
-      attempt: { phase, hintCount: this.getAttempt()?.hintCount ?? 0, isAtDeadEnd: false, resumeAt: null },
+      attempt: {
+        phase,
+        hintCount: this.getAttempt()?.hintCount ?? 0,
+        isAtDeadEnd: false,
+        goalAhead: null,
+        resumeAt: null,
+      },
     })
     pausePlayback(this.run)
     void this.run.open(scenario)

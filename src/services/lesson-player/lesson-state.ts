@@ -85,6 +85,8 @@ export interface GoalAttempt {
   readonly hintCount: number
   /** Whether the attempt has run into the step's `deadEnd`, from which the goal cannot be reached. */
   readonly isAtDeadEnd: boolean
+  /** Where the goal will be reached if the user just waits. `null` if it takes another move. */
+  readonly goalAhead: StoredPosition | null
   /**
    * Once the user has reached the goal, the time at which the author's solution reaches it. The lesson
    * continues from there.

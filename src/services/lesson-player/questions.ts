@@ -7,6 +7,7 @@ import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { pausePlayback } from '../actions/playback.ts'
 import { startComparison } from '../ui-state/ui-store.ts'
 import {
   getCurrentStep,
@@ -124,13 +125,18 @@ async function revealElectionWinners(run: Run, step: LessonStep): Promise<void> 
 
 /**
  * Handles a lesson's Next button: reveals the answer to an open question, skips to the end of a goal's
- * solution, or else moves to the next step. Returns false if there is nothing to do.
+ * solution or of a successful attempt, or else moves to the next step. Returns false if there is nothing to do.
  */
 export function revealAnswerOrAdvance(run: Run): boolean {
   const state = getLessonStore(run).getState()
   if (state.attempt?.phase === 'showing') {
     run.player.skipToDestination()
     getLessonStore(run).setState({ attempt: { ...state.attempt, phase: 'shown' } })
+    return true
+  }
+  if (state.attempt?.goalAhead) {
+    pausePlayback(run)
+    void run.player.seek(state.attempt.goalAhead)
     return true
   }
   if (!hasUnrevealedAnswer(state) || !isAtOrSeekingStep(run, state)) return goToAdjacentStep(run, 1)

@@ -24,7 +24,7 @@ const RESULT_ICONS = {
   unanswered: <Minus role="img" aria-label={t('Not answered')} />,
 }
 
-/** The end of a lesson: the score, the recap, and each question's result with a way back to it. */
+/** The end of a lesson: the recap, the score, and each question's result with a way back to it. */
 export function LessonSummary({ lesson, answers, onRetry }: Props) {
   const run = useRun()
   const { score, total, questions } = gradeLesson(lesson, answers)
@@ -40,6 +40,18 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
   }
   return (
     <div className="lesson-summary">
+      {recap.length > 0 && (
+        <>
+          <h2>{t('Recap')}</h2>
+          <ul className="lesson-recap bullets">
+            {recap.map((sentence) => (
+              <li key={sentence}>
+                <MarkupText text={sentence} />
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
       {total > 0 && <h2>{t('Your score: {score} of {total}', { score, total })}</h2>}
       {canRetry && !isDone && hasUnansweredQuestion && (
         <p>
@@ -61,18 +73,6 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
             )
           })}
         </ol>
-      )}
-      {recap.length > 0 && (
-        <>
-          <h2>{t('Recap')}</h2>
-          <ul className="lesson-recap bullets">
-            {recap.map((sentence) => (
-              <li key={sentence}>
-                <MarkupText text={sentence} />
-              </li>
-            ))}
-          </ul>
-        </>
       )}
       <div className="lesson-summary-actions">
         {canRetry && total > 0 && <Button onClick={retry}>{t('Try again')}</Button>}

@@ -22,6 +22,7 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { getGoalPlayer } from '#services/lesson-player/goal-player.ts'
 import {
   getLessonStore,
   goToAdjacentStep,
@@ -31,6 +32,7 @@ import {
 import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { applyRingToolToServer, type PictureTarget, selectTarget } from '#services/selection/selection.ts'
 import { RunContext } from '../../components/hooks/run-context.ts'
+import { getNextLabel } from '../navigation/StepNavigation.tsx'
 import { GoalBar } from './GoalBar.tsx'
 import { GoalTask } from './GoalTask.tsx'
 import { listGoalMenuItems } from './goal-actions.ts'
@@ -128,6 +130,34 @@ test('the instruction stays for the whole attempt, and the servers invite a clic
   expect([instruction.isConnected, invitesClick()]).toEqual([true, false])
 })
 
+test('Play and Reset appear only when they can help', async () => {
+  const buttons = [1, 2].map((id) => expireElectionTimer(id))
+  const moves = ['Time out S1', 'Time out S2']
+  const { click } = await renderGoal({ ...TWO_LEADERS, allow: [], buttons, hints: [] }, { voteTwice: true })
+  expect(listButtons()).toEqual(moves)
+  await click('Time out S1')
+  expect(listButtons()).toEqual([...moves, 'Reset'])
+  await click('Time out S1')
+  expect(listButtons()).toEqual([...moves, 'Play', 'Reset'])
+})
+
+test('once waiting is enough, Next skips to the goal that the user has earned', async () => {
+  const write = clientRequest(3, buildPutCommand('x', '1'))
+  const goal = { happened: [{ kind: 'write-acknowledged', server: null }] } as const
+  const { perform, onReached } = await renderGoal(
+    buildGoal({ goal, allow: [], buttons: [write], solution: buildMoves(write), hints: [] }),
+  )
+  expect([listButtons(), screen.getByRole('button').className]).toEqual([
+    ['Send x←1 to S3'],
+    expect.stringContaining('primary'),
+  ])
+  await act(async () => fireEvent.click(screen.getByRole('button')))
+  expect(getNextLabel(getLessonState(), true)).toBe('Skip ahead')
+  await perform(() => revealAnswerOrAdvance(run))
+  expect([getLessonState().index, getStatus()]).toEqual([0, sourceText('goalReached')])
+  expect(onReached).toHaveBeenCalledOnce()
+})
+
 test('moves that belong together but were made apart lead to a reset', { tags: 'slow' }, async () => {
   const { click, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await actOnServer(4)
@@ -191,9 +221,9 @@ test('Next skips to the end of a solution that is playing, and shows the reply b
 })
 
 test('Play does not run the solution, a failed attempt says so, and Reset starts over', async () => {
-  const { click, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
+  const { perform, click, actOnServer } = await renderGoal(TWO_LEADERS, { voteTwice: true })
   await click('Hint')
-  await click('Play')
+  await perform(() => getGoalPlayer(run).play())
   expect([run.player.now > millis(300), listLeaders()]).toEqual([true, [3]])
   await actOnServer(1)
   await actOnServer(1)
@@ -271,7 +301,7 @@ test('a run that a violation has stopped asks for a reset', { tags: 'slow' }, as
   )
   await actOnServer(1)
   await actOnServer(2)
-  for (let i = 0; i < 3; i++) await click('Play')
+  while (listButtons().includes('Play')) await click('Play')
   expect(getStatus()).toBe(sourceText('goalRunEnded'))
 })
 

@@ -29,7 +29,10 @@ import {
   createGoalLinkAction,
   hasMessageControls,
   hasNoMoveLeft,
+  hasOnlyButtons,
+  hasOnlyOneMove,
   hasServerControls,
+  listGoalButtonMoves,
   listGoalInstructions,
   listGoalLinkActions,
   listGoalServerActions,
@@ -75,9 +78,11 @@ export function GoalBar() {
       {canMakeMoves ? (
         <GoalControls question={question} frame={frame} />
       ) : (
-        <div className="action-row goal-actions">
-          <ResetButton label={phase === 'reached' ? t('Try another way') : t('Try it yourself')} />
-        </div>
+        !(phase === 'reached' && hasOnlyOneMove(question)) && (
+          <div className="action-row goal-actions">
+            <ResetButton label={phase === 'reached' ? t('Try another way') : t('Try it yourself')} />
+          </div>
+        )
       )}
     </div>
   )
@@ -208,54 +213,90 @@ function GoalControls({ question, frame }: ControlsProps) {
   )
 }
 
-/** The buttons that need no selection: the goal's own actions, Play, Reset and, on a small screen, Hint. */
+/** The buttons that need no selection: the goal's own actions, Hint on a small screen, and the clock's. */
 function GoalButtons({ question, frame }: ControlsProps) {
   const run = useRun()
-  const player = getGoalPlayer(run)
-  const playing = useRunState((state) => state.playing)
-  const suggestsReset = useSuggestsReset()
   const isSmallScreen = useIsSmallScreen()
-  const { allow, buttons, hints } = question
-  const needsHealButton = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
-  const moves = needsHealButton ? [...buttons, { kind: 'Heal' } as const] : buttons
+  const isAtStart = useLessonState(({ attempt }) => attempt?.phase === 'ready')
+  const variant = isAtStart && hasOnlyOneMove(question) ? 'primary' : 'plain'
   const hasEnded = frame.end !== null
-  const needsReset = useIsStuck(question) || (suggestsReset && needsSimultaneousMoves(question))
   return (
     <div className="action-row goal-actions" role="toolbar" aria-label={t('Actions')}>
-      {moves.map((move) => createGoalButton(run, frame, move)).map(renderAction)}
-      {allow.includes('partition') && (
+      {listGoalButtonMoves(question).map((move, i) => (
+        <MoveButton key={i} action={createGoalButton(run, frame, move)} variant={variant} />
+      ))}
+      {question.allow.includes('partition') && (
         <Button className="goal-action" disabled={hasEnded} onClick={() => toggleRingTool(run, 'partition')}>
           {t('Split the network')}
         </Button>
       )}
       {hasMessageControls(question) && <MessageMenu messages={frame.inFlightMessages} />}
-      <span className="goal-clock">
+      {isSmallScreen && <HintButton hints={question.hints} />}
+      <ClockButtons question={question} frame={frame} />
+    </div>
+  )
+}
+
+/** Play and Reset, each only while it can help. */
+function ClockButtons({ question, frame }: ControlsProps) {
+  const player = getGoalPlayer(useRun())
+  const playing = useRunState((state) => state.playing)
+  const suggestsReset = useSuggestsReset()
+  const canUndo = useLessonState(({ attempt }) => attempt?.phase === 'trying' && attempt.goalAhead === null)
+  const hasEnded = frame.end !== null
+  const needsReset = useIsStuck(question) || hasEnded || (suggestsReset && needsSimultaneousMoves(question))
+  const canWait = useCanWaitingHelp(question) && !hasEnded
+  return (
+    <span className="goal-clock">
+      {(playing || canWait) && (
         <Button
+          variant="quiet"
           className="goal-play"
-          disabled={hasEnded}
           onClick={() => (playing ? player.pause() : player.play())}
         >
           {playing ? <Pause aria-hidden="true" /> : <Play aria-hidden="true" />}
           <span>{playing ? t('Pause') : t('Play')}</span>
         </Button>
-        <ResetButton label={t('Reset')} isPrimary={(hasEnded || needsReset) && !playing} />
-      </span>
-      {isSmallScreen && <HintButton hints={hints} />}
-    </div>
+      )}
+      {canUndo && <ResetButton label={t('Reset')} isPrimary={needsReset && !playing} />}
+    </span>
   )
 }
 
-const renderAction = ({ label, disabledReason, onSelect }: Action, key: number) => (
-  <Button key={key} className="goal-action" disabledReason={disabledReason} singleClick onClick={onSelect}>
-    {label}
-  </Button>
-)
+/**
+ * Whether to offer Play. A lesson withholds it while a move is due at once: before the first, and between buttons that
+ * have to be pressed together. A challenge, which is a lesson of one step, leaves that for the user to find out.
+ */
+function useCanWaitingHelp(question: GoalQuestion): boolean {
+  const isChallenge = useLessonState(({ lesson }) => lesson.steps.length === 1)
+  const attempt = useLessonState((state) => state.attempt)
+  const suggestsReset = useSuggestsReset()
+  if (isChallenge || attempt?.goalAhead) return true
+  if (attempt?.phase === 'ready') return question.solution[0]?.wait !== 0
+  return suggestsReset || !hasOnlyButtons(question) || !needsSimultaneousMoves(question)
+}
+
+const renderAction = (action: Action, key: number) => <MoveButton key={key} action={action} variant="plain" />
+
+function MoveButton({ action, variant }: { action: Action; variant: 'plain' | 'primary' }) {
+  const { label, disabledReason, onSelect } = action
+  return (
+    <Button
+      variant={variant}
+      className="goal-action"
+      disabledReason={disabledReason}
+      singleClick
+      onClick={onSelect}
+    >
+      {label}
+    </Button>
+  )
+}
 
 function ResetButton({ label, isPrimary = false }: { label: string; isPrimary?: boolean }) {
   const player = getGoalPlayer(useRun())
-  const isAtStart = useLessonState(({ attempt }) => attempt?.phase === 'ready')
   return (
-    <Button variant={isPrimary ? 'primary' : 'quiet'} disabled={isAtStart} onClick={() => player.reset()}>
+    <Button variant={isPrimary ? 'primary' : 'quiet'} onClick={() => player.reset()}>
       <RotateCcw aria-hidden="true" />
       <span>{label}</span>
     </Button>

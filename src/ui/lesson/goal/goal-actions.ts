@@ -58,6 +58,21 @@ export const hasServerControls = (question: GoalQuestion): boolean => listServer
 export const hasMessageControls = ({ allow }: GoalQuestion): boolean =>
   allow.some((control) => MESSAGE_CONTROLS.includes(control))
 
+/** Lists the moves that have a button: the goal's own, and Heal if one of its controls includes that. */
+export function listGoalButtonMoves(question: GoalQuestion): readonly Intervention[] {
+  const { buttons } = question
+  const needsHealButton = allowsKind(question, 'Heal') && !buttons.some(({ kind }) => kind === 'Heal')
+  return needsHealButton ? [...buttons, { kind: 'Heal' }] : buttons
+}
+
+/** Whether every move that a goal allows has a button. */
+export const hasOnlyButtons = ({ allow }: GoalQuestion): boolean =>
+  allow.every((control) => control === 'heal')
+
+/** Whether a goal allows nothing but one button. */
+export const hasOnlyOneMove = (question: GoalQuestion): boolean =>
+  hasOnlyButtons(question) && listGoalButtonMoves(question).length === 1
+
 /** Tells the user what to select in the ring. Returns no sentence if there are only buttons. */
 export function listGoalInstructions(question: GoalQuestion): string[] {
   return [

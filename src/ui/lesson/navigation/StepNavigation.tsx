@@ -105,12 +105,12 @@ function ForwardButton({
   const isFinished = useLessonState((state) => state.isFinished)
   const mustAnswerFirst = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
   const nextLabel = useLessonState((state) => getNextLabel(state, isAtStep))
-  const className = useLessonState(hasTaskInPicture) ? 'task-skip' : undefined
+  const variant = useLessonState(hasOpenTask) ? 'plain' : 'primary'
   if (!isAtEnd)
     return (
       <Button
-        variant="primary"
-        className={className}
+        variant={variant}
+        className="step-forward"
         disabledReason={mustAnswerFirst ? ANSWER_REQUIRED_MESSAGE : null}
         onClick={() => revealAnswerOrAdvance(run)}
         hotkey={hotkey}
@@ -120,7 +120,7 @@ function ForwardButton({
     )
   if (hasSummary && !isFinished)
     return (
-      <Button variant="primary" onClick={() => finishLesson(run)} hotkey={hotkey}>
+      <Button variant={variant} className="step-forward" onClick={() => finishLesson(run)} hotkey={hotkey}>
         {t('Finish lesson')}
       </Button>
     )
@@ -128,8 +128,8 @@ function ForwardButton({
   if (endAction === null && !isAtStep) return null
   return (
     <Button
-      variant="primary"
-      className={className}
+      variant={variant}
+      className="step-forward"
       disabled={endAction === null}
       // Ignore the second click of a double-click.
       singleClick
@@ -150,20 +150,15 @@ function useIsAtEnd(): boolean {
   return stepIndex === lastIndex && !isPlayingToStep && !hasOpenQuestion
 }
 
-/**
- * Whether the user answers by clicking in the picture: to steer the cluster to a goal, or to decide how a server
- * handles a message. The forward button then only skips the task, and is drawn less prominently.
- */
-const hasTaskInPicture = (state: LessonState): boolean =>
-  getOpenGoal(state) !== null ||
-  (isAwaitingAnswer(state) && getCurrentStep(state)?.question?.kind === 'decide')
+/** Whether a goal or a question waits for the user. The forward button then only skips it, so it is not primary. */
+const hasOpenTask = (state: LessonState): boolean => getOpenGoal(state) !== null || isAwaitingAnswer(state)
 
 /** Returns the label of a lesson's forward button, such as "Next", "Check answer" or "Skip ahead". */
 export function getNextLabel(state: LessonState, isAtStep: boolean): string {
   const { isPlayingToStep, isAnswerRevealed, chosenAnswers } = state
   const question = getCurrentStep(state)?.question ?? null
-  const isGoalSolutionPlaying = state.attempt?.phase === 'showing'
-  if (isPlayingToStep || isGoalSolutionPlaying) return t('Skip ahead')
+  const isPlayingToGoal = state.attempt?.phase === 'showing' || state.attempt?.goalAhead != null
+  if (isPlayingToStep || isPlayingToGoal) return t('Skip ahead')
   if (!isAtStep || question === null) return t('Next')
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')
