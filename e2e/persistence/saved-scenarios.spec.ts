@@ -192,7 +192,7 @@ test('an edit survives killing the browser as soon as it is saved', async ({
       if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
     }
   }
-  await context.close()
+  await expect.poll(() => page.isClosed()).toBe(true)
 
   const { context: next, page: again } = await start()
   await openApp(again)

@@ -30,7 +30,7 @@ test('a demonstration is a detour from the slide, and the speaker window follows
   page,
   context,
 }) => {
-  await presentLesson(page, 'raft-in-15-minutes', 3)
+  await presentLesson(page, 'raft-in-15-minutes', 5)
   const speaker = await openSpeakerWindow(page)
   const slide = await readSlide(page)
   await press(page, 'y')
@@ -43,13 +43,13 @@ test('a demonstration is a detour from the slide, and the speaker window follows
   await expect(speaker.locator('.slide').first()).not.toContainText('The bug:')
 
   await press(page, 'PageDown')
-  await expect(slideCounter(page)).toContainText('4 / ')
+  await expect(slideCounter(page)).toContainText('6 / ')
 })
 
 test('Escape in the speaker window returns to the slide, and never ends the presentation', async ({
   page,
 }) => {
-  await presentLesson(page, 'raft-in-15-minutes', 3)
+  await presentLesson(page, 'raft-in-15-minutes', 5)
   const speaker = await openSpeakerWindow(page)
   const slide = await readSlide(page)
   await press(page, 'y')
@@ -59,5 +59,5 @@ test('Escape in the speaker window returns to the slide, and never ends the pres
   await expect(speaker.locator('.slide').first()).not.toContainText('The bug:')
   expect(await readSlide(page)).toEqual(slide)
   await press(speaker, 'Escape', 'PageDown')
-  await expect(slideCounter(page)).toContainText('4 / ')
+  await expect(slideCounter(page)).toContainText('6 / ')
 })

@@ -23,7 +23,7 @@ const ANSWER = '.ask-panel-question:has(.ask-panel-footer)'
 
 /**
  * What to open on which slide of the 45-minute lecture, the element that must then be in view, and the list that may
- * scroll, if any. Slide 4 offers both detours, 13 has a ring, 37 has the longest reason, and 42 asks whether an
+ * scroll, if any. Slide 9 offers both detours, 13 has a ring, 37 has the longest reason, and 42 asks whether an
  * entry can be lost.
  */
 const VIEWS: readonly (readonly [slide: number, inputs: readonly Input[], shown: string, list?: string])[] = [
@@ -42,8 +42,8 @@ const VIEWS: readonly (readonly [slide: number, inputs: readonly Input[], shown:
   [13, WHAT_IF, '.what-if .chip.safety'],
   [13, [...WHAT_IF, 'y'], '.why'],
   [13, [...WHAT_IF, { name: 'Settings' }], '.dialog', '.dialog'],
-  [4, ['y', { selector: '.why-links .lucide-play' }], WAY_BACK],
-  [4, ['y', { selector: '.why-links .lucide-book-open' }], WAY_BACK],
+  [9, ['y', { selector: '.why-links .lucide-play' }], WAY_BACK],
+  [9, ['y', { selector: '.why-links .lucide-book-open' }], WAY_BACK],
   [37, ['o'], '.dialog', '.dialog'],
   [37, ['y'], '.why'],
   [37, ['y', { name: 'What led here' }], '.why[data-unfolded]', '.why-body'],

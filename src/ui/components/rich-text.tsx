@@ -20,7 +20,8 @@ interface PaperSectionLinkProps {
 export function PaperSectionLink({ rule, className = '', tabIndex }: PaperSectionLinkProps) {
   const citation = formatCitation(rule)
   const title = formatPaperSectionTitle(rule)
-  if (useUiState(isPresenting)) return <span className={className}>{citation}</span>
+  // biome-ignore lint/a11y/useValidAnchor: without `href`, an anchor is a placeholder where a link would be.
+  if (useUiState(isPresenting)) return <a className={`section ${className}`}>{citation}</a>
   return (
     <a
       className={`section ${className}`}
