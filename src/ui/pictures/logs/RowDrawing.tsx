@@ -114,8 +114,6 @@ function findStatusWord({ server, membership }: LogRow): string | null {
 const NAME_FONT_SIZE_EM = 1.15
 /** The largest font size of a name, as a fraction of the row's height. */
 const MAX_NAME_HEIGHT_RATIO = 0.8
-/** The largest estimated width of a status word, as a multiple of the width of the name's box. */
-const MAX_STATUS_WIDTH_RATIO = 1.15
 
 /** Lays out a name as plain text, with the server's status word below it if that fits. */
 function fitPlainName({ row, fontSize, minFontSize, nameWidth }: Props) {
@@ -124,10 +122,7 @@ function fitPlainName({ row, fontSize, minFontSize, nameWidth }: Props) {
   const status = findStatusWord(row)
   const nameFontSize = clamp(NAME_FONT_SIZE_EM * fontSize, minFontSize, MAX_NAME_HEIGHT_RATIO * height)
   const fitsTwoLines = height >= nameFontSize + minFontSize
-  const showsStatus =
-    status !== null &&
-    fitsTwoLines &&
-    estimateLabelWidth(status, minFontSize) <= MAX_STATUS_WIDTH_RATIO * width
+  const showsStatus = status !== null && fitsTwoLines && estimateLabelWidth(status, minFontSize) <= width
   const name = truncateLabel(formatServerName(server.id), nameFontSize, nameWidth)
   // If the status word does not fit, a running non-voter, such as a learner, is written as "(S4)", unless it leads.
   const isRunningNonVoter = status !== null && server.state === 'up'

@@ -5,7 +5,7 @@ import { cursorAt } from '#analysis/story/cursor.ts'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { cutLink, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback, playMoments } from '#engine/client/schedule/testing/play-moments.ts'
@@ -271,6 +271,22 @@ test('of two messages that cover each other, one is a shape and fades, unless a 
   )
   expect(prominences.length).toBeGreaterThan(0)
   expect(Math.max(...prominences)).toBeLessThan(0.25)
+})
+
+test('on a phone, a vote of the first election does not cover the words of its voter’s label', () => {
+  const gaps: number[] = []
+  for (const moment of playMoments(FRESH_SCENARIO, { stepMs: 200, until: millis(250) }))
+    for (const height of [246, 300]) {
+      const { messages, servers } = buildRingScene(moment, { width: 390, height })
+      for (const { flight, box } of messages) {
+        const label = servers[flight.message.from - 1]?.status?.box
+        if (flight.message.kind === 'RequestVoteReply' && label !== undefined)
+          gaps.push(distanceToBox(centerOf(box), label) - box.height / 2)
+      }
+    }
+  expect(gaps.length).toBeGreaterThan(20)
+  // A vote may overlap the label’s rounded end, which is 5 px wide.
+  expect(Math.min(...gaps)).toBeGreaterThan(-5)
 })
 
 test('the label of another message does not hide a vote', { tags: 'slow' }, () => {

@@ -230,6 +230,8 @@ interface StationaryInputs extends Pick<PlaybackMoment, 'facts'> {
 
 /** With more servers than this in the cluster, or on a side of a partition, ordinary followers are not labeled. */
 const MAX_UNCROWDED_SERVERS = { cluster: 5, side: 3 } as const
+/** The width of the widest phone. */
+const MAX_NARROW_WIDTH_PX = 440
 
 /**
  * Places the parts that do not move between events: clients, sides, servers and link labels. Also returns two
@@ -252,7 +254,7 @@ const placeStationaryParts = memoizeByObject((frame: Frame, inputs: StationaryIn
   const isCrowded =
     frame.servers.length > MAX_UNCROWDED_SERVERS.cluster ||
     layout.sides.some(({ servers }) => servers.length > MAX_UNCROWDED_SERVERS.side)
-  const shared = { showsLog: inputs.showsLogs, isCrowded }
+  const shared = { showsLog: inputs.showsLogs, isCrowded, isNarrow: layout.width <= MAX_NARROW_WIDTH_PX }
   // Gather what each server's status is written from, such as its role and membership.
   const statusSources = listServerLabelSources(frame).map((source, i) => ({
     ...source,

@@ -21,6 +21,8 @@ interface StatusSource extends ServerLabelSource {
   readonly showsLog: boolean
   /** Whether the ring is too full to spell out that a server is an ordinary follower. */
   readonly isCrowded: boolean
+  /** Whether the pane is so narrow that a full "voted for S2" would reach the link on which that vote travels. */
+  readonly isNarrow?: boolean
 }
 
 /**
@@ -150,7 +152,7 @@ function describeRunning(source: StatusSource): LabelPart[] {
   const { role } = server
   const [title = '', ...notes] = listServerStatusLabels(source)
   const roleHeading = role === 'follower' ? words(title) : strong(title)
-  const heading = source.openVote === null ? roleHeading : pill(formatVote(source.openVote))
+  const heading = source.openVote === null ? roleHeading : pill(formatVote(source.openVote, source.isNarrow))
   const isObvious = source.isCrowded && source.openVote === null && title === ROLE_TITLES.follower
   // Mention a disk write only if there is no note such as "paused" or "2 reads pending".
   const showsDiskWrite = server.writing !== null && notes.length === 0
@@ -178,8 +180,10 @@ function describeCrashed(server: ServerViewModel): LabelPart[] {
   ]
 }
 
-const formatVote = (candidate: ServerId): string =>
-  t('voted for {candidate}', { candidate: formatServerName(candidate) })
+function formatVote(id: ServerId, isShort = false): string {
+  const candidate = formatServerName(id)
+  return isShort ? t('voted {candidate}', { candidate }) : t('voted for {candidate}', { candidate })
+}
 
 const MAX_TAIL_ENTRIES = 6
 
