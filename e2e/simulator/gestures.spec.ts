@@ -293,7 +293,7 @@ test('a presenter points on a slide, cuts with the tool, and Escape or the next 
     await expect(trail(page)).toBeAttached()
     await expect(trail(page).or(sides(page))).toHaveCount(0)
   }
-  await click(page.getByRole('button', { name: 'Cut links' }))
+  await chooseAction(page, 'Choose servers to split off')
   await hand.drag(...(await planSplit(page)))
   expect(await trail(page).count()).toBe(0)
   await expect(sides(page)).toHaveCount(2)

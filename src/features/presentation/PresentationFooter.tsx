@@ -15,10 +15,10 @@ import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/controls/playback/SeekBar.tsx'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { ExitPresentationButton } from '#ui/lesson/present-mode/ExitPresentationButton.tsx'
-import { CutButton } from './control/CutButton.tsx'
 import { getPresentationNextLabel } from './control/navigation.ts'
 import { PlaybackButtons } from './control/PlaybackButtons.tsx'
 import { QuestionActions } from './control/QuestionActions.tsx'
+import { useToolResetBetweenSlides } from './control/use-tool-reset.ts'
 import { openSpeakerWindow } from './speaker/connection.ts'
 import './presentation.css'
 
@@ -32,27 +32,27 @@ interface Props {
 }
 
 /**
- * Renders the presenter's controls at the foot of a slide. The navigation buttons on the right keep their places from
- * slide to slide.
+ * Renders the presenter's controls at the foot of a slide, in two groups: the run's on the left, and the talk's on the
+ * right. The talk's buttons keep their places from slide to slide.
  */
 export function PresentationFooter({ typedStep, hasCluster, endAction }: Props) {
   const name = useRunState(({ scenario }) => scenario.name)
   const title = useLessonState((state) => state.lesson.title) || formatScenarioTitle(name)
   const isAtTitle = useLessonState((state) => state.isAtTitle)
   const isPlaying = useRunState((state) => state.playing)
+  useToolResetBetweenSlides()
   return (
     <footer className="presentation-footer">
       {!isAtTitle && <h1 className="visually-hidden">{title}</h1>}
       <div className="presentation-controls presenter-only">
         {hasCluster && (
-          <>
+          <div className="presentation-run">
             <div className="presentation-playback">
               <PlaybackButtons isPlaying={isPlaying} />
-              <CutButton />
             </div>
             <SeekBar />
             <ActionBar hasDetails={false} />
-          </>
+          </div>
         )}
         <div className="presentation-slide-actions">
           <SlideActions endAction={endAction} />

@@ -4,9 +4,9 @@ import { useIsDetour, useLessonState } from '#ui/components/hooks/use-lesson-sta
 import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/controls/playback/SeekBar.tsx'
-import { CutButton } from '../control/CutButton.tsx'
 import { PlaybackButtons } from '../control/PlaybackButtons.tsx'
 import { QuestionActions } from '../control/QuestionActions.tsx'
+import { useToolResetBetweenSlides } from '../control/use-tool-reset.ts'
 import { showsCluster } from '../slides/PresentedSlide.tsx'
 import type { PresenterCommand } from './channel.ts'
 import '#ui/lesson/question/step-content.css'
@@ -25,6 +25,7 @@ interface Props {
  */
 export function SpeakerActions({ isPlaying, send }: Props) {
   const [isDetour, wayBack] = [useIsDetour(), useWayBack()]
+  useToolResetBetweenSlides()
   if (!useLessonState(showsCluster)) return null
   return (
     <div>
@@ -35,7 +36,6 @@ export function SpeakerActions({ isPlaying, send }: Props) {
       <ActionBar hasDetails={false} />
       <section className="speaker-playback" aria-label={t('Playback')}>
         <PlaybackButtons isPlaying={isPlaying} />
-        <CutButton />
         <SeekBar
           onSeek={(viewingMs) => send({ kind: 'seek', viewingMs })}
           onReplay={({ start, end }) => send({ kind: 'replay', start, end })}
