@@ -120,7 +120,7 @@ test(`the three actions keep the focus and leave at most ${MAX_CONTROLS} control
 })
 
 for (const viewport of SIZES)
-  test(`dismissing the introduction or selecting a server moves nothing at ${viewport.width}×${viewport.height}`, async ({
+  test(`selecting a server moves nothing, and the introduction stays until it is dismissed, at ${viewport.width}×${viewport.height}`, async ({
     page,
   }) => {
     await page.setViewportSize(viewport)
@@ -129,13 +129,25 @@ for (const viewport of SIZES)
     const before = await measurePicture(page)
     await serverButton(page, 2).click()
     await expect(serverButton(page, 2)).toHaveAttribute('aria-pressed', 'true')
-    await page.getByRole('button', { name: 'Not now' }).click()
-    await expect(page.getByRole('region', { name: 'New to Raft?' })).toHaveCount(0)
     await page.evaluate(() => scrollTo(0, 0))
     await settled(page)
     expect(await measurePicture(page)).toEqual(before)
     await expect(debuggerToggle(page)).toHaveAttribute('aria-pressed', 'false')
+    await page.getByRole('button', { name: 'Not now' }).click()
+    await expect(page.locator('.welcome-prompt')).toHaveCount(0)
   })
+
+test('Why? keeps its place through the first command, and while it opens', async ({ page }) => {
+  await openApp(page)
+  const why = page.getByRole('button', { name: 'Why?', exact: true })
+  const before = await why.boundingBox()
+  await quickActions(page).getByRole('button', { name: 'Send a command' }).click()
+  await expect(page.getByRole('button', { name: /^Scenarios: .* edited/ })).toBeVisible()
+  expect(await why.boundingBox()).toEqual(before)
+  await click(why)
+  await expect(page.getByRole('region', { name: 'New to Raft?' })).toBeVisible()
+  expect((await why.boundingBox())?.x).toBe(before?.x)
+})
 
 test("a toast leaves the navigation clear, and a link's note leaves the playback bar on a phone's screen", async ({
   page,

@@ -59,6 +59,35 @@ async function openSharedLink(): Promise<Run> {
   return renderApp(hash)
 }
 
+describe('the thing to do next', () => {
+  const listPrimaryButtons = () => readTexts('.button.primary')
+
+  test('is to send a command, even when there are two sides to send it to', async () => {
+    await renderScenario(FRESH_SCENARIO, 400)
+    expect(listPrimaryButtons()).toHaveLength(1)
+    await clickButton('Split the network')
+    await waitFor(() => expect(screen.getAllByRole('button', { name: /^Send to/ })).toHaveLength(2))
+    expect(listPrimaryButtons().length).toBeLessThanOrEqual(1)
+    await press('p')
+    await waitFor(() => expect(button('Exit present mode')).toBeTruthy())
+    expect(listPrimaryButtons()).toEqual([])
+  })
+
+  test('is to play a shared run from its start, until it is changed', async () => {
+    await renderScenario(afterOneWrite(), 600)
+    await openSharedLink()
+    await waitFor(() => expect(listPrimaryButtons().join().trim()).toBe('Play from the start'))
+    await clickButton('Crash the leader')
+    await waitFor(() => expect(listPrimaryButtons()).toEqual(['Send a command']))
+  })
+
+  test('may be to break a rule, which is among the actions', async () => {
+    await renderApp()
+    await chooseFromMenu('More actions', /^Break a rule/)
+    expect(await screen.findByRole('dialog', { name: 'Break a rule' })).toBeTruthy()
+  })
+})
+
 describe('settings', () => {
   const settings = () => dialog('Settings')
 

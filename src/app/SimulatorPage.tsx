@@ -8,7 +8,11 @@ import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getLessonStore, isAtOrSeekingStep } from '#services/lesson-player/lesson-state.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { getLinkIntroductionStore, hasLeftSharedRun } from '#services/sharing/link-state.ts'
+import {
+  findWalkthroughEnd,
+  getLinkIntroductionStore,
+  hasLeftSharedRun,
+} from '#services/sharing/link-state.ts'
 import { debuggerVisibilityStore, isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -17,6 +21,7 @@ import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/components/errors/bo
 import { useIsSmallScreen, usePageTitle } from '#ui/components/hooks/browser.ts'
 import { RunContext, useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { useFocusRecovery } from '#ui/components/keyboard/focus.ts'
 import { lazyComponent, lazyPane } from '#ui/components/lazy/lazy-component.tsx'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
@@ -79,7 +84,7 @@ export function SimulatorPage() {
           </>
         }
         ring={<Ring />}
-        actions={<ActionBar />}
+        actions={<Actions hasSteps={hasSteps} />}
         caption={
           <>
             <Caption hasSteps={hasSteps} />
@@ -95,6 +100,23 @@ export function SimulatorPage() {
   )
 }
 
+/** The action bar. Send is the thing to do next, unless there are steps, a shared run or a way back to follow. */
+function Actions({ hasSteps }: { hasSteps: boolean }) {
+  const run = useRun()
+  const hasWalkthrough = useRunState(() => findWalkthroughEnd(run) !== null)
+  const hasWayBack = useWayBack() !== null
+  return (
+    <ActionBar
+      isSendPrimary={!hasSteps && !hasWalkthrough && !hasWayBack}
+      moreItems={[
+        { kind: 'separator' },
+        { kind: 'command', command: 'dialog.rules', label: t('Break a rule…') },
+        { kind: 'command', command: 'whatIf.start', label: t('What if…') },
+      ]}
+    />
+  )
+}
+
 const Header = () => (
   <SiteHeader
     subject={
@@ -104,9 +126,7 @@ const Header = () => (
     }
     secondaryAction={<PresentMenu />}
   >
-    <CommandButton command="dialog.share" variant="primary">
-      {t('Share')}
-    </CommandButton>
+    <CommandButton command="dialog.share">{t('Share')}</CommandButton>
   </SiteHeader>
 )
 

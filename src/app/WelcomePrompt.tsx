@@ -1,22 +1,15 @@
 import { X } from 'lucide-react'
-import { useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { courseProgressStore, dismissWelcomePrompt } from '#services/persistence/progress.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
-import { useRunState } from '#ui/components/hooks/run-context.ts'
 import './welcome-prompt.css'
 
-/** Offers the introductory lesson until the user accepts or dismisses it. It is hidden in an edited scenario. */
+/** Offers the introductory lesson until the user accepts or dismisses it. */
 export function WelcomePrompt() {
-  const isWelcomed = useStore(courseProgressStore, (state) => state.isWelcomed)
-  const isEdited = useRunState((state) => state.isEdited)
-  const isOffered = !isWelcomed && !isEdited
-  const [wasOfferedAtMount] = useState(isOffered)
-  // A prompt that disappears leaves an empty row behind. On a phone, the picture would otherwise jump to fill that row.
-  if (!isOffered) return wasOfferedAtMount ? <div className="welcome-prompt" /> : null
+  if (useStore(courseProgressStore, (state) => state.isWelcomed)) return null
   const startIntroLesson = () => {
     dismissWelcomePrompt()
     navigate(lessonUrlFragment('raft-in-ten-minutes'))

@@ -12,12 +12,12 @@ import { ToastErrorBoundary } from '../../components/errors/boundaries.tsx'
 import { useCountAsActionBar } from '../../components/hooks/free-play.ts'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
 import { lazyComponent } from '../../components/lazy/lazy-component.tsx'
-import { QuickActions } from './QuickActions.tsx'
+import { QuickActions, type QuickActionsProps } from './QuickActions.tsx'
 import './action-bar.css'
 
 const ModeControls = lazyComponent(() => import('./ModeControls.tsx').then((module) => module.ModeControls))
 
-interface Props {
+interface Props extends QuickActionsProps {
   /** Whether the view has a side panel that can show the details of a server or message. Defaults to true. */
   readonly hasDetails?: boolean
 }
@@ -26,7 +26,7 @@ interface Props {
  * Renders the bar, or nothing for a read-only run. The bar's height never changes, so switching its contents does not
  * move the ring.
  */
-export function ActionBar({ hasDetails = true }: Props) {
+export function ActionBar({ hasDetails = true, ...props }: Props) {
   const run = useRun()
   const tool = useRunState((state) => state.tool)
   const hasActiveToolOrSelection = useRunState(() => hasActiveRingToolOrSelection(run))
@@ -45,10 +45,15 @@ export function ActionBar({ hasDetails = true }: Props) {
   }
   useCountAsActionBar(canEditRun(run))
   if (!canEditRun(run)) return null
+  const quickActions = <QuickActions {...props} />
   return (
     <div className="action-bar" onClickCapture={ignoreStrayClick}>
       <ToastErrorBoundary key={tool} onError={() => resetRingTool(run)}>
-        {hasActiveToolOrSelection ? <ModeControls hasDetails={hasDetails} /> : <QuickActions />}
+        {hasActiveToolOrSelection ? (
+          <ModeControls hasDetails={hasDetails} fallback={quickActions} />
+        ) : (
+          quickActions
+        )}
       </ToastErrorBoundary>
     </div>
   )

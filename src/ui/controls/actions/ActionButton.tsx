@@ -51,8 +51,6 @@ export function ActionButton({
   const [full, short] = waitingAction ? formatWaitingLabels(button, wait) : labels
   return (
     <Button
-      // If the servers run the user's own program, the page's primary action is to run that code, not to send.
-      variant={isSend && !run.capabilities.showsCode ? 'primary' : 'plain'}
       className={`action-button ${className}`}
       singleClick={!isSend}
       aria-label={full}

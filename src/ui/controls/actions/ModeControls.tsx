@@ -1,10 +1,9 @@
 // What the action bar shows in place of its one-click actions. The first screen does not need it, so it loads later.
 
-import { useRef } from 'react'
+import { type ReactNode, useRef } from 'react'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { useRunState, useThrottledRunState } from '../../components/hooks/run-context.ts'
 import { isMessageSelected } from '../../components/selectors/messages.ts'
-import { QuickActions } from './QuickActions.tsx'
 import { LinkToolbar, MessageToolbar, SiteToolbar } from './SelectionToolbar.tsx'
 import { ServerToolbar } from './ServerToolbar.tsx'
 import { ToolControls } from './ToolControls.tsx'
@@ -12,20 +11,18 @@ import { ToolControls } from './ToolControls.tsx'
 interface Props {
   /** See `ActionBar`. */
   readonly hasDetails: boolean
+  /** What to show if the selected thing is gone. */
+  readonly fallback: ReactNode
 }
 
 /** The controls of the active tool, or else the toolbar of the selection. */
-export function ModeControls({ hasDetails }: Props) {
+export function ModeControls(props: Props) {
   const tool = useRunState((state) => state.tool)
-  return tool === 'select' ? (
-    <SelectionOrQuickActions hasDetails={hasDetails} />
-  ) : (
-    <ToolControls tool={tool} />
-  )
+  return tool === 'select' ? <SelectionControls {...props} /> : <ToolControls tool={tool} />
 }
 
 /** The toolbar of whatever is selected. A selected server or message takes precedence over a link or a site. */
-function SelectionOrQuickActions({ hasDetails }: Props) {
+function SelectionControls({ hasDetails, fallback }: Props) {
   const server = useRunState(({ selection, frame }) =>
     selection?.kind === 'server' ? frame?.servers[selection.server - 1]?.id : undefined,
   )
@@ -38,7 +35,7 @@ function SelectionOrQuickActions({ hasDetails }: Props) {
   if (flight !== undefined) return <MessageToolbar flight={flight} hasDetails={hasDetails} />
   if (link !== null) return <LinkToolbar link={link} />
   if (site !== undefined) return <SiteToolbar site={site} />
-  return <QuickActions />
+  return fallback
 }
 
 /**

@@ -10,7 +10,7 @@ import { type MouseEvent, useMemo } from 'react'
 import { useShallow } from 'zustand/shallow'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { findOfferedRetry } from '#services/actions/quick-actions.ts'
+import { findOfferedRetry, sendsNewCommand } from '#services/actions/quick-actions.ts'
 import { findRepairToReplay } from '#services/actions/replay.ts'
 import { findWorkingLeader } from '#services/actions/suggestions.ts'
 import {
@@ -34,8 +34,16 @@ import { formatLabels } from './button-labels.ts'
 import { orderBySide } from './send-order.ts'
 import './action-bar.css'
 
+/** What a view can ask of the one-click actions. */
+export interface QuickActionsProps {
+  /** Whether sending a command is the thing to do next, because the view has no primary button of its own. */
+  readonly isSendPrimary?: boolean
+  /** The view's own items, for the end of the More menu. */
+  readonly moreItems?: MenuItems
+}
+
 /** Renders the row of one-click actions. Once the run has ended, it says so instead. */
-export function QuickActions() {
+export function QuickActions({ isSendPrimary = false, moreItems = [] }: QuickActionsProps) {
   const slots = useBarSlots()
   const hasEnded = useThrottledRunState(({ frame }) => frame !== null && frame.end !== null)
   return (
@@ -47,12 +55,17 @@ export function QuickActions() {
           <div key={name} className="action-slot">
             {buttons.map((button, i) => (
               // Keyed by position, so that the focus stays when a label changes.
-              <SlotButton key={String(i)} button={button} isNarrow={buttons.length > 1} />
+              <SlotButton
+                key={String(i)}
+                button={button}
+                isNarrow={buttons.length > 1}
+                isPrimary={isSendPrimary && sendsNewCommand(button.kind)}
+              />
             ))}
           </div>
         ))
       )}
-      <MoreMenu />
+      <MoreMenu viewItems={moreItems} />
     </div>
   )
 }
@@ -81,10 +94,11 @@ interface SlotButtonProps {
   readonly button: BarButton
   /** Whether the button shares its slot. */
   readonly isNarrow: boolean
+  readonly isPrimary: boolean
 }
 
 /** Renders a button of a slot. Some follow the live state, without leaving their place. */
-function SlotButton({ button, isNarrow }: SlotButtonProps) {
+function SlotButton({ button, isNarrow, isPrimary }: SlotButtonProps) {
   // While a split is waiting for a leader, its button stays, so that the user can cancel it.
   const isSplitWaiting = useWaitingActions('split').length > 0
   const shown = useThrottledRunState(
@@ -100,7 +114,14 @@ function SlotButton({ button, isNarrow }: SlotButtonProps) {
   )
   if (shown.kind === 'restart') return <RestartButton button={shown} />
   const labels = formatLabels(majorityLeader === null ? shown : { kind: 'sendTo', server: majorityLeader })
-  return <ActionButton button={shown} labels={labels} isNarrow={isNarrow} />
+  return (
+    <ActionButton
+      button={shown}
+      labels={labels}
+      isNarrow={isNarrow}
+      variant={isPrimary ? 'primary' : 'plain'}
+    />
+  )
 }
 
 /** Restarts the crashed server, or opens a menu if there are several. */
@@ -131,7 +152,7 @@ const toMenuItem = (run: Run, button: BarButton): MenuItem => ({
 })
 
 /** The menu of less common actions. It also has Replay and Retry, whose buttons are on the seek bar and the ring. */
-function MoreMenu() {
+function MoreMenu({ viewItems }: { readonly viewItems: MenuItems }) {
   const run = useRun()
   const { canEditServers } = run.capabilities
   const hasRepair = useThrottledRunState(
@@ -170,6 +191,7 @@ function MoreMenu() {
     // Split and Heal share one button in the bar, which may be showing something else, so both are always listed here.
     { kind: 'command', command: 'cluster.split' },
     { kind: 'command', command: 'cluster.heal', showsShortcut: true },
+    ...viewItems,
   ]
   return <DropdownMenu trigger={trigger} items={items} side="top" actsOnCluster />
 }
