@@ -46,7 +46,7 @@ test('a first-time user is offered a lesson, acts in it, finishes it and is not 
   await page.getByRole('link', { name: 'Figure 8' }).click()
   await expect(heading).toContainText(getLesson('is-a-majority-enough').title)
   await openApp(page, '#/learn')
-  await expect(page.locator('.learn-first')).toContainText('Review')
+  await expect(page.locator('.path-next')).toContainText('Up next · 1 of')
   await click(page.getByRole('link', { name: 'Explore' }))
   await expect(serverButton(page, 1)).toBeVisible()
   await expect(page.getByRole('button', { name: 'Learn it in 10 minutes' })).toHaveCount(0)

@@ -2,6 +2,7 @@ import { getWhatIfQuestion } from '#content/lessons/testing/lesson-text.ts'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { findTextSmallerThan, openApp, press } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
+import { chooseLessonOption } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
 
 const REMEDY = getWhatIfQuestion('partial-connectivity', 8)
@@ -22,7 +23,9 @@ test('an outage cites its source on the page, in present mode and in print', asy
   await press(page, 'p')
   await expect(page.getByRole('link', { name: 'Cloudflare', exact: true })).toBeInViewport({ ratio: 1 })
   await expect.poll(() => findTextSmallerThan(page, 20)).toEqual([])
-  await openApp(page, '#/print/learn/partial-connectivity')
+  await press(page, 'Escape')
+  await chooseLessonOption(page, 'Print / PDF')
+  await expect(page).toHaveURL(/#\/print\/learn\/partial-connectivity$/)
   await expect(page.getByRole('link', { name: /^A Byzantine failure/ })).toHaveAttribute(
     'href',
     POSTMORTEM_URL,

@@ -183,9 +183,19 @@ describe('a lesson', () => {
   })
 })
 
+test.for([
+  ['#/learn', /^Start$/],
+  ['#/learn/outages', /^Start$/],
+  ['#/teach', /^Present$/],
+] as const)('%s has one primary button', async ([fragment, label]) => {
+  await renderApp(fragment)
+  await waitFor(() => expect(readTexts('.button.primary')).toHaveLength(1))
+  expect(readTexts('.button.primary')[0]?.trim()).toMatch(label)
+})
+
 describe('a lesson’s score', () => {
   const questions = listGradedQuestions(FIGURE_8)
-  const card = () => screen.getByText(FIGURE_8.title).closest('.learn-card')
+  const card = () => screen.getByText(FIGURE_8.title).closest('li')
   const goToStep = (index: number) => clickButton(new RegExp(`^Step ${index + 1}$`), step())
 
   async function submitAnswer({ question }: GradedQuestion, answer: readonly number[]): Promise<void> {

@@ -46,7 +46,7 @@ export interface Lesson {
   /** How long a built-in lesson takes. */
   readonly minutes: number
   /**
-   * A compact description of the cluster drawn on the lesson's card. For example, `L1 f1 x` is a leader and a
+   * A compact description of the cluster drawn on the card that offers the lesson. For example, `L1 f1 x` is a leader and a
    * follower in term 1, and a crashed server.
    */
   readonly thumbnail: string

@@ -2,6 +2,7 @@ import { GalleryVerticalEnd } from 'lucide-react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
+import { openPrintPage } from '#services/routing/print-navigation.ts'
 import { explainLoadFailure } from '#services/ui-state/load-failure.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -11,7 +12,6 @@ import { useLinkReach } from '#ui/components/hooks/use-link-reach.ts'
 import { ExportSection, useExport } from '#ui/sharing/ExportSection.tsx'
 import { ShareOption } from '#ui/sharing/ShareOption.tsx'
 import { NO_LINKS_MESSAGE } from './no-links-message.ts'
-import { openPrintPage } from './print-navigation.ts'
 
 const EXPORT_FAILED = explainLoadFailure(
   t(

@@ -2,7 +2,8 @@ import { ChevronDown, Ellipsis } from 'lucide-react'
 import { isDemonstration } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { navigate } from '#services/routing/navigation.ts'
-import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
+import { openPrintPage } from '#services/routing/print-navigation.ts'
+import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
 import { useIsSmallScreen } from '../components/hooks/browser.ts'
 import { useCurrentStep, useLessonState } from '../components/hooks/use-lesson-state.ts'
@@ -24,7 +25,7 @@ interface Props {
   readonly open: OpenAction | null
 }
 
-/** Lists the tools for the current step's cluster, and the ways to share and edit the lesson, as far as permitted. */
+/** Lists the tools for the current step's cluster, and the ways to share, print and edit the lesson, as far as permitted. */
 export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props) {
   const hasCluster = useCurrentStep()?.scene !== null
   const isSmallScreen = useIsSmallScreen()
@@ -54,6 +55,12 @@ export function LessonMenu({ permissions: { canCopy, canPresent }, open }: Props
     canCopy && { kind: 'command', command: 'dialog.shareLesson', label: t('Share…') },
     canPresent && { kind: 'command', command: 'dialog.qrCode', label: t('Show a QR code') },
     hasCluster && canCopy && { kind: 'command', command: 'dialog.export' },
+    canCopy &&
+      lessonId !== '' && {
+        kind: 'action',
+        label: t('Print / PDF'),
+        onSelect: () => openPrintPage(lessonUrlFragment(lessonId)),
+      },
     offersEditing && {
       kind: 'action',
       label: isSavedLesson ? t('Edit') : t('Edit a copy'),

@@ -1,9 +1,9 @@
 // Opens and leaves the Print / PDF page. That page's URL names the lesson, but not where the user came from, which may
 // be the lesson's editor. So opening the page is noted in session storage, and Back then uses the browser's history.
 
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
-import { navigate, navigateBack } from '#services/routing/navigation.ts'
-import { printUrlFragment } from '#services/routing/routes.ts'
+import { safeSessionStorage } from '../persistence/tab-state.ts'
+import { navigate, navigateBack } from './navigation.ts'
+import { printUrlFragment } from './routes.ts'
 
 const STORAGE_KEY = 'whitewater.printedSource'
 
