@@ -139,6 +139,19 @@ test('a narrow range of timeouts takes many elections, and shorter timeouts end 
   expect(short).toBeLessThan(wide)
 })
 
+test('the assumed latency splits many votes, and at 2–3 ms the median is close to the paper’s', {
+  tags: 'slow',
+}, () => {
+  const PAPER_MEDIAN_MS = 287
+  const { scenario } = buildFigure16Series([150, 155])
+  const settings = { ...scenario.settings, latencyMin: millis(2), latencyMax: millis(3) }
+  const series = [scenario, { ...scenario, settings }].map((each) => ({ label: '', scenario: each }))
+  const [assumed, fast] = summarize({ ...builtIn('figure-16', 200), series })
+  // An election timeout is at most 155 ms, so this many elections failed.
+  expect((assumed?.median ?? 0) / 155).toBeGreaterThan(5)
+  expect(Math.abs((fast?.median ?? 0) / PAPER_MEDIAN_MS - 1)).toBeLessThan(0.2)
+})
+
 test('every cluster size commits in about two round trips of 30 ms', () => {
   for (const median of medians('cluster-size', 3)) expect(Math.abs(median - 60)).toBeLessThan(3)
 })

@@ -30,6 +30,11 @@ export function findPaperResult({ servers, settings }: Scenario): string | null 
   return PAPER_RESULTS[timeoutRangeMs] ?? null
 }
 
+/** The main reason for the difference, which is shown without being asked for. */
+export const FIGURE_16_SUMMARY = t(
+  'Our times exceed the paper’s mainly because our assumed latency of 7–8 ms splits many votes; at 2–3 ms, they come close.',
+)
+
 /** Explains how our setup differs from the paper's, in paragraphs. docs/experiments.md has the measurements. */
 export const FIGURE_16_NOTES: readonly string[] = [
   t(

@@ -5,7 +5,7 @@ import { formatInteger } from '#ui/components/format.ts'
 import { Segments } from '#ui/components/Segments.tsx'
 import type { ExperimentDefinition } from '../model/definition.ts'
 import { explainRun } from '../model/explain-run.ts'
-import { FIGURE_16_NOTES, isFigure16Setup } from '../model/figure-16.ts'
+import { FIGURE_16_NOTES, FIGURE_16_SUMMARY, isFigure16Setup } from '../model/figure-16.ts'
 import { METRIC_TEXT } from '../model/metric-text.ts'
 import { RunPlot } from '../plot/RunPlot.tsx'
 import { listSeriesNames } from '../state/parameters.ts'
@@ -69,7 +69,7 @@ export function ResultsView({ definition, onWatch }: Props) {
       )}
       {isFigure16Setup(definition) && (
         <details className="experiment-notes">
-          <summary>{t('Why these times differ from those in the paper’s Figure 16')}</summary>
+          <summary>{FIGURE_16_SUMMARY}</summary>
           {FIGURE_16_NOTES.map((paragraph) => (
             <p key={paragraph}>{paragraph}</p>
           ))}
