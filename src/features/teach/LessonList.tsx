@@ -61,7 +61,7 @@ export function LessonList({ onShare }: Props) {
               {t('Make slides…')}
             </Button>
           )}
-          <Button variant="primary" singleClick onClick={() => navigate(lessonEditorUrlFragment())}>
+          <Button singleClick onClick={() => navigate(lessonEditorUrlFragment())}>
             <Plus aria-hidden="true" /> {t('New lesson')}
           </Button>
         </div>

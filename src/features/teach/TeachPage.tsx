@@ -84,7 +84,10 @@ function LectureCard({ lecture, onShare }: { readonly lecture: Lesson; readonly 
         </p>
       </div>
       <fieldset className="button-row" aria-label={title}>
-        <Button onClick={() => presentLesson(id)}>
+        <Button
+          variant={lecture === READY_LECTURES[0] ? 'primary' : 'plain'}
+          onClick={() => presentLesson(id)}
+        >
           <Presentation aria-hidden="true" /> {t('Present')}
         </Button>
         <Button variant="quiet" onClick={onShare}>

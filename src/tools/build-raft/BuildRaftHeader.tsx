@@ -56,7 +56,7 @@ export function BuildRaftHeader() {
           {t('Present')}
         </CommandButton>
       </span>
-      <DropdownMenu trigger={<Button variant="primary">{t('Share')}</Button>} items={shareItems} />
+      <DropdownMenu trigger={<Button>{t('Share')}</Button>} items={shareItems} />
     </SiteHeader>
   )
 }

@@ -109,7 +109,7 @@ function ExperimentsHeader() {
         <Presentation className="narrow-only" aria-hidden="true" />{' '}
         <span className="wide-only">{t('Present')}</span>
       </CommandButton>
-      <CommandButton command="experiment.share" variant="primary" aria-label={t('Share')}>
+      <CommandButton command="experiment.share" aria-label={t('Share')}>
         <Link className="narrow-only" aria-hidden="true" /> <span className="wide-only">{t('Share')}</span>
       </CommandButton>
     </SiteHeader>

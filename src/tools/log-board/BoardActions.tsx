@@ -57,7 +57,7 @@ export function BoardActions({ board }: { board: LogBoardState }) {
         <Presentation className="narrow-only" aria-hidden="true" />
         <span className="wide-only">{t('Present')}</span>
       </Button>
-      <DropdownMenu trigger={<Button variant="primary">{t('Share')}</Button>} items={shareItems} />
+      <DropdownMenu trigger={<Button>{t('Share')}</Button>} items={shareItems} />
     </>
   )
 }

@@ -33,7 +33,7 @@ export function TraceHeader() {
   return (
     <SiteHeader subject={title}>
       {hiddenFileInput}
-      <Button variant="primary" aria-label={t('Open another trace')} onClick={openFileDialog}>
+      <Button aria-label={t('Open another trace')} onClick={openFileDialog}>
         <FolderOpen className="narrow-only" aria-hidden="true" />
         <span className="wide-only">{t('Open another trace')}</span>
       </Button>

@@ -49,7 +49,7 @@ export function NameForm({ assignment, onSubmit }: Props) {
           {savedNames.map((student) => (
             <Button
               key={student}
-              variant={similar.includes(student) ? 'primary' : 'plain'}
+              variant={student === similar[0] ? 'primary' : 'plain'}
               onClick={() => onSubmit(student)}
             >
               {t('Continue as {student}', { student })}
