@@ -2,8 +2,8 @@
 // be the lesson's editor. So opening the page is noted in session storage, and Back then uses the browser's history.
 
 import { safeSessionStorage } from '../persistence/tab-state.ts'
-import { navigate, navigateBack } from './navigation.ts'
-import { printUrlFragment } from './routes.ts'
+import { navigate, navigateBack } from '../routing/navigation.ts'
+import { printUrlFragment } from '../routing/routes.ts'
 
 const STORAGE_KEY = 'whitewater.printedSource'
 
