@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { createGifWriter } from '#features/export/gif-frame.ts'
-import { lerpPoint, type Point, type Size, smoothstep } from '#ui/pictures/common/geometry.ts'
+import { type Box, lerpPoint, type Point, smoothstep } from '#ui/pictures/common/geometry.ts'
 import { locate } from '../../../e2e/support/gestures.ts'
 
 const FRAME_MS = 70
@@ -14,13 +14,16 @@ const POINTER = `<svg id="pointer" viewBox="-20 -20 50 50" width="50"
 /** Films a page and the mouse on it. The page's clock must be paused, and moves only from one frame to the next. */
 export class Film {
   private readonly page: Page
+  private readonly clip: Box
   private readonly screenshots: Buffer[] = []
   private pointer: Point
   private isPressed = false
   private tickCount = 0
 
-  constructor(page: Page, pointer: Point) {
+  /** @param clip The part of the viewport to film, in whole pixels. */
+  constructor(page: Page, clip: Box, pointer: Point) {
     this.page = page
+    this.clip = clip
     this.pointer = pointer
   }
 
@@ -61,9 +64,8 @@ export class Film {
     await this.pressDuring(() => this.wait(200))
   }
 
-  /** @param size The size of the page's viewport. */
-  async encodeGif(size: Size): Promise<Uint8Array> {
-    const gif = createGifWriter(size, FRAME_MS)
+  async encodeGif(): Promise<Uint8Array> {
+    const gif = createGifWriter(this.clip, FRAME_MS)
     for (const screenshot of this.screenshots) gif.addFrame(await decodePng(this.page, screenshot))
     return gif.finish()
   }
@@ -92,7 +94,7 @@ export class Film {
       { html: POINTER, ...this.pointer, isPressed: this.isPressed },
     )
     // CSS animations ignore the paused clock.
-    this.screenshots.push(await this.page.screenshot({ animations: 'disabled' }))
+    this.screenshots.push(await this.page.screenshot({ animations: 'disabled', clip: this.clip }))
   }
 }
 

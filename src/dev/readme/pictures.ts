@@ -13,6 +13,8 @@ import {
   partitionNetwork,
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
+import { REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
+import type { Box } from '#ui/pictures/common/geometry.ts'
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
 import { planStroke } from '../../../e2e/support/gestures.ts'
 import { startStaticServer } from '../../../e2e/support/serve.mjs'
@@ -26,6 +28,8 @@ const SLIDES = [
   { id: 'figure-8-e', keys: [] },
 ]
 const FILM_SIZE = { width: 1200, height: 640 }
+/** Hides the controls beside the caption, which play no part in the film. */
+const FILM_STYLE = '.walkthrough-buttons, .welcome-prompt, .live-caption .button { display: none !important }'
 /** With this seed, the majority elects its leader without a split vote. */
 const FILM_SEED = 26
 const PRESENT_KEY = 'p'
@@ -65,6 +69,7 @@ const site = await startStaticServer('dist')
 const browser = await chromium.launch(chromiumLaunchOptions())
 try {
   await saveAnimation('docs/split-and-repair.gif')
+  await saveArgument('docs/why.png')
   await saveSlides('docs/slides.png')
   await saveScreenshot('public/screenshot.png')
 } finally {
@@ -84,6 +89,28 @@ async function open(fragment: string, ...keys: string[]): Promise<Page> {
   return page
 }
 
+/** Returns the part of the simulator between its header and its playback bar: the cluster and what is said about it. */
+function measureStage(page: Page): Promise<Box> {
+  return page.evaluate(() => {
+    const top = Math.ceil(document.querySelector('header')?.getBoundingClientRect().bottom ?? 0)
+    const bottom = Math.floor(document.querySelector('.playback-bar')?.getBoundingClientRect().top ?? 0)
+    return { x: 0, y: top, width: innerWidth, height: bottom - top }
+  })
+}
+
+/** Saves a screenshot of *Why?* at a commit that only three of five servers take part in. */
+async function saveArgument(path: string): Promise<void> {
+  const page = await browser.newPage({ locale: 'en', viewport: FILM_SIZE, bypassCSP: true })
+  await page.goto(`${site.url}${REPORTED_LINKS['three-copies']}`)
+  await page.getByRole('button', { name: 'Why?' }).click()
+  await page.waitForTimeout(FADE_OUT_MS)
+  await page.screenshot({
+    path,
+    clip: await measureStage(page),
+    style: '.walkthrough-buttons { display: none !important }',
+  })
+}
+
 /** Films a user who cuts off the leader with a stroke, writes to both sides, and heals the network at its wall. */
 async function saveAnimation(path: string): Promise<void> {
   const script = [scriptItemAtMs(10, expireElectionTimer(1))]
@@ -95,13 +122,15 @@ async function saveAnimation(path: string): Promise<void> {
   await page.goto(
     site.url + (await encodeScenarioLink({ ...FRESH_SCENARIO, seed: FILM_SEED, script, view }, null)),
   )
+  await page.addStyleTag({ content: FILM_STYLE })
   await page.waitForTimeout(FADE_OUT_MS)
   await button('Send a command').click()
   await page.clock.pauseAt(Date.now() + FADE_OUT_MS)
   await page.keyboard.press('Space')
+  await button('Send a command').blur()
 
   const [from, to] = await planStroke(page, [5, 1], [2, 3])
-  const film = new Film(page, { x: from.x - 80, y: from.y })
+  const film = new Film(page, await measureStage(page), { x: from.x - 80, y: from.y })
   await film.skipTo(caption(/leaderCommit/))
   await film.skipTo(caption(/^(?!.*leaderCommit)/))
   await film.drag(from, to)
@@ -118,7 +147,7 @@ async function saveAnimation(path: string): Promise<void> {
   await film.wait(400)
   await film.waitFor(page.locator('[data-invites-replay]'), 4)
   await film.wait(1500)
-  await writeFile(path, await film.encodeGif(FILM_SIZE))
+  await writeFile(path, await film.encodeGif())
   await page.close()
 }
 
