@@ -144,7 +144,7 @@ test('Why? keeps its place through the first command, and while it opens', async
   await quickActions(page).getByRole('button', { name: 'Send a command' }).click()
   await expect(page.getByRole('button', { name: /^Scenarios: .* edited/ })).toBeVisible()
   expect(await why.boundingBox()).toEqual(before)
-  await click(why)
+  await why.click()
   await expect(page.getByRole('region', { name: 'New to Raft?' })).toBeVisible()
   expect((await why.boundingBox())?.x).toBe(before?.x)
 })

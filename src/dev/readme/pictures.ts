@@ -103,6 +103,7 @@ async function saveArgument(path: string): Promise<void> {
   const page = await browser.newPage({ locale: 'en', viewport: FILM_SIZE, bypassCSP: true })
   await page.goto(`${site.url}${REPORTED_LINKS['three-copies']}`)
   await page.getByRole('button', { name: 'Why?' }).click()
+  await page.mouse.move(0, 0)
   await page.waitForTimeout(FADE_OUT_MS)
   await page.screenshot({
     path,
