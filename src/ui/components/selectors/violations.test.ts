@@ -24,3 +24,19 @@ test('both leaders of one term are marked', () =>
   expect(
     serversInViolation({ ...WHEN, kind: 'ElectionSafety', servers: [3, 1].map(serverId), term: term(2) }),
   ).toEqual([3, 1]))
+
+test.for([
+  ['falls below the one before it marks both entries', 1, [2, 3]],
+  ['is ahead of its server’s marks only that entry', 5, [3]],
+] as const)('a term that %s', ([, entryTerm, marked]) => {
+  const violation: SafetyViolation = {
+    ...WHEN,
+    kind: 'LogTermsRise',
+    servers: [serverId(1)],
+    index: logIndex(3),
+    term: term(entryTerm),
+    before: term(2),
+    currentTerm: term(4),
+  }
+  expect(logIndexesToMark(violation, 1)).toEqual(marked)
+})

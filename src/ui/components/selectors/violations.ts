@@ -26,7 +26,8 @@ export function logIndexesInViolation(violation: SafetyViolation): readonly numb
     case 'IndexOrder':
       return [Math.max(violation.lastApplied, violation.commitIndex)]
     case 'LogTermsRise':
-      return [violation.index - 1, violation.index]
+      // An entry whose term is only ahead of its server's has no quarrel with the entry before it.
+      return violation.term < violation.before ? [violation.index - 1, violation.index] : [violation.index]
     case 'ExactlyOnce':
       return [violation.first, violation.index]
     default:
