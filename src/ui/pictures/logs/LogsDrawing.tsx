@@ -52,6 +52,7 @@ export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgPro
           nameWidth={columns.nameWidth}
           scrollShift={measureScrollShift(columns)}
           idPrefix={idPrefix}
+          columnCount={countColumns(scene)}
           activeIndex={activeCell?.server === row.server.id ? activeCell.index : null}
         />
       ))}
@@ -62,13 +63,17 @@ export function LogsDrawing({ scene, idPrefix = '', activeCell = null, ...svgPro
 
 /**
  * Describes the whole grid to screen readers, including the columns that are scrolled out of view. It has one extra row
- * for the log indexes, and two extra columns: the names first, and the state machines last.
+ * for the log indexes.
  */
-const gridAttributes = ({ rows, columns }: LogsScene) => ({
+const gridAttributes = (scene: LogsScene) => ({
   role: 'grid',
-  'aria-rowcount': rows.length + 1,
-  'aria-colcount': Math.ceil(columns.maxScrollOffset + columns.visibleCount) + 2,
+  'aria-rowcount': scene.rows.length + 1,
+  'aria-colcount': countColumns(scene),
 })
+
+/** Counts the log indexes and two extra columns: the names first, and the state machines last. */
+const countColumns = ({ columns }: LogsScene): number =>
+  Math.ceil(columns.maxScrollOffset + columns.visibleCount) + 2
 
 const DECORATION_ATTRIBUTES = { className: 'logs-layer', 'aria-hidden': true } as const
 

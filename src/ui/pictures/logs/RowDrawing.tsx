@@ -7,7 +7,7 @@ import { formatServerName } from '../../components/format.ts'
 import { ROLE_NAMES } from '../../components/selectors/roles.ts'
 import { EntryGlyph } from '../common/EntryGlyph.tsx'
 import { type Box, estimateLabelWidth, inflate, truncateLabel } from '../common/geometry.ts'
-import { logCellElementId } from './cell-position.ts'
+import { logCellElementId, NAME_COLUMN } from './cell-position.ts'
 import { describeCell, describeLog, describeSnapshot, describeStateMachine } from './describe-log.ts'
 import { DISC_TEXT_RATIO, NameGlyph } from './NameGlyph.tsx'
 import { cellCornerRadius, opacityAttribute, ShapeList, SnapshotGlyph, translateTo } from './ShapeDrawing.tsx'
@@ -32,6 +32,8 @@ interface Props {
   readonly idPrefix: string
   /** The log index of the cell that has the keyboard focus, or `null` if that cell is not in this row. */
   readonly activeIndex: number | null
+  /** The number of columns in the grid. The last is that of the state machines. */
+  readonly columnCount: number
 }
 
 /** A dashed rectangle marks the place of an entry that the log lacks. It is this far inside the cell's edge. */
@@ -39,7 +41,7 @@ const MISSING_ENTRY_INSET_PX = 1
 
 /** Draws a server's name, snapshot, log and state machine as a row of an ARIA grid. */
 export const RowDrawing = memo(function RowDrawing(props: Props) {
-  const { row, minFontSize, scrollShift, idPrefix, activeIndex } = props
+  const { row, minFontSize, scrollShift, idPrefix, activeIndex, columnCount } = props
   const { server, snapshot, cells, machine, opacity } = row
   const commonProps = { server: server.id, minFontSize, idPrefix }
   // Adjacent highlighted cells normally share one outline. In the row with the keyboard focus, each cell keeps its
@@ -84,7 +86,12 @@ export const RowDrawing = memo(function RowDrawing(props: Props) {
         />
       ))}
       {machine !== null && (
-        <StateMachineDrawing server={server.id} machine={machine} minFontSize={minFontSize} />
+        <StateMachineDrawing
+          server={server.id}
+          machine={machine}
+          column={columnCount}
+          minFontSize={minFontSize}
+        />
       )}
     </g>
   )
@@ -174,16 +181,17 @@ const NAME_TARGET_PX = { left: 4, vertical: 1, radius: 6 } as const
 
 /** Draws the server's name as a button that selects the server. The rectangle is its click target. */
 function RowName(props: Props) {
-  const { row, minFontSize } = props
+  const { row, minFontSize, idPrefix, activeIndex } = props
   const { server, nameBox, isLeader } = row
   const { width, height } = nameBox
   const label = describeLog(row)
   return (
-    <g role="rowheader">
+    <g role="rowheader" aria-colindex={1}>
       <g
         role="button"
         tabIndex={0}
-        className="logs-name"
+        id={idPrefix + logCellElementId({ server: server.id, index: NAME_COLUMN })}
+        className={activeIndex === NAME_COLUMN ? 'logs-name active' : 'logs-name'}
         aria-label={label}
         aria-pressed={row.isSelected}
         data-server={server.id}
@@ -334,19 +342,21 @@ export function Outline({ box, outline, isActive, maxGap = Infinity }: OutlinePr
 interface StateMachineProps {
   readonly server: number
   readonly machine: StateMachineBox
+  readonly column: number
   readonly minFontSize: number
 }
 
 const StateMachineDrawing = memo(function StateMachineDrawing({
   server,
   machine,
+  column,
   minFontSize,
 }: StateMachineProps) {
   const { box, store, texts, highlight } = machine
   const description = describeStateMachine(server, store)
   const rect = { ...box, rx: Math.min(8, box.height / 4) }
   return (
-    <g role="gridcell" className="logs-machine" aria-label={description}>
+    <g role="gridcell" className="logs-machine" aria-colindex={column} aria-label={description}>
       <title>{description}</title>
       <rect className={store?.length === 0 ? 'empty' : undefined} {...rect} />
       {highlight > 0 && <rect className="changed" {...rect} opacity={opacityAttribute(highlight)} />}

@@ -13,7 +13,7 @@ import { seekToLogEntryAppend } from '#services/actions/playback.ts'
 import { pickHighlight, selectAndOpenSidePanel } from '#services/selection/selection.ts'
 import { listFeatureModules } from '../../components/extensions/registry.ts'
 import { useRun } from '../../components/hooks/run-context.ts'
-import { type LogCellPosition, logCellElementId } from './cell-position.ts'
+import { type LogCellPosition, logCellElementId, NAME_COLUMN } from './cell-position.ts'
 import type { LogsScene } from './scene/logs-scene.ts'
 
 /**
@@ -34,10 +34,9 @@ export function useLogInteractions(
   const { firstVisibleIndex, lastVisibleIndex, visibleCount } = scene.columns
 
   const activateTarget = ({ target }: MouseEvent | KeyboardEvent) => {
-    const { server, index } = (target as Element).closest<SVGElement>('[data-server]')?.dataset ?? {}
-    if (server === undefined) return
-    if (index === undefined) selectAndOpenSidePanel(run, { kind: 'server', server: serverId(Number(server)) })
-    else activateLogCell(run, servers, { server: Number(server), index: Number(index) })
+    const { server, index = NAME_COLUMN } =
+      (target as Element).closest<SVGElement>('[data-server]')?.dataset ?? {}
+    if (server !== undefined) activateLogCell(run, servers, { server: Number(server), index: Number(index) })
   }
   const onClick = (event: MouseEvent) => {
     // After a click with a pointer, give up the focus, so that the arrow keys still control playback or the slides.
@@ -66,7 +65,7 @@ export function useLogInteractions(
     if (cell === null) return false
     setActiveCell(cell)
     const margin = event.key === 'End' ? COLUMNS_AFTER_END : 0
-    if (cell.index < firstVisibleIndex) scrollTo(cell.index - 1)
+    if (cell.index < firstVisibleIndex) scrollTo(Math.max(0, cell.index - 1))
     else if (cell.index > lastVisibleIndex) scrollTo(cell.index - visibleCount + margin)
     return true
   }
@@ -89,19 +88,25 @@ const COLUMNS_AFTER_END = 2
 const isOnButton = ({ target, currentTarget }: KeyboardEvent): boolean => target !== currentTarget
 
 function isDrawn({ rows }: LogsScene, { server, index }: LogCellPosition): boolean {
+  if (index === NAME_COLUMN) return server <= rows.length
   const { snapshot, cells = [] } = rows[server - 1] ?? {}
   return index === snapshot?.snapshot.lastCompactedIndex || cells.some(({ entry }) => entry.index === index)
 }
 
 /**
  * Handles a click or Enter on a log cell. By default, seeks to the time when the server got that entry. The lesson
- * editor, while its user picks what to highlight, or a feature module can take the click instead.
+ * editor, while its user picks what to highlight, or a feature module can take the click instead. A name selects its
+ * server.
  */
 function activateLogCell(
   run: Run,
   servers: readonly ServerViewModel[],
   { server, index }: LogCellPosition,
 ): void {
+  if (index === NAME_COLUMN) {
+    selectAndOpenSidePanel(run, { kind: 'server', server: serverId(server) })
+    return
+  }
   if (pickHighlight(run, { kind: 'entry', server: serverId(server), index: logIndex(index) })) return
   const entry = servers[server - 1]?.entries.find((item) => item.index === index)
   const isHandledByFeature =
@@ -126,6 +131,8 @@ export function findLogCellForKeyPress(
   const clampToLog = (wantedServer: number, wantedIndex: number): LogCellPosition | null => {
     const target = servers[clamp(wantedServer, 1, servers.length) - 1]
     if (target === undefined) return null
+    // An empty log has no cell to stop at, so its name stands in, which says that it has no entries.
+    if (target.lastIndex === 0) return { server: target.id, index: NAME_COLUMN }
     // A snapshot is a single cell at the last compacted index.
     const first = Math.max(1, target.snapshot?.lastCompactedIndex ?? 1)
     return { server: target.id, index: clamp(wantedIndex, first, target.lastIndex) }

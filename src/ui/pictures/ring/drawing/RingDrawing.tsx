@@ -57,7 +57,8 @@ export function RingDrawing({
   // A message that is reduced to a dot or a bare symbol passes under the labels. Votes and refusals pass over them.
   const backMessages = messages.filter(({ mayBeCovered, isRaised }) => mayBeCovered && !isRaised)
   return (
-    <svg className="ring-svg" width={layout.width} height={layout.height}>
+    // Without a role, an SVG is a document of its own, and Orca is silent when the focus enters or leaves it.
+    <svg className="ring-svg" role="none" width={layout.width} height={layout.height}>
       <title>{t('The servers and the links between them')}</title>
       <g className={layout.sites.length > 0 ? 'has-sites' : undefined} opacity={regionOpacity}>
         <PartitionRegions layout={layout} />
