@@ -1,16 +1,14 @@
-// Reads the caption below the ring to users of screen readers. Four subscriptions choose what is announced: one each
-// for playback, the cluster's status, seeking, and stepping. Each `announce…` function starts one of them, and returns
+// Reads the caption below the ring to users of screen readers. Three subscriptions choose what is announced: one each
+// for playback, the cluster's status, and pauses. Each `announce…` function starts one of them, and returns
 // a function that ends it.
 
 import { useEffect, useState } from 'react'
-import { describeFact } from '#content/narration/facts/describe-fact.ts'
-import { formatEventSentenceAsText } from '#content/narration/sentence.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
-import type { Frame } from '#engine/protocol/protocol.ts'
 import type { CaptionText } from '#narrator/caption-text.ts'
+import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { useRun } from '../components/hooks/run-context.ts'
 import { SelectionAnnouncer } from './SelectionAnnouncer.tsx'
 import { getCaptionStore } from './use-caption.ts'
@@ -27,8 +25,7 @@ export function ScreenReaderAnnouncer() {
   const [text, setText] = useState('')
   useEffect(() => announceDuringPlayback(run, setText), [run])
   useEffect(() => announceClusterStatus(run, setText), [run])
-  useEffect(() => announceAfterSeeking(run, setText), [run])
-  useEffect(() => announceAfterStepping(run, setText), [run])
+  useEffect(() => announceWhilePaused(run, setText), [run])
   return (
     <>
       <p className="visually-hidden" aria-live="polite" aria-atomic="true">
@@ -71,7 +68,7 @@ function announceDuringPlayback(run: Run, announce: (text: string) => void): () 
     if (firstEvent === seen.firstEvent && stage === seen.stage && !isNewCaptionAfterEdit) return
     seen = { firstEvent, stage, event: record?.event, epoch: frame?.epoch }
 
-    // Seeking, stepping and the status have their own subscriptions.
+    // A step is announced once it rests. Pauses and the status have their own subscriptions.
     if (!playing || stepping !== null || text === null || text.isStatus) return
     const now = performance.now()
     const isStillSpeaking = now - spokenAt < MIN_INTERVAL_MS
@@ -98,38 +95,23 @@ function announceClusterStatus(run: Run, announce: (text: string) => void): () =
   })
 }
 
-/** Announces the caption at which playback stops after the user presses ‹ or ›. */
-function announceAfterStepping(run: Run, announce: (text: string) => void): () => void {
+/**
+ * Announces the caption at which playback rests after a pause, a seek or a step. At a lesson's step, the step's text
+ * takes the caption's place, and announces itself.
+ */
+function announceWhilePaused(run: Run, announce: (text: string) => void): () => void {
   const captions = getCaptionStore(run)
-  return getThrottledRunStores(run).live.subscribe(({ playing, stepping }) => {
+  const { throttled } = getThrottledRunStores(run)
+  const update = () => {
     const { text } = captions.getState()
-    if (!playing && stepping !== null && text !== null) announce(formatCaption(text))
-  })
+    if (run.state.getState().playing || text === null) return
+    if (!isAtStep(run, getLessonStore(run).getState())) announce(formatCaption(text))
+  }
+  const unsubscribes = [captions.subscribe(update), throttled.subscribe(update)]
+  return () => {
+    for (const unsubscribe of unsubscribes) unsubscribe()
+  }
 }
 
 const formatCaption = ({ headline, detail }: CaptionText): string =>
   joinSentences(...[headline, detail].filter(Boolean))
-
-/** Announces the single event that a seek arrives at while paused. */
-function announceAfterSeeking(run: Run, announce: (text: string) => void): () => void {
-  const { throttled } = getThrottledRunStores(run)
-  let seenEventCount: number | null = null
-  const update = () => {
-    const { frame, playing, stepping } = throttled.getState()
-    if (frame === null || frame.eventCount === seenEventCount) return
-    seenEventCount = frame.eventCount
-    const text = playing || stepping !== null ? '' : describeLastEvent(frame)
-    if (text !== '') announce(text)
-  }
-  update()
-  return throttled.subscribe(update)
-}
-
-/** Describes the notable things that happened in the last event, or else the first thing. May be empty. */
-function describeLastEvent({ lastEvent }: Frame): string {
-  const sentences = (lastEvent?.facts ?? []).map(describeFact)
-  const notable = sentences.filter(({ importance }) => importance === 'notable')
-  return joinSentences(
-    ...(notable.length > 0 ? notable : sentences.slice(0, 1)).map(formatEventSentenceAsText),
-  )
-}

@@ -213,6 +213,24 @@ test('a screen reader hears what a shortcut selects, and the sides of a partitio
   expect(listenTo(() => selectNextMessage(run))).toMatch(/S\d → S\d/)
 })
 
+test('after a pause, a screen reader hears the caption, and not the last routine event', async () => {
+  const view = await open(
+    'first-election',
+    1000,
+    <>
+      <ScreenReaderAnnouncer />
+      <EventCaption />
+    </>,
+  )
+  playAt(1)
+  await wait(2500)
+  act(() => run.player.pause())
+  await wait(300)
+  const caption = view.querySelector('.live-caption-text p')?.textContent.trim()
+  expect(caption).toMatch(/^S4 leads/)
+  expect(view.querySelector('[aria-live]')?.textContent).toBe(caption)
+})
+
 test('faster playback does not flood a screen reader', async () => {
   expect(await listenToElection(8)).toHaveLength(1)
 })
