@@ -1,5 +1,5 @@
 import { ExternalLink, Pause, Play, RotateCcw } from 'lucide-react'
-import { type ReactNode, useLayoutEffect } from 'react'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
 import { useStore } from 'zustand'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
@@ -14,6 +14,7 @@ import { PanelErrorBoundary } from '#ui/components/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/components/extensions/registry.ts'
 import { setDebuggerTab } from '#ui/components/hooks/debugger-state.ts'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import { useAnnouncedText } from '#ui/components/hooks/use-announced-text.ts'
 import {
   useCurrentStep,
   useLessonState,
@@ -187,12 +188,10 @@ function EmbedCaption(): ReactNode {
   const hasGoal = useLessonState(isLiveGoalStep)
   const heading = useLessonState(getSlideHeading)
   const isLoading = useRunState(({ frame }) => frame === null)
+  const caption = useRef<HTMLElement>(null)
+  useAnnouncedText(caption, showsStep)
   return (
-    <section
-      className="embed-caption"
-      aria-label={tInContext('heading', 'Now')}
-      aria-live={showsStep ? 'polite' : 'off'}
-    >
+    <section className="embed-caption" aria-label={tInContext('heading', 'Now')} ref={caption}>
       {showsStep && heading && <h2 className="embed-heading">{heading}</h2>}
       {showsStep ? <StepContent controls={hasGoal && <GoalBar />} /> : !isLoading && <DebuggerCaption />}
       <WhyOutsidePane />

@@ -1,7 +1,7 @@
 // `LessonPage` creates the lesson's run, `ActiveLesson` reports the user's progress and chooses between present mode
 // and the ordinary page, and `LessonView` draws the ordinary page.
 
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { getStepAddress, hasCredits, type Lesson } from '#content/lessons/lesson.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -31,6 +31,7 @@ import { getShortcutHint } from '../components/extensions/command-table.ts'
 import { restoreFeatureView } from '../components/extensions/registry.ts'
 import { usePageTitle } from '../components/hooks/browser.ts'
 import { RunContext, useRun } from '../components/hooks/run-context.ts'
+import { useAnnouncedText } from '../components/hooks/use-announced-text.ts'
 import {
   useCurrentStep,
   useIsDetour,
@@ -345,12 +346,15 @@ const LessonTimeline = ({ canSeek }: { canSeek: boolean }) => (
 /** The step's experiment, with the step's text and `children` below it. */
 function ExperimentLayout({ source, children }: { source: string; children: ReactNode }) {
   const step = useCurrentStep()
+  const hasText = step !== undefined && needsCaption(step)
+  const text = useRef<HTMLElement>(null)
+  useAnnouncedText(text, hasText)
   return (
     <>
       <ExperimentStep source={source} />
       <footer className="lesson-experiment-steps">
-        {step !== undefined && needsCaption(step) && (
-          <section className="step-content" aria-label={t('Current step')} aria-live="polite">
+        {hasText && (
+          <section className="step-content" aria-label={t('Current step')} ref={text}>
             <StepContent />
           </section>
         )}

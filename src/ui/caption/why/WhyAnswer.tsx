@@ -19,6 +19,7 @@ import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
 import { whyCannotShowDebugger } from '../../components/hooks/debugger-state.ts'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
+import { useAnnouncedText } from '../../components/hooks/use-announced-text.ts'
 import { useLessonPlayback, useShowsStep } from '../../components/hooks/use-lesson-state.ts'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
 import { getRunSource, useCaption } from '../use-caption.ts'
@@ -71,6 +72,8 @@ export function WhyAnswer({ opener, namesEvent = false, children }: Props & { ch
   const [prefersGeneral, setPrefersGeneral] = useState(false)
   const argument = prefersGeneral || causes ? undefined : answer?.argument
   useHighlights(argument?.evidence)
+  const body = useRef<HTMLDivElement>(null)
+  useAnnouncedText(body, causes === null)
   // A learner's program does not report what its decisions depend on.
   const hasCauses = causes !== null || (text !== null && !run.capabilities.showsCode)
   const toggleCauses = () =>
@@ -78,7 +81,7 @@ export function WhyAnswer({ opener, namesEvent = false, children }: Props & { ch
   return (
     <div className="why" data-unfolded={causes !== null || undefined}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard has to be able to scroll it. */}
-      <div className="why-body" tabIndex={0} aria-live={causes ? 'off' : 'polite'} aria-busy={isLoading}>
+      <div className="why-body" tabIndex={0} ref={body} aria-live="off" aria-busy={isLoading}>
         {causes && <CauseList key={causes.event} {...causes} />}
         {!causes && showsHeadline && <p className="why-event">{text?.headline}</p>}
         {!causes && !isLoading && <Reason answer={answer} argument={argument} />}

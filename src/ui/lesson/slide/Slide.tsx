@@ -10,6 +10,7 @@ import { chooseAnswer, hasUnrevealedAnswer } from '#services/lesson-player/quest
 import { FeatureSlot } from '../../components/extensions/registry.ts'
 import { useElementSize } from '../../components/hooks/browser.ts'
 import { useRun } from '../../components/hooks/run-context.ts'
+import { useAnnouncedText } from '../../components/hooks/use-announced-text.ts'
 import { useCurrentStep, useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import { useShrinkTextToFit } from '../../components/hooks/use-shrink-text-to-fit.ts'
 import { useCloseUp } from '../../pictures/close-up/use-close-up.ts'
@@ -58,6 +59,9 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, why,
   const fontSize = Math.max(minFontSize, getSlideFontSize(useElementSize(box, { width: 1280, height: 720 })))
   const titleBox = useRef<HTMLDivElement>(null)
   const pictureBox = useRef<HTMLDivElement>(null)
+  const wordsBox = useRef<HTMLElement>(null)
+  // While the words are replaced, `ScreenReaderAnnouncer` reads out the events.
+  useAnnouncedText(wordsBox, !replacement)
   useShrinkTextToFit(titleBox, MIN_TITLE_SCALE)
   const step = useCurrentStep()
   const { words, possibleWords } = useSlideText()
@@ -86,8 +90,7 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, why,
         <section
           className="slide-words"
           aria-label={step === undefined ? t('What happened') : t('Current step')}
-          // While the words are replaced, `ScreenReaderAnnouncer` reads out the events.
-          aria-live={replacement ? 'off' : 'polite'}
+          ref={wordsBox}
         >
           <div className="slide-heading" ref={titleBox}>
             {replacement?.title ??

@@ -5,6 +5,7 @@ import { getCurrentStep, isLiveGoalStep, returnToStep } from '#services/lesson-p
 import { Button } from '../../components/Button.tsx'
 import { ToastErrorBoundary } from '../../components/errors/boundaries.tsx'
 import { useRun } from '../../components/hooks/run-context.ts'
+import { useAnnouncedText } from '../../components/hooks/use-announced-text.ts'
 import { useAllStepRules, useLessonState, useShowsStep } from '../../components/hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../components/lazy/lazy-component.tsx'
 import { StepNavigation, type StepNavigationProps } from '../navigation/StepNavigation.tsx'
@@ -42,6 +43,8 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
   const isReplaced = isAway && !isSeeking && whileAway !== undefined
   const contentRef = useNeededHeight(!isSeeking && !isReplaced)
   useScrollToTop(contentRef)
+  // `whileAway` is not announced, because `ScreenReaderAnnouncer` already reads out the events.
+  useAnnouncedText(contentRef, !isReplaced)
   function renderContent(): ReactNode {
     if (showsSummary) return summary
     // The text refers to the picture, so after a jump it waits until the simulation has reached the step.
@@ -57,8 +60,7 @@ export function StepPanel({ header, afterStep, summary, whileAway, banner, ref, 
   return (
     <section className="step-panel" aria-label={t('Current step')} tabIndex={-1} ref={ref}>
       {header}
-      {/* `whileAway` is not announced, because `ScreenReaderAnnouncer` already reads out the events. */}
-      <div className="step-content" ref={contentRef} aria-live={isReplaced ? 'off' : 'polite'}>
+      <div className="step-content" ref={contentRef}>
         {renderContent()}
         {banner}
       </div>
