@@ -11,6 +11,8 @@ interface FocusRecord {
   readonly name: string
   /** The dialog that contains the element. It tells apart controls of the same name, such as two Close buttons. */
   readonly dialog: Element | null
+  /** The lesson's panel, if the element is part of a step. The focus stays there when the step's parts are replaced. */
+  readonly panel: Element | null
 }
 
 /** The number of previously focused elements to remember. */
@@ -74,7 +76,12 @@ function onFocus({ target }: FocusEvent): void {
   lastFocused = target
   isPointerFocus = !target.matches(':focus-visible')
   if (!target.matches(FALLBACK_SELECTOR))
-    focusHistory.push({ element: target, name: accessibleName(target), dialog: findDialog(target) })
+    focusHistory.push({
+      element: target,
+      name: accessibleName(target),
+      dialog: findDialog(target),
+      panel: findStepPanel(target),
+    })
   if (focusHistory.length > MAX_HISTORY_LENGTH) focusHistory.shift()
 }
 
@@ -94,12 +101,14 @@ function recoverFocus(): void {
 }
 
 /**
- * Returns the most recently focused element that is still available, else a remounted copy of such an element, else the
+ * Returns the most recently focused element that is still available, or its panel, else a remounted copy of such an element, else the
  * ring. Returns `null` if the page has none of these.
  */
 function findFocusTarget(): HTMLElement | null {
   const newestFirst = focusHistory.toReversed()
-  const survivor = newestFirst.find(({ element }) => isAvailable(element))?.element
+  const survivor = newestFirst
+    .flatMap(({ element, panel }) => (panel ? [element, panel] : element))
+    .find(isAvailable)
   const target = survivor ?? findRemounted(newestFirst) ?? document.querySelector(FALLBACK_SELECTOR)
   return target as HTMLElement | null
 }
@@ -121,6 +130,10 @@ function findRemounted(records: readonly FocusRecord[]): Element | undefined {
 }
 
 const findDialog = (element: Element): Element | null => element.closest('[role=dialog]')
+
+/** Why? and a selection's toolbar are not part of the step. They return the focus to whatever opened them. */
+const findStepPanel = (element: Element): Element | null =>
+  element.closest('.why-panel, .selection-toolbar') ? null : element.closest('.step-panel')
 
 /** Whether an element is on the page, displayed and enabled. */
 const isAvailable = (element: Element): boolean =>

@@ -1,5 +1,5 @@
 import { Check, ChevronDown, Pause, Play, RotateCcw } from 'lucide-react'
-import { useEffect, useLayoutEffect } from 'react'
+import { useEffect, useLayoutEffect, useRef } from 'react'
 import { allowsKind } from '#analysis/goals/controls.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -106,6 +106,7 @@ function useSuggestsReset(): boolean {
 
 function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAttempt['phase'] }) {
   const prompt = useGoalPrompt(question, phase)
+  const ref = useFocusOnSuccess(phase)
   const textByPhase = {
     ready: prompt,
     trying: prompt,
@@ -114,11 +115,23 @@ function GoalStatus({ question, phase }: { question: GoalQuestion; phase: GoalAt
     shown: '',
   }
   return (
-    <p className="goal-status" role="status">
+    <p className="goal-status" role="status" tabIndex={-1} ref={ref}>
       {phase === 'reached' && <Check aria-hidden="true" />}
       {textByPhase[phase]}
     </p>
   )
+}
+
+/** Reaching the goal removes its buttons. Returns the ref for the element that takes the focus then. */
+function useFocusOnSuccess(phase: GoalAttempt['phase']) {
+  const ref = useRef<HTMLParagraphElement>(null)
+  const previousPhase = useRef(phase)
+  useLayoutEffect(() => {
+    if (phase === 'reached' && previousPhase.current !== 'reached')
+      ref.current?.focus({ preventScroll: true })
+    previousPhase.current = phase
+  }, [phase])
+  return ref
 }
 
 /**
