@@ -2,6 +2,7 @@ import { ChevronLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
 import { navigate } from '#services/routing/navigation.ts'
 import { Button } from '../../components/Button.tsx'
+import { KeyHint } from '../../workspace/KeyHint.tsx'
 import { SiteHeader } from '../../workspace/SiteHeader.tsx'
 import './lesson.css'
 
@@ -24,6 +25,7 @@ interface Props {
 /** The page of a lesson or an exercise: it fills the window, under a header with a back button and the title. */
 export const PlayerFrame = ({ home, title, status, tools, children }: Props) => (
   <div className="lesson">
+    <KeyHint />
     <SiteHeader
       toolbar={
         <>
