@@ -51,7 +51,7 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
         </PageLayout>
       </UnlessOutdated>
     )
-  if (route.kind === 'grading') return <GradingPage assignment={assignment} />
+  if (route.kind === 'grading') return <GradingPage key={source} assignment={assignment} />
   return <StudentAssignment assignment={assignment} route={route} />
 }
 

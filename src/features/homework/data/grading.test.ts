@@ -101,11 +101,19 @@ test.each([
   ['notResult', ''],
   ['notResult', 'null'],
   ['scenario', serializeScenario(DEFAULT_SCENARIO)],
-  ['otherAssignment', serializeResultFile(resolveAssignment({ ...DEFINITION, title: 'Week 4' }), ada, 0)],
   ['otherVersion', edited({ whitewaterResult: 2 })],
   ['tooLarge', adaText.padEnd(MAX_RESULT_FILE_BYTES + 1)],
 ])('bad file %# is rejected as %s', async (problem, text) => {
   expect(await grade(text)).toEqual({ fileName: 'a.json', problem })
+})
+
+test('a file for another assignment is rejected with that assignment’s ID', async () => {
+  const other = resolveAssignment({ ...DEFINITION, title: 'Week 4' })
+  expect(await grade(serializeResultFile(other, ada, 0))).toEqual({
+    fileName: 'a.json',
+    problem: 'otherAssignment',
+    assignmentId: other.id,
+  })
 })
 
 test('in a file for another version of the questions, whatever still fits is graded and the rest is named', async () => {

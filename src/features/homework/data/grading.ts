@@ -11,6 +11,7 @@ import {
   type ParsedResult,
   parseResultFile,
   type ResultFileProblem,
+  readAssignmentId,
   type Submission,
 } from './result-file.ts'
 import { getAssignmentVariant } from './variant.ts'
@@ -134,6 +135,8 @@ export interface GradedFile extends GradedSubmission, ParsedResult {
 export interface RejectedFile {
   readonly fileName: string
   readonly problem: ResultFileProblem | 'tooLarge' | 'unreadable'
+  /** With `otherAssignment`, the ID of the assignment that the file is for. */
+  readonly assignmentId?: string
 }
 
 /**
@@ -172,6 +175,8 @@ export async function readResultFile(
   if (text === null) return { fileName, problem: 'unreadable' }
   try {
     const parsed = parseResultFile(assignment, text)
+    if (parsed === 'otherAssignment')
+      return { fileName, problem: parsed, assignmentId: readAssignmentId(text) }
     if (typeof parsed === 'string') return { fileName, problem: parsed }
     return { fileName, ...parsed, grade: gradeSubmission(assignment, parsed.submission) }
   } catch {

@@ -17,7 +17,7 @@ export const RESULT_FILE_PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], 
   unreadable: t('This file could not be read. If it is a folder, add the files inside it.'),
   scenario: t('This is a scenario, not a result file.'),
   notResult: t('This is not a result file.'),
-  otherAssignment: t('This file is for a different assignment.'),
+  otherAssignment: t('This file is for a different assignment, or another version of this one.'),
   otherVersion: t('This file was saved by a newer version of Whitewater. Reload this page and try again.'),
 }
 

@@ -136,6 +136,9 @@ export function parseResultFile(assignment: Assignment, text: string): ParsedRes
   return findHeaderProblem(assignment, json) ?? readResult(assignment, json)
 }
 
+/** Returns the ID in a file that `parseResultFile` has found to be for another assignment. */
+export const readAssignmentId = (text: string): string => JSON.parse(text).assignment
+
 /** Checks that a file is a result, in this version's format, for this assignment. */
 function findHeaderProblem(assignment: Assignment, json: Record<string, unknown>): ResultFileProblem | null {
   const { whitewaterResult, assignment: id, questions: questionsVersion } = json

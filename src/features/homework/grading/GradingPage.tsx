@@ -1,9 +1,10 @@
 import { Download, FolderOpen } from 'lucide-react'
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
-import { navigate } from '#services/routing/navigation.ts'
+import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import { parsePastedLink } from '#services/routing/pasted-link.ts'
 import { gradingUrlFragment, parseRoute } from '#services/routing/routes.ts'
 import { readWebPageFile } from '#services/sharing/web-page.ts'
@@ -14,14 +15,15 @@ import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { useFileInput } from '#ui/components/hooks/use-file-input.tsx'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
-import type { Assignment } from '../data/assignment.ts'
+import { type Assignment, decodeAssignmentLink } from '../data/assignment.ts'
 import { buildClassReport } from '../data/class-report.ts'
 import { type GradedFile, gradeFile, type RejectedFile } from '../data/grading.ts'
 import { createProgramChecker, type ProgramChecker } from '../data/program.ts'
 import { formatGradesAsCsv } from '../data/report-text.ts'
 import { UpdateNotice } from '../sharing/UpdateNotice.tsx'
-import { listSavedAssignments } from '../state/saved-assignments.ts'
+import { listSavedAssignments, type SavedAssignment } from '../state/saved-assignments.ts'
 import { ClassReportView } from './ClassReportView.tsx'
+import { OtherAssignments } from './OtherAssignments.tsx'
 import '../styles/homework.css'
 import '#ui/workspace/page-layout.css'
 
@@ -100,7 +102,8 @@ async function gradeWebPage(file: File): Promise<void> {
 }
 
 /** Grades the result files that are dropped or picked, and shows the class's results. Nothing is stored. */
-export function GradingPage({ assignment }: { assignment: Assignment }) {
+export function GradingPage({ assignment: opened }: { assignment: Assignment }) {
+  const [assignment, setAssignment] = useState(opened)
   const { files, pendingCount, checkedStage, add, clear } = useGradedFiles(assignment)
   const report = useMemo(() => buildClassReport(files), [files])
   const { input, openFileDialog } = useFileInput((...chosen) => void add(chosen), { multiple: true })
@@ -111,6 +114,15 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
       'text/csv',
     )
   const busyReason = pendingCount > 0 ? t('Wait until all files are graded.') : null
+  const otherIds = report.rejected.flatMap(({ assignmentId }) => assignmentId ?? [])
+  const switchTo = async ({ link }: SavedAssignment) => {
+    const other = await trackWork(decodeAssignmentLink(link))
+    // The link's own page says why it cannot be opened.
+    if (typeof other === 'string') return navigate(gradingUrlFragment(link))
+    replaceUrlFragment(gradingUrlFragment(link))
+    setAssignment(other)
+  }
+  const hasGrades = report.students.length > 0
   const skipped = report.duplicates.length + report.rejected.length
   return (
     <PageLayout title={t('Grade “{title}”', { title: assignment.title })}>
@@ -126,13 +138,12 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
       </p>
       <div className="homework">
         <div className="button-row">
-          <Button variant="primary" onClick={openFileDialog}>
+          <Button variant={hasGrades || otherIds.length > 0 ? 'plain' : 'primary'} onClick={openFileDialog}>
             <FolderOpen aria-hidden="true" /> {t('Add files…')}
           </Button>
           <Button
-            disabledReason={
-              busyReason ?? (report.students.length === 0 ? t('Add result files first.') : null)
-            }
+            variant={hasGrades ? 'primary' : 'plain'}
+            disabledReason={busyReason ?? (hasGrades ? null : t('Add result files first.'))}
             onClick={exportCsv}
           >
             <Download aria-hidden="true" /> {t('Export CSV')}
@@ -158,6 +169,12 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
             {checkedStage !== null && ` · ${t('Checking stage {stage}…', { stage: checkedStage })}`}
           </p>
         )}
+        <OtherAssignments
+          ids={otherIds}
+          title={assignment.title}
+          isNextStep={!hasGrades}
+          onChoose={(saved) => void switchTo(saved)}
+        />
         <ClassReportView report={report} />
       </div>
     </PageLayout>
@@ -166,7 +183,7 @@ export function GradingPage({ assignment }: { assignment: Assignment }) {
 
 /**
  * Grades the files that are passed to `add`, one at a time. Reading a file is asynchronous, so the page can update
- * between files. Grading stops when the component unmounts.
+ * between files. Grading stops when the component unmounts, and starts over when the assignment changes.
  */
 function useGradedFiles(assignment: Assignment) {
   const [files, setFiles] = useState<readonly (GradedFile | RejectedFile)[]>([])
@@ -174,6 +191,13 @@ function useGradedFiles(assignment: Assignment) {
   // The stage that a student's program is going through, or `null` if no program is being checked.
   const [checkedStage, setCheckedStage] = useState<number | null>(null)
   const grader = useRef<{ signal: AbortSignal; check: ProgramChecker }>(null)
+  const addedFiles = useRef<readonly File[]>([])
+  const regrade = useEffectEvent(() => {
+    const earlier = addedFiles.current
+    clear()
+    setPendingCount(0)
+    void add(earlier)
+  })
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller
@@ -182,6 +206,7 @@ function useGradedFiles(assignment: Assignment) {
       onTestStarted: (test) => setCheckedStage(test.stage),
     })
     grader.current = { signal, check }
+    regrade()
     return () => controller.abort()
   }, [assignment])
   const hasFiles = files.length + pendingCount > 0
@@ -193,6 +218,7 @@ function useGradedFiles(assignment: Assignment) {
   async function add(added: readonly File[]): Promise<void> {
     if (grader.current === null) return
     const { signal, check } = grader.current
+    addedFiles.current = [...addedFiles.current, ...added]
     setPendingCount((count) => count + added.length)
     const batch: (GradedFile | RejectedFile)[] = []
     for (const [i, file] of added.entries()) {
@@ -211,5 +237,9 @@ function useGradedFiles(assignment: Assignment) {
       }
     }
   }
-  return { files, pendingCount, checkedStage, add, clear: () => setFiles([]) }
+  function clear(): void {
+    addedFiles.current = []
+    setFiles([])
+  }
+  return { files, pendingCount, checkedStage, add, clear }
 }

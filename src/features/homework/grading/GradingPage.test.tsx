@@ -1,0 +1,61 @@
+import { cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { afterEach, expect, test, vi } from 'vitest'
+import { GRADING_URL_FRAGMENT, gradingUrlFragment } from '#services/routing/routes.ts'
+import { encodeAssignmentLink, resolveAssignment } from '../data/assignment.ts'
+import { serializeResultFile } from '../data/result-file.ts'
+import { buildPerfectSubmission } from '../data/testing/submissions.ts'
+import { rememberAssignment } from '../editor/draft-actions.ts'
+import { EMPTY_DRAFT } from '../state/storage.ts'
+import { GradingPage } from './GradingPage.tsx'
+
+vi.spyOn(await import('#ui/workspace/PageLayout.tsx'), 'PageLayout').mockImplementation(({ children }) => (
+  <main>{children}</main>
+))
+
+afterEach(() => {
+  cleanup()
+  localStorage.clear()
+})
+
+function createVersion(question: string) {
+  const ownLessons = [`---\ntitle: Quiz\n---\n## A\n> answer: 3\n\n${question}\n`]
+  const draft = { ...EMPTY_DRAFT, title: 'Quiz', ownLessons }
+  const assignment = resolveAssignment(draft)
+  function handIn(student: string): File {
+    const text = serializeResultFile(assignment, buildPerfectSubmission(assignment, student), 1)
+    // jsdom's files lack `text`.
+    return Object.assign(new File([text], 'result.json'), { text: async () => text })
+  }
+  return { draft, assignment, handIn }
+}
+
+const WITH_TYPO = createVersion('How mnay?')
+const CORRECTED = createVersion('How many?')
+
+function gradeCorrected(...files: File[]): void {
+  render(<GradingPage assignment={CORRECTED.assignment} />)
+  fireEvent.change(document.querySelector('input[type=file]') ?? expect.unreachable(), { target: { files } })
+}
+
+const listPrimaryButtons = () =>
+  [...document.querySelectorAll('.primary')].map((each) => each.textContent.trim())
+
+test('files for another version are graded there with one click, and the rest with one more', async () => {
+  for (const { draft, assignment } of [WITH_TYPO, CORRECTED]) await rememberAssignment(draft, assignment)
+  gradeCorrected(WITH_TYPO.handIn('Ada'), WITH_TYPO.handIn('Bo'), CORRECTED.handIn('Cy'))
+  await screen.findByText(/^2 files are for “Quiz” as you handed it out on/)
+  expect(listPrimaryButtons()).toEqual(['Export CSV'])
+  fireEvent.click(screen.getByText('Grade that version'))
+  await screen.findByText('Students graded: 2 · Files not counted: 1')
+  expect(screen.getByText('Ada').closest('tr')?.textContent).toContain('1 / 1')
+  expect(location.hash).toBe(gradingUrlFragment(await encodeAssignmentLink(WITH_TYPO.draft)))
+  fireEvent.click(screen.getByText('Grade that version'))
+  await screen.findByText('Students graded: 1 · Files not counted: 2')
+})
+
+test('without the version that a file is for, the page says how to get it', async () => {
+  gradeCorrected(WITH_TYPO.handIn('Ada'))
+  await screen.findByText(/^1 file is for an assignment or version that is not saved in this browser/)
+  expect(listPrimaryButtons()).toEqual(['Open another assignment'])
+  expect(screen.getByText('Open another assignment').getAttribute('href')).toBe(GRADING_URL_FRAGMENT)
+})

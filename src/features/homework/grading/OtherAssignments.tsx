@@ -1,0 +1,66 @@
+import { t } from '#core/i18n/translate.ts'
+import { GRADING_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { Button } from '#ui/components/Button.tsx'
+import { formatSavedAt } from '#ui/components/saved-at.ts'
+import { listSavedAssignments, type SavedAssignment } from '../state/saved-assignments.ts'
+import '../styles/homework.css'
+
+interface Props {
+  /** For each file that is for another assignment, that assignment's ID. */
+  readonly ids: readonly string[]
+  /** The title of the assignment that is being graded. */
+  readonly title: string
+  /** Whether the page has nothing else to offer, so that the first button here is its primary one. */
+  readonly isNextStep: boolean
+  readonly onChoose: (assignment: SavedAssignment) => void
+}
+
+/**
+ * Offers the assignments that some result files are for, or says how to find them. Even correcting a typo in a lesson
+ * makes another assignment, so these are usually other versions of the one that is being graded.
+ */
+export function OtherAssignments({ ids, title, isNextStep, onChoose }: Props) {
+  const known = listSavedAssignments().filter(({ id }) => ids.includes(id))
+  const unknownCount = ids.filter((id) => !known.some((saved) => saved.id === id)).length
+  return (
+    <>
+      {known.map((saved, i) => (
+        <div key={saved.id} className="notice homework-narrow homework-row" role="status">
+          <p>
+            {t(
+              '{count, plural, one {# file is} other {# files are}} for “{title}” as you handed it out on {date}.',
+              {
+                count: ids.filter((id) => id === saved.id).length,
+                title: saved.title,
+                date: formatSavedAt(saved.savedAt),
+              },
+            )}
+          </p>
+          <Button
+            variant={isNextStep && i === 0 ? 'primary' : 'plain'}
+            singleClick
+            onClick={() => onChoose(saved)}
+          >
+            {saved.title === title ? t('Grade that version') : t('Grade that assignment')}
+          </Button>
+        </div>
+      ))}
+      {unknownCount > 0 && (
+        <div className="notice homework-narrow homework-row" role="status">
+          <p>
+            {t(
+              '{count, plural, one {# file is} other {# files are}} for an assignment or version that is not saved in this browser. Open the link or web page that those students used, and add the files there.',
+              { count: unknownCount },
+            )}
+          </p>
+          <a
+            className={isNextStep && known.length === 0 ? 'button primary' : 'button'}
+            href={GRADING_URL_FRAGMENT}
+          >
+            {t('Open another assignment')}
+          </a>
+        </div>
+      )}
+    </>
+  )
+}
