@@ -2,6 +2,7 @@ import { FolderOpen, Plus, Presentation } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
+import { findIncompleteQuestion } from '#content/lessons/incomplete-questions.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
@@ -200,6 +201,9 @@ function summarize(text: string, included: SavedLesson['included']): Summary {
   const { lesson } = parsed
   return {
     lengthText: describeLessonLength(lesson),
-    warning: describeIncludedChanges(included, lesson) || (lesson.notice ?? ''),
+    warning:
+      findIncompleteQuestion(lesson)?.message ||
+      describeIncludedChanges(included, lesson) ||
+      (lesson.notice ?? ''),
   }
 }

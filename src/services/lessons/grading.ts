@@ -103,6 +103,10 @@ export function listGradedQuestions(lesson: Lesson): readonly GradedQuestion[] {
 export function findCorrectAnswer(question: Question, winners?: readonly number[]): readonly number[] | null {
   switch (question.kind) {
     case 'choice':
+      // An empty option is never shown, so nobody could choose it.
+      return question.right !== null && question.options[question.right]?.text.trim()
+        ? [question.right]
+        : null
     case 'number':
     case 'decide':
       return question.right === null ? null : [question.right]

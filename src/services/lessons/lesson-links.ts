@@ -2,6 +2,7 @@
 // kinds of address: the ID under which this browser has saved it, and a link that holds its whole Markdown, as in
 // `#/learn/m1.…`. Only a link works in other browsers. A link leaves out the speaker notes.
 
+import { omitEmptyQuestions } from '#content/lessons/incomplete-questions.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { describeLessonMistake, loadLessonFile } from '#content/user-lessons/read-lesson-file.ts'
@@ -104,7 +105,7 @@ export async function loadWrittenLesson(idOrLink: string): Promise<Lesson | stri
   const { formerIds: _, ...written } = parsed.lesson
   const lesson = { ...written, title: written.title || t('Untitled lesson') }
   // A lesson that is not saved here came from a link.
-  if (saved === undefined) return { ...lesson, id: idOrLink }
+  if (saved === undefined) return { ...omitEmptyQuestions(lesson), id: idOrLink }
 
   const wasOpenedById = idOrLink === saved.id
   const link = wasOpenedById ? await encodeLessonLink(text) : idOrLink

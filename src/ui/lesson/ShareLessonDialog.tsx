@@ -7,6 +7,7 @@ import { Download, ExternalLink, Link } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { useStore } from 'zustand'
 import { listImageIds } from '#content/lessons/image-text.ts'
+import { findIncompleteQuestion } from '#content/lessons/incomplete-questions.ts'
 import { getStepAddress, hasLink, type Lesson } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -16,7 +17,7 @@ import type { LessonPosition } from '#services/lesson-player/lesson-state.ts'
 import { embedStoredImages } from '#services/lessons/images.ts'
 import { loadLesson } from '#services/lessons/load-lesson.ts'
 import { downloadLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
-import { lessonUrlFragment } from '#services/routing/routes.ts'
+import { lessonEditorUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
 import { copyLink } from '#services/sharing/copy-link.ts'
 import { hasCompactPlayer } from '#services/sharing/embed-code.ts'
 import { mayNotRunPage } from '#services/sharing/hosted-address.ts'
@@ -68,11 +69,13 @@ interface Props {
   readonly text?: string | undefined
   /** Says what is wrong with `text`, which can then only be saved as a file. */
   readonly mistake?: string | undefined
+  /** The URL fragment that opens the editor at the mistake, unless the editor is already open. */
+  readonly mistakeFragment?: string | undefined
 }
 
 /** Offers a lesson as a link, as a web page, as slides, as an embed and, unless it is built in, as a file. */
 export function ShareLessonDialog(props: Props) {
-  const { text, mistake } = props
+  const { text, mistake, mistakeFragment } = props
   const appLink = useAppLink(props)
   // Render again whenever the result of `findHostedPage` may have changed.
   useStore(hostedPagesStore)
@@ -88,7 +91,16 @@ export function ShareLessonDialog(props: Props) {
         <WaysToShare {...props} appLink={appLink} page={page} />
       ) : (
         <div className="button-row">
-          <Button variant="primary" singleClick onClick={() => void downloadLesson(text ?? '')}>
+          {mistakeFragment !== undefined && (
+            <a className="button primary" href={mistakeFragment}>
+              {t('Go to the question')}
+            </a>
+          )}
+          <Button
+            variant={mistakeFragment === undefined ? 'primary' : 'plain'}
+            singleClick
+            onClick={() => void downloadLesson(text ?? '')}
+          >
             <Download aria-hidden="true" /> {t('Save to file')}
           </Button>
         </div>
@@ -297,8 +309,13 @@ export function ShareLoadedLessonDialog({
   // An ID that holds an encoded lesson always contains a period, and no other ID does.
   const isFromLink = savedId === undefined && id.includes('.')
   const linkedText = useLinkedText(isFromLink ? id : null)
+  const incomplete = savedId === undefined ? null : findIncompleteQuestion(lesson)
   return (
     <ShareLessonDialog
+      {...(incomplete && {
+        mistake: incomplete.message,
+        mistakeFragment: lessonEditorUrlFragment(savedId, incomplete.stepIndex + 1),
+      })}
       title={title}
       linkId={hasLink(lesson) ? id : null}
       getLocalId={() => savedId ?? id}

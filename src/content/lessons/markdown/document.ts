@@ -329,7 +329,11 @@ const getListItems = (block: Block): Tokens.ListItem[] => (block.type === 'list'
 /** Reads an item such as `[x] Yes`. Its first line is the option, and any further lines are the reply to it. */
 function readOption({ text }: Tokens.ListItem) {
   const [first = '', ...rest] = text.replace(CHECKBOX, '').split('\n')
-  return { text: readInline(first), reply: readInline(rest.join('\n')), isChecked: !text.startsWith('[ ]') }
+  return {
+    text: first.trim() === BLANK_OPTION ? '' : readInline(first),
+    reply: readInline(rest.join('\n')),
+    isChecked: !text.startsWith('[ ]'),
+  }
 }
 
 /** A Chinese or Japanese character or punctuation mark. Lines are joined without a space between two of these. */

@@ -7,6 +7,7 @@ import { findLesson } from '#content/built-in/find-lesson.ts'
 import { COURSE_CHALLENGES, type CourseChallenge } from '#content/challenges/challenges.ts'
 import { hasFormerGoal } from '#content/challenges/replay.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { omitEmptyQuestions } from '#content/lessons/incomplete-questions.ts'
 import { MAX_LESSON_STEPS } from '#content/lessons/markdown/parse-lesson.ts'
 import { withSharedLessonBudget } from '#content/user-lessons/read-lesson-file.ts'
 import { Hasher } from '#core/base/hash.ts'
@@ -303,5 +304,10 @@ function resolveLink({
     assignment.lessons.length > 0 &&
     questionsChecksum !== hashLessonQuestions(assignment)
   const acceptsFormerGoals = goalsVersion === UNSTATED_GOALS_VERSION && challenges.some(hasFormerGoal)
-  return { ...assignment, ...(isRevised && { isRevised }), ...(acceptsFormerGoals && { acceptsFormerGoals }) }
+  return {
+    ...assignment,
+    lessons: assignment.lessons.map(omitEmptyQuestions),
+    ...(isRevised && { isRevised }),
+    ...(acceptsFormerGoals && { acceptsFormerGoals }),
+  }
 }

@@ -1,8 +1,11 @@
 import { useEffect, useMemo, useState } from 'react'
+import { findIncompleteQuestion } from '#content/lessons/incomplete-questions.ts'
+import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { t } from '#core/i18n/translate.ts'
 import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/fragment-size.ts'
 import { listAssignablePoints, listLessonPoints } from '#services/lessons/grading.ts'
-import { assignmentUrlFragment } from '#services/routing/routes.ts'
+import { peekLessonTitle, savedLessonStore } from '#services/lessons/saved-lessons.ts'
+import { assignmentUrlFragment, lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useLinkReach } from '#ui/components/hooks/use-link-reach.ts'
@@ -51,7 +54,10 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   const totalPoints = countPoints(assignment)
   const isTooLongForLink = encoded?.exceeds === 'link'
   // A `problem` rules out both the link and the web page. Without one, a link may still be too long or lack images.
-  const problem = describeProblem(draft, assignment, encoded)
+  const draftProblem = describeProblem(draft, assignment, encoded)
+  // An assignment with an incomplete question may have been handed out already, so it can still be opened and graded.
+  const incomplete = findIncompleteLesson(assignment)
+  const problem = draftProblem ?? incomplete?.message ?? null
   const webPageAdvice = problem === null ? describeLinkLimit(assignment, isTooLongForLink) : null
   const whyCopyIsDisabled = problem ?? (isTooLongForLink ? webPageAdvice : null)
   // The field stays empty until the link of the latest draft is ready.
@@ -73,23 +79,28 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
           {t('Clear')}
         </Button>
       </div>
+      {draftProblem === null && incomplete?.fragment && (
+        <a className="button primary" href={incomplete.fragment}>
+          {t('Go to the question')}
+        </a>
+      )}
       <LinkField
         label={t('Assignment link')}
         url={url}
         onCopy={() => hasUrl && void rememberAssignment(draft, assignment)}
       >
         <Button
-          variant={webPageAdvice === null ? 'primary' : 'plain'}
+          variant={webPageAdvice === null && incomplete === null ? 'primary' : 'plain'}
           autoFocus={takesFocus}
           disabledReason={whyCopyIsDisabled}
           onClick={() => void copyAssignmentLink(draft, assignment)}
         >
           {t('Copy link')}
         </Button>
-        <Button disabledReason={problem} onClick={() => void previewAssignment(draft)}>
+        <Button disabledReason={draftProblem} onClick={() => void previewAssignment(draft)}>
           {t('Preview')}
         </Button>
-        <Button disabledReason={problem} onClick={() => void openGradingPage(draft)}>
+        <Button disabledReason={draftProblem} onClick={() => void openGradingPage(draft)}>
           {t('Grade homework')}
         </Button>
       </LinkField>
@@ -171,6 +182,25 @@ function describeProblem(
   return encoded?.exceeds === 'webPage'
     ? t('This assignment is too long. Include fewer of your own lessons.')
     : null
+}
+
+/** Describes the first incomplete question in the teacher's lessons. If its lesson is saved, `fragment` opens it there. */
+function findIncompleteLesson({ lessons }: Assignment) {
+  for (const lesson of lessons) {
+    const question = findIncompleteQuestion(lesson)
+    if (question === null) continue
+    const saved = savedLessonStore
+      .getState()
+      .all?.find(({ text }) => removeSpeakerNotes(text) === lesson.source)
+    return {
+      message: t('“{title}”: {problem}', {
+        title: peekLessonTitle(lesson.source),
+        problem: question.message,
+      }),
+      fragment: saved && lessonEditorUrlFragment(saved.id, question.stepIndex + 1),
+    }
+  }
+  return null
 }
 
 /** A lesson's title and total points. It expands to a checkbox for each question, and one for finishing the lesson. */

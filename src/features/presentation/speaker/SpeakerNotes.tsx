@@ -89,7 +89,7 @@ function PageWarning({ lesson }: { readonly lesson: Lesson }) {
 function listAnswerParagraphs(question: Question): string[] {
   if (question.kind === 'choice') {
     // An open question has no correct option, so every option is listed.
-    const options = question.options.filter((_, i) => question.right === null || i === question.right)
+    const options = question.options.filter(({ text }, i) => text !== '' && (question.right ?? i) === i)
     // `reply` is the feedback on an option. If it is empty, the separator is removed too.
     return options.map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
   }

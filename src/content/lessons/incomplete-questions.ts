@@ -1,0 +1,60 @@
+// The editor saves a question at every key press, so a lesson can hold one that its author has not finished.
+
+import { joinSentences } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { Question } from '#core/scenario/step.ts'
+import type { Lesson } from './lesson.ts'
+
+/** The fewest options that make a choice. */
+export const MIN_QUESTION_OPTIONS = 2
+
+/** The first thing that a question lacks. */
+export interface QuestionGap {
+  /** The index of the option to write, or `null` for the question's own text. */
+  readonly option: number | null
+  /** Tells the author what to write. */
+  readonly advice: string
+}
+
+/** Returns what must be written before a question can be asked, or `null`. A spare option is no gap: it is never shown. */
+export function findQuestionGap(question: Question | null): QuestionGap | null {
+  if (question === null) return null
+  if (isBlank(question)) return { option: null, advice: t('Write what you ask.') }
+  if (question.kind !== 'choice') return null
+  const { options, right } = question
+  if (right !== null && isBlank(options[right]))
+    return { option: right, advice: t('Write the correct answer, or mark another option as correct.') }
+  const blankCount = options.filter(isBlank).length
+  if (options.length - blankCount >= MIN_QUESTION_OPTIONS) return null
+  return { option: Math.max(0, options.findIndex(isBlank)), advice: t('Write at least two options.') }
+}
+
+const isBlank = (part: { readonly text: string } | undefined): boolean => !part?.text.trim()
+
+/** A question with a gap, in its lesson. */
+export interface IncompleteQuestion extends QuestionGap {
+  readonly stepIndex: number
+  /** Names the step, and gives the advice. */
+  readonly message: string
+}
+
+/** Returns a lesson's first question with a gap, or `null`. */
+export function findIncompleteQuestion({ steps }: Pick<Lesson, 'steps'>): IncompleteQuestion | null {
+  for (const [stepIndex, { question }] of steps.entries()) {
+    const gap = findQuestionGap(question)
+    if (gap === null) continue
+    const problem = t('The question in step {number} is incomplete.', { number: stepIndex + 1 })
+    return { ...gap, stepIndex, message: joinSentences(problem, gap.advice) }
+  }
+  return null
+}
+
+/** Removes the questions that have no written option, at which a reader would be stuck. Their steps stay. */
+export const omitEmptyQuestions = <Written extends Lesson>(lesson: Written): Written => ({
+  ...lesson,
+  steps: lesson.steps.map((step) =>
+    step.question?.kind === 'choice' && step.question.options.every(isBlank)
+      ? { ...step, question: null }
+      : step,
+  ),
+})
