@@ -1,7 +1,7 @@
 // The browser's Back and Forward, with present mode or a dialog open.
 
 import { act, screen } from '@testing-library/react'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { renameScenario } from '#services/actions/edit.ts'
 import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { currentRoute, navigate } from '#services/routing/navigation.ts'
@@ -10,15 +10,6 @@ import { clickButton } from './testing/controls.ts'
 import { click, press, reloadApp, renderApp, settled } from './testing/render-app.tsx'
 
 const LESSON = '---\ntitle: Two steps\n---\n\n## One\n> focus: text\n\n- a\n\n## Two\n> focus: text\n\n- b\n'
-
-// The editor's thumbnails use it.
-vi.stubGlobal(
-  'IntersectionObserver',
-  class {
-    observe() {}
-    disconnect() {}
-  },
-)
 
 const nextPopState = () => new Promise((resolve) => addEventListener('popstate', resolve, { once: true }))
 

@@ -29,14 +29,13 @@ export function stubBrowserApis(): void {
   vi.stubGlobal('scrollTo', doNothing)
   // No style sheets are loaded, and jsdom's cascade would take most of the time of a query by role.
   vi.stubGlobal('getComputedStyle', (element: HTMLElement) => element.style)
-  vi.stubGlobal(
-    'ResizeObserver',
-    class {
-      observe = doNothing
-      unobserve = doNothing
-      disconnect = doNothing
-    },
-  )
+  class IdleObserver {
+    observe = doNothing
+    unobserve = doNothing
+    disconnect = doNothing
+  }
+  vi.stubGlobal('ResizeObserver', IdleObserver)
+  vi.stubGlobal('IntersectionObserver', IdleObserver)
   vi.stubGlobal('PointerEvent', class extends MouseEvent {})
   Object.assign(Element.prototype, {
     scrollIntoView: doNothing,

@@ -29,7 +29,7 @@ import {
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { listPublishedSteps } from '#services/sharing/hosted-pages.ts'
-import { setToast, showToast, uiStore } from '#services/ui-state/ui-store.ts'
+import { setToast, showToast, type ToastMessage, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   avoidStepIds,
   type Draft,
@@ -39,6 +39,7 @@ import {
   selectSteps,
   TITLE_INDEX,
 } from '../model/edits.ts'
+import { addFormerStep, type FormerSteps } from '../model/question-kinds.ts'
 
 /** What the editor shows. */
 export interface EditorState {
@@ -56,6 +57,9 @@ export interface EditorState {
   /** What an app update has changed in the included steps. Empty if nothing has, or once it is dismissed. */
   readonly notice: string
 }
+
+/** Each lesson's `FormerSteps`, by the IDs of the lesson and the step. They outlive a session, which presenting ends. */
+const formerSteps = new Map<string | null, Map<string, FormerSteps>>()
 
 /** One lesson in the editor. It saves every change, and follows the changes that other tabs make. */
 export class EditorSession {
@@ -136,12 +140,18 @@ export class EditorSession {
       return false
     }
     const id = this.save()
+    recordFormerSteps(id, before, draft)
     this.parsedText = text
     this.state.setState({ text, draft })
     // Successive edits with the same key are undone together. Selecting a step changes the key.
     const undoGroupKey = field && `${selectCallCount} ${draft.index} ${field}`
     updateLesson(id, text, { field: undoGroupKey, included: hashIncludedSteps(draft.lesson) })
     return true
+  }
+
+  /** Returns a step as it was with the other kinds of question that it has had. */
+  getFormerSteps({ id }: LessonStep): FormerSteps {
+    return formerSteps.get(this.state.getState().id)?.get(id) ?? []
   }
 
   /**
@@ -193,7 +203,12 @@ export class EditorSession {
 
   /** Reports the latest edit in a toast with Undo. The next change dismisses it, since Undo would then revert that. */
   offerUndo(message: string): void {
-    showToast(message, 'plain', { label: t('Undo'), run: () => this.undoOrRedo('undo') })
+    this.showToastUntilEdit(message, { label: t('Undo'), run: () => this.undoOrRedo('undo') })
+  }
+
+  /** Shows a toast about the lesson as it is now. The next change dismisses it. */
+  showToastUntilEdit(message: string, action: ToastMessage['action'] = null): void {
+    showToast(message, 'plain', action)
     const { toast } = uiStore.getState()
     const { id, text } = this.state.getState()
     const unsubscribe = savedLessonStore.subscribe(() => {
@@ -295,6 +310,18 @@ export class EditorSession {
     const included = hashIncludedSteps(draft.lesson)
     if (!dequal(included, saved.included ?? {})) updateLesson(saved.id, text, { included })
   }
+}
+
+/** Remembers the shown step if an edit has changed its kind of question. */
+function recordFormerSteps(lessonId: string, before: Draft, after: Draft): void {
+  const byStep = formerSteps.get(lessonId) ?? new Map<string, FormerSteps>()
+  formerSteps.set(lessonId, byStep)
+  // A new step can get the ID of one that was deleted earlier.
+  for (const id of byStep.keys()) if (!before.lesson.steps.some((step) => step.id === id)) byStep.delete(id)
+  const step = getShownStep(before)
+  const changed = getShownStep(after)
+  if (step !== undefined && step.id === changed?.id && step.question?.kind !== changed.question?.kind)
+    byStep.set(step.id, addFormerStep(byStep.get(step.id) ?? [], step))
 }
 
 /** Returns why an edited lesson, whose Markdown is `text`, cannot be saved, or `null` if it can. */

@@ -10,9 +10,10 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { FROZEN_LOG_WINDOW } from '#services/lesson-player/frozen-run.ts'
 import { attachStep } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
-import { changeRun, getShownStep } from '../model/edits.ts'
+import { changeRun, type Draft, getShownStep } from '../model/edits.ts'
 import type { EditorSession, EditorState } from './editor-session.ts'
 import { toScene } from './moments.ts'
+import { MOVED_TO_DECISION_MESSAGE } from './problems.ts'
 
 /**
  * Makes `run` show the selected step, and turns what the user does to the cluster into edits of that step's scene.
@@ -72,9 +73,9 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
     const scene = toScene(scenario)
     openScene = scene
     isRecordingAction = true
-    const reviewCountBefore = countStepsToReview(session)
-    session.edit((draft) => changeRun(draft, scene, position))
-    if (countStepsToReview(session) > reviewCountBefore) warnAboutLaterSteps(session)
+    const before = session.state.getState().draft
+    const isChanged = session.edit((draft) => changeRun(draft, scene, position))
+    if (isChanged) reportSideEffects(session, before, scene)
     isRecordingAction = false
     // The session refuses an edit that makes the lesson too long or unreadable. The step then still has its former
     // scene, which `show` opens again.
@@ -99,9 +100,19 @@ export function connectLiveCluster(session: EditorSession, run: Run): () => void
   }
 }
 
-function warnAboutLaterSteps(session: EditorSession): void {
-  session.offerUndo(t('This changes the run for the later steps too. They are marked for you to check.'))
+/** Tells the author what changing the run to `scene` has done besides, or failed to do. */
+function reportSideEffects(session: EditorSession, before: Draft | null, scene: Scenario): void {
+  const after = session.state.getState().draft
+  if (before === null || after === null) return
+  const step = getShownStep(after)
+  if (step?.scene !== scene)
+    session.showToastUntilEdit(
+      t('This step keeps its run, because the change would prevent the decision that it asks about.'),
+    )
+  else if (step.at !== getShownStep(before)?.at) session.offerUndo(MOVED_TO_DECISION_MESSAGE)
+  else if (countStepsToReview(after) > countStepsToReview(before))
+    session.offerUndo(t('This changes the run for the later steps too. They are marked for you to check.'))
 }
 
-const countStepsToReview = ({ state }: EditorSession): number =>
-  state.getState().draft?.lesson.steps.filter(({ needsReview }) => needsReview).length ?? 0
+const countStepsToReview = ({ lesson }: Draft): number =>
+  lesson.steps.filter(({ needsReview }) => needsReview).length

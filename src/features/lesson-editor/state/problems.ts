@@ -1,4 +1,5 @@
 import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
+import { findQuestionGap } from '#content/lessons/incomplete-questions.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { findStepProblems, type LessonProblem } from '#content/lessons/markdown/check-lesson.ts'
 import { describeMissingIncludes } from '#content/lessons/markdown/parse-lesson.ts'
@@ -55,6 +56,11 @@ export const REVIEW_MESSAGE = t(
   /* id: stepNeedsReview */ 'The run has changed before this step. Check that its text still fits.',
 )
 
+/** Says that a "Be the server" question has changed its step's moment. */
+export const MOVED_TO_DECISION_MESSAGE = t(
+  'The step has moved to the moment of this decision. Check that its text still fits.',
+)
+
 /**
  * Lists what is wrong with a lesson file, in the order of its lines: its first syntax error, or else its failed
  * assertions, broken links and missing steps.
@@ -78,7 +84,9 @@ export async function listProblems(text: string, isOutdated = () => false): Prom
     await new Promise((resolve) => setTimeout(resolve))
     if (isOutdated()) break
     const review = step.needsReview ? [{ field: 'review', sentence: REVIEW_MESSAGE }] : []
-    const problems = [...checkStep(step), ...review]
+    const gap = findQuestionGap(step.question)
+    const gaps = gap === null ? [] : [{ field: 'question', sentence: gap.advice }]
+    const problems = [...checkStep(step), ...review, ...gaps]
     // Report each problem at the line of the field that it concerns, or else at the step's first line.
     mistakes.push(
       ...problems.map(({ field, sentence }) => ({

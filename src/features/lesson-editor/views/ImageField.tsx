@@ -5,6 +5,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { setImage } from '../model/edits.ts'
 import { chooseImageFile } from './add-images.ts'
 import { useEditor } from './editor-context.ts'
+import { focusForm } from './field-focus.ts'
 import { TextField } from './TextField.tsx'
 import './lesson-editor.css'
 
@@ -23,7 +24,13 @@ export function ImageField({ image }: { readonly image: LessonImage | undefined 
           <ImagePlus aria-hidden="true" /> {image ? t('Replace image…') : t('Choose image…')}
         </Button>
         {image && (
-          <Button small onClick={() => session.edit((draft) => setImage(draft, undefined))}>
+          <Button
+            small
+            onClick={({ currentTarget }) => {
+              focusForm(currentTarget)
+              session.edit((draft) => setImage(draft, undefined))
+            }}
+          >
             {t('Remove image')}
           </Button>
         )}

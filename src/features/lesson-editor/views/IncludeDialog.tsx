@@ -20,6 +20,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { insertSteps } from '../model/edits.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
+import { focusShownThumbnail } from './field-focus.ts'
 import { type LessonChoice, LessonChoices, readChosenLesson, useOwnLessonChoices } from './LessonChoices.tsx'
 import { StepThumbnail, ThumbnailProvider } from './StepThumbnail.tsx'
 import './lesson-editor.css'
@@ -113,6 +114,7 @@ export function IncludeDialog() {
   const add = () => {
     session.edit((draft) => insertSteps(draft, checkedSteps))
     closeDialog()
+    focusShownThumbnail()
   }
   return (
     <DialogFrame

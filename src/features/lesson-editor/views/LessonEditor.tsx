@@ -33,9 +33,10 @@ import { isPictureFile } from '../state/import-image.ts'
 import { connectLiveCluster } from '../state/live-cluster.ts'
 import { addImageFiles, usePastedImages } from './add-images.ts'
 import { EditorContext, useEditor, useEditorState } from './editor-context.ts'
+import { isTouchScreen } from './field-focus.ts'
 import { IncludeDialog } from './IncludeDialog.tsx'
 import { ShareDraftDialog } from './ShareDraftDialog.tsx'
-import { SlidePane } from './SlidePane.tsx'
+import { SlidePane, useIsAtStep } from './SlidePane.tsx'
 import { StepForm } from './StepForm.tsx'
 import { StepList } from './StepList.tsx'
 import { describeExcessLength } from './TextField.tsx'
@@ -141,6 +142,7 @@ function EditorHeader() {
   const lesson = useEditorState(({ draft, view, parseError }) =>
     view === 'slides' && parseError === null ? draft?.lesson : undefined,
   )
+  const isAtStep = useIsAtStep()
   const title = useEditorState(({ text }) => peekLessonTitle(text))
   const saved = useStore(savedLessonStore, ({ all }) => all?.find((other) => other.id === id))
   const isSaving = useStore(savedLessonStore, ({ unsaved }) => id !== null && unsaved.includes(id))
@@ -159,6 +161,12 @@ function EditorHeader() {
     )
   }
   usePageTitle(title)
+  // A new lesson starts with its title.
+  const titleField = useRef<HTMLInputElement>(null)
+  useEffect(() => {
+    const { id, draft } = session.state.getState()
+    if (id === null && draft?.lesson.title === '' && !isTouchScreen()) titleField.current?.focus()
+  }, [session])
   return (
     <header className="editor-header">
       <a className="button quiet" href={TEACH_URL_FRAGMENT}>
@@ -170,6 +178,7 @@ function EditorHeader() {
         aria-label={t('Title of the lesson')}
         placeholder={t('Untitled lesson')}
         autoComplete="off"
+        ref={titleField}
         readOnly={lesson === undefined}
         value={lesson?.title ?? title}
         onChange={({ target }) => rename(target.value)}
@@ -200,7 +209,11 @@ function EditorHeader() {
         </CommandButton>
         <CommandButton command="editor.assign">{t('Assign')}</CommandButton>
         <CommandButton command="dialog.shareLesson">{t('Share')}</CommandButton>
-        <CommandButton command="presentation.toggle" variant="primary" hideShortcut>
+        <CommandButton
+          command="presentation.toggle"
+          variant={isAtStep || isMarkdown ? 'primary' : 'plain'}
+          hideShortcut
+        >
           {t('Present')}
         </CommandButton>
       </div>

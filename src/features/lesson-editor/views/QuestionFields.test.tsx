@@ -1,5 +1,5 @@
 import { fireEvent, render, screen } from '@testing-library/react'
-import { afterEach, expect, test } from 'vitest'
+import { afterEach, expect, test, vi } from 'vitest'
 import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { EditorSession } from '../state/editor-session.ts'
 import { EditorContext, useEditorState } from './editor-context.ts'
@@ -12,6 +12,7 @@ function FirstQuestion() {
   return step && <QuestionFields step={step} />
 }
 
+vi.stubGlobal('matchMedia', () => ({ matches: false }))
 afterEach(finishPendingWork)
 
 test('choosing another decision keeps what the author wrote', () => {

@@ -1,6 +1,7 @@
 import { Plus, X } from 'lucide-react'
-import { useId, useRef, useState } from 'react'
+import { type KeyboardEvent, useId, useRef, useState } from 'react'
 import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
+import { findQuestionGap, MIN_QUESTION_OPTIONS } from '#content/lessons/incomplete-questions.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { describeElectionWinners } from '#content/narration/futures/election-forecasts.ts'
 import { formatNodeName } from '#core/base/ids.ts'
@@ -9,9 +10,19 @@ import { type DecisionQuestion, MAX_QUESTION_OPTIONS, type Question } from '#cor
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useElectionForecasts } from '#ui/components/hooks/use-election-forecasts.ts'
-import { type DecisionChoice, listDecisionChoices } from '../model/decisions.ts'
-import { updateStep } from '../model/edits.ts'
+import type { DecisionChoice } from '../model/decisions.ts'
+import { needsRun, updateStep } from '../model/edits.ts'
+import {
+  BLANK_OPTION,
+  changeQuestionKind,
+  getQuestionKind,
+  listDecisions,
+  type QuestionKind,
+} from '../model/question-kinds.ts'
+import type { EditorSession } from '../state/editor-session.ts'
+import { MOVED_TO_DECISION_MESSAGE } from '../state/problems.ts'
 import { useEditor } from './editor-context.ts'
+import { focusForm, focusQuestionField, focusStepField, offerStepField } from './field-focus.ts'
 import { TextField } from './TextField.tsx'
 import './lesson-editor.css'
 
@@ -27,14 +38,9 @@ const KIND_LABELS = {
   winners: t('Who can win?'),
   decide: t('Be the server'),
 }
-const BLANK_OPTION = { text: '', reply: '' }
-const BLANK_CHOICE: ChoiceQuestion = {
-  kind: 'choice',
-  text: '',
-  options: [BLANK_OPTION, BLANK_OPTION],
-  right: 0,
-}
-const MIN_OPTIONS = 2
+
+/** The keys with which a closed list is browsed. Each press changes its value. */
+const BROWSING_KEYS = /^(Arrow|Home|End|Page)/
 
 /**
  * The kind of the step's question, and its wording: multiple choice, "Who can win?" or "Be the server". The simulation
@@ -42,51 +48,18 @@ const MIN_OPTIONS = 2
  */
 export function QuestionFields({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
-  const id = useId()
-  const { question, scene } = step
-  const { choices, findChoices } = useDecisionChoices(step)
-  const update = (change: Partial<LessonStep>, field?: string) =>
-    session.edit((draft) => updateStep(draft, change), field)
-  // Remember the multiple-choice question, so that switching to another kind and back restores its options.
-  const lastMultipleChoice = useRef<ChoiceQuestion>(BLANK_CHOICE)
-  function setKind(kind: string): void {
-    if (question?.kind === 'choice') lastMultipleChoice.current = question
-    if (kind === 'none') update({ question: null })
-    else if (kind === 'choice') update({ question: lastMultipleChoice.current })
-    else if (kind === 'winners')
-      update({ question: { kind, text: t('Who can win an election now?'), reply: '' } })
-    else if (kind === 'decide') {
-      const [first] = findChoices()
-      if (first !== undefined) update(first)
-      else
-        showToast(
-          t(
-            'No server has a decision to make soon after this step. Choose a moment before an election or a command.',
-          ),
-        )
-    }
-  }
-  const kind = question?.kind ?? 'none'
-  const kinds = Object.entries(scene === null ? TEXT_KIND_LABELS : KIND_LABELS)
+  const { question } = step
+  const gap = findQuestionGap(question)
   return (
     <>
-      <div className="editor-field">
-        <label htmlFor={id}>{t('Question')}</label>
-        <select id={id} className="field" value={kind} onChange={({ target }) => setKind(target.value)}>
-          {!(kind in KIND_LABELS) && <option value={kind}>{t('Another kind')}</option>}
-          {kinds.map(([value, label]) => (
-            <option key={value} value={value}>
-              {label}
-            </option>
-          ))}
-        </select>
-      </div>
+      <KindField step={step} />
       {question !== null && (
         <div className="editor-question">
-          {question.kind === 'decide' && (
-            <DecisionField question={question} choices={choices} onOpen={findChoices} onChoose={update} />
-          )}
-          <WordingFields question={question} onChange={(question, field) => update({ question }, field)} />
+          {question.kind === 'decide' && <DecisionField step={step} question={question} />}
+          <WordingFields
+            question={question}
+            onChange={(question, field) => session.edit((draft) => updateStep(draft, { question }), field)}
+          />
           {question.kind === 'decide' && (
             <p className="editor-hint">
               {t('Correct answer: {answer}', {
@@ -95,25 +68,78 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
             </p>
           )}
           {question.kind === 'winners' && <Winners step={step} />}
+          {gap !== null && <p className="editor-hint">{gap.advice}</p>}
         </div>
       )}
     </>
   )
 }
 
-/** Returns the decisions that follow the step. `choices` is empty until `findChoices` has simulated them. */
-function useDecisionChoices(step: LessonStep) {
-  const { scene } = step
-  // Keep the first list for as long as the step's scene is the same. Choosing a decision moves the step forward to it,
-  // so a new search from there would miss the earlier decisions.
-  const [cached, setCached] = useState<{ scene: unknown; choices: readonly DecisionChoice[] }>()
-  const findChoices = () => {
-    if (cached?.scene === scene) return cached.choices
-    const choices = scene === null ? [] : listDecisionChoices(scene, step)
-    setCached({ scene, choices })
-    return choices
+/** The list of the kinds of question. Choosing one moves the focus on to its text, but browsing the list does not. */
+function KindField({ step }: { readonly step: LessonStep }) {
+  const session = useEditor()
+  const id = useId()
+  const isBrowsing = useRef(false)
+  const former = session.getFormerSteps(step)
+  function setKind(kind: QuestionKind): void {
+    const change = changeQuestionKind(step, kind, former)
+    if (change === null)
+      return showToast(
+        t(
+          'No server has a decision to make soon after this step. Choose a moment before an election or a command.',
+        ),
+      )
+    if (!changeQuestion(session, step, change) || isBrowsing.current) return
+    // Typing may replace a suggested text, but not one that the author wrote earlier.
+    const isSuggested = kind !== 'choice' && !former.some((other) => getQuestionKind(other) === kind)
+    if (isSuggested) offerStepField('question')
+    else focusStepField('question')
   }
-  return { choices: cached?.scene === scene ? cached.choices : [], findChoices }
+  function onKeyDown({ key }: KeyboardEvent): void {
+    isBrowsing.current = BROWSING_KEYS.test(key)
+    // If the key has opened the list instead, the choice comes later.
+    setTimeout(() => {
+      isBrowsing.current = false
+    })
+  }
+  const labels = step.scene === null ? TEXT_KIND_LABELS : KIND_LABELS
+  // A kind from the Markdown stays in the list, so that the author can return to it.
+  const otherKind = [step, ...former]
+    .filter(({ question }) => step.scene !== null || !needsRun(question))
+    .map(getQuestionKind)
+    .find((kind) => !(kind in KIND_LABELS))
+  return (
+    <div className="editor-field">
+      <label htmlFor={id}>{t('Question')}</label>
+      <select
+        id={id}
+        className="field"
+        value={getQuestionKind(step)}
+        onKeyDown={onKeyDown}
+        onChange={({ target }) => setKind(target.value as QuestionKind)}
+      >
+        {otherKind && <option value={otherKind}>{t('Another kind')}</option>}
+        {Object.entries(labels).map(([value, label]) => (
+          <option key={value} value={value}>
+            {label}
+          </option>
+        ))}
+      </select>
+    </div>
+  )
+}
+
+/** Changes the shown step's question, and says so if the step's moment changes too. Returns whether it was changed. */
+function changeQuestion(session: EditorSession, step: LessonStep, change: Partial<LessonStep>): boolean {
+  if (!session.edit((draft) => updateStep(draft, change))) return false
+  const { at = step.at, skip = step.skip, question } = change
+  if (at !== step.at || skip !== step.skip)
+    session.offerUndo(
+      question?.kind === 'decide'
+        ? MOVED_TO_DECISION_MESSAGE
+        : t('The step has moved back to its earlier moment.'),
+    )
+  return true
 }
 
 interface WordingFieldsProps {
@@ -128,6 +154,7 @@ function WordingFields({ question, onChange }: WordingFieldsProps) {
     <>
       <TextField
         label={t('What you ask')}
+        name="step-question"
         hidesLabel
         placeholder={t('What you ask')}
         isLine
@@ -157,16 +184,23 @@ function Winners({ step }: { readonly step: LessonStep }) {
   return <p className="editor-hint">{forecasts && describeElectionWinners(forecasts)}</p>
 }
 
-interface DecisionFieldProps {
-  readonly question: DecisionQuestion
-  readonly choices: readonly DecisionChoice[]
-  /** Called when the list gets the focus. `choices` are found only on demand, because each takes a simulation. */
-  readonly onOpen: () => void
-  readonly onChoose: (choice: DecisionChoice) => void
-}
-
 /** The list from which the author picks the decision to ask about. */
-function DecisionField({ question, choices, onOpen, onChoose }: DecisionFieldProps) {
+function DecisionField({
+  step,
+  question,
+}: {
+  readonly step: LessonStep
+  readonly question: DecisionQuestion
+}) {
+  const session = useEditor()
+  // The choices are found only when the list gets the focus, because each takes a simulation. They are kept while the
+  // run is the same, so that a decision stays in the list after a later one has been chosen.
+  const [found, setFound] = useState<{ scene: unknown; choices: readonly DecisionChoice[] }>()
+  const choices = found?.scene === step.scene ? found.choices : []
+  const findChoices = () => {
+    if (choices.length === 0)
+      setFound({ scene: step.scene, choices: listDecisions(step, session.getFormerSteps(step)) })
+  }
   const chosen = describeDecision(question)
   const labels = new Set([...choices.map((choice) => describeDecision(choice.question)), chosen])
   const choose = (label: string) => {
@@ -175,14 +209,17 @@ function DecisionField({ question, choices, onOpen, onChoose }: DecisionFieldPro
     // Keep the question's text if the author wrote it. Replace a generated text with that of the new decision.
     const isTextGenerated = choices.some((other) => other.question.text === question.text)
     const { text } = isTextGenerated ? choice.question : question
-    onChoose({ ...choice, question: { ...choice.question, text, reply: question.reply } })
+    changeQuestion(session, step, {
+      ...choice,
+      question: { ...choice.question, text, reply: question.reply },
+    })
   }
   return (
     <select
       className="field"
       aria-label={t('Decision')}
       value={chosen}
-      onFocus={onOpen}
+      onFocus={findChoices}
       onChange={({ target }) => choose(target.value)}
     >
       {[...labels].map((label) => (
@@ -238,19 +275,23 @@ function OptionFields({ question, onChange }: OptionFieldsProps) {
           />
           <TextField
             label={t('Option {number}', { number: i + 1 })}
+            name={`step-option-${i}`}
             hidesLabel
             placeholder={right === i ? t('The correct answer') : t('A wrong answer')}
             isLine
             value={text}
             onChange={createChangeHandler(i, 'text')}
           />
-          {options.length > MIN_OPTIONS && (
+          {options.length > MIN_QUESTION_OPTIONS && (
             <Button
               small
               variant="quiet"
               singleClick
               label={t('Remove option {number}', { number: i + 1 })}
-              onClick={() => remove(i)}
+              onClick={({ currentTarget }) => {
+                focusForm(currentTarget)
+                remove(i)
+              }}
             >
               <X aria-hidden="true" />
             </Button>
@@ -269,10 +310,17 @@ function OptionFields({ question, onChange }: OptionFieldsProps) {
         <Button
           small
           variant="quiet"
-          onClick={() => onChange({ ...question, options: [...options, BLANK_OPTION] })}
+          singleClick
+          onClick={() => {
+            onChange({ ...question, options: [...options, BLANK_OPTION] })
+            focusQuestionField(options.length)
+          }}
         >
           <Plus aria-hidden="true" /> {t('Add an option')}
         </Button>
+      )}
+      {right === null && (
+        <p className="editor-hint">{t('No option is marked as correct, so this question is not graded.')}</p>
       )}
     </>
   )

@@ -20,7 +20,7 @@ import { Slide, type SlidePart } from '#ui/lesson/slide/Slide.tsx'
 import { toggleHighlight, updateStep } from '../model/edits.ts'
 import { getPlayheadPosition } from '../state/moments.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
-import { focusStepField } from './TextField.tsx'
+import { focusStepField } from './field-focus.ts'
 import './lesson-editor.css'
 
 const MIN_FONT_SIZE_PX = 11
@@ -30,8 +30,7 @@ export function SlidePane() {
   const session = useEditor()
   const run = useRun()
   const step = useCurrentStep()
-  const state = useLessonState((state) => state)
-  const isAtStep = useRunState(({ frame }) => frame === null || isAtOrSeekingStep(run, state))
+  const isAtStep = useIsAtStep()
   // At the step's own moment, a click in the picture toggles a highlight. Elsewhere in the run, it selects something
   // to act on, as in the simulator.
   useEffect(() => {
@@ -50,7 +49,7 @@ export function SlidePane() {
           <PlaybackBar hasClock={false}>
             <CommandButton
               command="editor.addMoment"
-              variant="primary"
+              variant={isAtStep ? 'plain' : 'primary'}
               singleClick
               className="editor-add-moment"
             >
@@ -62,6 +61,14 @@ export function SlidePane() {
       )}
     </section>
   )
+}
+
+/** Whether the slide shows the selected step itself. If not, the next thing to do is to add the moment that it shows. */
+export function useIsAtStep(): boolean {
+  const run = useRun()
+  const state = useLessonState((state) => state)
+  const hasCluster = useCurrentStep()?.scene != null
+  return useRunState(({ frame }) => !hasCluster || frame === null || isAtOrSeekingStep(run, state))
 }
 
 /** Shows prompts in a blank step, and the live caption while the playhead is away from the step. */

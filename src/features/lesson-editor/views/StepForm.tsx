@@ -25,6 +25,7 @@ import {
 import { checkStep, REVIEW_MESSAGE } from '../state/problems.ts'
 import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
+import { focusForm } from './field-focus.ts'
 import { ImageField } from './ImageField.tsx'
 import { ListField } from './ListField.tsx'
 import { QuestionFields } from './QuestionFields.tsx'
@@ -74,7 +75,7 @@ function StepFields({ step }: { readonly step: LessonStep }) {
   // Without a title, the first sentence of the text heads the slide, except on a text slide or one with a question.
   const defaultTitle = isText || step.question !== null ? undefined : splitOffTitle(step.text)[0]
   return (
-    <section className="editor-form" aria-label={t('Selected step')}>
+    <section className="editor-form" aria-label={t('Selected step')} tabIndex={-1}>
       <Warnings step={step} />
       <TextField
         label={t('Title')}
@@ -150,7 +151,13 @@ function Warnings({ step }: { readonly step: LessonStep }) {
       {step.needsReview && (
         <div className="notice editor-notice">
           <p>{REVIEW_MESSAGE}</p>
-          <Button small onClick={() => session.edit((draft) => updateStep(draft, { needsReview: false }))}>
+          <Button
+            small
+            onClick={({ currentTarget }) => {
+              focusForm(currentTarget)
+              session.edit((draft) => updateStep(draft, { needsReview: false }))
+            }}
+          >
             {t('It fits')}
           </Button>
         </div>
@@ -267,7 +274,10 @@ function SubjectField({ step }: { readonly step: LessonStep }) {
             // A double-click must not remove two targets.
             singleClick
             aria-label={t('Remove “{title}”', { title: describeTarget(target) })}
-            onClick={() => session.edit((draft) => toggleHighlight(draft, target))}
+            onClick={({ currentTarget }) => {
+              focusForm(currentTarget)
+              session.edit((draft) => toggleHighlight(draft, target))
+            }}
           >
             {describeTarget(target)} <X aria-hidden="true" />
           </Button>

@@ -1,6 +1,7 @@
 import { range } from 'd3-array'
 import { ChevronDown, Ellipsis, Link2, Plus, TriangleAlert } from 'lucide-react'
 import { type DragEvent, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react'
+import { findQuestionGap } from '#content/lessons/incomplete-questions.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
@@ -21,6 +22,7 @@ import type { EditorSession } from '../state/editor-session.ts'
 import { createClusterStep } from '../state/moments.ts'
 import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
+import { offerStepField } from './field-focus.ts'
 import { StepThumbnail, ThumbnailProvider, TitleThumbnail } from './StepThumbnail.tsx'
 import { listStepMenuItems, performAction, STEP_ACTIONS } from './step-actions.ts'
 import './lesson-editor.css'
@@ -142,7 +144,9 @@ function NewClusterMenu({ session }: { readonly session: EditorSession }) {
   const items: MenuItems = CLUSTER_SIZES.map((count) => ({
     kind: 'action',
     label: t('{count, plural, one {# server} other {# servers}}', { count }),
-    onSelect: () => session.edit((draft) => insertSteps(draft, [createClusterStep(count)])),
+    onSelect() {
+      if (session.edit((draft) => insertSteps(draft, [createClusterStep(count)]))) offerStepField('title')
+    },
   }))
   return <DropdownMenu trigger={trigger} items={items} side="top" />
 }
@@ -202,6 +206,7 @@ const StepItem = memo(function StepItem({
   drop,
 }: StepItemProps) {
   const label = getStepLabel(step)
+  const isIncomplete = findQuestionGap(step.question) !== null
   return (
     <li
       data-drop={drop}
@@ -230,8 +235,12 @@ const StepItem = memo(function StepItem({
         </label>
         <span aria-hidden="true">{index + 1}</span>
         {step.origin && <Link2 role="img" aria-label={t('Included from the course')} />}
-        {step.needsReview && (
-          <TriangleAlert className="needs-review" role="img" aria-label={t('Needs review')} />
+        {(isIncomplete || step.needsReview) && (
+          <TriangleAlert
+            className="needs-review"
+            role="img"
+            aria-label={isIncomplete ? t('Incomplete question') : t('Needs review')}
+          />
         )}
       </span>
       <StepThumbnail step={step} />

@@ -15,10 +15,6 @@ interface Props extends Omit<ComponentProps<'textarea'>, 'onChange' | 'value'> {
   readonly onChange: (value: string) => void
 }
 
-/** Moves the focus to a field of the selected slide, once that has been rendered. */
-export const focusStepField = (name: 'title' | 'text' | 'description' | 'author' | 'course' | 'alt'): void =>
-  void requestAnimationFrame(() => document.getElementsByName(`step-${name}`)[0]?.focus())
-
 /** Says why a field has refused what was typed or pasted. */
 export const describeExcessLength = (length: number, limit: number): string =>
   t(

@@ -19,7 +19,7 @@ export function TitleForm({ lesson }: { readonly lesson: Lesson }) {
     onChange: (value: string) => session.edit((draft) => updateTitleSlide(draft, { [name]: value }), name),
   })
   return (
-    <section className="editor-form" aria-label={t('Title slide')}>
+    <section className="editor-form" aria-label={t('Title slide')} tabIndex={-1}>
       <TextField label={t('Title')} isLine rows={2} maxLength={MAX_SCENARIO_NAME_LENGTH} {...bind('title')} />
       <TextField label={t('Subtitle')} rows={2} {...bind('description')} />
       <TextField label={t('Author')} isLine maxLength={MAX_LINE_LENGTH} {...bind('author')} />

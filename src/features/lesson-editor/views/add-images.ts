@@ -8,7 +8,7 @@ import { showToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { type Draft, insertImageStep, placeImage, setImage } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { importImage, isPictureFile } from '../state/import-image.ts'
-import { focusStepField } from './TextField.tsx'
+import { focusStepField } from './field-focus.ts'
 
 /**
  * An edit that puts an image into the lesson:

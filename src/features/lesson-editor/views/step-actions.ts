@@ -6,6 +6,7 @@ import type { ActionItem } from '#ui/components/menu/menu-item.ts'
 import { type Draft, deleteSteps, duplicateSteps, listSelectedIndexes, moveSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { copySelectedSteps, pasteFromClipboard } from '../state/step-clipboard.ts'
+import { focusShownThumbnail } from './field-focus.ts'
 
 /** Something that can be done with the selected steps. */
 interface StepAction {
@@ -86,5 +87,13 @@ export function listStepMenuItems(session: EditorSession, draft: Draft): (Action
     disabled: action.apply(draft) === draft,
     onSelect: () => performAction(session, draft, action),
   }))
-  return [...clipboardItems, ...editItems].map((item) => ({ kind: 'action', ...item }))
+  return [...clipboardItems, ...editItems].map((item) => ({
+    kind: 'action',
+    ...item,
+    onSelect() {
+      item.onSelect()
+      // The menu's button belongs to a step that may be gone, or no longer shown.
+      focusShownThumbnail()
+    },
+  }))
 }

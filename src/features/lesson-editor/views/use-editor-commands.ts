@@ -1,4 +1,5 @@
 import type { RefObject } from 'react'
+import { findIncompleteQuestion } from '#content/lessons/incomplete-questions.ts'
 import { BLANK_STEP } from '#content/lessons/lesson.ts'
 import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { joinSentences } from '#core/i18n/join.ts'
@@ -9,14 +10,24 @@ import { BUILT_IN_UI_COMMANDS } from '#services/commands/core-commands.ts'
 import { notePresentedFromEditor } from '#services/lessons/return-to-editor.ts'
 import { navigate } from '#services/routing/navigation.ts'
 import { homeworkUrlFragment, lessonUrlFragment } from '#services/routing/routes.ts'
-import { openDialog, setToast, showToast, startPresenting } from '#services/ui-state/ui-store.ts'
-import { controlOwnsKey, useKeyboardCommands } from '#ui/components/keyboard/use-keyboard-commands.ts'
+import {
+  openDialog,
+  setToast,
+  showToast,
+  startPresenting,
+  type ToastMessage,
+} from '#services/ui-state/ui-store.ts'
+import {
+  controlOwnsKey,
+  isKeyEventInsideElement,
+  useKeyboardCommands,
+} from '#ui/components/keyboard/use-keyboard-commands.ts'
 import { getShownStep, insertMoment, insertSteps } from '../model/edits.ts'
 import type { EditorSession } from '../state/editor-session.ts'
 import { captureMoment } from '../state/moments.ts'
 import { copySelectedSteps, pasteFromClipboard } from '../state/step-clipboard.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
-import { focusStepField } from './TextField.tsx'
+import { focusQuestionField, focusStepField, offerStepField } from './field-focus.ts'
 
 /** The commands that need the simulator's debugger, which the editor does not have. */
 const DEBUGGER_COMMANDS = ['time.why', 'time.goTo', 'time.clearBreakpoints']
@@ -34,8 +45,11 @@ const CLUSTER_COMMANDS = BUILT_IN_UI_COMMANDS.map(({ id }) => id).filter(
  * because they apply to the whole lesson even in a text field.
  */
 function focusOwnsKey(event: KeyboardEvent): boolean {
-  const isUndoOrRedo = (event.ctrlKey || event.metaKey) && /^[zy]$/i.test(event.key)
-  return !isUndoOrRedo && controlOwnsKey(event)
+  const { key, ctrlKey, metaKey } = event
+  if (ctrlKey || metaKey) return !/^[zy]$/i.test(key) && controlOwnsKey(event)
+  // Away from the cluster, a letter or digit was probably meant for a field, and must not crash a server.
+  const isTyping = key.length === 1 && isKeyEventInsideElement(event, '.editor-header, .editor-steps')
+  return isTyping || isKeyEventInsideElement(event, '.editor-form') || controlOwnsKey(event)
 }
 
 /**
@@ -71,10 +85,10 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
         run: () =>
           isMarkdown ? session.showView('slides', cursorLine.current) : session.showView('markdown'),
       },
-      { id: 'editor.assign', run: ifValid(() => navigate(homeworkUrlFragment(session.save()))) },
-      { id: 'dialog.shareLesson', run: () => openDialog('shareLesson') },
+      { id: 'editor.assign', run: ifValid(() => assign(session)) },
+      { id: 'dialog.shareLesson', run: () => share(session) },
       // Remove the usual shortcut for presenting, so that a stray key press cannot leave the editor.
-      { id: 'presentation.toggle', keys: [], run: ifValid(() => present(session)) },
+      { id: 'presentation.toggle', keys: [], run: ifValid(() => presentIfComplete(session)) },
     ],
   })
 }
@@ -82,18 +96,50 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
 /** Pauses, and adds a step that shows the cluster as it is at the playhead. */
 function addMoment(session: EditorSession, run: Run): void {
   pausePlayback(run)
-  run.withSettledFrame(() =>
-    session.edit((draft) => {
+  run.withSettledFrame(() => {
+    const isAdded = session.edit((draft) => {
       const scene = getShownStep(draft)?.scene ?? null
       if (scene === null) return draft
       return insertMoment(draft, captureMoment(run, scene), (step) => run.player.compareTo(step) < 0)
-    }),
-  )
+    })
+    if (isAdded) offerStepField('title')
+  })
 }
 
 function addText(session: EditorSession): void {
   session.edit((draft) => insertSteps(draft, [BLANK_STEP]))
   focusStepField('title')
+}
+
+function assign(session: EditorSession): void {
+  if (!showIncompleteQuestion(session)) navigate(homeworkUrlFragment(session.save()))
+}
+
+/** A lesson with a mistake gets the dialog too, which then offers only to save it as a file. */
+function share(session: EditorSession): void {
+  if (session.read() !== null || !showIncompleteQuestion(session)) openDialog('shareLesson')
+}
+
+/** An author may want to try out a lesson that is not finished. */
+function presentIfComplete(session: EditorSession): void {
+  const index = session.state.getState().draft?.index ?? 0
+  const run = () => {
+    session.select(index)
+    present(session)
+  }
+  if (!showIncompleteQuestion(session, { label: t('Present anyway'), run })) present(session)
+}
+
+/** If a question is incomplete, says so and puts the cursor where something is missing. Returns whether one is. */
+function showIncompleteQuestion(session: EditorSession, action: ToastMessage['action'] = null): boolean {
+  const { draft } = session.state.getState()
+  const incomplete = draft && findIncompleteQuestion(draft.lesson)
+  if (!incomplete) return false
+  session.showView('slides')
+  session.select(incomplete.stepIndex)
+  focusQuestionField(incomplete.option)
+  session.showToastUntilEdit(incomplete.message, action)
+  return true
 }
 
 /** Presents the lesson from the selected step. */
