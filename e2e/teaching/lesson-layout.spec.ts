@@ -89,6 +89,20 @@ test('on a phone held sideways, the introduction’s tasks, buttons and logs are
   }
 })
 
+test('on a phone held sideways, a long step leaves room for its moves and their verdict', async ({
+  newIsolatedPage,
+}) => {
+  const page = await newIsolatedPage({ viewport: { width: 750, height: 340 }, hasTouch: true })
+  await openLesson(page, 'completing-a-change', 2)
+  for (const name of ['Restart S2', 'Restart S5']) {
+    const move = page.getByRole('button', { name })
+    await expect(move).toBeInViewport({ ratio: 0.98 })
+    await move.click()
+  }
+  await page.getByRole('button', { name: 'Skip ahead' }).click()
+  await expect(page.locator('.goal-bar[data-phase=reached] .goal-status')).toBeInViewport({ ratio: 0.98 })
+})
+
 test('a log entry’s label never overlaps its term at any viewport width', async ({ page }) => {
   for (const [id, at] of [
     ['not-all-at-once', 5],

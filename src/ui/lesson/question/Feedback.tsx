@@ -106,12 +106,13 @@ export function Reply({
 }
 
 /**
- * Scrolls a paragraph of feedback into view, along with any Raft rules that are listed below it. The first paragraph
- * is scrolled to last, so that it stays visible if not everything fits.
+ * Scrolls a paragraph of feedback into view, along with any Raft rules that are listed below it. The verdict is
+ * scrolled to last, so that it stays visible if not everything fits.
  */
 function revealReply(element: Element | null): void {
   const rules = element?.closest('.step-content')?.querySelector('.step-rules')
   const bottomElement = rules ?? element
   bottomElement?.scrollIntoView({ block: 'nearest' })
-  element?.parentElement?.querySelector('.question-feedback')?.scrollIntoView({ block: 'nearest' })
+  const verdict = element?.parentElement?.querySelector('.goal-bar[data-phase=reached], .question-feedback')
+  verdict?.scrollIntoView({ block: 'nearest' })
 }
