@@ -268,6 +268,7 @@ describe('the introduction', () => {
     await waitFor(() => expect(goalBar().dataset['phase']).toBe('ready'))
     if (isImpossible) {
       await clickButton('Give up', step())
+      await clickButton('Skip ahead', step())
       return playUntil(() => goalBar().dataset['phase'] === 'shown')
     }
     for (const { act } of solution) {

@@ -145,20 +145,23 @@ function useIsAtEnd(): boolean {
   const stepIndex = useStepIndex()
   const isAtStep = useIsAtStep()
   const lastIndex = useLessonState((state) => state.lesson.steps.length - 1)
-  const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
+  const isOnItsWay = useLessonState(canSkipAhead)
   const hasOpenQuestion = useLessonState(hasUnrevealedAnswer) && isAtStep
-  return stepIndex === lastIndex && !isPlayingToStep && !hasOpenQuestion
+  return stepIndex === lastIndex && !isOnItsWay && !hasOpenQuestion
 }
+
+/** Whether playback is on its way to a step, to a goal or to the end of a goal's solution. */
+const canSkipAhead = ({ isPlayingToStep, attempt }: LessonState): boolean =>
+  isPlayingToStep || attempt?.phase === 'showing' || attempt?.goalAhead != null
 
 /** Whether a goal or a question waits for the user. The forward button then only skips it, so it is not primary. */
 const hasOpenTask = (state: LessonState): boolean => getOpenGoal(state) !== null || isAwaitingAnswer(state)
 
 /** Returns the label of a lesson's forward button, such as "Next", "Check answer" or "Skip ahead". */
 export function getNextLabel(state: LessonState, isAtStep: boolean): string {
-  const { isPlayingToStep, isAnswerRevealed, chosenAnswers } = state
+  const { isAnswerRevealed, chosenAnswers } = state
   const question = getCurrentStep(state)?.question ?? null
-  const isPlayingToGoal = state.attempt?.phase === 'showing' || state.attempt?.goalAhead != null
-  if (isPlayingToStep || isPlayingToGoal) return t('Skip ahead')
+  if (canSkipAhead(state)) return t('Skip ahead')
   if (!isAtStep || question === null) return t('Next')
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')
