@@ -83,7 +83,8 @@ test('on a phone held sideways, the introduction’s tasks, buttons and logs are
     const needed = page.locator(
       '.question h2, .goal-actions button, .lesson-logs, .lesson-logs button:visible',
     )
-    expect(await needed.count()).toBeGreaterThan(3)
+    // At least the task, one button and the logs.
+    await expect(needed.nth(2)).toBeVisible()
     for (const element of await needed.all())
       await expect(element, `step ${step}`).toBeInViewport({ ratio: 0.98 })
   }

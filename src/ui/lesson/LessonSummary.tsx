@@ -7,8 +7,11 @@ import { gradeLesson, type LessonAnswers } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '../components/Button.tsx'
+import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
 import { useRun } from '../components/hooks/run-context.ts'
+import { useCurrentStep } from '../components/hooks/use-lesson-state.ts'
 import { MarkupText } from './text/MarkupText.tsx'
+import { useFamiliarTerms } from './text/use-familiar-terms.ts'
 import './lesson-summary.css'
 
 interface Props {
@@ -34,6 +37,7 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
   const canRetry = onRetry !== undefined
   const hasUnansweredQuestion = questions.some(({ isAnswered }) => !isAnswered)
   const { recap, experiment } = lesson
+  const familiarTerms = useFamiliarTerms(useCurrentStep())
   const retry = () => {
     onRetry?.()
     void jumpToStep(run, 0)
@@ -41,16 +45,18 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
   return (
     <div className="lesson-summary">
       {recap.length > 0 && (
-        <>
+        <FamiliarTermsContext value={familiarTerms}>
           <h2>{t('Recap')}</h2>
           <ul className="lesson-recap bullets">
             {recap.map((sentence) => (
               <li key={sentence}>
-                <MarkupText text={sentence} />
+                <p>
+                  <MarkupText text={sentence} />
+                </p>
               </li>
             ))}
           </ul>
-        </>
+        </FamiliarTermsContext>
       )}
       {total > 0 && <h2>{t('Your score: {score} of {total}', { score, total })}</h2>}
       {canRetry && !isDone && hasUnansweredQuestion && (
