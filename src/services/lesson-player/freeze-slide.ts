@@ -45,7 +45,9 @@ export async function freezeSlide(simulator: Run, lesson: Lesson, slide: SlidePo
   if (answeredKind === 'majorities') store.setState({ chosenAnswers: completePicks([], step.scene.servers) })
   // Set the state in which the author's solution has been shown.
   if (answeredKind === 'goal')
-    store.setState({ attempt: { phase: 'shown', hintCount: 0, isAtDeadEnd: false, resumeAt: null } })
+    store.setState({
+      attempt: { phase: 'shown', hintCount: 0, isAtDeadEnd: false, goalAhead: null, resumeAt: null },
+    })
   // The answer comes from simulating each server's election.
   if (answeredKind === 'winners') {
     const response = await simulator.request({ kind: 'winners', position: toRunPosition(step) })
