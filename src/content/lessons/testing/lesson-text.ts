@@ -17,7 +17,7 @@ export function getLesson(id: string): Lesson {
 export const listLessonSteps = (id: string): readonly LessonStep[] => getLesson(id).steps
 
 /** Returns the start of a step's or explanation's text as it is shown, up to any italics or citation. */
-export const toShownText = (text: string): string => text.replaceAll('**', '').split(/_|§|Thesis/)[0] ?? ''
+export const toShownText = (text: string): string => text.replaceAll('**', '').split(/_|§|\[|Thesis/)[0] ?? ''
 
 /** Returns the shown text of a lesson's 1-based step. Throws if there is no such step. */
 export function getStepText(id: string, number: number): string {
