@@ -100,8 +100,11 @@ test('on a phone held sideways, a long step leaves room for its moves and their 
     await expect(move).toBeInViewport({ ratio: 0.98 })
     await move.click()
   }
+  await expect(page.getByRole('button', { name: 'Pause' })).toBeInViewport({ ratio: 0.98 })
   await page.getByRole('button', { name: 'Skip ahead' }).click()
   await expect(page.locator('.goal-bar[data-phase=reached] .goal-status')).toBeInViewport({ ratio: 0.98 })
+  await openLesson(page, 'completing-a-change', 3)
+  await expect(page.getByRole('button', { name: 'None' })).toBeInViewport({ ratio: 0.98 })
 })
 
 test('a log entry’s label never overlaps its term at any viewport width', async ({ page }) => {
