@@ -51,7 +51,9 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
             {recap.map((sentence) => (
               <li key={sentence}>
                 <p>
-                  <MarkupText text={sentence} />
+                  <p>
+                    <MarkupText text={sentence} />
+                  </p>
                 </p>
               </li>
             ))}
