@@ -19,7 +19,10 @@ beforeEach(() => {
   heard = []
   const spy = vi.spyOn(Element.prototype, 'attachShadow').mockImplementation(() => {
     const copy = document.createElement('div')
-    const listen = () => copy.textContent && heard.push(copy.textContent)
+    const listen: MutationCallback = (records) =>
+      heard.push(
+        ...records.flatMap(({ addedNodes }) => [...addedNodes].map((node) => node.textContent ?? '')),
+      )
     new MutationObserver(listen).observe(copy, { childList: true })
     return copy as unknown as ShadowRoot
   })

@@ -105,7 +105,9 @@ function announceWhilePaused(run: Run, announce: (text: string) => void): () => 
   const update = () => {
     const { text } = captions.getState()
     if (run.state.getState().playing || text === null) return
-    if (!isAtStep(run, getLessonStore(run).getState())) announce(formatCaption(text))
+    const lesson = getLessonStore(run).getState()
+    const showsStep = lesson.isSeeking || lesson.isPlayingToStep || isAtStep(run, lesson)
+    if (!showsStep) announce(formatCaption(text))
   }
   const unsubscribes = [captions.subscribe(update), throttled.subscribe(update)]
   return () => {

@@ -10,8 +10,8 @@ const PASSAGES = 'h1, h2, h3, p, li, tr, pre, button, [role=img]'
 /** The elements that are left out, because they are hidden or have their own announcements. */
 const SKIPPED = '[aria-live], [role=status], [role=alert], [aria-hidden=true]'
 
-/** How long changes are collected. A screen reader first speaks a move of the focus, which would cut the text off. */
-const COLLECT_MS = 150
+/** How long changes are collected. A move of the focus has to be spoken first, or it would cut the text off. */
+const COLLECT_MS = 400
 /** How long the copy stays. Someone who reads the page later should not find the text twice. */
 const COPY_LIFETIME_MS = 3000
 
@@ -69,12 +69,13 @@ function createLiveRegion() {
   // At the end of the body, it would make the page scroll.
   host.style.top = '0'
   const copy = host.attachShadow({ mode: 'closed' })
-  let timer: number | undefined
   return {
     announce(text: string) {
-      copy.textContent = text
-      clearTimeout(timer)
-      timer = window.setTimeout(() => copy.replaceChildren(), COPY_LIFETIME_MS)
+      // Earlier text stays, because the browser may not have reported it yet.
+      const paragraph = document.createElement('p')
+      paragraph.textContent = text
+      copy.append(paragraph)
+      setTimeout(() => paragraph.remove(), COPY_LIFETIME_MS)
     },
     remove: () => host.remove(),
   }
