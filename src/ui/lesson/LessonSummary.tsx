@@ -51,9 +51,7 @@ export function LessonSummary({ lesson, answers, onRetry }: Props) {
             {recap.map((sentence) => (
               <li key={sentence}>
                 <p>
-                  <p>
-                    <MarkupText text={sentence} />
-                  </p>
+                  <MarkupText text={sentence} />
                 </p>
               </li>
             ))}

@@ -16,7 +16,7 @@ export function getLesson(id: string): Lesson {
 /** Lists a lesson's steps. */
 export const listLessonSteps = (id: string): readonly LessonStep[] => getLesson(id).steps
 
-/** Returns the start of a step's or explanation's text as it is shown, up to any italics or citation. */
+/** Returns the start of a step's or explanation's text as it is shown, up to any italics, link or citation. */
 export const toShownText = (text: string): string => text.replaceAll('**', '').split(/_|§|\[|Thesis/)[0] ?? ''
 
 /** Returns the shown text of a lesson's 1-based step. Throws if there is no such step. */
