@@ -141,7 +141,7 @@ test('a teacher’s links, codes and slides lead to the address of the web page,
   await press(page, 'Escape')
 
   await openApp(page, `#/write/${id}/3`)
-  await click(button(page, 'Move, duplicate or delete this step').last())
+  await click(button(page, 'Move, duplicate or delete this slide').last())
   await click(page.getByRole('menuitem', { name: /^Duplicate/ }))
   await click(button(page, 'Share'))
   await expect(changed).toBeVisible()

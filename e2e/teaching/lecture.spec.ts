@@ -139,7 +139,7 @@ test('Teach lists saved lessons, which can be deleted, restored or downloaded', 
   await openApp(page, '#/teach')
   await expect(lessonTitles(page)).toHaveText(['Raft: week 5', 'Unfinished', 'Week 1'])
   const row = (title: string) => lessons(page).getByRole('listitem').filter({ hasText: title })
-  await expect(row('Raft: week 5')).toContainText('4 steps')
+  await expect(row('Raft: week 5')).toContainText('4 slides')
   await expect(row('Unfinished')).toContainText(sourcePattern('lessonMistake', { line: 6 }))
   await expect(rowButton(page, 'Unfinished', 'Present')).toBeDisabled()
   await expectNoAxeViolations(page, 'the Teach page')

@@ -37,7 +37,7 @@ const SPLIT_AND_HEAL: Scenario = {
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
 const field = (page: Page, name: string): Locator => page.getByRole('textbox', { name, exact: true })
 const thumbnails = (page: Page): Locator =>
-  page.getByRole('navigation', { name: 'Steps' }).getByRole('button', { name: /^\d+\. / })
+  page.getByRole('navigation', { name: 'Slides' }).getByRole('button', { name: /^\d+\. / })
 const readTitles = (page: Page): Promise<string[]> =>
   thumbnails(page).evaluateAll((all) => all.map(({ ariaLabel }) => ariaLabel?.replace(/^\d+\. /, '') ?? ''))
 
@@ -122,7 +122,7 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
     await page.keyboard.type(text)
   }
 
-  await use(button(page, 'Text step'))
+  await use(button(page, 'Text slide'))
   await expect(field(page, 'Title')).toBeFocused()
   await page.keyboard.type('Two rules')
   await page.keyboard.press('Tab')
@@ -134,10 +134,10 @@ test('a new teacher turns a run into a lesson, presents, shares and assigns it',
   await use(button(page, 'From the course…'))
   await page.keyboard.type('Figure 8')
   await expectNoAxeViolations(page, 'steps from the course')
-  await use(button(page, /^Add \d+ steps$/))
+  await use(button(page, /^Add \d+ slides$/))
   const figure8 = getLesson('is-a-majority-enough').steps.map(({ title }) => title)
   await use(thumbnails(page).nth(episodes.length + 2))
-  await use(button(page, 'Move, duplicate or delete this step'))
+  await use(button(page, 'Move, duplicate or delete this slide'))
   await use(page.getByRole('menuitem', { name: 'Delete' }))
   expect(await readTitles(page)).toEqual([
     ...episodes.toSpliced(4, 0, 'Two rules'),
@@ -190,7 +190,7 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
   await expect(place.locator('.slide-picture')).toBeAttached()
   await settled(page)
   await click(place)
-  await click(button(page, /^Add \d+ steps after step 27$/))
+  await click(button(page, /^Add \d+ slides after slide 27$/))
   await expect(thumbnails(page).nth(27)).toHaveAttribute('aria-current', 'step')
   const added = (await readTitles(page)).slice(27, 29)
   expect(added[1]).toMatch(/partitioned/)
@@ -223,9 +223,9 @@ test('a run goes into a lecture, and its steps can be taken to another lesson', 
   await expect(page.getByRole('list', { name: 'Lessons' }).getByRole('listitem').first()).toContainText(
     'Your lessonsRaft in 45 minutes',
   )
-  await click(page.getByRole('checkbox', { name: 'All steps' }))
+  await click(page.getByRole('checkbox', { name: 'All slides' }))
   await click(page.getByRole('checkbox', { name: `${added[1]}`, exact: true }))
-  await click(button(page, 'Add 1 step'))
+  await click(button(page, 'Add 1 slide'))
   expect(await readTitles(page)).toEqual(['MineMine', added[1]])
 })
 
@@ -272,7 +272,7 @@ test('the simulation supplies the answers to its questions, and a click still pi
   page,
 }) => {
   await openApp(page, '#/write')
-  const form = page.getByRole('region', { name: 'Selected step' })
+  const form = page.getByRole('region', { name: 'Selected slide' })
   const kind = form.getByRole('combobox', { name: 'Question' })
   await kind.selectOption('Multiple choice')
   await field(page, 'Option 1').fill('Mine')
@@ -298,7 +298,7 @@ test('steps are reordered, duplicated and deleted by keyboard and by dragging', 
   expect(await readTitles(page)).not.toContain(a)
   await thumbnails(page).first().focus()
   await press(page, 'ControlOrMeta+a', 'Delete')
-  await expect(page.getByText('A lesson needs at least one step.').first()).toBeVisible()
+  await expect(page.getByText('A lesson needs at least one slide.').first()).toBeVisible()
 })
 
 test('several steps are selected, dragged and deleted together', async ({ page }) => {
@@ -313,7 +313,7 @@ test('several steps are selected, dragged and deleted together', async ({ page }
   await thumbnails(page)
     .nth(1)
     .click({ modifiers: ['ControlOrMeta'] })
-  await page.getByRole('checkbox', { name: 'Select step 4' }).check()
+  await page.getByRole('checkbox', { name: 'Select slide 4' }).check()
   await press(page, 'Shift+ArrowDown', 'Shift+ArrowUp', 'Delete')
   expect((await readTitles(page)).slice(0, 4)).toEqual([c, a, e, f])
   await expect(thumbnails(page).nth(2)).toBeFocused()
@@ -323,11 +323,11 @@ test('a field refuses too much text, takes the user’s own bullets, and says wh
   page,
 }) => {
   await openApp(page, '#/write')
-  await click(button(page, 'Text step'))
+  await click(button(page, 'Text slide'))
   await field(page, 'Text').focus()
   await page.keyboard.type('- one\n- n/2')
   await expect(field(page, 'Text')).toHaveValue('- one\n- n/2')
-  const form = page.getByRole('region', { name: 'Selected step' })
+  const form = page.getByRole('region', { name: 'Selected slide' })
   await page.keyboard.insertText('a'.repeat(2500))
   await expect(form).toContainText('2,511 characters')
   await expect(field(page, 'Text')).toHaveValue('- one\n- n/2')
@@ -448,7 +448,7 @@ test('a click on a part of the slide leads to its field', async ({ page }) => {
   await click(serverButton(page, 4))
   await expect(focusedField).toHaveCount(0)
 
-  await click(button(page, 'Text step'))
+  await click(button(page, 'Text slide'))
   await expectField(slide.getByText('Add your points'), 'text')
   await expectField(slide.getByText('Add a title'), 'title')
   await transferFile(page, 'drop', createSvg(100, 100))

@@ -320,7 +320,7 @@ test('Back leads from the print page to where it was opened, even after a reload
     await click(button(page, 'Back'))
   }
   await openApp(page, '#/write')
-  await click(button(page, 'Text step'))
+  await click(button(page, 'Text slide'))
   await page.locator('[name=step-text]').fill('- My words')
   await printAndReturn()
   await expect(page.locator('[name=step-text]')).toHaveValue('- My words')

@@ -24,7 +24,7 @@ const encodeAssignment = (text: string) =>
 async function edit(text: string, stepNumber = 1) {
   const id = addLesson(text)
   await renderApp(`#/write/${id}/${stepNumber}`)
-  await screen.findByRole('region', { name: 'Selected step' })
+  await screen.findByRole('region', { name: 'Selected slide' })
   const readSteps = () => {
     const parsed = parseLessonFile(findSavedLesson(id)?.text ?? '')
     assert(parsed.ok)
@@ -33,7 +33,7 @@ async function edit(text: string, stepNumber = 1) {
   return { id, readSteps }
 }
 
-const form = () => within(region('Selected step'))
+const form = () => within(region('Selected slide'))
 const field = (name: string) => form().getByRole<HTMLTextAreaElement>('textbox', { name })
 const kindList = () => form().getByRole('combobox', { name: 'Question' })
 const toast = () => uiStore.getState().toast?.text
@@ -61,7 +61,7 @@ test('typing goes into a new question or option, and no key in the form acts on 
     options: [{ text: '' }, { text: '' }, { text: 'S3 keeps x=1' }],
   })
   await clickButton('Remove option 1')
-  expect(document.activeElement).toBe(region('Selected step'))
+  expect(document.activeElement).toBe(region('Selected slide'))
   await press('x1 ')
   await click(form().getByRole('radio', { name: 'Option 2 is correct' }))
   await press('x1')
@@ -80,10 +80,10 @@ test('browsing the kinds of question with an arrow key leaves the focus in the l
 
 test('typing goes into the title of a new lesson, and of each new step', async () => {
   await renderApp('#/write')
-  await screen.findByRole('region', { name: 'Selected step' })
+  await screen.findByRole('region', { name: 'Selected slide' })
   await press('Week 1')
   expect(screen.getByRole('textbox', { name: 'Title of the lesson' })).toHaveProperty('value', 'Week 1')
-  for (const name of ['Add this moment', 'Text step']) {
+  for (const name of ['Add this moment', 'Text slide']) {
     await clickButton(name)
     await press('x1')
     expect(field('Title').value).toBe('x1')
@@ -98,14 +98,14 @@ test('"Be the server" announces its move, and changing back restores the step af
   const { readSteps } = await edit(lessonWith(CHOICE))
   const [original] = readSteps()
   await chooseKind('decide')
-  expect(toast()).toMatch(/^The step has moved to the moment of this decision/)
+  expect(toast()).toMatch(/^The slide has moved to the moment of this decision/)
   await press('Do you vote?')
   const [asDecision] = readSteps()
   expect(asDecision?.question?.text).toBe('Do you vote?')
   expect(asDecision?.at).toBeGreaterThan(10_000)
   await visitSecondStep()
   await chooseKind('choice')
-  expect(toast()).toBe('The step has moved back to its earlier moment.')
+  expect(toast()).toBe('The slide has moved back to its earlier moment.')
   expect(readSteps()[0]).toEqual(original)
   await visitSecondStep()
   await chooseKind('decide')
@@ -128,7 +128,7 @@ test('an action that would prevent the decision is refused with a reason', async
   assert(before?.question?.kind === 'decide')
   field('What you ask').blur()
   await press(`x${before.question.server}`)
-  expect(toast()).toMatch(/^This step keeps its run/)
+  expect(toast()).toMatch(/^This slide keeps its run/)
   expect(readSteps()[0]).toEqual(before)
 })
 
@@ -136,7 +136,7 @@ test.for(['Assign', 'Share', 'Present'])('%s first leads to what a question lack
   const { id } = await edit(lessonWith('### Who leads?\n\n- [ ] S1\n- [x] …\n- [ ] S2'), 2)
   expect(screen.getByRole('img', { name: 'Incomplete question' })).toBeTruthy()
   await clickButton(name)
-  expect(toast()).toMatch(/^The question in step 1 is incomplete\. Write the correct answer/)
+  expect(toast()).toMatch(/^The question on slide 1 is incomplete\. Write the correct answer/)
   expect([location.hash, uiStore.getState().dialog]).toEqual([`#/write/${id}`, null])
   await press('Nobody')
   expect(field('Option 2').value).toBe('Nobody')
@@ -148,15 +148,15 @@ test.for(['Assign', 'Share', 'Present'])('%s first leads to what a question lack
 test('the Teach and assignment pages lead to an incomplete question too', async () => {
   const id = addLesson(lessonWith('###\n\n- [x] Nobody\n- [ ] S1'))
   await renderApp(`#/homework/${id}`)
-  await screen.findByText('“Quiz”: The question in step 1 is incomplete. Write what you ask.')
+  await screen.findByText('“Quiz”: The question on slide 1 is incomplete. Write what you ask.')
   expect(button('Copy link').getAttribute('aria-disabled')).toBe('true')
   expect(button('Grade homework').getAttribute('aria-disabled')).toBeNull()
   expect(listPrimaryButtons()).toEqual(['Go to the question'])
   await renderApp('#/teach')
-  await screen.findAllByText('The question in step 1 is incomplete. Write what you ask.')
+  await screen.findAllByText('The question on slide 1 is incomplete. Write what you ask.')
   await click(within(region('Your lessons')).getAllByRole('button', { name: 'Share' })[0] as HTMLElement)
   await clickLink('Go to the question')
-  await screen.findByRole('region', { name: 'Selected step' })
+  await screen.findByRole('region', { name: 'Selected slide' })
   expect(field('What you ask').value).toBe('')
 })
 

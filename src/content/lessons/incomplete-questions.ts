@@ -43,7 +43,7 @@ export function findIncompleteQuestion({ steps }: Pick<Lesson, 'steps'>): Incomp
   for (const [stepIndex, { question }] of steps.entries()) {
     const gap = findQuestionGap(question)
     if (gap === null) continue
-    const problem = t('The question in step {number} is incomplete.', { number: stepIndex + 1 })
+    const problem = t('The question on slide {number} is incomplete.', { number: stepIndex + 1 })
     return { ...gap, stepIndex, message: joinSentences(problem, gap.advice) }
   }
   return null

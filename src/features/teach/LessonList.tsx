@@ -79,7 +79,7 @@ export function LessonList({ onShare }: Props) {
           <b>{t('No lessons yet')}</b>
           <span>
             {tRich(
-              '<link>Make slides from your run</link>, and add text, questions and steps from the course.',
+              '<link>Make slides from your run</link>, and add text, questions and slides from the course.',
               {
                 link: (text) => (
                   <button type="button" className="text-button" onClick={makeSlides}>

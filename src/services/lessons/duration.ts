@@ -28,10 +28,10 @@ const MINUTES_PER_EXPERIMENT = 3
 export const estimatePresentationMinutes = ({ steps }: Pick<Lesson, 'steps'>): number =>
   Math.ceil(sum(steps, (step, i) => estimateStepSeconds(step, steps[i - 1])) / 60)
 
-/** Summarizes a lesson's length, as in "34 steps, about 40 minutes". */
+/** Summarizes a lesson's length, as in "34 slides, about 40 minutes". */
 export const describeLessonLength = (lesson: Pick<Lesson, 'steps'>): string =>
   t(
-    '{steps, plural, one {# step} other {# steps}}, about {minutes, plural, one {# minute} other {# minutes}}',
+    '{steps, plural, one {# slide} other {# slides}}, about {minutes, plural, one {# minute} other {# minutes}}',
     {
       steps: lesson.steps.length,
       minutes: estimatePresentationMinutes(lesson),

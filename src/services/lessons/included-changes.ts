@@ -53,12 +53,12 @@ export function describeIncludedChanges(before: IncludedSteps | undefined, lesso
   const removedCount = Object.keys(before).filter((address) => !(address in now)).length
   if (changed.length === 0 && removedCount === 0) return ''
   return joinSentences(
-    t(/* id: includedStepsChanged */ 'An update has changed the steps that this lesson includes.'),
+    t(/* id: includedStepsChanged */ 'An update has changed the slides that this lesson includes.'),
     added && t('New: {titles}.', { titles: added }),
     revised && t('Revised: {titles}.', { titles: revised }),
     removedCount === 0
       ? ''
-      : t('{count, plural, one {# step was} other {# steps were}} removed.', { count: removedCount }),
+      : t('{count, plural, one {# slide was} other {# slides were}} removed.', { count: removedCount }),
     t('It now has {length}.', { length: describeLessonLength(lesson) }),
   )
 }

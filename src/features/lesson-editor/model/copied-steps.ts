@@ -49,20 +49,20 @@ export function parseClipboardText(pasted: string): CopiedSteps | string {
   const file = isTooLong ? null : pasted.replaceAll('\r\n', '\n').trimStart()
   if (file === null || !file.startsWith(HEADER_START))
     return t(
-      /* id: noStepsToPaste */ 'The clipboard has no steps. Select a step’s thumbnail and copy it first.',
+      /* id: noStepsToPaste */ 'The clipboard has no slides. Select a slide’s thumbnail and copy it first.',
     )
   const [checksum = ''] = file.slice(HEADER_START.length).split('\n', 1)
   const body = file.slice(`${HEADER_START}${checksum}\n`.length)
   if (checksum !== computeChecksum(body))
     return t(
-      /* id: copiedStepsDamaged */ 'The copied steps are incomplete or have been changed. Copy them again.',
+      /* id: copiedStepsDamaged */ 'The copied slides are incomplete or have been changed. Copy them again.',
     )
   const { text, images } = extractImages(FRONT_MATTER_START + body)
   const parsed = parseLessonFile(text)
   // `missing` lists the built-in steps that the text refers to but that do not exist.
   if (parsed.ok && parsed.missing.length === 0) return { steps: parsed.lesson.steps, images }
   return joinSentences(
-    t(/* id: copiedStepsUnreadable */ 'The copied steps could not be read.'),
+    t(/* id: copiedStepsUnreadable */ 'The copied slides could not be read.'),
     parsed.ok ? (parsed.lesson.notice ?? '') : parsed.sentence,
   )
 }

@@ -18,7 +18,7 @@ export function addRunToLesson(steps: readonly LessonStep[], lesson: LessonText,
   const session = new EditorSession(lesson)
   if (!session.edit((draft) => insertSteps(draft, steps, index))) return
   const addedMessage = t(
-    '{count, plural, one {The run is now step {first}.} other {The run is now steps {first} to {last}.}}',
+    '{count, plural, one {The run is now slide {first}.} other {The run is now slides {first} to {last}.}}',
     {
       count: steps.length,
       first: index + 1,

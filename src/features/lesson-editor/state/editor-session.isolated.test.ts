@@ -449,7 +449,7 @@ test('says what an update has changed in the included steps, until that is dismi
   })
   const getNotice = () => open(SAMPLE_LESSON, id).session.state.getState().notice
   expect(getNotice()).toContain(sourceText('includedStepsChanged'))
-  expect(getNotice()).toContain(`New: “${first?.title}”. Revised: “${second?.title}”. 1 step was removed.`)
+  expect(getNotice()).toContain(`New: “${first?.title}”. Revised: “${second?.title}”. 1 slide was removed.`)
   open(SAMPLE_LESSON, id).session.dismissNotice()
   expect(getNotice()).toBe('')
 })

@@ -107,11 +107,11 @@ function reportSideEffects(session: EditorSession, before: Draft | null, scene: 
   const step = getShownStep(after)
   if (step?.scene !== scene)
     session.showToastUntilEdit(
-      t('This step keeps its run, because the change would prevent the decision that it asks about.'),
+      t('This slide keeps its run, because the change would prevent the decision that it asks about.'),
     )
   else if (step.at !== getShownStep(before)?.at) session.offerUndo(MOVED_TO_DECISION_MESSAGE)
   else if (countStepsToReview(after) > countStepsToReview(before))
-    session.offerUndo(t('This changes the run for the later steps too. They are marked for you to check.'))
+    session.offerUndo(t('This changes the run for the later slides too. They are marked for you to check.'))
 }
 
 const countStepsToReview = ({ lesson }: Draft): number =>

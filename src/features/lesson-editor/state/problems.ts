@@ -53,12 +53,12 @@ function simulate(step: LessonStep): readonly LessonProblem[] {
 
 /** The warning on a step whose run has been edited at an earlier moment. */
 export const REVIEW_MESSAGE = t(
-  /* id: stepNeedsReview */ 'The run has changed before this step. Check that its text still fits.',
+  /* id: stepNeedsReview */ 'The run has changed before this slide. Check that its text still fits.',
 )
 
 /** Says that a "Be the server" question has changed its step's moment. */
 export const MOVED_TO_DECISION_MESSAGE = t(
-  'The step has moved to the moment of this decision. Check that its text still fits.',
+  'The slide has moved to the moment of this decision. Check that its text still fits.',
 )
 
 /**

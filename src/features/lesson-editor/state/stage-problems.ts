@@ -41,7 +41,7 @@ export function findStageProblems(step: LessonStep): LessonProblem[] {
   const sentence =
     nearest === undefined
       ? t(
-          /* id: stageNotFound */ 'The stage “{name}” does not occur at this moment. Move the step, or remove “stage”.',
+          /* id: stageNotFound */ 'The stage “{name}” does not occur at this moment. Move the slide, or remove “stage”.',
           { name },
         )
       : t(

@@ -131,7 +131,7 @@ test('the menu forgets a copy after ten minutes', async () => {
   const clock = vi.spyOn(Date, 'now').mockReturnValue(0)
   onTestFinished(() => clock.mockRestore())
   copy(open(SECTIONS, [3]))
-  await expect.poll(getToast).toBe('1 step copied')
+  await expect.poll(getToast).toBe('1 slide copied')
   const target = open(SECTIONS)
   for (const minutes of [9, 11]) {
     clock.mockReturnValue(minutes * 60_000)

@@ -26,23 +26,25 @@ export function copySelectedSteps(
   const draft = getEditableDraft(session)
   if (draft === null) return
   const count = listSelectedIndexes(draft).length
-  if (count === 0) return showToast(t('The title slide cannot be copied. Select a step.'))
+  if (count === 0) return showToast(t('The title slide cannot be copied. Select another slide.'))
   // `deleteSteps` returns the same draft if no step would be left.
   if (action === 'cut' && deleteSteps(draft) === draft)
-    return showToast(t('A lesson needs at least one step.'))
+    return showToast(t('A lesson needs at least one slide.'))
   const text = formatSelectedSteps(draft)
   if (action === 'cut' && !session.cut()) return
   storeLastCopy(text)
   void trackWork(writeToClipboard(text, eventData)).then((isWritten) => {
     if (!isWritten)
       showToast(
-        t('The browser blocked access to the clipboard. Use Paste in a thumbnail’s menu to paste the steps.'),
+        t(
+          'The browser blocked access to the clipboard. Use Paste in a thumbnail’s menu to paste the slides.',
+        ),
       )
     else if (hasMissingImage(text))
-      showToast(t('The steps were copied without an image that this browser could not read.'), 'bad')
+      showToast(t('The slides were copied without an image that this browser could not read.'), 'bad')
     else if (action === 'cut')
-      session.offerUndo(t('{count, plural, one {# step} other {# steps}} cut', { count }))
-    else showToast(t('{count, plural, one {# step} other {# steps}} copied', { count }))
+      session.offerUndo(t('{count, plural, one {# slide} other {# slides}} cut', { count }))
+    else showToast(t('{count, plural, one {# slide} other {# slides}} copied', { count }))
   })
 }
 
@@ -78,7 +80,7 @@ export async function pasteFromClipboard(session: EditorSession): Promise<void> 
   else
     showToast(
       t(
-        /* id: clipboardUnreadable */ 'The browser blocked access to the clipboard. Paste with the keyboard, or copy the steps in this browser first.',
+        /* id: clipboardUnreadable */ 'The browser blocked access to the clipboard. Paste with the keyboard, or copy the slides in this browser first.',
       ),
       'bad',
     )
@@ -110,14 +112,13 @@ export function pasteText(session: EditorSession, text: string): void {
   if (typeof copied === 'string') return showToast(copied, 'bad')
   for (const [id, url] of copied.images) addImage(id, url)
   if (session.edit((draft) => pasteSteps(draft, copied.steps)))
-    showToast(t('{count, plural, one {# step} other {# steps}} pasted', { count: copied.steps.length }))
+    showToast(t('{count, plural, one {# slide} other {# slides}} pasted', { count: copied.steps.length }))
 }
 
 /** Returns the session's draft if its slides can be edited. Otherwise, a toast says why not. */
 function getEditableDraft(session: EditorSession): Draft | null {
   const { view, parseError, draft } = session.state.getState()
-  if (view === 'markdown')
-    showToast(t('Steps are copied and pasted in the slides view. Close the Markdown first.'))
+  if (view === 'markdown') showToast(t('Close the Markdown to copy or paste slides.'))
   else if (parseError !== null)
     showToast(t('The slides can be edited again once the Markdown is corrected.'), 'bad')
   else return draft

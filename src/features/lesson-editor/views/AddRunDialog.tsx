@@ -43,7 +43,7 @@ export function AddRunDialog({ steps, onBack }: Props) {
   return (
     <DialogFrame
       title={t('Add this run to a lesson or lecture')}
-      description={t('Choose the lesson, and then the step that the run comes after.')}
+      description={t('Choose the lesson, and then the slide that the run comes after.')}
       shape="wide"
       footer={
         <>
@@ -54,7 +54,7 @@ export function AddRunDialog({ steps, onBack }: Props) {
             disabled={!isReady}
             onClick={() => isReady && addRunToLesson(steps, choice, insertionIndex)}
           >
-            {isReady ? describeAddition(steps.length, insertionIndex) : t('Add steps')}
+            {isReady ? describeAddition(steps.length, insertionIndex) : t('Add slides')}
           </Button>
         </>
       }
@@ -95,8 +95,8 @@ function useParsedLesson(text: string | undefined): { lesson: Lesson | null; err
 
 const describeAddition = (count: number, index: number): string =>
   index === 0
-    ? t('Add {count, plural, one {# step} other {# steps}} after the title slide', { count })
-    : t('Add {count, plural, one {# step} other {# steps}} after step {number}', { count, number: index })
+    ? t('Add {count, plural, one {# slide} other {# slides}} after the title slide', { count })
+    : t('Add {count, plural, one {# slide} other {# slides}} after slide {number}', { count, number: index })
 
 interface PlacePickerProps {
   readonly lesson: Lesson
@@ -117,7 +117,7 @@ function PlacePicker({ lesson, index, onChange }: PlacePickerProps) {
     </label>
   )
   return (
-    <fieldset className="include-steps" aria-label={t('The step that the run comes after')}>
+    <fieldset className="include-steps" aria-label={t('The slide that the run comes after')}>
       {radio(0, t('Title slide'), <TitleThumbnail {...lesson} />)}
       {lesson.steps.map((step, i) =>
         radio(i + 1, `${i + 1}. ${getStepLabel(step)}`, <StepThumbnail step={step} lesson={lesson} />),

@@ -21,7 +21,7 @@ export function useRunChoice() {
     void trackWork(prepareRunChoice(run, controller.signal)).then(setChoice, () => {
       if (controller.signal.aborted) return
       closeDialog()
-      showToast(t('This run could not be turned into steps. Reload the page and try again.'), 'bad')
+      showToast(t('This run could not be turned into slides. Reload the page and try again.'), 'bad')
     })
     return () => controller.abort()
   }, [run])

@@ -5,7 +5,7 @@ import './lesson-editor.css'
 const FORMAT_EXAMPLES: readonly (readonly [purpose: string, example: string])[] = [
   [t('Start a section'), '# Elections'],
   [
-    t('Set up the cluster for the steps that follow'),
+    t('Set up the cluster for the slides that follow'),
     '```scenario\nservers: 3\nbreak: [vote-twice]\nsettings: {preVote: false}\nscript:\n  - 10 ms: time-out S1\n  - 80 ms: put x 1 to S1\n```',
   ],
   [t('Have a claim checked against the run'), '> expect: {leaders: [S1]}'],

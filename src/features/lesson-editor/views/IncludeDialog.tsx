@@ -118,12 +118,12 @@ export function IncludeDialog() {
   }
   return (
     <DialogFrame
-      title={t('Add steps from the course')}
+      title={t('Add slides from the course')}
       shape="wide"
       initialFocus={() => search.current}
       footer={
         <Button variant="primary" disabled={checkedSteps.length === 0} onClick={add}>
-          {t('Add {count, plural, one {# step} other {# steps}}', { count: checkedSteps.length })}
+          {t('Add {count, plural, one {# slide} other {# slides}}', { count: checkedSteps.length })}
         </Button>
       }
     >
@@ -188,8 +188,8 @@ function StepChecklist({ title, steps, sections, uncheckedSteps, onChange }: Ste
     )
   }
   return (
-    <fieldset className="include-steps" aria-label={t('Steps of “{title}”', { title })}>
-      {steps.length > 1 && <b>{checkbox(t('All steps'), steps)}</b>}
+    <fieldset className="include-steps" aria-label={t('Slides of “{title}”', { title })}>
+      {steps.length > 1 && <b>{checkbox(t('All slides'), steps)}</b>}
       {steps.map((step, i) => {
         const section = sections[i] ?? ''
         const startsSection = section !== '' && section !== sections[i - 1]

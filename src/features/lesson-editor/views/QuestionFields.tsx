@@ -86,7 +86,7 @@ function KindField({ step }: { readonly step: LessonStep }) {
     if (change === null)
       return showToast(
         t(
-          'No server has a decision to make soon after this step. Choose a moment before an election or a command.',
+          'No server has a decision to make soon after this slide. Choose a moment before an election or a command.',
         ),
       )
     if (!changeQuestion(session, step, change) || isBrowsing.current) return
@@ -137,7 +137,7 @@ function changeQuestion(session: EditorSession, step: LessonStep, change: Partia
     session.offerUndo(
       question?.kind === 'decide'
         ? MOVED_TO_DECISION_MESSAGE
-        : t('The step has moved back to its earlier moment.'),
+        : t('The slide has moved back to its earlier moment.'),
     )
   return true
 }

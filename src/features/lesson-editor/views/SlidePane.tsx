@@ -139,11 +139,11 @@ function AwayBar({ step }: { readonly step: LessonStep }) {
   return (
     <div className="editor-away">
       <Button small variant="quiet" onClick={() => session.select(index)}>
-        {t('Return to step {number}', { number: index + 1 })}
+        {t('Return to slide {number}', { number: index + 1 })}
       </Button>
       {!IMMOVABLE_QUESTION_KINDS.includes(step.question?.kind) && (
         <Button small variant="quiet" onClick={moveHere}>
-          {t('Move step {number} to this moment', { number: index + 1 })}
+          {t('Move slide {number} to this moment', { number: index + 1 })}
         </Button>
       )}
     </div>

@@ -50,9 +50,9 @@ export function StepForm() {
 function SelectionForm({ draft }: { readonly draft: Draft }) {
   const session = useEditor()
   return (
-    <section className="editor-form editor-selection" aria-label={t('Selected steps')}>
+    <section className="editor-form editor-selection" aria-label={t('Selected slides')}>
       <p role="status">
-        {t('{count, plural, one {# step is} other {# steps are}} selected.', {
+        {t('{count, plural, one {# slide is} other {# slides are}} selected.', {
           count: listSelectedIndexes(draft).length,
         })}
       </p>
@@ -75,7 +75,7 @@ function StepFields({ step }: { readonly step: LessonStep }) {
   // Without a title, the first sentence of the text heads the slide, except on a text slide or one with a question.
   const defaultTitle = isText || step.question !== null ? undefined : splitOffTitle(step.text)[0]
   return (
-    <section className="editor-form" aria-label={t('Selected step')} tabIndex={-1}>
+    <section className="editor-form" aria-label={t('Selected slide')} tabIndex={-1}>
       <Warnings step={step} />
       <TextField
         label={t('Title')}
@@ -129,7 +129,7 @@ function StepFields({ step }: { readonly step: LessonStep }) {
       {step.origin && (
         <p className="editor-hint">
           {t(
-            'This step is included from “{title}”. What you leave unchanged stays up to date and translated.',
+            'This slide is included from “{title}”. What you leave unchanged stays up to date and translated.',
             {
               title: step.origin.title,
             },

@@ -34,7 +34,7 @@ function check(numbers: readonly number[]) {
       </RunContext>
     </EditorContext>,
   )
-  for (const number of numbers) fireEvent.click(screen.getByLabelText(`Select step ${number}`))
+  for (const number of numbers) fireEvent.click(screen.getByLabelText(`Select slide ${number}`))
   return () =>
     session.state
       .getState()

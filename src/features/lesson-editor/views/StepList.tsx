@@ -85,7 +85,7 @@ export function StepList() {
     return isMovingUp ? 'before' : 'after'
   }
   return (
-    <nav className="editor-steps" aria-label={t('Steps')}>
+    <nav className="editor-steps" aria-label={t('Slides')}>
       <ThumbnailProvider>
         <ol
           ref={list}
@@ -121,7 +121,7 @@ export function StepList() {
       <div className="editor-add">
         {/* `singleClick` ignores the second click of a double-click. */}
         <CommandButton command="editor.addText" singleClick>
-          <Plus aria-hidden="true" /> {t('Text step')}
+          <Plus aria-hidden="true" /> {t('Text slide')}
         </CommandButton>
         <Button singleClick onClick={() => chooseImageFile(session, insertImageStep)}>
           <Plus aria-hidden="true" /> {t('Image')}
@@ -224,7 +224,7 @@ const StepItem = memo(function StepItem({
         <label className="editor-step-check">
           <input
             type="checkbox"
-            aria-label={t('Select step {number}', { number: index + 1 })}
+            aria-label={t('Select slide {number}', { number: index + 1 })}
             tabIndex={-1}
             checked={isChecked}
             onChange={({ currentTarget }) => {
@@ -277,7 +277,7 @@ function ThumbnailButton({ session, index, label, isShown }: ThumbnailButtonProp
 function StepMenu({ session }: { readonly session: EditorSession }) {
   const draft = useEditorState((state) => state.draft as Draft)
   const trigger = (
-    <Button small className="editor-step-menu" label={t('Move, duplicate or delete this step')}>
+    <Button small className="editor-step-menu" label={t('Move, duplicate or delete this slide')}>
       <Ellipsis aria-hidden="true" />
     </Button>
   )

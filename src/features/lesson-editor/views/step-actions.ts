@@ -48,8 +48,8 @@ export const STEP_ACTIONS: readonly StepAction[] = [
     hint: 'Delete',
     matches: ({ key }) => key === 'Delete' || key === 'Backspace',
     apply: deleteSteps,
-    refusal: t('A lesson needs at least one step.'),
-    describeResult: (count) => t('{count, plural, one {# step} other {# steps}} deleted', { count }),
+    refusal: t('A lesson needs at least one slide.'),
+    describeResult: (count) => t('{count, plural, one {# slide} other {# slides}} deleted', { count }),
   },
 ]
 
