@@ -18,9 +18,9 @@ import { formatScenarioTitle } from '#services/persistence/names.ts'
 import type { ComparisonOptions } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useDeep } from '#ui/components/hooks/use-deep.ts'
+import { autosaveRunComparison } from './state/autosave.ts'
 import { type RunComparison, type RunDifferencesSoFar, startRunComparison } from './state/comparison.ts'
 import { describeComparisonOutcomes } from './state/outcome.ts'
-import { autosaveRunComparison } from './state/persistence.ts'
 
 /** Provides the two compared runs to the components of the what-if view. */
 export const RunComparisonContext = createContext<RunComparison | null>(null)
