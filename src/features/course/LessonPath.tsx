@@ -39,7 +39,11 @@ export function LessonPath({ lessons, firstNumber, doneIds }: Props) {
           <b>{progress}</b> <span className="button primary">{t('Try an exercise')}</span>
         </a>
       ) : (
-        <NextLesson lesson={next} progress={finished === 0 ? null : progress} />
+        <NextLesson
+          lesson={next}
+          progress={finished === 0 ? null : progress}
+          isAboveItsRow={next === rows[0]?.lesson}
+        />
       )}
       <div className="path">
         {chapters.map((name) => (
@@ -64,15 +68,22 @@ function findNextLesson(lessons: readonly Lesson[], doneIds: readonly string[]):
   return [...ahead, ...lessons].find(({ id }) => !doneIds.includes(id))
 }
 
-/** @param props.progress How many lessons are finished, or `null` if none is. */
-function NextLesson({ lesson, progress }: { readonly lesson: Lesson; readonly progress: string | null }) {
+interface NextLessonProps {
+  readonly lesson: Lesson
+  /** How many lessons are finished, or `null` if none is. */
+  readonly progress: string | null
+  /** Whether the lesson's row follows at once, and describes it. */
+  readonly isAboveItsRow: boolean
+}
+
+function NextLesson({ lesson, progress, isAboveItsRow }: NextLessonProps) {
   const isStarted = Object.keys(loadLessonAnswers(lesson.id)).length > 0
   return (
     <a className="card path-next" href={lessonUrlFragment(lesson.id)}>
       <ClusterThumbnail notation={lesson.thumbnail} />
       <span className="path-text">
         <small>{progress === null ? t('Start here') : `${t('Up next')} · ${progress}`}</small>{' '}
-        <b>{lesson.title}</b> <span>{lesson.description}</span>
+        <b>{lesson.title}</b> {!isAboveItsRow && <span>{lesson.description}</span>}
       </span>{' '}
       <span className="button primary">{isStarted ? t('Continue') : t('Start')}</span>
     </a>
