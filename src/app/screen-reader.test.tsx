@@ -37,7 +37,7 @@ describe('the simulator', () => {
   test('begins by saying which keys work', async () => {
     await renderScenario(DEFAULT_SCENARIO, 1000)
     const hint = await screen.findByText(/^Page Down steps forward/)
-    expect(hint.compareDocumentPosition(screen.getByRole('banner'))).toBe(Node.DOCUMENT_POSITION_FOLLOWING)
+    expect(screen.getByRole('banner').firstElementChild).toBe(hint)
   })
 
   test('has no control inside an SVG that would count as a document or an image', async () => {

@@ -8,7 +8,7 @@ let hasBeenSpoken = false
 
 /**
  * Tells users of screen readers which keys reach the page, since browse mode keeps the arrows, letters and digits for
- * itself. Put it first on a page. It is spoken once per visit, and can be read there afterward.
+ * itself. It belongs in the header. It is spoken once per visit, and can be read there afterward.
  */
 export function KeyHint() {
   const ref = useRef<HTMLParagraphElement>(null)

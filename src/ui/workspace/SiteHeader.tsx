@@ -11,6 +11,7 @@ import { DropdownMenu } from '../components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '../components/menu/menu-item.ts'
 import { ToastRegion } from '../components/ToastRegion.tsx'
 import { AppearanceMenu } from './AppearanceMenu.tsx'
+import { KeyHint } from './KeyHint.tsx'
 import { tryLeaveComparison } from './leave-comparison.ts'
 import './header.css'
 
@@ -42,6 +43,7 @@ export function SiteHeader({ children, subject, secondaryAction, toolbar }: Prop
   const classWithoutSubject = hasToolbar ? 'header with-toolbar' : 'header'
   return (
     <header className={hasSubject ? 'header with-subject' : classWithoutSubject}>
+      {hasSubject && <KeyHint />}
       <div className="header-site">
         <div className="header-start">
           <Logo />

@@ -25,7 +25,6 @@ interface Props {
 /** The page of a lesson or an exercise: it fills the window, under a header with a back button and the title. */
 export const PlayerFrame = ({ home, title, status, tools, children }: Props) => (
   <div className="lesson">
-    <KeyHint />
     <SiteHeader
       toolbar={
         <>
@@ -33,6 +32,7 @@ export const PlayerFrame = ({ home, title, status, tools, children }: Props) => 
             <ChevronLeft aria-hidden="true" />
           </Button>
           <h1>{title}</h1>
+          <KeyHint />
           <span className="lesson-count">{status}</span>
           {tools}
         </>

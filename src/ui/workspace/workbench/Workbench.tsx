@@ -31,7 +31,6 @@ import { PlaybackBar } from '../../controls/playback/PlaybackBar.tsx'
 import { SINGLE_EVENT_BINDINGS } from '../../controls/playback/step-commands.ts'
 import { openAndScrollToDebugger } from '../../controls/show-panel.ts'
 import { LogsOrDecision } from '../../pictures/decision/LogsOrDecision.tsx'
-import { KeyHint } from '../KeyHint.tsx'
 import type { SidePanelTabs } from './SidePanel.tsx'
 import { SIDE_PANE_SIZE, type WorkbenchParts } from './workbench-parts.ts'
 import '../../debugger/panels/panels.css'
@@ -115,7 +114,6 @@ export function Workbench(props: Props) {
         data-timeline={hasTimeline || undefined}
         aria-busy={isDebuggerRequested && !isDebuggerReady}
       >
-        <KeyHint />
         {header}
         {!isSmallScreen && <div>{note}</div>}
         <MainArea
