@@ -12,7 +12,9 @@ import { expect, test } from '../support/test.ts'
 
 test('a screen reader hears the key events while a lesson plays to its next step', async ({ page }) => {
   await page.clock.install({ time: 0 })
-  await openLesson(page, 'who-decides-who-leads', 5)
+  await openLesson(page, 'who-decides-who-leads', 4)
+  // The first press reveals the answer. The second plays the leader's crash and the next election.
+  await press(page, 'ArrowRight')
   await page.clock.pauseAt(3_600_000)
   await page.locator('body').press('ArrowRight')
   const announcement = page.locator('main > [aria-live=polite]', { hasText: /S\d/ })
