@@ -7,9 +7,9 @@ import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
 import './welcome-prompt.css'
 
-/** Offers the introductory lesson until the user accepts or dismisses it. */
+/** Offers the introductory lesson until the user accepts or dismisses it, or has finished any lesson. */
 export function WelcomePrompt() {
-  if (useStore(courseProgressStore, (state) => state.isWelcomed)) return null
+  if (useStore(courseProgressStore, ({ isWelcomed, done }) => isWelcomed || done.length > 0)) return null
   const startIntroLesson = () => {
     dismissWelcomePrompt()
     navigate(lessonUrlFragment('raft-in-ten-minutes'))

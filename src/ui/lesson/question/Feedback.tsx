@@ -11,7 +11,7 @@ import './step-content.css'
 
 /**
  * Says whether the answer was correct and explains it. After a wrong or skipped answer, gives the solution. A
- * prediction gets the explanations without a verdict.
+ * prediction gets the explanations without a verdict, unless it is a server's decision.
  */
 export function Feedback({ question }: { question: Question }) {
   const state = useLessonState((state) => state)
@@ -38,13 +38,15 @@ interface CheckedAnswer {
 function renderPredictionFeedback(answer: CheckedAnswer) {
   const { question, chosen, correct } = answer
   const explanation = getReply(question, correct[0])
-  if (isCorrectAnswer(chosen, correct)) {
-    const lead =
-      question.kind === 'decide'
-        ? t('That is what Raft does.')
-        : t(/* id: predictionHeld */ 'As you predicted.')
-    return <Reply lead={lead} text={explanation} />
+  const isCorrect = isCorrectAnswer(chosen, correct)
+  // A decision's card is green for accepting and red for rejecting, which would otherwise be taken for the verdict.
+  if (question.kind === 'decide' && chosen.length > 0) {
+    const lead = isCorrect
+      ? t('That is what Raft does.')
+      : t('Raft decides otherwise: {answer}.', { answer: formatAnswer(question, correct) })
+    return <Reply verdict={isCorrect ? 'correct' : 'wrong'} lead={lead} text={explanation} />
   }
+  if (isCorrect) return <Reply lead={t(/* id: predictionHeld */ 'As you predicted.')} text={explanation} />
   const mistake = describeMistake(answer)
   return (
     <>

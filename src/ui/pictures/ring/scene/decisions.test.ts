@@ -29,6 +29,22 @@ test.for([false, true])('every forced timeout says so (PreVote: %s)', (preVote) 
   expect(cards.toSorted()).toEqual(['S2: forced to time out', 'S4: forced to time out'])
 })
 
+test('a step’s evidence of a refusal is not shown beside a later term’s vote', () => {
+  const { steps = [] } = COURSE_LESSONS.find(({ id }) => id === 'raft-in-ten-minutes') ?? {}
+  const { subject } =
+    listRestingPictures(steps).find(({ name }) => name === 'step 11, answered') ?? expect.unreachable()
+  const terms = new Set<number>()
+  const cardTerms = new Set<number>()
+  for (const moment of stepThrough({ ...DEFAULT_SCENARIO, servers: 3, script: timeOut(1, 2, 3) }, 22)) {
+    const getTerm = (server: number) => moment.frame.servers[server - 1]?.currentTerm ?? 0
+    terms.add(Math.min(...[1, 2, 3].map(getTerm)))
+    for (const card of readCards(buildRingScene(moment, { ...PANE, subject, isAtRest: true })))
+      if (card.endsWith('I voted for myself')) cardTerms.add(getTerm(Number(card[1])))
+  }
+  expect([...terms]).toContain(2)
+  expect([...cardTerms]).toEqual([1])
+})
+
 test('of several like votes, the card goes to the subject', () => {
   const voted = [...stepThrough({ ...DEFAULT_SCENARIO, script: timeOut(1) }, 20)].find(({ frame }) =>
     frame.servers.every(({ votedFor }) => votedFor === 1),

@@ -228,10 +228,10 @@ function listCaptionDecisions(
 const fadeIn = (transition: number): number => Math.min(1, MIN_OPACITY + FADE_IN_SPEED * transition)
 
 /** For each kind of decision that a lesson says has happened (its `evidence`), finds the latest one so far. */
-export const findEvidence = ({ facts }: PlaybackMoment, { evidence }: PictureSubject): ServerFact[] =>
+export const findEvidence = ({ facts, frame }: PlaybackMoment, { evidence }: PictureSubject): ServerFact[] =>
   evidence.flatMap((occurrence) => {
     const { fact } = facts.findLast(({ fact }) => isOccurrence(fact, occurrence)) ?? {}
-    return fact !== undefined && hasCard(fact) ? [fact] : []
+    return fact !== undefined && hasCard(fact) && !namesFormerVote(fact, frame) ? [fact] : []
   })
 
 /**
@@ -331,9 +331,16 @@ const isWrongGrant = (fact: Fact): boolean =>
 /** Whether Raft would not have done this by itself, so that every instance deserves a card. */
 const isAbnormal = (fact: Fact): boolean => isWrongGrant(fact) || isForcedTimeout(fact)
 
-/** Whether a server refused an AppendEntries whose sender is no longer a leader. */
-const isRefusalOutdated = (fact: Fact, { servers }: Frame): boolean =>
-  fact.kind === 'AppendRefused' && servers[fact.leader - 1]?.role !== 'leader'
+/** Whether a refusal is about a former vote, or an AppendEntries whose sender is no longer a leader. */
+const isRefusalOutdated = (fact: Fact, frame: Frame): boolean =>
+  namesFormerVote(fact, frame) ||
+  (fact.kind === 'AppendRefused' && frame.servers[fact.leader - 1]?.role !== 'leader')
+
+/** Whether a refusal names a vote from an earlier term. Beside the server's new vote, it would look like a second one. */
+const namesFormerVote = (fact: Fact, { servers }: Frame): boolean =>
+  fact.kind === 'VoteRefused' &&
+  fact.why.kind === 'AlreadyVoted' &&
+  servers[fact.server - 1]?.currentTerm !== fact.term
 
 /** How long a fact stays in the list of recent facts. A fallen crown is what is drawn the longest. */
 const RECENT_FACT_LIFETIME_MS = MARK_DURATION_MS.crown
