@@ -22,6 +22,22 @@ test('a screen reader hears the key events while a lesson plays to its next step
   await expect(page.locator('.step-text')).toHaveAttribute('data-animating')
 })
 
+test('after a click, Space does what the forward button says', async ({ page }) => {
+  await openApp(page)
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
+  await click(page.getByRole('link', { name: /Start$/ }))
+  await stepPanel(page).getByRole('button', { name: 'Send x←7 to S1' }).click()
+  await expect(stepPanel(page).getByRole('button', { name: /^Skip ahead/ })).toBeVisible()
+  await press(page, 'Space')
+  await expect(stepPanel(page)).toContainText('You did it!')
+  await expect(stepPanel(page)).not.toContainText('another way. ')
+  await page.getByRole('link', { name: 'Learn', exact: true }).click()
+  await click(page.getByRole('link', { name: /^Who decides who leads/ }))
+  await expect(stepPanel(page)).toContainText(getStepText('who-decides-who-leads', 1))
+  await press(page, 'Space')
+  await expect(stepPanel(page)).toContainText('Answer: S4')
+})
+
 test('digits jump to steps unless single-key shortcuts are off', async ({ page }) => {
   await openLesson(page, 'two-leaders')
   await press(page, '4')

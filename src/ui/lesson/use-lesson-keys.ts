@@ -10,6 +10,7 @@ import { isAwaitingAnswer, revealAnswerOrAdvance } from '#services/lesson-player
 import { leaveTitleSlide, returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { openDialog, showToast } from '#services/ui-state/ui-store.ts'
 import { useCurrentStep } from '../components/hooks/use-lesson-state.ts'
+import { wasFocusedByPointer } from '../components/keyboard/focus.ts'
 import {
   isButtonActivationKey,
   isKeyEventInsideElement,
@@ -49,9 +50,12 @@ export function useLessonKeys(permissions: LessonPermissions, ends: LessonEnds):
 
 const SHARE_BINDING = { id: 'dialog.shareLesson', run: () => openDialog('shareLesson') } as const
 
-/** Whether a key press is left to the focused button, field, slider, tab or table, and runs no shortcut. */
+/**
+ * Whether a key press is left to the focused button, field, slider, tab or table, and runs no shortcut. After a click,
+ * Space does what the forward button says, instead of pressing the clicked button again.
+ */
 const pictureControlOwnsKey = (event: KeyboardEvent): boolean =>
-  isButtonActivationKey(event) ||
+  (isButtonActivationKey(event) && !(event.key === ' ' && wasFocusedByPointer())) ||
   isKeyEventInsideElement(event, 'input, [role=slider]') ||
   (/^(Arrow|Home|End)/.test(event.key) && isKeyEventInsideElement(event, '[role=tab], .state-table'))
 
