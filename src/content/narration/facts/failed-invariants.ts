@@ -33,7 +33,7 @@ export function describeImpossibility(
       }
     case 'CommitMovesBack':
       return {
-        statement: claim('commitMovesBack', '{server} <b>would undo a commit</b>.', { server }),
+        statement: claim('commitMovesBack', '{server} <b>would forget a commit</b>.', { server }),
         explanation: [
           claim('commitMovesBack', 'Its commitIndex would go from {from} to {to}.', {
             from: invariant.from,

@@ -48,7 +48,7 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
     'maybe maybe no',
   ])
   expect(describeLeaderHistory(analysis.history)).toBe(
-    'S2 was the leader of term 1. S1 was the leader of terms 2 and 4. S5 was the leader of term 3.',
+    'Here is one way. S2 was the leader of term 1. S1 was the leader of terms 2 and 4. S5 was the leader of term 3.',
   )
   expect(summarizeRunThatProducesLogs(analysis)).toContain('The run involves 4 elections and 5 new entries.')
   expect(buildScenarioProducingLogs(board, analysis.replay).script.length).toBeLessThanOrEqual(15)

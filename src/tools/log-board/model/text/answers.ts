@@ -74,7 +74,7 @@ export function describeEarlierEntries(board: LogBoardState): string {
   )
 }
 
-/** Lists which server led which terms, as in `S1 was the leader of terms 2 and 4. S5 was the leader of term 3.` */
+/** Tells one possible history by its leaders, as in `Here is one way. S1 was the leader of terms 2 and 4.` */
 export function describeLeaderHistory(history: LeaderTermHistory): string {
   if (history.length === 0) return t('Every cluster starts with empty logs.')
   const leaders = [...new Set(history.map(({ leader }) => leader))]
@@ -89,7 +89,7 @@ export function describeLeaderHistory(history: LeaderTermHistory): string {
       },
     )
   })
-  return joinSentences(...sentences)
+  return joinSentences(t('Here is one way.'), ...sentences)
 }
 
 /**
