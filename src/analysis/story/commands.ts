@@ -221,6 +221,8 @@ export class CommandPicker {
   private canWait(beat: Beat, { listAhead }: Hindsight): boolean {
     const { leader = 0, last = 0 } = beat.entries ?? {}
     const episode = this.episodes.get(leader)
+    // A removed leader steps down at the commit of its removal (§6), and that must be seen.
+    if (beat.facts.some(({ fact }) => fact.kind === 'SteppedDown')) return false
     // After an upset, the commands that are under way may never be committed.
     if (episode === undefined || beat.facts[0] === episode.first || episode.lastAt <= this.lastUpsetAt)
       return false

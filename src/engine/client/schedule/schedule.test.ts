@@ -60,6 +60,18 @@ test('the schedules of random runs are sound', { tags: 'slow' }, () => {
   fc.assert(isSound, { seed: FUZZ_SEED, numRuns: byTestSize({ full: 100, long: 1000 }), endOnFailure: true })
 })
 
+test('a removed leader is seen to step down, although more commands are on their way', {
+  tags: 'slow',
+}, () => {
+  const [plan = expect.unreachable()] = fc.sample(safeFuzzPlans, { seed: 1, path: '650', numRuns: 1 })
+  const { setup, world } = runFuzzPlan(plan)
+  const playback = simulate({ ...DEFAULT_SCENARIO, ...setup }, world.now)
+  expect(playback.records.facts.map(({ fact }) => fact)).toContainEqual(
+    expect.objectContaining({ kind: 'SteppedDown', why: { kind: 'Removed' } }),
+  )
+  checkHolds(playback)
+})
+
 function checkSchedule(scenario: Scenario, until: number): void {
   const playback = simulate(scenario, until)
   checkHolds(playback)
