@@ -254,7 +254,9 @@ const placeStationaryParts = memoizeByObject((frame: Frame, inputs: StationaryIn
   const isCrowded =
     frame.servers.length > MAX_UNCROWDED_SERVERS.cluster ||
     layout.sides.some(({ servers }) => servers.length > MAX_UNCROWDED_SERVERS.side)
-  const shared = { showsLog: inputs.showsLogs, isCrowded, isNarrow: layout.width <= MAX_NARROW_WIDTH_PX }
+  // On a crowded ring, a shorter label would squeeze in where the votes travel.
+  const isNarrow = !isCrowded && layout.width <= MAX_NARROW_WIDTH_PX
+  const shared = { showsLog: inputs.showsLogs, isCrowded, isNarrow }
   // Gather what each server's status is written from, such as its role and membership.
   const statusSources = listServerLabelSources(frame).map((source, i) => ({
     ...source,
