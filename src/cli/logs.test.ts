@@ -21,6 +21,7 @@ test('--json prints the analysis and a link to a run that produces the logs', as
     reachable: true,
     why: [
       sourceText('logsReachable'),
+      'Here is one way.',
       sourceText('boardLedTerms', { server: 'S2', count: 1, terms: '1' }),
       sourceText('boardLedTerms', { server: 'S1', count: 1, terms: '2' }),
       sourceText('runInvolves', { elections: 2, entries: 3 }),
