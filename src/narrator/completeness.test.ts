@@ -112,6 +112,18 @@ test.for<[string, number, [ms: number, BarButton][]]>([
     ],
   ],
   [
+    'a commit whose leader is deposed before the next',
+    5,
+    [
+      [14_000, SPLIT],
+      [2000, SEND_TO_S3],
+      [3000, SEND_TO_S3],
+      [1000, HEAL],
+      [2400, SEND_TO_S3],
+      [400, SEND_TO_S3],
+    ],
+  ],
+  [
     'the withdrawal of a candidate that refuses its rival',
     5,
     [

@@ -221,8 +221,6 @@ export class CommandPicker {
   private canWait(beat: Beat, { listAhead }: Hindsight): boolean {
     const { leader = 0, last = 0 } = beat.entries ?? {}
     const episode = this.episodes.get(leader)
-    // A removed leader steps down at the commit of its removal (§6), and that must be seen.
-    if (beat.facts.some(({ fact }) => fact.kind === 'SteppedDown')) return false
     // After an upset, the commands that are under way may never be committed.
     if (episode === undefined || beat.facts[0] === episode.first || episode.lastAt <= this.lastUpsetAt)
       return false
@@ -231,11 +229,14 @@ export class CommandPicker {
       !findRecord(beat.facts, 'CommandLost') &&
       !findRecord(beat.facts, 'CommandDuplicated')
     if (!isPlainCommit && beat.reason !== 'NoMajority') return false
+    const ahead = listAhead(COMMAND_ROUNDS)
+    // No later commit comes from a leader that is about to step down. A removed one does so at this commit (§6).
+    const stepsDown = ({ fact }: FactRecord) =>
+      (fact.kind === 'SteppedDown' || fact.kind === 'TermAdopted') && fact.server === leader
+    if (isPlainCommit && [beat, ...ahead].some(({ facts }) => facts.some(stepsDown))) return false
     return (
       last < episode.lastIndex ||
-      listAhead(COMMAND_ROUNDS).some(
-        (next) => next.entries?.leader === leader && isAppendUnderWay(next, beat),
-      )
+      ahead.some((next) => next.entries?.leader === leader && isAppendUnderWay(next, beat))
     )
   }
 

@@ -60,12 +60,19 @@ test('the schedules of random runs are sound', { tags: 'slow' }, () => {
   fc.assert(isSound, { seed: FUZZ_SEED, numRuns: byTestSize({ full: 100, long: 1000 }), endOnFailure: true })
 })
 
-test('a removed leader is seen to step down, although more commands are on their way', {
-  tags: 'slow',
-}, () => {
-  const [plan = expect.unreachable()] = fc.sample(safeFuzzPlans, { seed: 1, path: '650', numRuns: 1 })
-  const { setup, world } = runFuzzPlan(plan)
-  const playback = simulate({ ...DEFAULT_SCENARIO, ...setup }, world.now)
+test('a removed leader is seen to step down, although more commands are on their way', () => {
+  // While S3 is isolated, a command and its removal pile up, so that one reply commits both.
+  const scenario = scenarioWith(
+    {},
+    [500, PUT],
+    [600, { kind: 'Isolate', server: s3 }],
+    [600, PUT],
+    [610, { kind: 'ChangeMembers', add: [], remove: [s3] }],
+    [640, { kind: 'Heal' }],
+    [670, PUT],
+    [680, PUT],
+  )
+  const playback = simulate(scenario, millis(800))
   expect(playback.records.facts.map(({ fact }) => fact)).toContainEqual(
     expect.objectContaining({ kind: 'SteppedDown', why: { kind: 'Removed' } }),
   )
