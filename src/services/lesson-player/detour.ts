@@ -29,9 +29,7 @@ function getOrigin({
   isRetry,
   electionForecasts,
 }: LessonState) {
-  // The steps of the user's own scenario are no lesson to go on with.
-  const position = explainsScenario(lesson) ? { lesson: BLANK_LESSON, index: -1 } : { lesson, index }
-  return { ...position, answer: { chosenAnswers, isAnswerRevealed, isRetry, electionForecasts } }
+  return { lesson, index, answer: { chosenAnswers, isAnswerRevealed, isRetry, electionForecasts } }
 }
 
 /**
@@ -48,7 +46,9 @@ export function interruptWithDetour(interrupted: Run, lesson: Lesson, entryIndex
   }
   pausePlayback(interrupted)
   const run = createLessonRun(lesson)
-  void startLesson(run, lesson, entryIndex, { ...getOrigin(state), entryIndex })
+  // The steps of the user's own scenario are no lesson to go on with.
+  const origin = explainsScenario(state.lesson) ? { ...state, lesson: BLANK_LESSON, index: -1 } : state
+  void startLesson(run, lesson, entryIndex, { ...getOrigin(origin), entryIndex })
   run.player.start()
   run.start(interrupted.makePort ?? undefined)
   setDetour({ run, interrupted })

@@ -1,4 +1,5 @@
 import { isLecture } from '#content/lessons/lesson.ts'
+import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { endDetour, getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { endExcursion, getExcursionOrigin } from '#services/routing/navigation.ts'
@@ -33,8 +34,8 @@ const getRouteLabel = (route: Route): string =>
 function getDetourLabel({ detourFrom }: LessonState): string | undefined {
   if (detourFrom === null) return undefined
   const step = getCurrentStep(detourFrom)
-  if (step === undefined) return LABELS.cluster
-  if (step.experiment !== undefined) return LABELS.experiments
+  if (step?.experiment !== undefined) return LABELS.experiments
+  if (step === undefined || explainsScenario(detourFrom.lesson)) return LABELS.cluster
   return getLessonLabel(isPresenting() || isLecture(detourFrom.lesson.id))
 }
 

@@ -6,6 +6,7 @@ import { findLesson } from '#content/built-in/find-lesson.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { parseMarkdownDocument } from '#content/lessons/markdown/document.ts'
 import { readLesson } from '#content/lessons/markdown/parse-lesson.ts'
+import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
@@ -15,6 +16,7 @@ import {
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
 import {
+  endDetour,
   getCurrentStep,
   getLessonStore,
   goToAdjacentStep,
@@ -131,4 +133,17 @@ test('the introduction shows the harm of a bug on its own cluster, and still omi
   )
   expect(run.state.getState().frame?.servers.map(({ commitIndex }) => commitIndex)).toEqual([2, 2, 2])
   expect(getOmittedDetails(getLessonState())).toContain('names')
+})
+
+test('the way back from the harm reopens the user’s own scenario, at its question', async () => {
+  const { steps } = findLesson('raft-in-ten-minutes') ?? expect.fail()
+  const { scene, ...step } = steps.find(({ id }) => id === 'check') ?? expect.fail()
+  const scenario = { ...(scene ?? expect.fail()), name: 'Mine', steps: [step] }
+  const { answer, click, perform } = await renderDecision(toLesson(scenario), 'check')
+  await answer(APPEND_ANSWERS.accept)
+  await click(/^See it fail/)
+  expect(run.state.getState().scenario.name).not.toBe('Mine')
+  await perform(() => endDetour(run))
+  expect(run.state.getState().scenario).toMatchObject({ name: 'Mine', settings: scenario.settings })
+  expect(getLessonState()).toMatchObject({ index: 0, chosenAnswers: [APPEND_ANSWERS.accept] })
 })
