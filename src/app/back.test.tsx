@@ -7,7 +7,7 @@ import { addLesson } from '#services/lessons/saved-lessons.ts'
 import { currentRoute, navigate } from '#services/routing/navigation.ts'
 import { isPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import { clickButton } from './testing/controls.ts'
-import { click, press, reloadApp, renderApp, settled } from './testing/render-app.tsx'
+import { click, playUntil, press, reloadApp, renderApp, settled } from './testing/render-app.tsx'
 
 const LESSON = '---\ntitle: Two steps\n---\n\n## One\n> focus: text\n\n- a\n\n## Two\n> focus: text\n\n- b\n'
 
@@ -132,3 +132,23 @@ test('Teach offers slides from the run, in a dialog over the simulator', async (
   await go(-2)
   expect(readPage()).toEqual(['teach', null])
 })
+
+test.for([
+  ['Back', () => go(-1)],
+  ['the button', () => clickButton('Back to the lesson')],
+] as const)(
+  '%s returns from the harm of a wrong decision to its question',
+  { tags: 'slow' },
+  async ([, goBack]) => {
+    await visitAfterTeach('#/learn/raft-in-ten-minutes/check')
+    await clickButton(/^Accept/, await screen.findByRole('region', { name: 'Your decision' }))
+    await playUntil(() => screen.queryByRole('button', { name: 'See it fail' }))
+    await clickButton('See it fail')
+    expect(screen.queryByRole('button', { name: 'Try again' })).toBeNull()
+    await goBack()
+    expect(location.hash).toBe('#/learn/raft-in-ten-minutes/check')
+    expect(screen.getByText(/^Raft decides otherwise: /)).toBeDefined()
+    await go(-1)
+    expect(readPage()).toEqual(['teach', null])
+  },
+)

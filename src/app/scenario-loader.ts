@@ -7,7 +7,6 @@
 
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { endDetour } from '#services/lesson-player/lesson-state.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '#services/persistence/database.ts'
 import { parseEditJournal } from '#services/persistence/journal.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
@@ -57,7 +56,6 @@ export async function openInitialScenario(
   keepOverlaysInHistory({
     closeComparison: () => leaveComparison(run),
     reopenComparison: restoreFeatureView,
-    endDetour: () => endDetour(uiStore.getState().detour?.run ?? run),
   })
   try {
     if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))

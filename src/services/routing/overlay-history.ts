@@ -57,13 +57,14 @@ let isUpdateScheduled = false
 let controls: OverlayControls
 /** Whether the current entry names a comparison that has yet to reopen, which takes a download and a page to show it. */
 let isAwaitingComparison = false
+/** Ends the detour that a lesson's page shows, or is `null` if it shows none. */
+let endDetour: (() => void) | null = null
 
 interface OverlayControls {
   /** Closes the comparison, at the moment at which it began. */
   closeComparison(): void
   /** Reopens the comparison with its edits. */
   reopenComparison(): Promise<unknown>
-  endDetour(): void
 }
 
 /** From now on, keeps the overlays and the browser's history in step. */
@@ -76,11 +77,21 @@ export function keepOverlaysInHistory(overlayControls: OverlayControls): void {
   onEntryChange()
 }
 
+/** Counts a detour as open, so that Back calls `end`, until the returned function is called. */
+export function keepDetourInHistory(end: () => void): () => void {
+  endDetour = end
+  scheduleUpdate()
+  return () => {
+    endDetour = null
+    scheduleUpdate()
+  }
+}
+
 /** Returns the overlay that is open. A comparison is part of a presentation, a dialog part of either, and a detour below all. */
 function getOpenOverlay(): string | undefined {
   if (isPresenting()) return 'presentation'
   if (isAwaitingComparison || activeComparison() !== null) return 'comparison'
-  return getCoveringDialog() ?? (uiStore.getState().detour === null ? undefined : 'detour')
+  return getCoveringDialog() ?? (endDetour === null ? undefined : 'detour')
 }
 
 /** Returns the open dialog, unless it is a drawer or the palette. Those cover the page only on a phone. */
@@ -161,7 +172,7 @@ function handleNavigation({ scenarioId }: BrowserNavigation): void {
 }
 
 function showOverlay(overlay: string | undefined): void {
-  if (getOpenOverlay() === 'detour') controls.endDetour()
+  if (getOpenOverlay() === 'detour') endDetour?.()
   // The end of a presentation leaves its comparison open.
   if (activeComparison() !== null && !isPresenting()) controls.closeComparison()
   isAwaitingComparison = overlay === 'comparison' && activeComparison() === null

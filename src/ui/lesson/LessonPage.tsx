@@ -11,6 +11,7 @@ import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { needsCaption } from '#services/lesson-player/current-step.ts'
 import { createLessonRun } from '#services/lesson-player/detour.ts'
 import {
+  endDetour,
   getLessonStore,
   isPlayingWithCaptions,
   returnToStep,
@@ -19,6 +20,7 @@ import {
 import { reviseLesson } from '#services/lesson-player/revise-lesson.ts'
 import { type LessonAnswers, listLessonPoints } from '#services/lessons/grading.ts'
 import { navigate } from '#services/routing/navigation.ts'
+import { keepDetourInHistory } from '#services/routing/overlay-history.ts'
 import { experimentUrlFragment } from '#services/routing/routes.ts'
 import { describeLessonLinkChanges } from '#services/sharing/link-notices.ts'
 import { closeDialog, endComparison, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
@@ -147,7 +149,9 @@ function findFirstStep({ lesson, mode, answers, initialStep }: Props): number {
 /** Enforces the permissions, reports steps and answers to the caller, and shows the view for the display mode. */
 function ActiveLesson(props: ActiveLessonProps) {
   const { onStepChange } = props
+  const run = useRun()
   const isDetour = useIsDetour()
+  useEffect(() => (isDetour ? keepDetourInHistory(() => endDetour(run)) : undefined), [run, isDetour])
   const hasOwnRun = useUiState(({ detour }) => detour !== null)
   const wayBack = useWayBack()
   const endAction = isDetour ? wayBack : (props.endAction ?? wayBack)
