@@ -355,6 +355,16 @@ describe('the action bar', () => {
     expect(listInterventions(run)).toMatchObject([{ kind: kinds[0], server: 2 }, { kind: kinds[1] }])
   })
 
+  test('offers one way to heal, whether the selected server is the isolated one or not', async () => {
+    await renderBars(10)
+    const listHealButtons = () =>
+      screen.getAllByRole('button', { name: /^Heal/ }).map(({ ariaLabel }) => ariaLabel)
+    await press('2', 'i')
+    expect(listHealButtons()).toEqual(['Heal all links'])
+    await press('3')
+    expect(listHealButtons()).toEqual(['Heal the network'])
+  })
+
   test('says why a server that is down cannot be paused or time out', async () => {
     const run = await renderBars(10)
     await press('2', 'x')

@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { isServerIsolated } from '#services/actions/cluster.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../components/hooks/run-context.ts'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
@@ -51,6 +52,8 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
         variant="quiet"
         button={{ kind: 'heal' }}
         disabledReason={frame?.cuts.length ? null : t('No link is cut.')}
+        // An isolated server's own button heals. This one keeps its space, so that the others do not move.
+        style={frame !== null && isServerIsolated(frame, id) ? { visibility: 'hidden' } : undefined}
       />
     </SelectionToolbar>
   )
