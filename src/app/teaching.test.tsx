@@ -101,6 +101,13 @@ describe('a lesson', () => {
     await expectText(step, 'That is what Raft does.')
   })
 
+  test('is no longer offered on the first screen once any lesson is finished', async () => {
+    await renderApp()
+    expect(screen.queryByRole('region', { name: 'New to Raft?' })).not.toBeNull()
+    act(() => markCourseItemDone('two-leaders'))
+    expect(screen.queryByRole('region', { name: 'New to Raft?' })).toBeNull()
+  })
+
   test('has “Why?” in its menu, for those without a keyboard', async () => {
     await renderApp('#/learn/completing-a-change/never-both')
     await chooseLessonOption('Why?')

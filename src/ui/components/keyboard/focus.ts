@@ -101,8 +101,8 @@ function recoverFocus(): void {
 }
 
 /**
- * Returns the most recently focused element that is still available, or its panel, else a remounted copy of such an element, else the
- * ring. Returns `null` if the page has none of these.
+ * Returns the most recently focused element that is still available, or its panel, else a remounted copy of such an
+ * element, else the ring. Returns `null` if the page has none of these.
  */
 function findFocusTarget(): HTMLElement | null {
   const newestFirst = focusHistory.toReversed()

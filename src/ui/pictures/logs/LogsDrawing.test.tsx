@@ -1,10 +1,12 @@
 import { cleanup, render, screen, within } from '@testing-library/react'
+import { range } from 'd3-array'
 import { afterEach, expect, test } from 'vitest'
 import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { millis } from '#core/base/ids.ts'
 import { highlightEntry } from '#core/scenario/step.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
+import { estimateLabelWidth, rightOf } from '../common/geometry.ts'
 import { toSubject } from '../common/subject.ts'
 import { LogsDrawing } from './LogsDrawing.tsx'
 import type { LogsSceneOptions } from './scene/options.ts'
@@ -97,6 +99,21 @@ test('without the ring, a row tells its server’s role and term, as far as they
     'S4, term 1',
   ])
   expect(readNames('ring', 'terms', 'crown')).toEqual(['S1', 'S2', 'S3, crashed', 'S4'])
+})
+
+test('“crashed” stands under a name only where it stays out of the cells', () => {
+  const servers = moment.frame.servers.map((server) => ({ ...server, state: 'down' }) as const)
+  const crashed = { ...moment, frame: { ...moment.frame, servers } }
+  const shown = range(340, 1300, 40).filter((width) => {
+    cleanup()
+    const options = { ...SLIDE, width, minFontSize: 14 }
+    const isShown = within(draw(options, crashed)).queryAllByText('crashed').length > 0
+    const [row = expect.unreachable()] = buildRunScene(run, crashed, options).rows
+    const end = row.nameBox.x + estimateLabelWidth('crashed', options.minFontSize)
+    if (isShown) expect(end, `${width} px`).toBeLessThanOrEqual(rightOf(row.nameBox))
+    return isShown
+  })
+  expect(shown).toContain(1260)
 })
 
 test('on a slide, the rows get the room of the title and the legend', () => {
