@@ -13,6 +13,7 @@ const ON_DEMAND_MODULES = [
   /\/node_modules\/(pptxgenjs|react-resizable-panels)\//,
   /\/node_modules\/(@codemirror|@lezer|@jitl|quickjs-emscripten-core|acorn)\//,
   /\/src\/ui\/debugger\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
+  /\/src\/ui\/controls\/actions\/(server|target)-actions\.ts/,
   /\/src\/content\/(lessons\/course\/|library\/library\.ts)/,
   /\/src\/content\/(narration\/(facts\/describe-fact|glossary)|algorithm\/rule-text)\.ts/,
   /\/src\/content\/algorithm\/demonstrations\//,

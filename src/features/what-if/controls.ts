@@ -8,7 +8,6 @@ import { isPlayingOn, pausePlayback } from '#services/actions/playback.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { activeComparison, isPresenting, startComparison } from '#services/ui-state/ui-store.ts'
 import type { FeatureMessageAction, ServerAction } from '#ui/components/extensions/registry.ts'
-import { listPossibleServerInterventions } from '#ui/controls/actions/server-actions.ts'
 
 /** Starts a what-if comparison. If an intervention is given, it is applied to the what-if run. */
 export function tryWhatIf(run: Run, intervention?: Intervention): void {
@@ -46,4 +45,22 @@ export function listWhatIfActionsForServer(run: Run, server: ServerViewModel): r
     onSelect: () => tryWhatIf(run, intervention),
   }))
   return [{ kind: 'what if', label: t('What if it …'), disabledReason: null, onSelect: submenu }]
+}
+
+/**
+ * Lists the interventions that apply to a server in its current state, for the "What if" menu. Each is paired with a
+ * verb phrase such as "crashes".
+ */
+function listPossibleServerInterventions({
+  id: server,
+  state,
+  role,
+}: ServerViewModel): readonly (readonly [phrase: string, intervention: Intervention])[] {
+  const possible: [string, Intervention][] = []
+  if (state !== 'down') possible.push([t('crashes'), { kind: 'Crash', server }])
+  if (state === 'down') possible.push([t('restarts'), { kind: 'Restart', server }])
+  if (state === 'up') possible.push([t('is paused'), { kind: 'Pause', server }])
+  if (state === 'up' && role !== 'leader') possible.push([t('times out'), { kind: 'TimeOut', server }])
+  possible.push([t('is isolated'), { kind: 'Isolate', server }])
+  return possible
 }

@@ -4,7 +4,6 @@
 import { clusterLearners } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLastIndexOnDisk } from '#engine/protocol/storage.ts'
@@ -326,22 +325,4 @@ function loseTailAction(run: Run, server: ServerViewModel): ServerAction {
       onSelect: () => addIntervention(run, { kind: 'RestartWithoutTail', server: server.id, count }),
     })),
   }
-}
-
-/**
- * Lists the interventions that apply to a server in its current state, for the "What if" menu. Each is paired with a
- * verb phrase such as "crashes".
- */
-export function listPossibleServerInterventions({
-  id: server,
-  state,
-  role,
-}: ServerViewModel): readonly (readonly [phrase: string, intervention: Intervention])[] {
-  const possible: [string, Intervention][] = []
-  if (state !== 'down') possible.push([t('crashes'), { kind: 'Crash', server }])
-  if (state === 'down') possible.push([t('restarts'), { kind: 'Restart', server }])
-  if (state === 'up') possible.push([t('is paused'), { kind: 'Pause', server }])
-  if (state === 'up' && role !== 'leader') possible.push([t('times out'), { kind: 'TimeOut', server }])
-  possible.push([t('is isolated'), { kind: 'Isolate', server }])
-  return possible
 }

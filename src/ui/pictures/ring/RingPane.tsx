@@ -18,7 +18,7 @@ import { useElementSize } from '../../components/hooks/browser.ts'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
 import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import { lazyComponent } from '../../components/lazy/lazy-component.tsx'
-import { type ListMenuItems, listAllMenuItems } from '../../controls/actions/target-actions.ts'
+import type { ListMenuItems } from '../../controls/actions/target-actions.ts'
 import { ClusterStatusChips } from './ClusterStatusChips.tsx'
 import type { RingPreviewStore } from './drawing/ring-preview.ts'
 import { useRingMenu } from './input/use-ring-menu.tsx'
@@ -92,7 +92,7 @@ function RingPaneContent(props: Props) {
   const allowed = isEditable ? { ...getEditableMoves(run), preferred: goalMoves } : goalMoves
   const hasLoaded = useRunState(({ frame }) => frame !== null)
   const [preview] = useState<RingPreviewStore>(() => createStore(() => ({ apply: null })))
-  const { menu, gesture } = useRingMenu(pane, scene, isEditable ? listAllMenuItems : listAllowedMenuItems)
+  const { menu, gesture } = useRingMenu(pane, scene, isEditable ? undefined : listAllowedMenuItems)
   const { hoveredLink, findTarget, handlers } = useRingPointer(scene, {
     pausesOnMessage: !isLesson || presenting,
     canCutLinks: isEditable || goalAllowsCuts,

@@ -1,5 +1,5 @@
 import { dequal } from 'dequal'
-import { type RefObject, useId, useState } from 'react'
+import { type RefObject, useState } from 'react'
 import { isSameMessageId } from '#core/simulation/model/script.ts'
 import {
   findSelectedTarget,
@@ -10,32 +10,30 @@ import {
 } from '#services/selection/selection.ts'
 import { isDebuggerOpen } from '#services/ui-state/debugger-visibility.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
-import { useFrameAtLastIntervention, useRun } from '../../../components/hooks/run-context.ts'
-import { LazyMenuPopup } from '../../../components/menu/LazyMenuPopup.tsx'
-import type { InitialFocus } from '../../../components/menu/MenuPopup.tsx'
-import { formatTarget } from '../../../components/selectors/target-names.ts'
+import { ToastErrorBoundary } from '../../../components/errors/boundaries.tsx'
+import { useRun } from '../../../components/hooks/run-context.ts'
+import { lazyComponent } from '../../../components/lazy/lazy-component.tsx'
 import type { ListMenuItems } from '../../../controls/actions/target-actions.ts'
 import { centerOf, lerpPoint, type Point } from '../../common/geometry.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
 import type { RingScene } from '../scene/shapes.ts'
+import type { OpenMenu } from './TargetMenu.tsx'
 import { type Press, useContextMenuGesture } from './use-context-menu-gesture.ts'
 import { useMenuKeyTarget } from './use-menu-key-target.ts'
 
-interface OpenMenu {
-  readonly target: PictureTarget
-  /** Its position in the viewport. */
-  readonly at: Point
-  readonly initialFocus: InitialFocus
-}
+const TargetMenu = lazyComponent(() => import('./TargetMenu.tsx').then((module) => module.TargetMenu), {
+  onCancel: ({ onClose }) => onClose(),
+})
 
 /**
  * Gives the ring's servers, messages and links a context menu. Opening it selects its target.
+ * @param listItems Limits the menu, as in a lesson. Without it, the menu has every action.
  * @returns The menu to render, or `null` while it is closed, and the event handlers for the ring's pane.
  */
 export function useRingMenu(
   pane: RefObject<HTMLElement | null>,
   scene: RefObject<RingScene | null>,
-  listItems: ListMenuItems,
+  listItems?: ListMenuItems,
 ) {
   const run = useRun()
   const [openMenu, setOpenMenu] = useState<OpenMenu | null>(null)
@@ -52,7 +50,7 @@ export function useRingMenu(
         : placeMenuAtPress(press)
     // There is no menu while an author is clicking on what a step of a lesson should highlight.
     if (menu === null || frame === null || isPickingHighlights(run)) return false
-    if (listItems(run, frame, menu.target).length === 0) return false
+    if (listItems?.(run, frame, menu.target).length === 0) return false
     selectTarget(run, menu.target)
     setOpenMenu(menu)
     setOpenCount(openCount + 1)
@@ -73,7 +71,11 @@ export function useRingMenu(
     setOpenMenu(null)
   }
 
-  const menu = openMenu && <TargetMenu key={openCount} {...openMenu} listItems={listItems} onClose={close} />
+  const menu = openMenu && (
+    <ToastErrorBoundary key={openCount} onError={close}>
+      <TargetMenu {...openMenu} listItems={listItems} onClose={close} />
+    </ToastErrorBoundary>
+  )
   return { menu, gesture }
 }
 
@@ -102,35 +104,4 @@ function locateTarget({ layout, messages }: RingScene, target: PictureTarget): P
   }
   const message = messages.find(({ flight }) => isSameMessageId(flight.id, target.message))
   return message === undefined ? null : centerOf(message.box)
-}
-
-interface TargetMenuProps extends OpenMenu {
-  readonly listItems: ListMenuItems
-  readonly onClose: () => void
-}
-
-function TargetMenu({ target, at, initialFocus, listItems, onClose }: TargetMenuProps) {
-  const run = useRun()
-  const titleId = useId()
-  // The items follow the cluster's state as of the last edit or intervention, so that playback does not reorder them.
-  const frame = useFrameAtLastIntervention()
-  if (frame === null) return null
-  const title = formatTarget(frame, target)
-  return (
-    <>
-      <span id={titleId} hidden>
-        {title}
-      </span>
-      <LazyMenuPopup
-        items={[{ kind: 'group', label: title, items: listItems(run, frame, target) }]}
-        anchor={{ getBoundingClientRect: () => new DOMRect(at.x, at.y) }}
-        side="bottom"
-        align="start"
-        labelledBy={titleId}
-        initialFocus={initialFocus}
-        actsOnCluster
-        onClose={onClose}
-      />
-    </>
-  )
 }
