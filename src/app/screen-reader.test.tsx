@@ -83,4 +83,12 @@ describe('a lesson', () => {
     await playUntil(() => screen.queryByRole('heading', { name: 'Crash S1.' }))
     expect(screen.getByRole('region', { name: 'Current step' }).contains(document.activeElement)).toBe(true)
   })
+
+  test('moves the focus from a decision’s button to the step that judges it', async () => {
+    await renderApp('#/learn/raft-in-ten-minutes/check')
+    focus(await screen.findByRole('button', { name: /^Reject/ }))
+    await press('{Enter}')
+    await playUntil(() => screen.queryByText('That is what Raft does.'))
+    expect(document.activeElement).toBe(screen.getByRole('region', { name: 'Current step' }))
+  })
 })

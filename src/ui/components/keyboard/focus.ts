@@ -131,9 +131,12 @@ function findRemounted(records: readonly FocusRecord[]): Element | undefined {
 
 const findDialog = (element: Element): Element | null => element.closest('[role=dialog]')
 
-/** Why? and a selection's toolbar are not part of the step. They return the focus to whatever opened them. */
-const findStepPanel = (element: Element): Element | null =>
-  element.closest('.why-panel, .selection-toolbar') ? null : element.closest('.step-panel')
+function findStepPanel(element: Element): Element | null {
+  // Why? and a selection's toolbar are not part of the step. They return the focus to whatever opened them.
+  if (element.closest('.why-panel, .selection-toolbar')) return null
+  // A decision is made in the picture, but its feedback is in the panel.
+  return element.closest('.decision') ? document.querySelector('.step-panel') : element.closest('.step-panel')
+}
 
 /** Whether an element is on the page, displayed and enabled. */
 const isAvailable = (element: Element): boolean =>
