@@ -9,7 +9,7 @@ import { encodeLesson, loadWrittenLesson } from '#services/lessons/lesson-links.
 import { addLesson, findSavedLesson } from '#services/lessons/saved-lessons.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { button, clickButton, clickLink, expectText, region } from './testing/controls.ts'
-import { click, press, renderApp, settled } from './testing/render-app.tsx'
+import { click, press, reloadApp, renderApp, settled } from './testing/render-app.tsx'
 import { readTexts } from './testing/simulator.ts'
 
 const HEAD = '---\ntitle: Quiz\n---\n\n```scenario\nservers: 3\nscript:\n  - 10 ms: time-out S1\n```\n'
@@ -110,6 +110,23 @@ test('"Be the server" announces its move, and changing back restores the step af
   await visitSecondStep()
   await chooseKind('decide')
   expect(readSteps()[0]).toEqual(asDecision)
+})
+
+test('changing back restores a question and its moment after a reload', async () => {
+  const { readSteps } = await edit(lessonWith(CHOICE))
+  const [original] = readSteps()
+  await chooseKind('decide')
+  await reloadApp()
+  await screen.findByRole('region', { name: 'Selected slide' })
+  await chooseKind('choice')
+  expect(readSteps()[0]).toEqual(original)
+})
+
+test('the offer to undo an edit ends with the editor', async () => {
+  await edit(lessonWith(CHOICE))
+  await chooseKind('decide')
+  await clickButton('Assign')
+  expect(toast()).toBeUndefined()
 })
 
 test('a kind of question from the Markdown can be chosen again', async () => {

@@ -39,7 +39,8 @@ import {
   selectSteps,
   TITLE_INDEX,
 } from '../model/edits.ts'
-import { addFormerStep, type FormerSteps } from '../model/question-kinds.ts'
+import type { FormerSteps } from '../model/question-kinds.ts'
+import { loadFormerSteps, recordFormerSteps } from './former-steps.ts'
 
 /** What the editor shows. */
 export interface EditorState {
@@ -58,9 +59,6 @@ export interface EditorState {
   readonly notice: string
 }
 
-/** Each lesson's `FormerSteps`, by the IDs of the lesson and the step. They outlive a session, which presenting ends. */
-const formerSteps = new Map<string | null, Map<string, FormerSteps>>()
-
 /** One lesson in the editor. It saves every change, and follows the changes that other tabs make. */
 export class EditorSession {
   readonly state
@@ -70,6 +68,8 @@ export class EditorSession {
   private parsedText: string | null = null
   /** The steps that the last `cut` removed. */
   private cutSteps: readonly LessonStep[] = []
+  /** The latest toast of `showToastUntilEdit`. */
+  private toast: ToastMessage | null = null
 
   /** @param stepNumber The 1-based step to select, or 0 for the title slide. */
   constructor({ text, saved }: LessonText, stepNumber = 1) {
@@ -118,6 +118,8 @@ export class EditorSession {
     return () => {
       stopUpdatingUrl()
       stopFollowing()
+      // Another page, such as Assign, would not show what its Undo does.
+      if (uiStore.getState().toast === this.toast) setToast(null)
     }
   }
 
@@ -151,7 +153,7 @@ export class EditorSession {
 
   /** Returns a step as it was with the other kinds of question that it has had. */
   getFormerSteps({ id }: LessonStep): FormerSteps {
-    return formerSteps.get(this.state.getState().id)?.get(id) ?? []
+    return loadFormerSteps(this.state.getState().id).get(id) ?? []
   }
 
   /**
@@ -210,6 +212,7 @@ export class EditorSession {
   showToastUntilEdit(message: string, action: ToastMessage['action'] = null): void {
     showToast(message, 'plain', action)
     const { toast } = uiStore.getState()
+    this.toast = toast
     const { id, text } = this.state.getState()
     const unsubscribe = savedLessonStore.subscribe(() => {
       if (findSavedLesson(id)?.text === text) return
@@ -310,18 +313,6 @@ export class EditorSession {
     const included = hashIncludedSteps(draft.lesson)
     if (!dequal(included, saved.included ?? {})) updateLesson(saved.id, text, { included })
   }
-}
-
-/** Remembers the shown step if an edit has changed its kind of question. */
-function recordFormerSteps(lessonId: string, before: Draft, after: Draft): void {
-  const byStep = formerSteps.get(lessonId) ?? new Map<string, FormerSteps>()
-  formerSteps.set(lessonId, byStep)
-  // A new step can get the ID of one that was deleted earlier.
-  for (const id of byStep.keys()) if (!before.lesson.steps.some((step) => step.id === id)) byStep.delete(id)
-  const step = getShownStep(before)
-  const changed = getShownStep(after)
-  if (step !== undefined && step.id === changed?.id && step.question?.kind !== changed.question?.kind)
-    byStep.set(step.id, addFormerStep(byStep.get(step.id) ?? [], step))
 }
 
 /** Returns why an edited lesson, whose Markdown is `text`, cannot be saved, or `null` if it can. */
