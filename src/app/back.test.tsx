@@ -152,3 +152,13 @@ test.for([
     expect(readPage()).toEqual(['teach', null])
   },
 )
+
+test('in an exercise, the way back from that harm names the exercise', { tags: 'slow' }, async () => {
+  await visitAfterTeach('#/learn/practice/vote/1961667617')
+  await clickButton('Refuse the vote', await screen.findByRole('region', { name: 'Your decision' }))
+  await clickButton(/^Check answer/)
+  await playUntil(() => screen.queryByRole('button', { name: 'See it fail' }))
+  await clickButton('See it fail')
+  await clickButton('Back to the exercise')
+  expect(screen.queryByRole('button', { name: 'Try again' })).not.toBeNull()
+})

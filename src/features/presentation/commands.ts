@@ -25,7 +25,7 @@ export const PRESENTATION_COMMANDS: readonly UiCommand[] = [
     helpKeys: ['PageDown', 'Space'],
     group,
   },
-  { id: 'presentation.back', label: t('Go back, or return to the lesson'), keys: ['PageUp'], group },
+  { id: 'presentation.back', label: t('Go back, or return to the lecture'), keys: ['PageUp'], group },
   { id: 'dialog.outline', label: t('Show the outline'), keys: ['o'], group },
   {
     id: 'presentation.goToStep',

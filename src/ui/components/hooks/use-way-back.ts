@@ -2,7 +2,7 @@ import { isLecture } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import { endDetour, getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
-import { endExcursion, getExcursionOrigin } from '#services/routing/navigation.ts'
+import { currentRoute, endExcursion, getExcursionOrigin } from '#services/routing/navigation.ts'
 import { parseRoute, type Route } from '#services/routing/routes.ts'
 import { isPresenting } from '#services/ui-state/ui-store.ts'
 import { useRun, useRunState } from './run-context.ts'
@@ -36,6 +36,7 @@ function getDetourLabel({ detourFrom }: LessonState): string | undefined {
   const step = getCurrentStep(detourFrom)
   if (step?.experiment !== undefined) return LABELS.experiments
   if (step === undefined || explainsScenario(detourFrom.lesson)) return LABELS.cluster
+  if (currentRoute().kind === 'practice') return LABELS.practice
   return getLessonLabel(isPresenting() || isLecture(detourFrom.lesson.id))
 }
 
