@@ -1,6 +1,7 @@
 // Answers "Why?" at a moment of a run: a reason, and how far it holds in that run.
 
-import { getReason, isRuleId, type Reason, type ReasonId } from '#content/reasons/reasons.ts'
+import type { ReasonId } from '#content/reasons/reason-ids.ts'
+import { getReason, isRuleId, type Reason } from '#content/reasons/reasons.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { affectsRule, listActiveBugs } from '#core/scenario/bugs/catalog.ts'

@@ -8,7 +8,7 @@ import { LINK_LIMITS } from '#core/scenario/encoding/fragment-size.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
-import type { ReasonId } from '../reasons/reasons.ts'
+import type { ReasonId } from '../reasons/reason-ids.ts'
 
 /** The course's chapter titles, in order. They are also identifiers, so show them with `t`. */
 export const LESSON_CHAPTERS = [

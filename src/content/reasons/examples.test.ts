@@ -6,7 +6,8 @@ import { World } from '#core/simulation/world.ts'
 import { COURSE_LESSONS } from '../lessons/course/course.ts'
 import type { LessonStep } from '../lessons/lesson.ts'
 import { EXAMPLES, type Examples } from './examples.ts'
-import { isRuleId, type ReasonId } from './reasons.ts'
+import type { ReasonId } from './reason-ids.ts'
+import { isRuleId } from './reasons.ts'
 
 /** The rule that a reason argues from, where its bug breaks that one. */
 const UNDERLYING_RULES: Partial<Record<ReasonId, RuleId>> = {

@@ -1,7 +1,7 @@
 // Where to see a reason at work.
 
 import type { BugName } from '#core/scenario/bugs/bug.ts'
-import type { ReasonId } from './reasons.ts'
+import type { ReasonId } from './reason-ids.ts'
 
 export interface Examples {
   /** The bug whose demonstration shows the harm that the reason names. */

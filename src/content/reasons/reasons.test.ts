@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import COMPATIBILITY from '../../../docs/compatibility.md?raw'
-import { getReason, REASON_IDS } from './reasons.ts'
+import { REASON_IDS } from './reason-ids.ts'
+import { getReason } from './reasons.ts'
 
 test('a reason has two to four sentences and at most 50 words', () => {
   const misfits = REASON_IDS.filter((id) => {

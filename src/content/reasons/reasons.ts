@@ -3,6 +3,7 @@
 import type { PaperSection } from '#core/raft/model/facts.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import { RULE_TEXT } from '../algorithm/rule-text.ts'
+import type { ReasonId } from './reason-ids.ts'
 import { RULE_REASONS } from './rule-reasons.ts'
 import { SITUATION_REASONS } from './situation-reasons.ts'
 
@@ -14,13 +15,6 @@ export interface Reason {
   /** The argument: what would go wrong otherwise. */
   readonly text: string
 }
-
-/** Something that no single rule decides, such as a split vote, or what Raft assumes about a fault. */
-export type SituationId = keyof typeof SITUATION_REASONS
-
-export type ReasonId = RuleId | SituationId
-
-export const REASON_IDS = Object.keys({ ...RULE_REASONS, ...SITUATION_REASONS }) as readonly ReasonId[]
 
 export const isRuleId = (id: ReasonId): id is RuleId => id in RULE_REASONS
 

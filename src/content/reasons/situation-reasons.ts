@@ -1,6 +1,7 @@
 // The reasons for what is no single rule, such as two leaders at once. They are written like those of the rules.
 
 import { t } from '#core/i18n/translate.ts'
+import type { SituationId } from './reason-ids.ts'
 
 export const SITUATION_REASONS = {
   // What the rules lead to
@@ -259,4 +260,4 @@ export const SITUATION_REASONS = {
       'Servers trust one another to follow the rules and to keep their data. Once that fails, even correct steps can lead to a state that Raft rules out. It has no way to repair such a state.',
     ),
   },
-} as const
+} as const satisfies Record<SituationId, unknown>

@@ -2,14 +2,15 @@
 
 import { expect, test } from 'vitest'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
-import type { ReasonId } from '#content/reasons/reasons.ts'
+import type { ReasonId } from '#content/reasons/reason-ids.ts'
 import { getQueryLocale } from '#content/search/typed-query.ts'
 import WHY_QUESTIONS from './testing/why-questions.jsonl?raw'
 
 /** Loads the palette. The result returns the ID of the reason that a query finds first, if it finds one first. */
 async function loadSearch() {
   const { COURSE_LESSONS } = await import('#content/lessons/course/course.ts')
-  const { getReason, REASON_IDS } = await import('#content/reasons/reasons.ts')
+  const { REASON_IDS } = await import('#content/reasons/reason-ids.ts')
+  const { getReason } = await import('#content/reasons/reasons.ts')
   const { Run } = await import('#engine/client/run/run.ts')
   const { listPaletteItems } = await import('./palette-items.ts')
   const { findLessonItems, searchPalette } = await import('./palette-search.ts')

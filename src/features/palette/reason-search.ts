@@ -2,7 +2,8 @@
 
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { getStepReason } from '#content/lessons/lesson.ts'
-import { getReason, REASON_IDS, type ReasonId } from '#content/reasons/reasons.ts'
+import { REASON_IDS, type ReasonId } from '#content/reasons/reason-ids.ts'
+import { getReason } from '#content/reasons/reasons.ts'
 import { createTextSearch } from '#content/search/course-index.ts'
 import type { PaletteItem } from './palette-items.ts'
 

@@ -1,4 +1,4 @@
-import type { ReasonId } from '#content/reasons/reasons.ts'
+import type { ReasonId } from '#content/reasons/reason-ids.ts'
 import { doGuaranteesHold } from '../status/cluster-status.ts'
 import type { Arguer, Argument, Situation } from './argument.ts'
 import {

@@ -8,7 +8,7 @@ import type { Stage } from '#core/scenario/stages.ts'
 import type { HighlightTarget, PictureId } from '#core/scenario/step.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
-import { REASON_IDS, type ReasonId } from '../../reasons/reasons.ts'
+import { REASON_IDS, type ReasonId } from '../../reasons/reason-ids.ts'
 import { EXPERIMENT_SUMMARIES } from '../experiment-summaries.ts'
 import { formatImage, parseImage } from '../image-text.ts'
 import {

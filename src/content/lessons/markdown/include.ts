@@ -8,7 +8,7 @@
 
 import { t } from '#core/i18n/translate.ts'
 import { MAX_STEP_NOTES_LENGTH, pickScenarioStep } from '#core/scenario/step.ts'
-import { REASON_IDS } from '../../reasons/reasons.ts'
+import { REASON_IDS } from '../../reasons/reason-ids.ts'
 import { includeSteps, moveToSection } from '../include.ts'
 import { type BuiltInId, FULL_LECTURE, type Lesson, type LessonStep, OMITTABLE_DETAILS } from '../lesson.ts'
 import { applyOverrides, findOverrides, type OptionOverrides, type StepOverrides } from '../overrides.ts'

@@ -1,4 +1,4 @@
-import type { ReasonId } from '#content/reasons/reasons.ts'
+import type { ReasonId } from '#content/reasons/reason-ids.ts'
 import type { FactKind } from '#core/simulation/model/facts.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { CauseSubject } from '#services/actions/why.ts'

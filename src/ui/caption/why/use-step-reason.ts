@@ -1,5 +1,5 @@
 import { getStepReason } from '#content/lessons/lesson.ts'
-import type { ReasonId } from '#content/reasons/reasons.ts'
+import type { ReasonId } from '#content/reasons/reason-ids.ts'
 import { useCurrentStep, useLessonState, useShowsStep } from '../../components/hooks/use-lesson-state.ts'
 
 /**
