@@ -84,8 +84,11 @@ export function openSpeakerWindow(): void {
 /** The window at the other end of the channel. */
 const PEER = 'speaker'
 
-/** How often to check for a changed presentation status to send to the speaker window. */
-const POLL_INTERVAL_MS = 100
+/**
+ * How often to check for a changed presentation status to send to the speaker window. That window updates its text every
+ * 100 ms. At the same period, every status could just miss an update, and the window would never count as settled.
+ */
+const POLL_INTERVAL_MS = 90
 /** How often an unchanged status is sent again, so that the speaker window knows that this one is still open. */
 const HEARTBEAT_INTERVAL_MS = 1000
 
