@@ -14,6 +14,8 @@ const SLOW_FRAME_MS = 200
 const MAX_SLOW_FRAMES = 3
 /** Generous, because a busy machine can stall the browser for several seconds. */
 const FREEZE_TIMEOUT_MS = 12_000
+/** What can make time stand still while it is open: a menu, a tool that waits for its target, and the QR code. */
+const STOPS_TIME = '[role=menu], .tool-controls:not(:has(.command-box)), .qr-dialog'
 
 const SCREENS: readonly BrowserContextOptions[] = [
   { viewport: { width: 1280, height: 720 } },
@@ -124,7 +126,7 @@ async function readCpuTimeMs(devtools: CDPSession): Promise<number> {
 /**
  * Asserts that playback advances, unless it is paused. The simulated time stands still while the stages of an event are
  * shown, which takes many seconds at a low speed, so a move of the seek bar's playhead counts too. So does the progress
- * of a long seek.
+ * of a long seek. Time must also go on once Escape has closed whatever stops it on purpose.
  */
 async function expectClockAdvances(page: Page): Promise<void> {
   const clock = () =>
@@ -138,7 +140,11 @@ async function expectClockAdvances(page: Page): Promise<void> {
     })
   const before = await clock()
   if (before === null) return
-  await expect.poll(clock, { message: 'time moves' }).not.toBe(before)
+  const readWithoutPicker = async () => {
+    if ((await page.locator(STOPS_TIME).count()) > 0) await page.keyboard.press('Escape')
+    return clock()
+  }
+  await expect.poll(readWithoutPicker, { message: 'time moves' }).not.toBe(before)
 }
 
 /** Asserts that every command seen in storage before is still there, and adds new ones to `savedKeys`. */
