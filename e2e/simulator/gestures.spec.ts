@@ -455,3 +455,16 @@ test.describe('on a phone', () => {
       await expect(ring.locator(HELD)).toHaveCount(0)
     })
 })
+
+test('a canceled stroke fades without waiting for the end of a long seek', async ({ page }) => {
+  await openPaused(page, ELECTION, 20)
+  await press(page, 'c')
+  const hand = await createHand(page, 'mouse')
+  await hand.hold(...(await planSplit(page)))
+  await expect(outcome(page)).toHaveText('Cut off S3 and S4')
+  await page.goto(`/${await scenarioLinkAt(ELECTION, 1e9)}`)
+  await expect(page.getByText('Simulating…')).toBeVisible()
+  await hand.release()
+  await expect(page.locator(HELD)).toHaveCount(0)
+  await expect(page.getByText('Simulating…')).toBeVisible()
+})

@@ -185,8 +185,8 @@ function useSettling(sceneRef: Props['sceneRef']) {
     if (gesture === undefined) return
     let elapsedMs = reducedMotionQuery().matches ? SETTLE_MS : 0
     return onAnimationFrame((frameMs) => {
-      // The thing's new place is unknown until the worker has answered.
-      if (run.player.isSeeking()) return
+      // The thing's new place is unknown until the worker has answered. The end of a long seek is too late to wait for.
+      if (run.player.isSeeking() && run.state.getState().seekProgress === null) return
       elapsedMs += frameMs
       // A server waits at its new place for the others to reach theirs.
       const isOver = elapsedMs >= SETTLE_MS && sceneRef.current?.destination === undefined
