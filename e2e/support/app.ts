@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises'
 import { type Frame, type Locator, type Page, test } from '@playwright/test'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis } from '#core/base/ids.ts'
@@ -275,6 +276,15 @@ export async function openExport(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   await click(page.getByRole('button', { name: 'Image or video' }))
   return dialogByTitle(page, 'Export')
+}
+
+/** Clicks Save in the dialog that `openExport` opens, and returns the downloaded file. */
+export async function saveExport(page: Page): Promise<Buffer> {
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    dialogByTitle(page, 'Export').getByRole('button', { name: 'Save' }).click(),
+  ])
+  return readFile(await file.path())
 }
 
 /** Expands the row of a Share dialog whose title starts with `title`, unless it is open already. */

@@ -9,24 +9,46 @@ const BLACK = [0, 0, 0]
 /** The GIF disposal method that leaves a frame in place, so that it shows through the next one's transparent pixels. */
 const KEEP_FRAME = 1
 
-/** Collects frames, in the form that `indexChangedPixels` takes, into the bytes of a GIF. */
-export function createGifWriter({ width, height }: Size, frameMs: number) {
+/** Collects frames of `frameMs` each into the bytes of a GIF. */
+export function createGifWriter(size: Size, frameMs: number) {
   const encoder = GIFEncoder()
-  let previous: Uint32Array | null = null
+  /** The whole picture after the last frame, in its original colors. */
+  const picture = new Uint32Array(size.width * size.height)
+  /** The last frame, which is written once it is known how long it stays. */
+  let last: (ReturnType<typeof indexChangedPixels> & Size & { isFirst: boolean; ms: number }) | null = null
+  const writeLast = () => {
+    if (last === null) return
+    encoder.writeFrame(last.indexes, last.width, last.height, {
+      // The extra color is a placeholder for the transparent index.
+      palette: [...last.palette, BLACK],
+      delay: last.ms,
+      transparent: !last.isFirst,
+      transparentIndex: last.palette.length,
+      dispose: KEEP_FRAME,
+    })
+  }
   return {
-    addFrame(current: Uint32Array): void {
-      const { palette, indexes } = indexChangedPixels(current, previous)
-      encoder.writeFrame(indexes, width, height, {
-        // The extra color is a placeholder for the transparent index.
-        palette: [...palette, BLACK],
-        delay: frameMs,
-        transparent: previous !== null,
-        transparentIndex: palette.length,
-        dispose: KEEP_FRAME,
-      })
-      previous = current
+    /**
+     * Adds a frame. After the first, it may cover only the picture's upper left corner, which is faster to encode.
+     * @param pixels The RGBA bytes of that corner, viewed as one number per pixel.
+     */
+    addFrame(pixels: Uint32Array, { width, height }: Size = size): void {
+      writeLast()
+      const before = new Uint32Array(pixels.length)
+      for (let y = 0; y < height; y++) {
+        const row = picture.subarray(y * size.width, y * size.width + width)
+        before.set(row, y * width)
+        row.set(pixels.subarray(y * width, (y + 1) * width))
+      }
+      const isFirst = last === null
+      last = { ...indexChangedPixels(pixels, isFirst ? null : before), width, height, isFirst, ms: frameMs }
+    },
+    /** Shows the last frame for another `frameMs`. */
+    repeatFrame(): void {
+      if (last !== null) last.ms += frameMs
     },
     finish() {
+      writeLast()
       encoder.finish()
       return encoder.bytes()
     },

@@ -1,3 +1,4 @@
+import { pairs } from 'd3-array'
 import { flushSync } from 'react-dom'
 import { createRoot, type Root } from 'react-dom/client'
 import { logIndex } from '#core/base/ids.ts'
@@ -28,6 +29,7 @@ import {
   type ExportCaption,
   renderCaptionBand,
 } from './caption-band.ts'
+import type { Tile, TiledImage } from './draw-frames.ts'
 import '#ui/pictures/ring/drawing/highlights.css'
 import '#ui/sharing/svg-export/offscreen.css'
 
@@ -104,6 +106,10 @@ export class ImageRenderer {
   private readonly run: Run
   private readonly container = document.createElement('div')
   private readonly root: Root
+  /** Records what React changes in the container. Each render takes the records before the callback could get them. */
+  private readonly observer = new MutationObserver(() => undefined)
+  /** The markup of each section's SVG element, as of the last render. */
+  private readonly markups = new WeakMap<Element, string>()
 
   constructor(run: Run, theme: ExportImageTheme) {
     this.run = run
@@ -113,6 +119,12 @@ export class ImageRenderer {
     this.container.translate = false
     document.body.append(this.container)
     this.root = createRoot(this.container)
+    this.observer.observe(this.container, {
+      subtree: true,
+      childList: true,
+      attributes: true,
+      characterData: true,
+    })
   }
 
   dispose(): void {
@@ -121,27 +133,50 @@ export class ImageRenderer {
   }
 
   /** Draws one moment. It renders with `flushSync`, so do not call it from a React effect or during rendering. */
-  render(
+  render(layout: ImageLayout, moment: PlaybackMoment, { title = '', ...extras }: ImageExtras): SvgImage {
+    const { tiles, ...image } = this.renderTiles(layout, moment, extras)
+    return toSvgImage(
+      tiles.map(({ markup }) => markup),
+      { ...image, title },
+    )
+  }
+
+  /** Like `render`, with a tile for each section and band. Two sections share the margin between them. */
+  renderTiles(
     { boxes, width, height }: ImageLayout,
     moment: PlaybackMoment,
-    { title = '', focus, caption = null, answer = null }: ImageExtras,
-  ): SvgImage {
+    { focus, caption = null, answer = null }: Omit<ImageExtras, 'title'>,
+  ): TiledImage {
     flushSync(() => this.root.render(<Drawings boxes={boxes} moment={moment} focus={focus} run={this.run} />))
     const theme = getComputedStyle(this.container)
-    const groups = [...this.container.children].map(
-      (drawing, i) =>
-        `<g transform="translate(${boxes[i]?.x} ${MARGIN_PX})">${serializeSvgElement(drawing)}</g>`,
-    )
-    const band = { x: 0, y: height, width, height: caption === null ? 0 : CAPTION_BAND_HEIGHT_PX }
-    if (caption !== null) groups.push(renderCaptionBand(caption, band, theme))
-    const answerBand = {
-      ...band,
-      y: height + band.height,
-      height: answer === null ? 0 : ANSWER_BAND_HEIGHT_PX,
+    const drawings = this.serializeDrawings()
+    const edges = [0, ...boxes.slice(1).map(({ x }) => x - MARGIN_PX / 2), width]
+    const tiles: Tile[] = pairs(edges).map(([left, right], i) => ({
+      box: { x: left, y: 0, width: right - left, height },
+      markup: `<g transform="translate(${boxes[i]?.x} ${MARGIN_PX})">${drawings[i]}</g>`,
+    }))
+    let bottom = height
+    for (const [text, bandHeight] of [
+      [caption, CAPTION_BAND_HEIGHT_PX],
+      [answer, ANSWER_BAND_HEIGHT_PX],
+    ] as const) {
+      if (text === null) continue
+      const box = { x: 0, y: bottom, width, height: bandHeight }
+      tiles.push({ box, markup: renderCaptionBand(text, box, theme) })
+      bottom += bandHeight
     }
-    if (answer !== null) groups.push(renderCaptionBand(answer, answerBand, theme))
-    const background = theme.getPropertyValue('--bg')
-    return toSvgImage(groups, { width, height: answerBand.y + answerBand.height, title, background })
+    return { tiles, width, height: bottom, background: theme.getPropertyValue('--bg') }
+  }
+
+  /** Returns the markup of each section. Reading styles is slow, so one that React has not touched is not read again. */
+  private serializeDrawings(): string[] {
+    const changes = this.observer.takeRecords()
+    return [...this.container.children].map((drawing) => {
+      const hasChanged = changes.some(({ target }) => drawing.contains(target))
+      const markup = (hasChanged ? undefined : this.markups.get(drawing)) ?? serializeSvgElement(drawing)
+      this.markups.set(drawing, markup)
+      return markup
+    })
   }
 }
 

@@ -1,13 +1,14 @@
 // Exports part of a run as a video or GIF, entirely in the browser. For each frame of the video, it asks the run what
-// playback would show at that time, draws that as SVG onto a canvas, and hands the canvas to an encoder. The type
-// `Frame` is not a video frame.
+// playback would show at that time, renders that as SVG, has `drawFrames` put it on a canvas, and hands the canvas to an
+// encoder. The type `Frame` is not a video frame.
 
 import type { Micros } from '#core/base/ids.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { drawSvgOnCanvas } from '#ui/sharing/svg-export/svg-image.ts'
+import type { Box } from '#ui/pictures/common/geometry.ts'
 import { CAPTION_BAND_HEIGHT_PX, getExportCaption } from './caption-band.ts'
+import { drawFrames, type TiledImage } from './draw-frames.ts'
 import { createGifWriter } from './gif-frame.ts'
 import {
   EXPORT_LOG_WINDOW,
@@ -34,11 +35,13 @@ export interface VideoExportOptions extends VideoRange {
 /** Output width in pixels. GIFs are narrower because they compress much worse. */
 const OUTPUT_WIDTH_PX = { video: 1440, gif: 1120 } as const
 
+const FRAMES_PER_REPORT = 10
+
 interface RenderJob {
   /** The canvas on which each video frame is drawn before it is encoded. */
   readonly canvas: HTMLCanvasElement
   readonly signal: AbortSignal
-  /** Called after each frame with the completed fraction, from 0 to 1. */
+  /** Called every few frames with the completed fraction, from 0 to 1. */
   onProgress(done: number): void
 }
 
@@ -65,13 +68,14 @@ export async function renderVideo(
   const scale = OUTPUT_WIDTH_PX[format] / layout.width
   canvas.width = roundToEven(layout.width * scale)
   canvas.height = roundToEven((layout.height + (hasCaptions ? CAPTION_BAND_HEIGHT_PX : 0)) * scale)
-  // The first `getContext` call fixes the context's options. The GIF encoder reads back every frame's pixels.
-  canvas.getContext('2d', { willReadFrequently: format === 'gif' })
-  const encoder = format === 'gif' ? createGifEncoder(canvas) : await createVideoEncoder(canvas)
+  // The GIF encoder reads back the pixels.
+  const context = canvas.getContext('2d', { willReadFrequently: format === 'gif' })
+  if (context === null) throw new Error('the browser shows no pixels')
+  const encoder = format === 'gif' ? createGifEncoder(context) : await createVideoEncoder(canvas)
   const renderer = new ImageRenderer(run, theme)
-  try {
-    const frameRate = VIDEO_FRAME_RATES[format]
-    const frameCount = Math.round(getVideoDurationSeconds(options, getSchedule()) * frameRate)
+  const frameRate = VIDEO_FRAME_RATES[format]
+  const frameCount = Math.round(getVideoDurationSeconds(options, getSchedule()) * frameRate)
+  async function* renderImages(): AsyncGenerator<TiledImage> {
     let previousMoment: PlaybackMoment | undefined
     for (let i = 0; i < frameCount; i++) {
       const viewingMs = getViewingTimeInVideo(options, getSchedule(), i / frameRate)
@@ -79,10 +83,16 @@ export async function renderVideo(
       if (moment === null) throw new Error('the simulation does not answer')
       previousMoment = moment
       const caption = hasCaptions ? getExportCaption(run, moment) : null
-      await drawSvgOnCanvas(canvas, renderer.render(layout, moment, { caption }))
-      await encoder.addFrame(i)
+      yield renderer.renderTiles(layout, moment, { caption })
+    }
+  }
+  try {
+    let frameIndex = 0
+    for await (const changes of drawFrames(context, renderImages())) {
+      await encoder.addFrame(frameIndex++, changes)
       if (signal.aborted) return null
-      onProgress((i + 1) / frameCount)
+      // Each report renders the dialog again.
+      if (frameIndex % FRAMES_PER_REPORT === 0) onProgress(frameIndex / frameCount)
     }
     return { blob: await encoder.finish(), extension: encoder.extension }
   } catch (error) {
@@ -103,8 +113,8 @@ const roundToEven = (pixels: number): number => 2 * Math.round(pixels / 2)
 interface VideoFileEncoder {
   /** The file extension, including the dot. */
   readonly extension: string
-  /** Encodes what the canvas shows now. Frames are numbered from 0. */
-  addFrame(frameIndex: number): Promise<void>
+  /** Encodes what the canvas shows now, which differs from the last frame only in `changes`. Frames count from 0. */
+  addFrame(frameIndex: number, changes: readonly Box[]): Promise<void>
   finish(): Promise<Blob>
   /** Discards the output and releases the encoder. */
   cancel(): void
@@ -156,15 +166,16 @@ async function createVideoEncoder(canvas: HTMLCanvasElement): Promise<VideoFileE
   }
 }
 
-function createGifEncoder(canvas: HTMLCanvasElement): VideoFileEncoder {
-  const { width, height } = canvas
-  const gif = createGifWriter(canvas, 1000 / VIDEO_FRAME_RATES.gif)
+function createGifEncoder(context: CanvasRenderingContext2D): VideoFileEncoder {
+  const gif = createGifWriter(context.canvas, 1000 / VIDEO_FRAME_RATES.gif)
   return {
     extension: '.gif',
-    async addFrame() {
-      const pixels = canvas.getContext('2d')?.getImageData(0, 0, width, height).data
-      if (pixels === undefined) throw new Error('the browser shows no pixels')
-      gif.addFrame(new Uint32Array(pixels.buffer))
+    async addFrame(_frameIndex, changes) {
+      if (changes.length === 0) return gif.repeatFrame()
+      const right = Math.max(...changes.map((box) => box.x + box.width))
+      const bottom = Math.max(...changes.map((box) => box.y + box.height))
+      const corner = context.getImageData(0, 0, right, bottom)
+      gif.addFrame(new Uint32Array(corner.data.buffer), corner)
     },
     finish: async () => new Blob([gif.finish()], { type: 'image/gif' }),
     cancel: () => undefined,
