@@ -2,9 +2,12 @@
 // step's scenario up to the step's position, renders the same `Slide` component as present mode on a frozen copy of
 // that run, waits until the drawing has stopped changing, and hands the element to the caller.
 
+import { dequal } from 'dequal'
 import type { ReactNode } from 'react'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { listServerNames } from '#core/scenario/scenario.ts'
 import { hasPendingWork } from '#engine/client/pending-work.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
 import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
@@ -25,9 +28,8 @@ export interface ExportProgress {
 }
 
 /**
- * Draws a deck's slides in the light theme, and resolves to the results of calling `read` on each. The slides are drawn
- * one at a time, because each scenario can name its servers differently, and those names are global to the page.
- * Rejects if drawing fails or is canceled.
+ * Draws a deck's slides in the light theme, and resolves to the results of calling `read` on each. Rejects if
+ * drawing fails or is canceled.
  * @param titleSlide What the first slide shows.
  * @param read Gets the drawn element, which is 1280 × 720 pixels and is removed afterward. `slide` is `null` for the
  * title slide.
@@ -72,22 +74,26 @@ export async function renderSlides<Result>(
     // `null` stands for the title slide.
     const slides = [null, ...listDeckSlides(lesson)]
     const results: Result[] = []
-    for (const [i, slide] of slides.entries()) {
-      const content = slide === null ? titleSlide : await prepareStep(slide)
-      flushSync(() =>
-        root.render(
-          <div key={i} className="still-slide" data-theme="light">
+    for (const batch of divideIntoBatches(slides, lesson)) {
+      const mounted: ReactNode[] = []
+      for (const slide of batch) {
+        const content = slide === null ? titleSlide : await prepareStep(slide)
+        mounted.push(
+          <div key={results.length + mounted.length} className="still-slide" data-theme="light">
             {content}
           </div>,
-        ),
-      )
+        )
+        flushSync(() => root.render([...mounted]))
+      }
       await waitUntilDrawn(container, signal)
       failure.signal.throwIfAborted()
       makeAnchorsPublic(container)
       shrinkOverflowingText(container)
-      results.push(await read(container.firstElementChild as HTMLElement, slide))
-      signal.throwIfAborted()
-      onProgress((i + 1) / slides.length)
+      for (const [i, slide] of batch.entries()) {
+        results.push(await read(container.children[i] as HTMLElement, slide))
+        signal.throwIfAborted()
+        onProgress(results.length / slides.length)
+      }
     }
     return results
   } finally {
@@ -99,13 +105,35 @@ export async function renderSlides<Result>(
   }
 }
 
+/** More slides at once would save little waiting, and keep the page from responding for longer. */
+const MAX_BATCH_SIZE = 8
+
+/**
+ * Divides slides into the batches that are drawn together, and so share the frames that `waitUntilDrawn` takes. The
+ * slides of a batch have the same server names, because those are global to the page.
+ */
+function divideIntoBatches(slides: readonly (DeckSlide | null)[], { steps }: Lesson): (DeckSlide | null)[][] {
+  const listNames = (slide: DeckSlide | null | undefined) => {
+    const names = listServerNames((slide && steps[slide.index]?.scene?.initial) ?? null)
+    return names.some(Boolean) ? names : []
+  }
+  const batches: (DeckSlide | null)[][] = []
+  for (const slide of slides) {
+    const last = batches.at(-1)
+    const fits = last && last.length < MAX_BATCH_SIZE && dequal(listNames(last[0]), listNames(slide))
+    if (fits) last.push(slide)
+    else batches.push([slide])
+  }
+  return batches
+}
+
 /**
  * A slide is finished after this many animation frames without a change. One is not enough, because a picture is
  * measured in one frame and drawn in the next.
  */
 const QUIET_FRAMES = 2
 
-/** Resolves once a slide has its code, fonts and results, and has stopped changing. */
+/** Resolves once the slides have their code, fonts and results, and have stopped changing. */
 async function waitUntilDrawn(container: HTMLElement, signal: AbortSignal): Promise<void> {
   let quietFrames = 0
   let previousMarkup = ''
