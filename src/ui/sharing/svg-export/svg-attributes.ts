@@ -1,6 +1,8 @@
 // Formats colors, numbers and text for the markup of exported SVG images. The functions that return attributes put a
 // space before each one, so that their results can be concatenated.
 
+import { removeInvalidXmlCharacters } from '#core/base/xml-characters.ts'
+
 const colorCache = new Map<string, readonly [color: string, opacity: number]>()
 let colorContext: CanvasRenderingContext2D | null = null
 
@@ -71,7 +73,3 @@ export const escapeXml = (text: string): string =>
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;')
-
-/** Removes what XML cannot hold even when it is escaped: most control characters, lone surrogates, U+FFFE and U+FFFF. */
-export const removeInvalidXmlCharacters = (text: string): string =>
-  text.replace(/(?![\t\n\r])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '')
