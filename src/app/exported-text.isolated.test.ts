@@ -19,7 +19,7 @@ import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames
 import { toScene } from '#features/lesson-editor/state/moments.ts'
 import { addSpeakerNotes } from '#features/lesson-editor/state/rest-slides.ts'
 import { listSlides, makeRunSlides, suggestParts } from '#features/lesson-editor/state/run-slides.ts'
-import { writePowerPoint } from '#features/slide-export/powerpoint/write-powerpoint.ts'
+import { writePowerPoint } from '#features/slide-export/worker/write-powerpoint.ts'
 import { Stepper } from '#narrator/testing/stepper.ts'
 import { formatCsv } from '#services/persistence/csv.ts'
 import { buildEmbedCode } from '#services/sharing/embed-code.ts'

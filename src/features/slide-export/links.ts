@@ -10,7 +10,7 @@ import { buildPageUrl, findPageStep } from '#services/sharing/hosted-pages.ts'
 import { buildPublicUrl, getLinkReach } from '#services/sharing/public-address.ts'
 import { linkToOriginal, linkToPicture } from '#services/sharing/qr-target.ts'
 import type { Deck } from './deck.ts'
-import { isUsableUrl } from './powerpoint/usable-url.ts'
+import { isUsableUrl } from './worker/usable-url.ts'
 
 /** The link in a slide's corner. Its label says whether it opens this lesson or something else. */
 export interface SlideLink {

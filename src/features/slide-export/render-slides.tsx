@@ -90,6 +90,9 @@ export async function renderSlides<Result>(
       makeAnchorsPublic(container)
       shrinkOverflowingText(container)
       for (const [i, slide] of batch.entries()) {
+        // Reading a whole batch in one task would keep the page from responding.
+        await new Promise((resolve) => setTimeout(resolve))
+        signal.throwIfAborted()
         results.push(await read(container.children[i] as HTMLElement, slide))
         signal.throwIfAborted()
         onProgress(results.length / slides.length)

@@ -1,9 +1,9 @@
 // A run here is a `TextRun`.
 
 import { normalizeColor } from '#ui/sharing/svg-export/svg-attributes.ts'
+import type { Box, Paragraph, Shape, TableShape, TextRun, TextShape } from '../worker/shapes.ts'
 import { describePicture } from './alt-text.ts'
 import type { SlideRasterizer } from './rasterize-slide.ts'
-import type { Box, Paragraph, Shape, TableShape, TextRun, TextShape } from './shapes.ts'
 
 /** Selects the diagrams, which become pictures. */
 const DRAWINGS =
@@ -18,8 +18,11 @@ const PARTS = `${DRAWINGS}, ${LINES}, .slide-text, .title-slide-words > p, img`
  * Converts a drawn slide to shapes that have the same words and pictures, in the same places and sizes. Text and tables
  * stay editable, with the styles that the browser computed, and diagrams become pictures.
  */
-export async function readSlide(slide: HTMLElement, rasterizer: SlideRasterizer): Promise<Shape[]> {
-  const shapes: Shape[] = []
+export async function readSlide(
+  slide: HTMLElement,
+  rasterizer: SlideRasterizer,
+): Promise<Shape<ImageBitmap>[]> {
+  const shapes: Shape<ImageBitmap>[] = []
   // A spacer is an invisible copy of a caption, which only reserves space.
   for (const part of slide.querySelectorAll(PARTS))
     if (part.closest('.slide-spacer') === null) shapes.push(...(await readPart(part, rasterizer)))
@@ -30,16 +33,15 @@ export async function readSlide(slide: HTMLElement, rasterizer: SlideRasterizer)
   )
 }
 
-async function readPart(part: Element, rasterizer: SlideRasterizer): Promise<Shape[]> {
+async function readPart(part: Element, rasterizer: SlideRasterizer): Promise<Shape<ImageBitmap>[]> {
   const box = measure(part)
   const text = findFormattedText(part)
   if (text !== null) return readMarkup(text, box)
-  if (part instanceof HTMLImageElement)
-    return [{ kind: 'picture', box, dataUrl: part.src, altText: part.alt }]
+  if (part instanceof HTMLImageElement) return [{ kind: 'picture', box, image: part.src, altText: part.alt }]
   if (part.matches(LINES)) return [readLine(part, getLineKind(part))]
   if (!part.matches(DRAWINGS)) return [readPlainText(part, 'body')]
-  const dataUrl = await rasterizer.rasterize(getSlide(part), box)
-  return [{ kind: 'picture', box, dataUrl, altText: describePicture(part) }]
+  const image = await rasterizer.rasterize(getSlide(part), box)
+  return [{ kind: 'picture', box, image, altText: describePicture(part) }]
 }
 
 /**
@@ -72,7 +74,7 @@ function readLine(part: Element, kind: TextShape['kind']): TextShape {
  * The markup is one `<p>`. The first paragraph lies directly in it, and each later block has an element of its own:
  * `<p>First paragraph<span class="markup-paragraph">Second</span><span class="markup-list">…</span></p>`
  */
-function readMarkup(container: Element, bounds: Box): Shape[] {
+function readMarkup(container: Element, bounds: Box): (TextShape | TableShape)[] {
   const groups = splitAround([...container.childNodes], isTableOrCode)
   const { x, width } = measure(container)
   const isCentered = getComputedStyle(container).textAlign === 'center'

@@ -89,10 +89,15 @@ const TEXT_STYLES: Readonly<Record<TextShape['kind'], PptxGenJS.TextPropsOptions
   'correct option': { ...OPTION_STYLE, line: { color: '0a6f44', width: 1 }, fill: { color: 'e3f5ec' } },
 }
 
+/** The library takes only Base64, and is slow to decode and pack it, so `repairPackage` puts in the diagrams. */
+const STAND_IN_PNG = 'image/png;base64,AAAA'
+
 function addShape(slide: PptxGenJS.Slide, shape: Shape): void {
   const frame = { ...toPosition(shape.box), objectName: shape.kind }
-  if (shape.kind === 'picture') slide.addImage({ ...frame, data: shape.dataUrl, altText: shape.altText })
-  else if (shape.kind === 'table') addTable(slide, shape)
+  if (shape.kind === 'picture') {
+    const data = typeof shape.image === 'string' ? shape.image : STAND_IN_PNG
+    slide.addImage({ ...frame, data, altText: shape.altText })
+  } else if (shape.kind === 'table') addTable(slide, shape)
   else {
     // Copy the style, because the library modifies the options that it is given.
     const style = structuredClone(TEXT_STYLES[shape.kind])

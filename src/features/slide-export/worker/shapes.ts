@@ -50,21 +50,27 @@ export interface TableShape {
   readonly rows: readonly { readonly height: number; readonly cells: readonly (readonly TextRun[])[] }[]
 }
 
-interface PictureShape {
+interface PictureShape<Diagram> {
   readonly kind: 'picture'
   readonly box: Box
-  /** A PNG, JPEG or GIF image. */
-  readonly dataUrl: string
+  /** A diagram, or the data URL of a lesson's PNG, JPEG or GIF image. */
+  readonly image: Diagram | string
   /** Empty if the picture only decorates. */
   readonly altText: string
 }
 
-export type Shape = TextShape | TableShape | PictureShape
+/** A `Diagram` is a bitmap on the page, and the bytes of a PNG file once the worker has compressed it. */
+export type Shape<Diagram = Uint8Array> = TextShape | TableShape | PictureShape<Diagram>
 
-export interface PowerPointSlide {
+export interface PowerPointSlide<Diagram = Uint8Array> {
   /** In reading order. There is one title and at most one body. */
-  readonly shapes: readonly Shape[]
+  readonly shapes: readonly Shape<Diagram>[]
   /** The title of the slide's section. */
   readonly section: string
   readonly notes: string
 }
+
+/** What the page sends to the worker: each slide in order, and then the options of `writePowerPoint`. */
+export type PowerPointRequest =
+  | { readonly kind: 'slide'; readonly slide: PowerPointSlide<ImageBitmap> }
+  | { readonly kind: 'write'; readonly title: string; readonly language: string }

@@ -76,12 +76,25 @@ test('a table with short rows and empty cells is complete', async () => {
 
 test('markup characters survive, and those that XML forbids are dropped', async () => {
   const [text, kept] = ['<a:t> & "$1" \u0000\u000b\uffff🙂', '<a:t> & "$1" 🙂']
-  const picture: Shape = { kind: 'picture', box, altText: text, dataUrl: 'data:image/png;base64,AAAA' }
+  const picture: Shape = { kind: 'picture', box, altText: text, image: 'data:image/png;base64,AAAA' }
   const { slides, sections } = await write([
     { shapes: [title(text), picture], section: text, notes: `${text}\n\nMore` },
   ])
   expect(slides[0]).toMatchObject({ title: kept, altText: kept, notes: [kept, '', 'More'] })
   expect(sections).toEqual([[kept, 1]])
+})
+
+test('each picture keeps its own file, whether it is a diagram or a lesson’s image', async () => {
+  const picture = (image: string | Uint8Array): Shape => ({ kind: 'picture', box, altText: '', image })
+  const [first, second, third] = [Uint8Array.of(1), Uint8Array.of(2), Uint8Array.of(3)]
+  const { slides } = await write([
+    { shapes: [title(''), picture(first), picture('data:image/gif;base64,CQkJ'), picture(second)] },
+    { shapes: [title(''), picture(third)] },
+  ])
+  expect(slides.map(({ pictures }) => pictures.map(({ file }) => [...(file ?? [])]))).toEqual([
+    [[1], [9, 9, 9], [2]],
+    [[3]],
+  ])
 })
 
 test('a link that Office could not open stays text', async () => {

@@ -4,7 +4,7 @@
 // run's text.
 
 import { strFromU8, strToU8, unzipSync, type Zippable, zipSync } from 'fflate'
-import { removeInvalidXmlCharacters } from '#ui/sharing/svg-export/svg-attributes.ts'
+import { removeInvalidXmlCharacters } from '#core/base/xml-characters.ts'
 import type { PowerPointSlide } from './shapes.ts'
 
 /** Corrects and compresses the file that PptxGenJS has made of `slides`. `language` is a BCP 47 tag. */
@@ -18,13 +18,21 @@ export function repairPackage(
   for (const [path, bytes] of Object.entries(unzipSync(file))) {
     if (path.endsWith('/')) continue
     // Images are already compressed, so they are stored as they are.
-    if (path.startsWith('ppt/media/')) parts[path] = [bytes, { level: 0 }]
+    if (path.startsWith('ppt/media/')) parts[path] = [findDiagram(path, slides) ?? bytes, { level: 0 }]
     else {
       const xml = repairPart(path, removeInvalidXmlCharacters(strFromU8(bytes)), slides)
       parts[path] = strToU8(xml.replaceAll(' lang="en-US"', ` lang="${languageTag}"`))
     }
   }
   return zipSync(parts)
+}
+
+/** Returns the diagram that belongs in an image's part. The part's name numbers the slide, and the picture on it. */
+function findDiagram(path: string, slides: readonly PowerPointSlide[]): Uint8Array | undefined {
+  const [, slideNumber, pictureNumber] = /image-(\d+)-(\d+)/.exec(path) ?? []
+  const pictures = slides[Number(slideNumber) - 1]?.shapes.filter((shape) => shape.kind === 'picture')
+  const image = pictures?.[Number(pictureNumber) - 1]?.image
+  return typeof image === 'string' ? undefined : image
 }
 
 function repairPart(path: string, xml: string, slides: readonly PowerPointSlide[]): string {
