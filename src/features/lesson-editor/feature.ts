@@ -1,12 +1,15 @@
 import { t } from '#core/i18n/translate.ts'
+import { startSpareSimulationWorker } from '#engine/client/workers/simulation-client.ts'
 import { isStandaloneSimulator } from '#services/routing/navigation.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/components/extensions/registry.ts'
 import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 
-const LessonFromRunDialog = lazyDialog(() =>
-  import('./views/LessonFromRunDialog.tsx').then((module) => module.LessonFromRunDialog),
-)
+const LessonFromRunDialog = lazyDialog(() => {
+  // The dialog simulates a copy of the run as soon as it opens.
+  startSpareSimulationWorker()
+  return import('./views/LessonFromRunDialog.tsx').then((module) => module.LessonFromRunDialog)
+})
 
 /** Registers the command that turns the simulator's run into lesson steps, and the labels of the editor's commands. */
 export const lessonEditorFeatureModule: FeatureModule = {

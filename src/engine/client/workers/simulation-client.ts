@@ -144,7 +144,7 @@ export function startSimulationWorker(): FrameSourcePort {
   )
 }
 
-/** Starts the worker that the next `startSimulationWorker` returns, so that it loads while the page does. */
+/** Starts the worker that the next `startSimulationWorker` returns, so that it loads while other code does. */
 export function startSpareSimulationWorker(): void {
   spareWorker = startSimulationWorker()
 }

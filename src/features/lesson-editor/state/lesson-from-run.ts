@@ -17,7 +17,14 @@ import { findPoint } from './deck-point.ts'
 import { getLastRest, type RunPart } from './episode-rests.ts'
 import { toScene } from './moments.ts'
 import { addSpeakerNotes } from './rest-slides.ts'
-import { listSlides, MAX_RESTS, makeRunSlides, type RunSlides, suggestParts } from './run-slides.ts'
+import {
+  listSlides,
+  MAX_RESTS,
+  makeRunSlides,
+  type RunExtent,
+  type RunSlides,
+  suggestParts,
+} from './run-slides.ts'
 
 /** What a run offers for a lesson, and what the user has chosen of it. */
 export interface RunChoice {
@@ -35,13 +42,16 @@ export interface RunChoice {
  * scenario with steps, that is those steps, and the later episodes only if the user has intervened since.
  * @throws If the simulation fails, or `signal` aborts.
  */
-export async function prepareRunChoice(run: Run, signal?: AbortSignal): Promise<RunChoice> {
+export async function prepareRunChoice(
+  run: Run,
+  { signal, onProgress }: Pick<RunExtent, 'signal' | 'onProgress'> = {},
+): Promise<RunChoice> {
   const { scenario } = run.state.getState()
   const scene = toScene(scenario)
   const copy = new Run(scene)
   pausePlayback(copy)
   copy.start()
-  const extent = { from: findExcerptStart(run), watchedTo: run.records.simulatedTo, signal }
+  const extent = { from: findExcerptStart(run), watchedTo: run.records.simulatedTo, signal, onProgress }
   const slides = await makeRunSlides(copy, extent).finally(() => copy.close())
 
   const ownSteps = toLesson(scenario).steps.map((step) => ({ ...step, scene }))

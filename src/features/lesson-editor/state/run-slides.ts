@@ -50,6 +50,8 @@ export interface RunExtent {
   /** How far the user has played the run, in µs. The script is followed to its end in any case. */
   readonly watchedTo: number
   readonly signal?: AbortSignal | undefined
+  /** Called after each rest with an estimate of the progress, from 0 to 1. */
+  readonly onProgress?: ((done: number) => void) | undefined
 }
 
 /** With their openings, this many rests still fit into a lesson. */
@@ -89,7 +91,7 @@ export async function makeRunSlides(run: Run, extent: RunExtent): Promise<RunSli
 const isWorkloadRequest = ({ fact }: FactRecord): boolean =>
   fact.kind === 'ClientSent' && fact.client === WORKLOAD_CLIENT_ID
 
-async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExtent) {
+async function stepThrough(run: Run, { from = START, watchedTo, signal, onProgress }: RunExtent) {
   const { player, state } = run
   const endsAt = Math.max(watchedTo, state.getState().scenario.script.at(-1)?.at ?? 0)
   const rests: RestSlides[] = []
@@ -102,11 +104,10 @@ async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExt
   while (rests.length < MAX_RESTS) {
     const next = await findAdjacentRest(run, 1, () => signal?.aborted === true)
     signal?.throwIfAborted()
-    // This also tells a failed simulation from an idle one.
-    const { settings, eventCount } = await fetchFrame(run, next.cursor)
+    await player.seek(next)
+    const { settings, eventCount } = getShownFrame(run)
     const settledAt = endsAt + SETTLING.timeouts * settings.electionTimeoutMax
     if (next.rest === 'heartbeats' || next.cursor.at > settledAt) break
-    await player.seek(next)
     const shown = readRest(run)
     if (shown === null) continue
     if (next.cursor.at > endsAt && !shown.isStuck && ROUND_TOPICS.includes(shown.topic)) laterRounds++
@@ -114,6 +115,8 @@ async function stepThrough(run: Run, { from = START, watchedTo, signal }: RunExt
     if (shown.topic === 'splitVote') laterRounds = 0
     if (laterRounds > SETTLING.rounds) break
     rests.push(shown)
+    const shareOfTime = (next.cursor.at - from.at) / (Math.max(endsAt, next.cursor.at) - from.at + 1)
+    onProgress?.(Math.max(shareOfTime, rests.length / MAX_RESTS))
     copyNewRecords(run.records.facts, records.facts, eventCount)
     copyNewRecords(run.records.messages, records.messages, eventCount)
   }
@@ -162,6 +165,14 @@ function createShortSlide(run: Run, told: Beat, moment: PlaybackMoment, slide: R
   if (!told.isSummary || !(namesMore || isCampaign(told))) return slide
   const stage = namesMore ? told.stage : moment.beat?.stage
   return createRestSlide(run, toCaptionSubject({ ...told, stage }, moment), moment)
+}
+
+/** @throws If the simulation has failed, which stepping cannot tell from an idle one. */
+function getShownFrame({ player, state }: Run): Frame {
+  const moment = player.getMoment()
+  if (moment === null || state.getState().status.kind === 'failed')
+    throw new Error('the simulation has failed')
+  return moment.wholeFrame
 }
 
 async function fetchFrame(run: Run, position: Cursor): Promise<Frame> {

@@ -12,30 +12,45 @@ import { listChosenSteps, prepareRunChoice, type RunChoice } from '../state/less
 import { countShortSlides, type RunSlides } from '../state/run-slides.ts'
 import './lesson-editor.css'
 
-/** Holds a dialog's choice of episodes, which is `undefined` until they are ready. A failure closes the dialog. */
+/** The progress bar moves in this many steps, because each renders the dialog again. */
+const PROGRESS_STEPS = 10
+
+/**
+ * Holds a dialog's choice of episodes, which is `undefined` until they are ready. Until then, `done` goes from 0 to 1.
+ * A failure closes the dialog, and closing it cancels the work.
+ */
 export function useRunChoice() {
   const run = useRun()
   const [choice, setChoice] = useState<RunChoice>()
+  const [done, setDone] = useState(0)
   useEffect(() => {
     const controller = new AbortController()
-    void trackWork(prepareRunChoice(run, controller.signal)).then(setChoice, () => {
-      if (controller.signal.aborted) return
+    const { signal } = controller
+    const onProgress = (share: number) => setDone(Math.floor(share * PROGRESS_STEPS) / PROGRESS_STEPS)
+    void trackWork(prepareRunChoice(run, { signal, onProgress })).then(setChoice, () => {
+      if (signal.aborted) return
       closeDialog()
       showToast(t('This run could not be turned into slides. Reload the page and try again.'), 'bad')
     })
     return () => controller.abort()
   }, [run])
-  return { choice, setChoice, steps: choice === undefined ? [] : listChosenSteps(choice) }
+  return { choice, setChoice, done, steps: choice === undefined ? [] : listChosenSteps(choice) }
 }
 
+/** Takes the place of the episodes until they are ready. */
+export const EpisodeProgress = ({ done }: { readonly done: number }) => (
+  <label className="episode-progress" aria-busy="true">
+    {t('Finding the episodes…')} <progress value={done} />
+  </label>
+)
+
 interface Props {
-  readonly choice: RunChoice | undefined
+  readonly choice: RunChoice
   readonly onChange: (choice: RunChoice) => void
 }
 
 /** Checkboxes for including each episode of a run and for telling it in full, and one for its scenario's steps. */
 export function EpisodeChoices({ choice, onChange }: Props) {
-  if (choice === undefined) return <p aria-busy="true">{t('Finding the episodes…')}</p>
   const { ownSteps, keepsOwnSteps, slides, chosenParts, fullParts } = choice
   const choose = (parts: readonly RunPart[]) => onChange({ ...choice, chosenParts: parts })
   return (

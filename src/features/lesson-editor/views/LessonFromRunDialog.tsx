@@ -5,14 +5,14 @@ import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 import { makeLessonFromRun } from '../state/lesson-from-run.ts'
-import { EpisodeChoices, SlideCount, useRunChoice } from './EpisodeChoices.tsx'
+import { EpisodeChoices, EpisodeProgress, SlideCount, useRunChoice } from './EpisodeChoices.tsx'
 
 const AddRunDialog = lazyDialog(() => import('./AddRunDialog.tsx').then((module) => module.AddRunDialog))
 
 /** Asks which episodes of the simulator's run become slides, and puts them into a new lesson or an existing one. */
 export function LessonFromRunDialog() {
   const run = useRun()
-  const { choice, setChoice, steps } = useRunChoice()
+  const { choice, setChoice, done, steps } = useRunChoice()
   const [isAdding, setAdding] = useState(false)
   if (isAdding) return <AddRunDialog steps={steps} onBack={() => setAdding(false)} />
   return (
@@ -37,7 +37,7 @@ export function LessonFromRunDialog() {
         </>
       }
     >
-      <EpisodeChoices choice={choice} onChange={setChoice} />
+      {choice ? <EpisodeChoices choice={choice} onChange={setChoice} /> : <EpisodeProgress done={done} />}
     </DialogFrame>
   )
 }
