@@ -1,12 +1,11 @@
 // The full-text index behind the course's search.
 //
-// There are three MiniSearch indexes, whose documents are passages, single headings and whole lessons. In each, a
+// There are three indexes, whose documents are passages, single headings and whole lessons. In each, a
 // document's ID is its position in the corresponding list. Besides single terms, they hold two kinds of synthetic term,
 // which reward a query for matching a phrase or an entire heading (see `addPhraseTerms`).
 
 import { max, rollup } from 'd3-array'
-import MiniSearch from 'minisearch'
-import { type Catalog, withCatalog } from '#core/i18n/translate.ts'
+import { activeCatalog, type Catalog, withCatalog } from '#core/i18n/translate.ts'
 import { COURSE_LESSONS, translateCourse } from '../lessons/course/course.ts'
 import type { Lesson } from '../lessons/lesson.ts'
 import { translateLibrary } from '../library/library.ts'
@@ -19,6 +18,7 @@ import {
   toLibraryPassage,
 } from './passages.ts'
 import { listQueryTerms } from './query.ts'
+import { type TermDocument, TermIndex } from './term-index.ts'
 
 /** A passage that has some of a query's terms. */
 export interface PassageMatch<PassageType = LessonPassage | LibraryPassage> {
@@ -34,8 +34,6 @@ type PassageText = Pick<Passage, 'headings' | 'paragraphs'>
 
 /** The weight of a match in a heading, and of a matching pair of adjacent terms. A term in the text has weight 1. */
 const BOOST = { heading: 2, pair: 0.25 } as const
-/** Text is tokenized before MiniSearch gets it, and is passed as its terms joined by this separator. */
-const SEPARATOR = '\n'
 /** The prefixes that keep the two kinds of synthetic term apart from real ones. */
 const PREFIXES = { pair: '+', wholeText: '=' } as const
 
@@ -44,10 +42,10 @@ export class CourseIndex {
   /** The headings of all passages, in the language that is searched. */
   readonly headings: readonly string[]
   /** The passages to return, in the language of the page. Their order is the same in every language. */
-  private readonly passages = listPassages(COURSE_LESSONS).all
-  private readonly byPassage = createEngine()
-  private readonly byHeading = createEngine()
-  private readonly byLesson = createEngine()
+  private readonly passages: readonly PassageMatch['passage'][]
+  private readonly byPassage: TermIndex
+  private readonly byHeading: TermIndex
+  private readonly byLesson: TermIndex
   /** The position in `passages` of the passage that each of `headings` belongs to. */
   private readonly headingOwners: readonly number[]
   /** Caches how many passages have a term, because one query needs the rarity of a term several times. */
@@ -57,31 +55,31 @@ export class CourseIndex {
 
   /** @param catalog The translations to search. The tokenizer must know their language (see `learnVocabulary`). */
   constructor(catalog: Catalog) {
-    const course = withCatalog(catalog, translateCourse)
+    const isPageLanguage = catalog === activeCatalog()
+    const course = isPageLanguage ? COURSE_LESSONS : withCatalog(catalog, translateCourse)
     this.lessonNames = withCatalog(catalog, () => course.map(listLessonNames)).map((names) =>
       names.map(listQueryTerms).map(toWholeTextTerm),
     )
     const { byLesson: passagesByLesson, all } = withCatalog(catalog, () => listPassages(course))
+    this.passages = isPageLanguage ? all : listPassages(COURSE_LESSONS).all
     this.headings = all.flatMap(({ headings }) => headings)
     this.headingOwners = all.flatMap(({ headings }, id) => headings.map(() => id))
-    this.byHeading.addAll(
-      this.headings.map((heading, id) => ({ id, ...toFields({ headings: [heading], paragraphs: [] }) })),
+    // Each text is tokenized once, and its terms go into all the indexes.
+    const termsByPassage = new Map(all.map((passage) => [passage, listPassageTerms(passage)]))
+    const allTerms = [...termsByPassage.values()]
+    this.byHeading = new TermIndex(
+      allTerms.flatMap(({ headings }) => headings.map((heading) => ({ heading: [heading], text: [] }))),
     )
-    const fieldsByPassage = new Map(all.map((passage) => [passage, toFields(passage)]))
-    this.byPassage.addAll([...fieldsByPassage.values()].map((fields, id) => ({ id, ...fields })))
-    this.byLesson.addAll(
-      passagesByLesson.map((passages, id) => ({
-        id,
-        heading: passages.map((passage) => fieldsByPassage.get(passage)?.heading).join(SEPARATOR),
-        text: passages.map((passage) => fieldsByPassage.get(passage)?.text).join(SEPARATOR),
-      })),
+    this.byPassage = new TermIndex(allTerms.map((terms) => toDocument([terms])))
+    this.byLesson = new TermIndex(
+      passagesByLesson.map((passages) => toDocument(passages.flatMap((it) => termsByPassage.get(it) ?? []))),
     )
   }
 
   /** Returns how rare a term is, between 0 and 1. It is 0 if no passage has it. */
   getRarity(term: string): number {
     const count =
-      this.passageCounts.get(term) ?? this.byPassage.search(term, { prefix: matchesByPrefix }).length
+      this.passageCounts.get(term) ?? this.byPassage.search([term], { prefix: matchesByPrefix }).length
     this.passageCounts.set(term, count)
     return count === 0 ? 0 : 1 - count / (this.passages.length + 1)
   }
@@ -124,9 +122,8 @@ export class CourseIndex {
 
 /** Indexes texts that are not part of the course. The result ranks them for some terms, each by its position in `texts`. */
 export function createTextSearch(texts: readonly PassageText[]) {
-  const engine = createEngine()
-  engine.addAll(texts.map((text, id) => ({ id, ...toFields(text) })))
-  return (terms: readonly string[]) => search(engine, terms)
+  const index = new TermIndex(texts.map((text) => toDocument([listPassageTerms(text)])))
+  return (terms: readonly string[]) => search(index, terms)
 }
 
 /** Lists the passages in the active language: the course's by lesson, and all of them, with the library's last. */
@@ -135,15 +132,18 @@ function listPassages(course: readonly Lesson[]) {
   return { byLesson, all: [...byLesson.flat(), ...translateLibrary().map(toLibraryPassage)] }
 }
 
-const createEngine = () =>
-  new MiniSearch({ fields: ['heading', 'text'], tokenize: (text) => text.split(SEPARATOR) })
+/** The terms of each of a passage's headings and paragraphs. */
+type PassageTerms = Record<keyof PassageText, string[][]>
 
-/** Converts a passage to the two fields of a MiniSearch document. */
-function toFields({ headings, paragraphs }: PassageText) {
-  const toField = (texts: readonly string[]) =>
-    texts.map(listQueryTerms).flatMap(addPhraseTerms).join(SEPARATOR)
-  return { heading: toField(headings), text: toField(paragraphs) }
+function listPassageTerms({ headings, paragraphs }: PassageText): PassageTerms {
+  const listTerms = (text: string) => addPhraseTerms(listQueryTerms(text))
+  return { headings: headings.map(listTerms), paragraphs: paragraphs.map(listTerms) }
 }
+
+const toDocument = (passages: readonly PassageTerms[]): TermDocument => ({
+  heading: passages.flatMap(({ headings }) => headings),
+  text: passages.flatMap(({ paragraphs }) => paragraphs),
+})
 
 /**
  * Adds synthetic terms to the terms of a heading, paragraph or query: one for each adjacent pair, and one for the whole
@@ -164,9 +164,9 @@ const getBoost = (term: string): number => (term.startsWith(PREFIXES.pair) ? BOO
 const matchesByPrefix = (term: string): boolean => /^\d+\.\d+$/.test(term)
 
 /** Searches one index. Returns its hits best first, with their scores scaled so that the best is 1. */
-function search(engine: MiniSearch, terms: readonly string[]) {
-  const hits = engine
-    .search([...new Set(addPhraseTerms(terms))].join(SEPARATOR), {
+function search(index: TermIndex, terms: readonly string[]) {
+  const hits = index
+    .search([...new Set(addPhraseTerms(terms))], {
       boost: { heading: BOOST.heading },
       boostTerm: getBoost,
       prefix: matchesByPrefix,

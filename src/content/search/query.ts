@@ -60,9 +60,8 @@ interface Spelling {
 /** Creates a spelling corrector whose dictionary is the Latin-script words in `texts`. */
 export function createSpelling(texts: readonly string[], isKnown: (term: string) => boolean): Spelling {
   const words = [...new Set(texts.join(' ').toLowerCase().match(LATIN_WORD))]
-  // Each word is a document of its own, whose ID is the word.
+  // Each word is a document of its own, whose ID is the word. They are added once a query has an unknown word.
   const dictionary = new MiniSearch({ fields: ['id'] })
-  dictionary.addAll(words.map((id) => ({ id })))
 
   const correct = (query: string): string => {
     const tokens = tokenize(query)
@@ -71,6 +70,7 @@ export function createSpelling(texts: readonly string[], isKnown: (term: string)
       const tokensOfWord = tokens.filter((token) => token.start < end && token.end > start)
       // Keep a word that the search understands. That includes a stop word, which has no tokens.
       if (tokensOfWord.every(({ term }) => isKnown(term) || isCitation(term))) return word
+      if (dictionary.documentCount === 0) dictionary.addAll(words.map((id) => ({ id })))
       const isLastWord = end === query.length
       const [closest] = dictionary.search(word, {
         prefix: isLastWord && word.length >= MIN_WORD_LENGTH.toComplete,

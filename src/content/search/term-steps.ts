@@ -13,7 +13,17 @@ export interface LessonStepAddress {
  * under `teaches`, or else the first that has it in bold, as a definition does, or else the first that mentions it.
  * Terms that no step mentions are left out.
  */
-export function findStepsThatTeachTerms(lessons: readonly Lesson[]): Map<GlossaryEntry, LessonStepAddress> {
+export function findStepsThatTeachTerms(lessons: readonly Lesson[]): TermSteps {
+  const steps = cache.get(lessons) ?? searchSteps(lessons)
+  cache.set(lessons, steps)
+  return steps
+}
+
+type TermSteps = ReadonlyMap<GlossaryEntry, LessonStepAddress>
+/** The search reads the whole course, and both the palette and the index ask for it. */
+const cache = new WeakMap<readonly Lesson[], TermSteps>()
+
+function searchSteps(lessons: readonly Lesson[]): TermSteps {
   const steps = lessons.flatMap(({ id, steps }) =>
     steps.map((step, i) => ({
       text: joinStepText(step),

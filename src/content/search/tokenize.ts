@@ -5,7 +5,6 @@
 // 2. Replace each known phrase (a synonym, glossary term or stop word) with its terms, preferring the longest phrase.
 // 3. Join the remaining Chinese characters into overlapping pairs.
 
-import { greatest } from 'd3-array'
 import { stemmer } from 'stemmer'
 import { activeCatalog, SOURCE_CATALOG, withCatalog } from '#core/i18n/translate.ts'
 import { translateGlossary } from '../narration/glossary.ts'
@@ -36,7 +35,7 @@ export function tokenize(text: string): Token[] {
   const words = splitWords(text)
   const tokens: Token[] = []
   // The unspaced characters since the last term. They belong to no known phrase.
-  let looseCharacters: Word[] = []
+  const looseCharacters: Word[] = []
   for (let i = 0; i < words.length; ) {
     const firstWord = words[i] as Word
     const { wordCount, terms } = readTermsAt(words, i)
@@ -44,8 +43,8 @@ export function tokenize(text: string): Token[] {
     else {
       const { start } = firstWord
       const { end } = words[i + wordCount - 1] as Word
-      tokens.push(...pairCharacters(looseCharacters), ...terms.map((term) => ({ term, start, end })))
-      looseCharacters = []
+      if (looseCharacters.length > 0) tokens.push(...pairCharacters(looseCharacters.splice(0)))
+      for (const term of terms) tokens.push({ term, start, end })
     }
     i += wordCount
   }
@@ -60,12 +59,15 @@ export const isCitation = (term: string): boolean => /^(figure|section)\d+$|^\d+
 
 /** Matches a character of a script without spaces, such as Chinese. */
 export const UNSPACED = new RegExp(UNSPACED_CHARACTER, 'u')
+const CITATIONS = Object.entries({
+  // "Figure 8" or "fig. 8". The Chinese form is always included, because a query on an English page may use it.
+  figure: `(?:\\bfig(?:ure|\\.)?|图)\\s*\\d+|${FIGURE_CITATION}`,
+  // "§6" or "section 6". It keeps its prefix, because a bare 6 would also match "term 6" and "index 6".
+  section: '(?:§|\\bsection)\\s*\\d+(?!\\.?\\d)|第\\s*\\d+\\s*节',
+}).map(([kind, source]) => ({ kind, source, whole: new RegExp(`^(?:${source})$`, 'iu') }))
 const WORD_PATTERN = new RegExp(
   [
-    // "Figure 8" or "fig. 8". The Chinese form is always included, because a query on an English page may use it.
-    `(?<figure>(?:\\bfig(?:ure|\\.)?|图)\\s*\\d+|${FIGURE_CITATION})`,
-    // "§6" or "section 6". It keeps its prefix, because a bare 6 would also match "term 6" and "index 6".
-    '(?<section>(?:§|\\bsection)\\s*\\d+(?!\\.?\\d)|第\\s*\\d+\\s*节)',
+    ...CITATIONS.map(({ source }) => source),
     // The number of a subsection, such as 5.4.2.
     '\\d+(?:\\.\\d+)+',
     UNSPACED_CHARACTER,
@@ -79,33 +81,31 @@ const WORD_PATTERN = new RegExp(
 const APOSTROPHE = /['’]s$|['’]/
 
 function splitWords(text: string): Word[] {
-  return [...text.matchAll(WORD_PATTERN)].map((match) => {
-    const word = normalizeWord(match)
-    const start = match.index
-    return {
-      text: word,
-      term: stem(word),
-      start,
-      end: start + match[0].length,
-      isUnspaced: UNSPACED.test(word),
-    }
-  })
+  const words: Word[] = []
+  for (const { 0: written, index: start } of text.matchAll(WORD_PATTERN)) {
+    const { text, term, isUnspaced } = readWord(written)
+    words.push({ text, term, isUnspaced, start, end: start + written.length })
+  }
+  return words
+}
+
+/** Caches `readWord`, because most words occur many times. */
+const knownWords = new Map<string, Omit<Word, 'start' | 'end'>>()
+
+function readWord(written: string): Omit<Word, 'start' | 'end'> {
+  const known = knownWords.get(written)
+  if (known !== undefined) return known
+  const text = normalizeWord(written)
+  const word = { text, term: stemmer(text), isUnspaced: UNSPACED.test(text) }
+  knownWords.set(written, word)
+  return word
 }
 
 /** Spells a citation as `figure8` or `section6`, and any other word in lowercase without its apostrophe. */
-function normalizeWord(match: RegExpExecArray): string {
-  const written = match[0]
-  const citationKind = ['figure', 'section'].find((kind) => match.groups?.[kind] !== undefined)
-  if (citationKind !== undefined) return citationKind + written.replace(/\D/g, '')
+function normalizeWord(written: string): string {
+  const citation = CITATIONS.find(({ whole }) => whole.test(written))
+  if (citation !== undefined) return citation.kind + written.replace(/\D/g, '')
   return written.toLowerCase().replace(APOSTROPHE, '')
-}
-
-const stems = new Map<string, string>()
-
-/** Stems an English word. The results are cached, because most words occur many times. */
-function stem(word: string): string {
-  if (!stems.has(word)) stems.set(word, stemmer(word))
-  return stems.get(word) as string
 }
 
 /**
@@ -117,8 +117,7 @@ function readTermsAt(
   index: number,
 ): { wordCount: number; terms: readonly string[] | null } {
   const { term, isUnspaced } = words[index] as Word
-  const matching = PHRASES.get(term)?.filter((phrase) => isPhraseAt(phrase, words, index)) ?? []
-  const longest = greatest(matching, (phrase) => phrase.words.length)
+  const longest = PHRASES.get(term)?.find((phrase) => isPhraseAt(phrase, words, index))
   if (longest !== undefined) return { wordCount: longest.words.length, terms: longest.terms }
   return { wordCount: 1, terms: isUnspaced ? null : [term] }
 }
@@ -139,7 +138,7 @@ interface Phrase {
   readonly terms: readonly string[]
 }
 
-/** The known phrases, by the stem of their first word. If two have the same stems, the first one wins. */
+/** The known phrases, by the stem of their first word, longest first. If two have the same stems, the first one wins. */
 const PHRASES = new Map<string, readonly Phrase[]>()
 
 // Learn the English vocabulary first, and then that of the page's language. English is needed on any page, because a
@@ -166,7 +165,11 @@ export function learnVocabulary(): void {
 function definePhrases(forms: readonly string[], terms: readonly string[]): void {
   for (const words of forms.map(splitWords)) {
     const firstStem = words[0]?.term ?? ''
-    PHRASES.set(firstStem, [...(PHRASES.get(firstStem) ?? []), { words, terms }])
+    const phrases = [...(PHRASES.get(firstStem) ?? []), { words, terms }]
+    PHRASES.set(
+      firstStem,
+      phrases.sort((a, b) => b.words.length - a.words.length),
+    )
   }
 }
 

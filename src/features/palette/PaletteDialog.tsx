@@ -1,7 +1,7 @@
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { Dialog } from '@base-ui/react/dialog'
 import { Search } from 'lucide-react'
-import { useEffect, useMemo, useState } from 'react'
+import { useDeferredValue, useEffect, useMemo, useState } from 'react'
 import { limitQuery } from '#content/search/typed-query.ts'
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -23,6 +23,9 @@ import { keepResultsInPresentation, listOutlineItems } from './presentation-item
 import './palette.css'
 import '#ui/components/dialog.css'
 
+/** The list is never high enough for more. */
+const MAX_VISIBLE_RESULTS = 20
+
 /**
  * The open command palette. It searches the app's actions, settings and pages by name and the lessons by their text,
  * and opens a pasted link. The search of the lessons is downloaded separately, and joins in once it has loaded.
@@ -30,6 +33,8 @@ import '#ui/components/dialog.css'
 export function PaletteDialog() {
   const [query, setQuery] = useState('')
   const { results, link, languageNotice, findBestLessonMatch } = usePaletteSearch(query)
+  // Hundreds of results are slow to render. Those out of sight follow in a render that typing can interrupt.
+  const hasAllResults = useDeferredValue<typeof results | null>(results, null) === results
   const choose = (item: PaletteItem) => {
     // Glossary terms are results too, and some have no action because no lesson teaches them by name. For those, open
     // the best match in the lessons. If there is none, make the term the query.
@@ -52,7 +57,7 @@ export function PaletteDialog() {
             open
             inline
             mode="none"
-            items={results}
+            items={hasAllResults ? results : results.slice(0, MAX_VISIBLE_RESULTS)}
             itemToStringValue={(item: PaletteItem) => item.label}
             value={query}
             // Choosing a result would otherwise copy its label into the search field.
