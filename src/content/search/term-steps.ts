@@ -3,7 +3,7 @@ import type { Lesson } from '../lessons/lesson.ts'
 import { type GlossaryEntry, splitAtGlossaryTerms } from '../narration/glossary.ts'
 
 /** Identifies a step by its lesson's `id` and its 1-based number. */
-export interface LessonStepAddress {
+interface LessonStepAddress {
   readonly id: string
   readonly step: number
 }
