@@ -231,17 +231,18 @@ test('an export can be canceled, and ends with its dialog', async ({ page }) => 
 test.describe(() => {
   test.use({ expectedErrors: /Failed to load resource/ })
 
-  test('an export that fails says so', async ({ page }) => {
-    await openApp(page, '#/learn/two-leaders')
-    await press(page, 'Control+k')
-    await page.keyboard.type('PowerPoint')
-    await click(page.getByRole('option', { name: 'Share this lesson' }))
-    await page.route('**/export-powerpoint-*.js', (route) => route.abort())
-    await openShareOption(page, 'PowerPoint')
-    await button(page, 'PowerPoint').click()
-    await expect(dialog(page).getByRole('status').last()).toHaveText(sourceText('powerPointFailed'))
-    await expect(button(page, 'Print / PDF')).toBeVisible()
-  })
+  for (const file of ['export-powerpoint', 'powerpoint-worker'])
+    test(`an export that fails without ${file} says so`, async ({ page }) => {
+      await openApp(page, '#/learn/two-leaders')
+      await press(page, 'Control+k')
+      await page.keyboard.type('PowerPoint')
+      await click(page.getByRole('option', { name: 'Share this lesson' }))
+      await page.route(`**/${file}-*.js`, (route) => route.abort())
+      await openShareOption(page, 'PowerPoint')
+      await button(page, 'PowerPoint').click()
+      await expect(dialog(page).getByRole('status').last()).toHaveText(sourceText('powerPointFailed'))
+      await expect(button(page, 'Print / PDF')).toBeVisible()
+    })
 })
 
 test('slides are printed one or several to a page, with or without answers', async ({ page }) => {

@@ -27,7 +27,7 @@ const EXPLAINED: Scenario = {
   steps: [STEP],
 }
 
-async function convert(run: Run) {
+async function convert(run: Run, options?: Parameters<typeof prepareRunChoice>[1]) {
   const port = new InProcessSimulationWorker()
   const { start } = Run.prototype
   const spy = vi.spyOn(Run.prototype, 'start').mockImplementation(function (this: Run) {
@@ -35,7 +35,7 @@ async function convert(run: Run) {
   })
   onTestFinished(() => spy.mockRestore())
   let isDone = false
-  const converted = prepareRunChoice(run).finally(() => {
+  const converted = prepareRunChoice(run, options).finally(() => {
     isDone = true
   })
   while (!isDone) {
@@ -47,6 +47,14 @@ async function convert(run: Run) {
 
 test('an unedited scenario keeps exactly its steps', async () => {
   expect(await convert(new Run(EXPLAINED))).toMatchObject([{ id: 'step-1', text: STEP.text }])
+})
+
+test('the progress rises toward the end of the script', async () => {
+  const shares: number[] = []
+  await convert(new Run(EXPLAINED), { onProgress: (done) => shares.push(done) })
+  expect(shares).toEqual(shares.toSorted((a, b) => a - b))
+  expect(shares[0]).toBeLessThan(0.5)
+  expect(shares.at(-1)).toBeCloseTo(1)
 })
 
 test('what the user does after a scenario’s last step is told, and nothing is told twice', async () => {
