@@ -41,7 +41,7 @@ test('the placeholder stays until a lesson has loaded, on the background of the 
   await page.goto('/#/learn/two-leaders/2', { waitUntil: 'commit' })
   // The app asks for this chunk after its first render.
   await offlineChunkRequest
-  await expect(page.locator('.lesson[aria-busy=true]')).toBeAttached()
+  await expect(page.locator('#root > [aria-busy=true]')).toBeAttached()
   await expect(placeholder(page)).toContainText('Loading…')
   await expect(page.locator('body')).toHaveCSS('background-color', LIGHT)
   release()

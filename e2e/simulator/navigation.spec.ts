@@ -11,6 +11,7 @@ import {
   runCommand,
   scenarioLinkAt,
   scenarioWithServers,
+  settled,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { limitHistoryWrites } from '../support/history-limit.ts'
@@ -84,6 +85,52 @@ test.describe('a page that cannot be downloaded', () => {
     await page.getByRole('link', { name: 'Learn' }).click()
     await expect(page.getByRole('searchbox')).toBeVisible()
   })
+})
+
+/** Returns a function that tells whether the page has lacked a header at any time since. */
+async function watchHeader(page: Page): Promise<() => Promise<boolean>> {
+  const log = await page.evaluateHandle(() => {
+    const log = { wasMissing: false }
+    new MutationObserver(() => {
+      log.wasMissing ||= document.querySelector('header') === null
+    }).observe(document.body, { childList: true, subtree: true })
+    return log
+  })
+  return () => log.evaluate(({ wasMissing }) => wasMissing)
+}
+
+for (const [fragment, chunk] of [
+  ['#/learn', 'CoursePage'],
+  ['#/learn/two-leaders', 'two-leaders'],
+  ['#/teach', 'TeachPage'],
+  ['#/write/new', 'LessonEditorRoute'],
+  ['#/grade', 'HomeworkRoute'],
+  ['#/experiments', 'ExperimentsPage'],
+] as const)
+  test(`the header stays while ${fragment} loads`, async ({ page }) => {
+    await openPaused(page)
+    let release = () => {}
+    const released = new Promise<void>((resolve) => {
+      release = resolve
+    })
+    await page.route(`**/assets/${chunk}-*.js`, (route) => released.then(() => route.continue()))
+    const wasHeaderMissing = await watchHeader(page)
+    await page.evaluate((hash) => location.assign(hash), fragment)
+    await expect(page.getByText('Loading…')).toHaveCSS('opacity', '1')
+    await expect(page.getByRole('banner').getByRole('link', { name: 'Learn' })).toBeVisible()
+    release()
+    await settled(page)
+    await expect(page.getByText('Loading…')).toHaveCount(0)
+    expect(await wasHeaderMissing()).toBe(false)
+  })
+
+test('the palette lists the results out of sight too', async ({ page }) => {
+  await openPaused(page)
+  await press(page, 'Control+k')
+  await expect(page.getByRole('option').nth(100)).toBeAttached()
+  await page.keyboard.type('leader')
+  await expect(page.getByRole('option').first()).toContainText(/leader/i)
+  await expect(page.getByRole('option').nth(50)).toBeAttached()
 })
 
 test('the header’s menus pass the accessibility checks', async ({ page }) => {

@@ -13,8 +13,9 @@ import { FeatureSlot } from '#ui/components/extensions/registry.ts'
 import { RunContext, useRun } from '#ui/components/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/components/hooks/use-file-picker.ts'
 import { useGlobalShortcuts } from '#ui/components/keyboard/use-keyboard-commands.ts'
-import { lazyPage } from '#ui/components/lazy/lazy-component.tsx'
+import { LoadingPageContext, lazyPage } from '#ui/components/lazy/lazy-component.tsx'
 import { WithServerNames } from '#ui/components/WithServerNames.tsx'
+import { LoadingPage } from '#ui/workspace/LoadingPage.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
@@ -157,7 +158,11 @@ type LazyRoute = Exclude<Route, { kind: 'cluster' }>
  */
 function LazyPage({ route, navigationKey }: { route: LazyRoute; navigationKey: number }) {
   const page = renderLazyPage(route, navigationKey)
-  return <DisplayFormatScope key={`${route.kind} ${page.key}`}>{page}</DisplayFormatScope>
+  return (
+    <LoadingPageContext value={<LoadingPage />}>
+      <DisplayFormatScope key={`${route.kind} ${page.key}`}>{page}</DisplayFormatScope>
+    </LoadingPageContext>
+  )
 }
 
 /**

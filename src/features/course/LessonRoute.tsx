@@ -32,12 +32,12 @@ import { CHUNK_LOAD_ERROR_MESSAGE, isPresenting } from '#services/ui-state/ui-st
 import { lazyPage } from '#ui/components/lazy/lazy-component.tsx'
 import { LessonPage } from '#ui/lesson/LessonPage.tsx'
 import type { HomeLink } from '#ui/lesson/layout/PlayerFrame.tsx'
+import { LoadingPage } from '#ui/workspace/LoadingPage.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { findUnreadIndex, getContinueUrlFragment, markStepRead } from './read-steps.ts'
 import { rememberReceivedLesson } from './received-lessons.ts'
 import { clearLessonAnswers, loadLessonAnswers, saveLessonAnswer } from './saved-answers.ts'
 import { useSavedRevision } from './use-saved-revision.ts'
-import '#ui/lesson/layout/lesson.css'
 
 const ChallengeRoute = lazyPage(() => import('./ChallengeRoute.tsx').then((module) => module.ChallengeRoute))
 
@@ -61,7 +61,7 @@ function LoadedLesson({ route }: { route: RouteOfKind<'lesson'> }) {
       void loadUpToDateLesson(route).then(setLessonOrError, () => setLessonOrError(CHUNK_LOAD_ERROR_MESSAGE)),
     [route],
   )
-  if (lessonOrError === undefined) return <div className="lesson" aria-busy="true" />
+  if (lessonOrError === undefined) return <LoadingPage />
   if (typeof lessonOrError === 'string') return <LessonNotFound reason={lessonOrError} />
   return <ScoredLesson key={lessonOrError.id} opened={lessonOrError} route={route} />
 }

@@ -7,6 +7,7 @@ import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { type LessonText, loadLessonText } from '#services/lessons/lesson-links.ts'
 import { TEACH_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { CHUNK_LOAD_ERROR_MESSAGE } from '#services/ui-state/ui-store.ts'
+import { LoadingPage } from '#ui/workspace/LoadingPage.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { formatBuiltInCopy } from './model/built-in-copy.ts'
 import { createClusterStep } from './state/moments.ts'
@@ -34,7 +35,7 @@ export function LessonEditorRoute({
     () => void loadSource(source).then(setLoaded, () => setLoaded(CHUNK_LOAD_ERROR_MESSAGE)),
     [source],
   )
-  if (loaded === undefined) return <div aria-busy="true" />
+  if (loaded === undefined) return <LoadingPage />
   if (typeof loaded !== 'string') return <LessonEditor initial={loaded} stepNumber={stepNumber} />
   return (
     <NotFoundPage

@@ -32,6 +32,9 @@ export function removePlaceholderStatus(): void {
 
 const findStatusLine = () => document.querySelector('#placeholder [role=status]')
 
+/** Whether the placeholder is still there. */
+export const hasPlaceholder = (): boolean => document.getElementById('placeholder') !== null
+
 /** Removes the placeholder, if it is still there. */
 export function removePlaceholder(): void {
   document.getElementById('placeholder')?.remove()

@@ -46,6 +46,7 @@ import { useFocusRecovery } from '../components/keyboard/focus.ts'
 import { lazyComponent, lazyPane } from '../components/lazy/lazy-component.tsx'
 import { WithServerNames } from '../components/WithServerNames.tsx'
 import { DebuggerPane, WhyOutsidePane } from '../debugger/DebuggerPane.tsx'
+import { LoadingPage } from '../workspace/LoadingPage.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { EditLessonButton, LessonMenu, type OpenAction } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
@@ -129,7 +130,7 @@ export function LessonPage(props: Props) {
   const lockNotice = firstStep < initialStep ? STEP_LOCKED_MESSAGE : ''
   useNotice(joinSentences(notice, lockNotice, describeLessonLinkChanges(lesson, firstStep)))
   const detourRun = useUiState(({ detour }) => detour?.run)
-  if (run === null) return <div className="lesson" aria-busy="true" />
+  if (run === null) return <LoadingPage />
   const shuffleSeed = mode.kind === 'assignedLesson' ? mode.shuffleSeed : DEFAULT_SHUFFLE_SEED
   return (
     <RunContext value={detourRun ?? run}>

@@ -2,7 +2,16 @@
 //
 //   const Chart = lazyPane(() => import('./Chart.tsx').then((module) => module.Chart))
 
-import { type ComponentType, createElement, useEffectEvent, useLayoutEffect, useState } from 'react'
+import {
+  type ComponentType,
+  createContext,
+  createElement,
+  type ReactNode,
+  use,
+  useEffectEvent,
+  useLayoutEffect,
+  useState,
+} from 'react'
 import { reloadPageIfOnline } from '#services/ui-state/reload.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { usePendingWork } from '../hooks/use-pending-work.ts'
@@ -20,21 +29,23 @@ interface LazyComponentOptions<Props> {
    * error boundary. The default is `toast`. With `onCancel` it is `throw`, so that the boundary closes the component.
    */
   readonly onFailure?: 'toast' | 'notice' | 'throw'
+  /** What to show during the download. By default, nothing. */
+  readonly fallback?: ReactNode
 }
 
 type Load<Props> = () => Promise<ComponentType<Props>>
 
 /**
- * Returns a component that downloads its code when it is first rendered, and renders nothing until the code arrives.
+ * Returns a component that downloads its code when it is first rendered.
  * Its `preload` downloads the code in advance, and never rejects.
  *
  * Unlike `React.lazy` it does not suspend, because React keeps a fallback on screen for at least 300 ms.
  */
 export function lazyComponent<Props extends object>(
   load: Load<Props>,
-  { onCancel, onFailure = onCancel ? 'throw' : 'toast' }: LazyComponentOptions<Props> = {},
+  { onCancel, fallback, onFailure = onCancel ? 'throw' : 'toast' }: LazyComponentOptions<Props> = {},
 ): ComponentType<Props> & { readonly preload: () => Promise<void> } {
-  const source: Source<Props> = { load, onCancel, onFailure, loaded: null }
+  const source: Source<Props> = { load, onCancel, onFailure, fallback, loaded: null }
   const preload = async () => {
     source.loaded = await load().catch(() => null)
   }
@@ -45,9 +56,14 @@ export function lazyComponent<Props extends object>(
 export const lazyPane = <Props extends object>(load: Load<Props>) =>
   lazyComponent(load, { onFailure: 'notice' })
 
+/** What a `lazyPage` shows during its download. The router provides it. */
+export const LoadingPageContext = createContext<ReactNode>(null)
+
+const PageFallback = () => use(LoadingPageContext)
+
 /** Like `lazyComponent`, for a whole page. A failed download throws, and the router's error boundary reports it. */
 export const lazyPage = <Props extends object>(load: Load<Props>) =>
-  lazyComponent(load, { onFailure: 'throw' })
+  lazyComponent(load, { onFailure: 'throw', fallback: <PageFallback /> })
 
 /** Like `lazyComponent`, for a dialog that `openDialog` opens. */
 export const lazyDialog = <Props extends object>(
@@ -59,6 +75,7 @@ interface Source<Props> {
   readonly load: Load<Props>
   readonly onCancel: LazyComponentOptions<Props>['onCancel']
   readonly onFailure: LazyComponentOptions<Props>['onFailure']
+  readonly fallback: ReactNode
   /** The downloaded component, with which later instances render at once, or `null` before it has arrived. */
   loaded: ComponentType<Props> | null
 }
@@ -93,7 +110,8 @@ function LazyComponent<Props extends object>({ source, props }: { source: Source
     return source.onCancel ? blockKeyPresses(cancel) : undefined
   }, [download, source])
   if (download.kind === 'loaded') return createElement(download.Component, props)
-  if (download.kind === 'loading' || source.onFailure === 'toast') return null
+  if (download.kind === 'loading') return source.fallback
+  if (source.onFailure === 'toast') return null
   if (source.onFailure === 'throw') throw download.error
   return <LoadFailure onRetry={() => setDownload({ kind: 'loading', isRetry: true })} />
 }
