@@ -4,29 +4,23 @@
 // "Slow" in a result's name means a throttled CPU, and for page loads a throttled network too, like a phone in a
 // lecture hall. docs/performance.md discusses the results.
 
-import { existsSync } from 'node:fs'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { cpus, loadavg, tmpdir } from 'node:os'
 import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
 import { chromium, type Page } from '@playwright/test'
 import { median, sum } from 'd3'
-import { rolldown } from 'rolldown'
 import { type Micros, millis } from '#core/base/ids.ts'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
-import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
-import { afterEventsAt } from '#core/simulation/history/position.ts'
 import { expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
-import { BASIC_CLUSTER_SETTINGS } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { buildWebPage } from '#services/sharing/web-page.ts'
-import { DEFAULT_EXPERIMENT } from '#tools/experiments/model/built-in.ts'
 import type { Point } from '#ui/pictures/common/geometry.ts'
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
 import { locate, locateServer, planStroke, planTurn } from '../../../e2e/support/gestures.ts'
-import { type ServedRequest, startStaticServer } from '../../../e2e/support/serve.mjs'
+import { startStaticServer } from '../../../e2e/support/serve.mjs'
 import { hasSettled } from '../../../e2e/support/settled.ts'
 import {
   countIdleAnimationFrames,
@@ -45,9 +39,17 @@ import {
   visitOnPhone,
   withFreshBrowserPage,
 } from './browser-metrics.ts'
+import { type Checkout, encodeLinkFor, importCore, sampleCheckouts, serve } from './checkouts.ts'
 import { measureTyping } from './editor-metrics.ts'
-import { measureHeapBytes, runExperimentHeadless, runExperimentOnPage } from './experiment-metrics.ts'
-import { gradeClassOnPage } from './grading-metrics.ts'
+import {
+  buildExperiment,
+  measureHeapBytes,
+  runExperimentHeadless,
+  runExperimentOnPage,
+} from './experiment-metrics.ts'
+import { type Budget, printRow, report } from './report.ts'
+import { CROWDED, STEADY } from './scenarios.ts'
+import { measureWaits } from './waits/waits.ts'
 
 /** The parts of the benchmark, by the name that selects each on the command line. */
 const SECTIONS = {
@@ -63,12 +65,13 @@ const SECTIONS = {
   memory: measureMemory,
   headless: measureHeadlessSpeed,
   experiments: measureExperiments,
-  grading: measureGrading,
   editor: measureEditor,
+  waits: (): Promise<void> => measureWaits(browser, checkouts, new RegExp(values.only ?? '', 'i')),
 }
-const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER]
+const USAGE = `Usage: npm run bench -- [SECTION…] [--baseline FOLDER] [--only PATTERN]
   SECTION     ${Object.keys(SECTIONS).join(', ')}; all by default
   --baseline  a built checkout of the last release, measured alternately with this one
+  --only      a regular expression for the names of the waits to measure, such as 'GIF|trace'
 Exits with status 1 if a budget is missed. Relative budgets are checked only with a baseline.`
 
 /** The length of the long run with which memory and the simulator's speed are measured. */
@@ -80,41 +83,6 @@ const PHONE_VIEWPORT = { width: 390, height: 664 }
 const EDITED_LECTURE = '---\ntitle: Week 5\n---\n\n```include\nlesson: raft-in-45-minutes\n```\n'
 /** The ID of a slide of that lecture that shows a cluster. */
 const SLIDE_WITH_CLUSTER = 'raft-in-45-minutes_two-leaders'
-/** The normal-load benchmark scenario: five servers and a client that sends 20 commands per second. */
-const STEADY: Scenario = {
-  ...DEFAULT_SCENARIO,
-  seed: 7,
-  settings: { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 },
-}
-/** The heavy-load benchmark scenario: nine servers with about 200 messages in flight. */
-const CROWDED: Scenario = {
-  ...STEADY,
-  servers: 9,
-  settings: {
-    ...STEADY.settings,
-    latencyMin: millis(100),
-    latencyMax: millis(200),
-    heartbeatInterval: millis(13),
-    electionTimeoutMin: millis(1000),
-    electionTimeoutMax: millis(2000),
-    rpcTimeout: millis(800),
-    clientTimeout: millis(3000),
-  },
-}
-
-/** A built copy of the project that is being served: the current one, or the baseline. */
-interface Checkout {
-  readonly folder: string
-  /** The URL at which the checkout's `dist` folder is served. */
-  readonly url: string
-  /** The requests that its server has answered so far. */
-  readonly requests: readonly ServedRequest[]
-  close(): void
-}
-
-/** A limit on the measured value or, if `relative`, on its ratio to the baseline. */
-type Budget = ({ readonly min: number } | { readonly max: number }) & { readonly relative?: true }
-
 /** How much worse than the baseline a result may be, as a fraction, before it counts as more than noise. */
 const TOLERANCE = 0.1
 const NO_HIGHER: Budget = { max: 1 + TOLERANCE, relative: true }
@@ -122,7 +90,7 @@ const NO_LOWER: Budget = { min: 1 - TOLERANCE, relative: true }
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { baseline: { type: 'string' } },
+  options: { baseline: { type: 'string' }, only: { type: 'string' } },
 })
 if (!positionals.every((name) => Object.hasOwn(SECTIONS, name))) {
   console.error(USAGE)
@@ -431,20 +399,15 @@ async function measureHeadlessSpeed(): Promise<void> {
 
 /** Compares an experiment's speed on the page with that in Node, and measures how memory grows with its runs. */
 async function measureExperiments(): Promise<void> {
-  // An experiment makes `runs` runs for each entry of `vary`, so divide the total among the entries.
-  const withRuns = (total: number) => ({
-    ...DEFAULT_EXPERIMENT,
-    runs: Math.round(total / DEFAULT_EXPERIMENT.vary.length),
-  })
   const measureOnPage = (total: number) =>
     withFreshBrowserPage(browser, async (page) => ({
-      seconds: await runExperimentOnPage(page, current.url, withRuns(total)),
+      seconds: await runExperimentOnPage(page, current.url, buildExperiment(total)),
       heapBytes: await measureHeapBytes(page),
       tabMb: await measureTabMemoryMb(browser),
     }))
   const fewRuns = 1000
   const manyRuns = 20_000
-  const { eventCount, seconds } = runExperimentHeadless(withRuns(manyRuns))
+  const { eventCount, seconds } = runExperimentHeadless(buildExperiment(manyRuns))
   const small = await measureOnPage(fewRuns)
   const large = await measureOnPage(manyRuns)
   report('experiment, headless events/s', [Math.round(eventCount / seconds)])
@@ -457,11 +420,6 @@ async function measureExperiments(): Promise<void> {
   })
   report('tab with its workers after 1,000 runs, MB', [small.tabMb])
   report('the same after 20,000 runs, MB', [large.tabMb], { max: 500 })
-}
-
-async function measureGrading(): Promise<void> {
-  const seconds = await withFreshBrowserPage(browser, (page) => gradeClassOnPage(page, current.url, 200))
-  report('grading 200 result files, s', [seconds], { max: 20 })
 }
 
 async function measureEditor(): Promise<void> {
@@ -477,52 +435,16 @@ function simulateLongRun(WorldClass: typeof World): World {
   return world
 }
 
-/** Bundles and imports a module of a checkout's core. */
-async function importCore<Module>(folder: string, file: string): Promise<Module> {
-  const input = resolve(folder, 'src/core', file)
-  const build = await rolldown({ input })
-  const { output } = await build.generate({ format: 'esm' })
-  await build.close()
-  return import(`data:text/javascript,${encodeURIComponent(output[0].code)}`)
-}
-
 async function playFrom(page: Page, checkout: Checkout, scenario: Scenario, at: Micros): Promise<void> {
   await openUrlAndStartPlayback(page, checkout.url + (await encodeLinkFor(checkout, scenario, at)), at / 1000)
 }
 
-/**
- * Returns a link that opens `scenario` at time `at`. The link carries the checkout's own engine version, because a
- * build refuses links from a newer engine and warns about older ones.
- */
-async function encodeLinkFor({ folder }: Checkout, scenario: Scenario, at: Micros): Promise<string> {
-  const { ENGINE_VERSION: engine } = await importCore<{ ENGINE_VERSION: number }>(
-    folder,
-    'scenario/scenario.ts',
-  )
-  const view = { ...scenario.view, ...afterEventsAt(at) }
-  return encodeScenarioLink({ ...scenario, engine, view }, null)
-}
-
-async function serve(folder: string): Promise<Checkout> {
-  const dist = resolve(folder, 'dist')
-  if (!existsSync(resolve(dist, 'index.html'))) throw new Error(`Run "npm run build" in ${folder} first.`)
-  return { folder, ...(await startStaticServer(dist, 0, { gzip: true })) }
-}
-
-/**
- * Measures each checkout `rounds` times and returns their medians, the current checkout's first. The checkouts are
- * measured alternately, in reverse order in every other round, to even out machine load and warm-up.
- */
+/** Returns the median of `rounds` measurements of each checkout, the current checkout's first. */
 async function compareCheckouts(
   { rounds }: { rounds: number },
   measure: (checkout: Checkout) => Promise<number>,
 ): Promise<number[]> {
-  const samples = checkouts.map((): number[] => [])
-  for (let round = 0; round < rounds; round++) {
-    const turns = [...checkouts.entries()]
-    if (round % 2 === 1) turns.reverse()
-    for (const [i, checkout] of turns) samples[i]?.push(await measure(checkout))
-  }
+  const samples = await sampleCheckouts(checkouts, rounds, measure)
   return samples.map((series) => median(series) ?? Number.NaN)
 }
 
@@ -534,27 +456,4 @@ function compareInBrowser(
   return compareCheckouts({ rounds }, (checkout) =>
     withFreshBrowserPage(browser, (page) => measure(page, checkout)),
   )
-}
-
-/**
- * Prints a row of results, and sets the exit code if the current checkout misses its budget.
- * @param results The current checkout's value, followed by the baseline's if that was measured.
- */
-function report(name: string, results: readonly number[], budget?: Budget): void {
-  const [value = Number.NaN, baseline] = results
-  const format = (number?: number) => number?.toLocaleString('en', { maximumFractionDigits: 1 }) ?? ''
-  const ratio = baseline === undefined ? undefined : value / baseline
-  const cells = [format(value), format(baseline), ratio?.toFixed(2) ?? '']
-  const checked = budget?.relative ? ratio : value
-  if (budget !== undefined && checked !== undefined) {
-    const limit = 'min' in budget ? `≥ ${budget.min}` : `≤ ${budget.max}`
-    const isMet = 'min' in budget ? checked >= budget.min : checked <= budget.max
-    cells.push(budget.relative ? `${limit} ×` : limit, isMet ? 'met' : 'MISSED')
-    if (!isMet) process.exitCode = 1
-  }
-  printRow(name, ...cells)
-}
-
-function printRow(name: string, ...cells: string[]): void {
-  console.log(name.padEnd(44) + cells.map((cell) => cell.padStart(11)).join(''))
 }

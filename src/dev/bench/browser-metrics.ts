@@ -244,17 +244,20 @@ export async function sampleMemoryMb(browser: Browser): Promise<number[]> {
   return samples
 }
 
+/** Linux's names for a process's resident memory without mapped files, and for the peak of all its resident memory. */
+type MemoryField = 'RssAnon' | 'VmHWM'
+
 /** The memory (MB) of the browser tab that uses the most, workers included. It is 0 except on Linux. */
-export async function measureTabMemoryMb(browser: Browser): Promise<number> {
+export async function measureTabMemoryMb(browser: Browser, field: MemoryField = 'RssAnon'): Promise<number> {
   const renderers = (await listProcesses(browser)).filter(({ type }) => type === 'renderer')
-  return Math.max(...renderers.map(({ id }) => readPrivateMemoryMb(id)))
+  return Math.max(...renderers.map(({ id }) => readMemoryMb(id, field)))
 }
 
-/** Returns a process's resident memory in MB, not counting mapped files, or 0 if it cannot be read. */
-function readPrivateMemoryMb(pid: number): number {
+/** Returns a process's memory in MB, or 0 if it cannot be read. */
+function readMemoryMb(pid: number, field: MemoryField): number {
   try {
     const status = readFileSync(`/proc/${pid}/status`, 'utf8')
-    const kibibytes = Number(/RssAnon:\s*(\d+)/.exec(status)?.[1] ?? 0)
+    const kibibytes = Number(new RegExp(`${field}:\\s*(\\d+)`).exec(status)?.[1] ?? 0)
     return (kibibytes * 1024) / 1e6
   } catch {
     // The process has exited since it was listed, or this is not Linux.

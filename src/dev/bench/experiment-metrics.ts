@@ -1,9 +1,16 @@
 import type { Page } from '@playwright/test'
 import { World } from '#core/simulation/world.ts'
+import { DEFAULT_EXPERIMENT } from '#tools/experiments/model/built-in.ts'
 import { type ExperimentDefinition, resolveExperiment } from '#tools/experiments/model/definition.ts'
 import { buildRunScenario } from '#tools/experiments/model/experiment.ts'
 import { encodeExperimentLink } from '#tools/experiments/model/experiment-file.ts'
 import { METRICS } from '#tools/experiments/model/metrics.ts'
+
+/** Returns the default experiment with about `total` runs, which it divides among its series. */
+export const buildExperiment = (total: number): ExperimentDefinition => ({
+  ...DEFAULT_EXPERIMENT,
+  runs: Math.round(total / DEFAULT_EXPERIMENT.vary.length),
+})
 
 /** Runs an experiment on this thread, and returns the number of events and the seconds that it took. */
 export function runExperimentHeadless(definition: ExperimentDefinition): {
