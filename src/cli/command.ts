@@ -39,6 +39,30 @@ export function parseArguments<const Config extends ParseArgsConfig>(
  */
 export const printOutput = (text: string): void => console.log(escapeLines(text))
 
+/** About how many characters `printInBatches` writes at once. */
+const BATCH_LENGTH = 32_000
+
+/**
+ * Calls `produce` with a faster `printOutput`, for thousands of lines: writing each alone takes about as long as
+ * simulating its event. All lines have been written when this returns or throws.
+ */
+export function printInBatches<Result>(produce: (print: (line: string) => void) => Result): Result {
+  let batch = ''
+  const flush = () => {
+    // `printOutput` ends the last line itself.
+    if (batch !== '') printOutput(batch.slice(0, -1))
+    batch = ''
+  }
+  try {
+    return produce((line) => {
+      batch += `${line}\n`
+      if (batch.length >= BATCH_LENGTH) flush()
+    })
+  } finally {
+    flush()
+  }
+}
+
 /** Writes lines to stderr, escaping control characters as `printOutput` does. */
 export const printError = (text: string): void => console.error(escapeLines(text))
 

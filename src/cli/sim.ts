@@ -28,7 +28,15 @@ import { isEditKind } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '#tools/trace/model/writing/trace-writer.ts'
 import { formatBugList, parseBugName } from './break-option.ts'
-import { formatTime, parseArguments, printError, printOutput, runCliCommand, UsageError } from './command.ts'
+import {
+  formatTime,
+  parseArguments,
+  printError,
+  printInBatches,
+  printOutput,
+  runCliCommand,
+  UsageError,
+} from './command.ts'
 import { readTextFile } from './read-text-file.ts'
 import { buildRunVerdict, type RunVerdict } from './run-verdict.ts'
 
@@ -112,16 +120,20 @@ function warnIfReplayDiffers(scenario: Scenario, expectedHash: number | null, ha
 
 function printRunAsText(scenario: Scenario, until: Micros, includesMinor: boolean): void {
   activateDisplayFormat({ serverNames: listServerNames(scenario.initial) })
-  const { history, verdict } = runScenario(scenario, until, (event) => {
-    for (const line of formatText(event, includesMinor)) printOutput(line)
-  })
+  const { history, verdict } = printInBatches((print) =>
+    runScenario(scenario, until, (event) => {
+      for (const line of formatText(event, includesMinor)) print(line)
+    }),
+  )
   const { world, end } = history
   for (const line of formatFindings(verdict)) printOutput(line)
   printOutput(`${formatTime(end?.at ?? until)}  ${world.eventCount} events, state hash ${formatHash(world)}`)
 }
 
 function printRunAsJson(scenario: Scenario, until: Micros): void {
-  const { history, verdict } = runScenario(scenario, until, (event) => printOutput(formatJson(event)))
+  const { history, verdict } = printInBatches((print) =>
+    runScenario(scenario, until, (event) => print(formatJson(event))),
+  )
   printOutput(JSON.stringify({ hash: formatHash(history.world), ...verdict }))
 }
 
@@ -237,10 +249,12 @@ function parseEndTime(input: string): Micros {
 /** Runs the scenario's first `eventCount` events again, and prints one line of JSON for each record of the trace. */
 function printTrace(scenario: Scenario, eventCount: number): void {
   const world = new World(scenario)
-  const writer = new TraceWriter(world, (line) => printOutput(JSON.stringify(line)))
-  world.observer = writer
-  while (world.eventCount < eventCount && world.advance());
-  writer.end()
+  printInBatches((print) => {
+    const writer = new TraceWriter(world, (line) => print(JSON.stringify(line)))
+    world.observer = writer
+    while (world.eventCount < eventCount && world.advance());
+    writer.end()
+  })
 }
 
 const formatJson = ({ event, at, cause, trigger, facts }: ExecutedEvent): string =>
