@@ -22,8 +22,10 @@ export class Hasher {
 
   /** Adds a string. Its length comes first, so that 'ab', 'c' and 'a', 'bc' are different inputs. */
   string(value: string): this {
-    this.word(value.length)
-    for (let i = 0; i < value.length; i++) this.word(value.charCodeAt(i))
+    // A local variable is several times faster than the field, which matters for the megabytes of a backup.
+    let state = addWord(this.state, value.length)
+    for (let i = 0; i < value.length; i++) state = addWord(state, value.charCodeAt(i))
+    this.state = state
     return this
   }
 
@@ -42,8 +44,12 @@ export class Hasher {
   }
 
   private word(value: number): this {
-    this.state = Math.imul(this.state ^ value, FNV_PRIME)
-    this.state ^= this.state >>> 13
+    this.state = addWord(this.state, value)
     return this
   }
+}
+
+function addWord(state: number, word: number): number {
+  const product = Math.imul(state ^ word, FNV_PRIME)
+  return product ^ (product >>> 13)
 }
