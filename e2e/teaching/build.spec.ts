@@ -50,6 +50,10 @@ test('a learner passes a stage, plants the Figure 8 bug, finds its line and fixe
   await expect(check(page).getByRole('group')).toContainText('?')
 
   await run(page, writeProgramUpTo(8))
+  await button(page, 'Stop').click()
+  await expect(check(page).getByRole('status')).toBeEmpty()
+  await expect(button(page, 'Stop')).toBeHidden()
+  await button(page, 'Run').click()
   await expect(check(page)).toContainText(sourceText('allStagesPassed'), CHECK)
   await expect(serverButton(page, 5, 'leader, term 5')).toBeVisible(CHECK)
   await button(page, 'Close test run').click()

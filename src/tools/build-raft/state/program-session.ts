@@ -149,11 +149,17 @@ export class ProgramSession {
     void this.check()
   }
 
+  /** Abandons the check in progress. The cluster plays on. */
+  stopCheck(): void {
+    this.checking.abort()
+    this.state.setState({ check: { kind: 'none' } })
+  }
+
   /** Opens a stage, and plays its scenario with the editor's code. */
   openStage(stage: number): void {
-    this.checking.abort()
+    this.stopCheck()
     saveProgramStage(this.options.id, 'stage', stage)
-    this.state.setState(({ source }) => ({ stage, runningSource: source, check: { kind: 'none' } }))
+    this.state.setState(({ source }) => ({ stage, runningSource: source }))
     this.resetCluster()
   }
 

@@ -59,6 +59,9 @@ export function RunBar({ onGoToLine, onShowCluster, children }: Props) {
           {isEdited ? t('Run to try your changes.') : describeCheck(check)}
           {verdict?.passed && <small>{describePassedRuns(verdict.runs)}</small>}
         </p>
+        {(check.kind === 'running' || check.kind === 'shrinking') && (
+          <Button onClick={() => session.stopCheck()}>{t('Stop')}</Button>
+        )}
         {nextStage !== null && (
           <Button variant="primary" onClick={() => session.openStage(nextStage)}>
             {t('Next stage')}
