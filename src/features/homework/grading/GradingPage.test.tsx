@@ -7,6 +7,7 @@ import { changeDraft, EMPTY_DRAFT } from '../data/draft.ts'
 import { listQuestionIds, serializeResultFile } from '../data/result-file.ts'
 import { buildPerfectSubmission } from '../data/testing/submissions.ts'
 import { rememberAssignment } from '../editor/draft-actions.ts'
+import { listKeptFiles } from '../state/result-files.ts'
 import { listSavedAssignments } from '../state/saved-assignments.ts'
 import { GradingPage } from './GradingPage.tsx'
 
@@ -64,6 +65,22 @@ test('files for another version are graded there with one click, and the rest wi
   expect(location.hash).toBe(gradingUrlFragment(await encodeAssignmentLink(WITH_TYPO.draft)))
   fireEvent.click(screen.getByText('Grade that version'))
   await screen.findByText('Students graded: 1 · Files not counted: 2')
+})
+
+test('canceling keeps the grades that are shown, forgets the other files, and lets more be added', async () => {
+  const addFiles = (...students: string[]) =>
+    fireEvent.change(document.querySelector('input[type=file]') ?? expect.unreachable(), {
+      target: { files: students.map(CORRECTED.handIn) },
+    })
+  gradeCorrected(CORRECTED.handIn('Ada'))
+  await screen.findByText('Students graded: 1 · Files not counted: 0')
+  addFiles('Bo', 'Cy')
+  fireEvent.click(screen.getByText('Cancel'))
+  screen.getByText('Students graded: 1 · Files not counted: 0')
+  addFiles('Di')
+  await screen.findByText('Students graded: 2 · Files not counted: 0')
+  expect(screen.queryByText('Bo')).toBeNull()
+  expect(listKeptFiles()).toHaveLength(2)
 })
 
 test('without the version that a file is for, the page says how to get it', async () => {

@@ -31,7 +31,7 @@ const groupingStore = createStore<Record<string, GradingChoices['isOneStudent']>
 /** Grades the result files that are dropped or picked, and shows the class's results. Nothing is stored. */
 export function GradingPage({ assignment: opened }: { assignment: Assignment }) {
   const [assignment, setAssignment] = useState(opened)
-  const { files, links, pendingCount, checkedStage, add, clear } = useGradedFiles(assignment)
+  const { files, links, pendingCount, checkedStage, add, cancel, clear } = useGradedFiles(assignment)
   /** The link by which the teacher has chosen to grade every file. */
   const [chosenLink, setChosenLink] = useState<Assignment>()
   const isOneStudent = useStore(groupingStore, (groupings) => groupings[assignment.id])
@@ -100,6 +100,7 @@ export function GradingPage({ assignment: opened }: { assignment: Assignment }) 
               {t('Clear')}
             </Button>
           )}
+          {pendingCount > 0 && <Button onClick={cancel}>{t('Cancel')}</Button>}
           {input}
         </div>
         <p role="status">

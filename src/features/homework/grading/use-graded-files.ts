@@ -14,11 +14,13 @@ interface GradedFiles {
   /** The stage that a student's program is going through, or `null` if no program is being checked. */
   readonly checkedStage: number | null
   add(files: readonly File[]): Promise<void>
+  /** Stops grading, and forgets the files whose results are not in `files` yet. */
+  cancel(): void
   clear(): void
 }
 
 interface Grader {
-  readonly signal: AbortSignal
+  readonly controller: AbortController
   grade(file: File): Promise<GradedFile | RejectedFile>
 }
 
@@ -31,37 +33,44 @@ export function useGradedFiles(assignment: Assignment): GradedFiles {
   const [pendingCount, setPendingCount] = useState(0)
   const [checkedStage, setCheckedStage] = useState<number | null>(null)
   const grader = useRef<Grader>(null)
+  /** The files whose results are in `files`. */
+  const finishedFiles = useRef<ReadonlySet<File>>(new Set())
   const [links, setLinks] = useState<readonly SavedLink[]>([])
-  const regrade = useEffectEvent(() => {
+  const regrade = useEffectEvent((opened: Assignment) => {
+    restartGrader(opened)
     const earlier = listKeptFiles()
     clear()
-    setPendingCount(0)
     void add(earlier)
   })
   useEffect(() => {
+    regrade(assignment)
+    return () => grader.current?.controller.abort()
+  }, [assignment])
+  function restartGrader(opened: Assignment): void {
+    grader.current?.controller.abort()
+    setPendingCount(0)
+    setCheckedStage(null)
     const controller = new AbortController()
     const { signal } = controller
-    const check = createProgramChecker(assignment, {
+    const check = createProgramChecker(opened, {
       signal,
       onTestStarted: (test) => setCheckedStage(test.stage),
     })
-    const loading = loadSavedLinks(assignment).then((saved) => {
+    const loading = loadSavedLinks(opened).then((saved) => {
       if (!signal.aborted) setLinks(saved)
       return saved.map(({ link }) => link)
     })
-    grader.current = { signal, grade: async (file) => gradeFile(assignment, file, check, await loading) }
-    regrade()
-    return () => controller.abort()
-  }, [assignment])
+    grader.current = { controller, grade: async (file) => gradeFile(opened, file, check, await loading) }
+  }
   async function add(added: readonly File[]): Promise<void> {
     if (grader.current === null) return
-    const { signal, grade } = grader.current
+    const { controller, grade } = grader.current
     keepFiles([...listKeptFiles(), ...added])
     setPendingCount((count) => count + added.length)
     const batch: (GradedFile | RejectedFile)[] = []
     for (const [i, file] of added.entries()) {
       const graded = await grade(file)
-      if (signal.aborted) return
+      if (controller.signal.aborted) return
       batch.push(graded)
       setPendingCount((count) => count - 1)
       setCheckedStage(null)
@@ -71,13 +80,19 @@ export function useGradedFiles(assignment: Assignment): GradedFiles {
       const isLast = i === added.length - 1
       if (hasCode || isLast) {
         const readyFiles = batch.splice(0)
+        finishedFiles.current = new Set([...finishedFiles.current, ...added.slice(0, i + 1)])
         setFiles((earlier) => [...earlier, ...readyFiles])
       }
     }
   }
+  function cancel(): void {
+    restartGrader(assignment)
+    keepFiles([...finishedFiles.current])
+  }
   function clear(): void {
+    finishedFiles.current = new Set()
     keepFiles([])
     setFiles([])
   }
-  return { files, links, pendingCount, checkedStage, add, clear }
+  return { files, links, pendingCount, checkedStage, add, cancel, clear }
 }
