@@ -37,8 +37,15 @@ export function serializeBackup(work: BackedUpWork): string {
   return `{"whitewaterBackup":${FILE_VERSION},"checksum":${getChecksum(json)},"work":${json}}\n`
 }
 
-/** Reads and validates a whole backup. Resolves to an error message if any part of it is wrong. Never rejects. */
-export async function readBackup(file: ReadableFile): Promise<BackedUpWork | string> {
+/**
+ * Reads and validates a whole backup. Resolves to an error message if any part of it is wrong. Never rejects.
+ * @param onProgress Awaited before each image is checked, which takes most of the time, with the fraction that is done.
+ * If it rejects, reading ends as for a damaged file.
+ */
+export async function readBackup(
+  file: ReadableFile,
+  onProgress?: (done: number) => Promise<void>,
+): Promise<BackedUpWork | string> {
   if (file.size > MAX_BACKUP_BYTES)
     return t(
       /* id: backupTooLarge */ 'This file is too large to be a backup, so nothing was restored. The limit is {maxSize} MB.',
@@ -59,12 +66,19 @@ export async function readBackup(file: ReadableFile): Promise<BackedUpWork | str
     if (version > FILE_VERSION)
       return t('This file was saved by a newer version of Whitewater. Reload this page and try again.')
     const isIntact = version === FILE_VERSION && checksum === getChecksum(JSON.stringify(work))
-    return isIntact && isWork(work) ? work : DAMAGED_MESSAGE
+    if (!isIntact || !isWork(work)) return DAMAGED_MESSAGE
+    const images = Object.entries(work.images)
+    for (const [i, image] of images.entries()) {
+      await onProgress?.(i / images.length)
+      if (!isImage(image)) return DAMAGED_MESSAGE
+    }
+    return work
   } catch {
     return DAMAGED_MESSAGE
   }
 }
 
+/** Leaves the images' contents to `isImage`. */
 function isWork(value: unknown): value is BackedUpWork {
   const { lessons, scenarios, images, entries } = isJsonObject(value) ? value : {}
   return (
@@ -73,7 +87,6 @@ function isWork(value: unknown): value is BackedUpWork {
     Array.isArray(scenarios) &&
     scenarios.every(isSavedScenario) &&
     isJsonObject(images) &&
-    Object.entries(images).every(isImage) &&
     isJsonObject(entries) &&
     Object.values(entries).every((entry) => typeof entry === 'string')
   )

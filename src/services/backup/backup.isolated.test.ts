@@ -119,6 +119,24 @@ test('an older backup takes back no later edit, and brings back a deleted lesson
   ).toEqual(['Deleted', 'Edited again'])
 })
 
+test('a slow restore shows its progress, and canceling it changes nothing', async () => {
+  const backup = await (await openBrowser('used')).backUp()
+  const browser = await openBrowser('empty')
+  const before = await browser.dump()
+  let now = 0
+  vi.spyOn(performance, 'now').mockImplementation(() => (now += 1000))
+  const { uiStore } = await import('../ui-state/ui-store.ts')
+  const texts: string[] = []
+  uiStore.subscribe(({ toast }) => {
+    if (toast !== null) texts.push(toast.text)
+    toast?.action?.run()
+  })
+  expect(await browser.restore(backup)).toBe(false)
+  expect(texts).toEqual(['Checking the backup… 0%'])
+  expect(browser.getToast()).toBeNull()
+  expect(await browser.dump()).toEqual(before)
+})
+
 test('a damaged or oversized backup is refused, and changes nothing', async () => {
   const backup = await (await openBrowser('used')).backUp()
   const { work } = JSON.parse(backup)
