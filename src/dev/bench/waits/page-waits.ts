@@ -157,6 +157,11 @@ export const PAGE_WAITS: readonly PageWait[] = [
     size: 8,
     perform: (user, steps) => chooseLesson(user, steps),
   },
+  {
+    name: 'open a lesson file with {size} images',
+    size: 3,
+    perform: (user, images) => chooseLesson(user, 2, images),
+  },
   inLesson('edit', async (user) => () => user.click('Edit')),
   inLesson('print', async (user) => {
     await shareLesson(user, /^PowerPoint/)
@@ -166,9 +171,10 @@ export const PAGE_WAITS: readonly PageWait[] = [
     await shareLesson(user, /^Web page/)
     return () => user.save('Save as a web page')
   }),
-  { name: 'restore {size} lessons with an image each', size: 3, perform: chooseBackup },
+  { name: 'restore {size} lessons with an image each', isNew: true, size: 3, perform: chooseBackup },
   {
     name: 'back up {size} lessons with an image each',
+    isNew: true,
     size: 3,
     async perform(user, count) {
       await (await chooseBackup(user, count))()
@@ -266,11 +272,11 @@ function inLesson(name: string, prepare: PrepareWait): PageWait {
   }
 }
 
-async function chooseLesson(user: User, steps: number): ReturnType<PrepareWait> {
+async function chooseLesson(user: User, steps: number, images = 0): ReturnType<PrepareWait> {
   await user.open('#/teach')
   const choose = await user.browse('Open file…', {
     name: 'lesson.md',
-    buffer: Buffer.from(formatLongLesson(steps)),
+    buffer: Buffer.from(formatLongLesson(steps, await drawImages(user.page, images))),
   })
   return async () => {
     await choose()

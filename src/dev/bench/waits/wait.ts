@@ -10,6 +10,8 @@ export interface Wait<Perform> {
   readonly budget?: Budget
   /** How often to measure, if once is too noisy for the budget. The median counts. */
   readonly rounds?: number
+  /** Whether the last release lacks the feature, so that there is no baseline. */
+  readonly isNew?: boolean
   readonly perform: Perform
 }
 

@@ -46,7 +46,7 @@ export async function measureWaits(
   const results: Result[] = []
   for (const wait of waits.filter(({ name }) => only.test(name)))
     try {
-      results.push(...(await measureWait(wait, checkouts)))
+      results.push(...(await measureWait(wait, wait.isNew ? checkouts.slice(0, 1) : checkouts)))
     } catch (error) {
       // The other waits take minutes, so one that fails does not discard them.
       console.error(`${wait.name} failed: ${error}`)
