@@ -55,7 +55,7 @@ export const PAGE_WAITS: readonly PageWait[] = [
         await user.open(STALE_HEARTBEAT)
         await user.press('s')
         await user.click(format, 'radio')
-        await user.page.getByLabel('Episode').selectOption('Whole run')
+        await user.page.getByRole('combobox', { name: 'Episode' }).selectOption('Whole run')
         await user.settle()
         return () => user.save('Save')
       },
