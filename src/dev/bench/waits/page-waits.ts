@@ -77,7 +77,7 @@ export const PAGE_WAITS: readonly PageWait[] = [
     async perform(user) {
       await user.open(STALE_HEARTBEAT)
       await user.click('Present')
-      return () => user.click('Make slides…', 'menuitem')
+      return () => user.click('Make slides…', 'menuitem').then(() => user.click('Create lesson'))
     },
   },
   {
@@ -135,7 +135,7 @@ export const PAGE_WAITS: readonly PageWait[] = [
     await user.press('Enter')
     return () => user.click('Can the cluster still make progress?').then(() => user.read(/Show example/))
   }),
-  inRun('Make slides', async (user) => {
+  inRun('Make slides, its dialog,', async (user) => {
     await user.click('Present')
     return () => user.click('Make slides…', 'menuitem')
   }),
