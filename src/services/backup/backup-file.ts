@@ -39,8 +39,8 @@ export function serializeBackup(work: BackedUpWork): string {
 
 /**
  * Reads and validates a whole backup. Resolves to an error message if any part of it is wrong. Never rejects.
- * @param onProgress Awaited before each image is checked, which takes most of the time, with the fraction that is done.
- * If it rejects, reading ends as for a damaged file.
+ * @param onProgress Awaited between the steps, with the fraction of the images that have been checked, since they take
+ * most of the time. If it rejects, reading ends as for a damaged file.
  */
 export async function readBackup(
   file: ReadableFile,
@@ -59,9 +59,11 @@ export async function readBackup(
     return t(
       /* id: notBackup */ 'This file is not a backup, so nothing was restored. Choose a file that Back up has saved. Its name ends in .backup.json.',
     )
-  const json = parseJson(text)
-  if (!json.ok) return joinSentences(DAMAGED_MESSAGE, json.finding)
   try {
+    await onProgress?.(0)
+    const json = parseJson(text)
+    if (!json.ok) return joinSentences(DAMAGED_MESSAGE, json.finding)
+    await onProgress?.(0)
     const { whitewaterBackup: version, checksum, work } = Object(json.value)
     if (version > FILE_VERSION)
       return t('This file was saved by a newer version of Whitewater. Reload this page and try again.')
