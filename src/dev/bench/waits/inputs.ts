@@ -9,7 +9,7 @@ import { runCommand } from './time-command.ts'
 export const linkToRun = (checkout: Checkout, seconds: number): Promise<string> =>
   encodeLinkFor(checkout, STEADY, millis(1000 * seconds))
 
-/** Returns the trace of that run, which has about 700 lines for each second. */
+/** Returns the trace of that run, which has about 500 lines for each second. */
 export const traceRun = async (checkout: Checkout, seconds: number): Promise<Buffer> =>
   runCommand(checkout, ['sim', await linkToRun(checkout, seconds), '--trace']).output
 

@@ -49,7 +49,7 @@ const RUN_VIEWS = { 'the debugger': 'd', 'Why?': 'y', Export: 's', Present: 'p' 
 export const PAGE_WAITS: readonly PageWait[] = [
   ...['Video', 'GIF'].map(
     (format): PageWait => ({
-      name: `stale-heartbeat as a ${format}`,
+      name: `stale-heartbeat as ${format}`,
       budget: HALF,
       async perform(user) {
         await user.open(STALE_HEARTBEAT)
