@@ -38,17 +38,17 @@ import {
   throttleCpu,
   visitOnPhone,
   withFreshBrowserPage,
-} from './browser-metrics.ts'
-import { type Checkout, encodeLinkFor, importCore, sampleCheckouts, serve } from './checkouts.ts'
-import { measureTyping } from './editor-metrics.ts'
+} from './common/browser-metrics.ts'
+import { type Checkout, encodeLinkFor, importCore, sampleCheckouts, serve } from './common/checkouts.ts'
 import {
   buildExperiment,
   measureHeapBytes,
   runExperimentHeadless,
   runExperimentOnPage,
-} from './experiment-metrics.ts'
-import { type Budget, printRow, report } from './report.ts'
-import { CROWDED, STEADY } from './scenarios.ts'
+} from './common/experiment-metrics.ts'
+import { type Budget, printRow, report } from './common/report.ts'
+import { CROWDED, STEADY } from './common/scenarios.ts'
+import { measureTyping } from './editor-metrics.ts'
 import { measureWaits } from './waits/waits.ts'
 
 /** The parts of the benchmark, by the name that selects each on the command line. */

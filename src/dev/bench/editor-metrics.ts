@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { drawImages, formatLongLesson } from './long-lesson.ts'
+import { drawImages, formatLongLesson } from './common/long-lesson.ts'
 
 const STEP_COUNT = 80
 const IMAGE_COUNT = 10

@@ -1,6 +1,6 @@
 import { SOLUTION_PROGRAM } from '#tools/build-raft/model/stages/programs.ts'
 import { serializeExperiment } from '#tools/experiments/model/experiment-file.ts'
-import { buildExperiment } from '../experiment-metrics.ts'
+import { buildExperiment } from '../common/experiment-metrics.ts'
 import { linkToRun, listLogs, traceRun } from './inputs.ts'
 import type { ListArguments } from './time-command.ts'
 import type { Wait } from './wait.ts'

@@ -1,8 +1,8 @@
 // The inputs that the waits of both the page and the command line use.
 
 import { millis } from '#core/base/ids.ts'
-import { type Checkout, encodeLinkFor } from '../checkouts.ts'
-import { STEADY } from '../scenarios.ts'
+import { type Checkout, encodeLinkFor } from '../common/checkouts.ts'
+import { STEADY } from '../common/scenarios.ts'
 import { runCommand } from './time-command.ts'
 
 /** Returns a link to a run under steady load, after so many simulated seconds. */

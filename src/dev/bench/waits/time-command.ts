@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { resolve } from 'node:path'
-import type { Checkout } from '../checkouts.ts'
+import type { Checkout } from '../common/checkouts.ts'
 import { writeInputFile } from './input-file.ts'
 import type { Cost } from './wait.ts'
 

@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises'
 import type { Browser, Download, Page } from '@playwright/test'
-import { measureTabMemoryMb, withFreshBrowserPage } from '../browser-metrics.ts'
-import type { Checkout } from '../checkouts.ts'
+import { measureTabMemoryMb, withFreshBrowserPage } from '../common/browser-metrics.ts'
+import type { Checkout } from '../common/checkouts.ts'
 import { User } from './user.ts'
 import type { Cost } from './wait.ts'
 

@@ -1,6 +1,6 @@
 import type { Download, Page } from '@playwright/test'
 import { hasSettled } from '../../../../e2e/support/settled.ts'
-import type { Checkout } from '../checkouts.ts'
+import type { Checkout } from '../common/checkouts.ts'
 import { writeInputFile } from './input-file.ts'
 
 /** The baseline takes minutes for a video. */

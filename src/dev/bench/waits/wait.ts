@@ -1,4 +1,4 @@
-import type { Budget } from '../report.ts'
+import type { Budget } from '../common/report.ts'
 
 /** Something that a user waits for. */
 export interface Wait<Perform> {

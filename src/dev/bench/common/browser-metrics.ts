@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from '@playwright/test'
 import { sum } from 'd3-array'
 import { lerpPoint, type Point } from '#ui/pictures/common/geometry.ts'
-import { HELD } from '../../../e2e/support/gestures.ts'
+import { HELD } from '../../../../e2e/support/gestures.ts'
 
 const WARM_UP_MS = 1000
 const SAMPLE_MS = 4000

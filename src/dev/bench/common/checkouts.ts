@@ -5,7 +5,7 @@ import type { Micros } from '#core/base/ids.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { afterEventsAt } from '#core/simulation/history/position.ts'
-import { type ServedRequest, startStaticServer } from '../../../e2e/support/serve.mjs'
+import { type ServedRequest, startStaticServer } from '../../../../e2e/support/serve.mjs'
 
 /** A built copy of the project that is being served: the current one, or the baseline. */
 export interface Checkout {
