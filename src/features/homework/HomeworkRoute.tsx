@@ -7,6 +7,7 @@ import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useNotice } from '#ui/components/hooks/use-notice.ts'
+import { LoadingPage } from '#ui/workspace/LoadingPage.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { UnlessOutdated } from '#ui/workspace/UnlessOutdated.tsx'
 import {
@@ -42,7 +43,7 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
   useNotice(isItemUnknown ? t('This link names a lesson or topic that is not part of the assignment.') : '')
   if (route.kind === 'homework') return <AssignmentEditor lessonId={route.lesson} />
   if (source === null) return <AssignmentChooser />
-  if (assignment === null) return <div aria-busy="true" />
+  if (assignment === null) return <LoadingPage />
   if (typeof assignment === 'string')
     return (
       <UnlessOutdated>

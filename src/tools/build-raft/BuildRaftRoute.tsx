@@ -14,6 +14,7 @@ import { describeOlderEngine } from '#core/scenario/scenario.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { BUILD_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { useNotice } from '#ui/components/hooks/use-notice.ts'
+import { LoadingPage } from '#ui/workspace/LoadingPage.tsx'
 import { NotFoundPage } from '#ui/workspace/NotFoundPage.tsx'
 import { BuildRaftHeader } from './BuildRaftHeader.tsx'
 import { decodeBuildLink } from './build-link.ts'
@@ -45,7 +46,7 @@ export function BuildRaftRoute({ source }: { readonly source: string | null }) {
   useEffect(() => void resolveContent(source).then(setContent), [source])
   const notice = typeof content === 'string' ? undefined : content?.notice
   useNotice(notice ?? '')
-  if (content === null) return <div aria-busy="true" />
+  if (content === null) return <LoadingPage />
   if (typeof content === 'string')
     return (
       <NotFoundPage

@@ -7,6 +7,7 @@ import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { HOMEWORK_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
+import { LoadingPage } from '#ui/workspace/LoadingPage.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import type { AssignmentDefinition } from '../data/assignment.ts'
 import {
@@ -52,7 +53,7 @@ export function AssignmentEditor({ lessonId }: { lessonId: string | null }) {
     }))
   }, [])
   useEffect(() => void loadStart(lessonId).then(open), [lessonId, open])
-  if (opened === undefined) return <div aria-busy="true" />
+  if (opened === undefined) return <LoadingPage />
   const { start, otherDrafts, key } = opened
   const switchTo = (other: AssignmentDraft) => {
     const resumed = inheritChoices(other, loadDraft())
