@@ -32,9 +32,10 @@ export async function rasterizeToPng(image: SvgImage, scale: number): Promise<Bl
   canvas.width = image.width * scale
   canvas.height = image.height * scale
   await drawSvgOnCanvas(canvas, image)
-  const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'))
-  if (blob === null) throw new Error('the browser made no picture')
-  return blob
+  // Chromium's `toBlob` waits for idle time, which can take up to seven seconds on a page that draws no frames.
+  const [, base64] = canvas.toDataURL('image/png').split(',')
+  if (!base64) throw new Error('the browser made no picture')
+  return new Blob([Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))], { type: 'image/png' })
 }
 
 /** Draws an SVG image, scaled to fill the canvas. */
