@@ -75,15 +75,35 @@ export const listImageIds = (text: string): string[] => [
 ]
 
 /**
+ * Computes the IDs of the images in a lesson's file, by their data URLs. That is most of the work of `extractImages`.
+ * @param onProgress Awaited before each image, with the fraction that is done.
+ */
+export async function identifyImages(
+  file: string,
+  onProgress: (done: number) => Promise<void>,
+): Promise<ReadonlyMap<string, string>> {
+  const ids = new Map<string, string>()
+  for (const { 0: url, index } of file.matchAll(new RegExp(DATA_URL, 'g'))) {
+    await onProgress(index / file.length)
+    ids.set(url, createImageId(url))
+  }
+  return ids
+}
+
+/**
  * Takes the images out of a lesson's file, whether they are defined at its end or inline. One that is unused, too large
  * or in another format stays in the text, where the parser reports it.
+ * @param knownIds The result of `identifyImages`, which only saves time.
  * @returns The text, which refers to each image by its ID, and the data URLs by ID.
  */
-export function extractImages(file: string): { text: string; images: ReadonlyMap<string, string> } {
+export function extractImages(
+  file: string,
+  knownIds?: ReadonlyMap<string, string>,
+): { text: string; images: ReadonlyMap<string, string> } {
   if (!file.includes('data:image/')) return { text: file, images: new Map() }
   const images = new Map<string, string>()
   const addImage = (url: string): string => {
-    const id = createImageId(url)
+    const id = knownIds?.get(url) ?? createImageId(url)
     images.set(id, url)
     return id
   }

@@ -16,7 +16,8 @@ import { scenarioRepository } from '../persistence/scenario-repository.ts'
 import { navigate } from '../routing/navigation.ts'
 import { LOG_BOARD_URL_FRAGMENT } from '../routing/routes.ts'
 import { askToKeepStorage } from '../storage/eviction.ts'
-import { setToast, showToast, uiStore } from '../ui-state/ui-store.ts'
+import { withProgressToast } from '../ui-state/progress-toast.ts'
+import { showToast } from '../ui-state/ui-store.ts'
 import { type BackedUpWork, MAX_BACKUP_BYTES, readBackup, serializeBackup } from './backup-file.ts'
 import {
   addLocalEntries,
@@ -26,10 +27,6 @@ import {
 } from './local-entries.ts'
 
 const BOARD_KEY = 'whitewater.board'
-/** How long reading a backup goes on before the page may respond to input. */
-const SLICE_MS = 80
-/** A screen reader announces each toast, so progress is not reported more often. */
-const PROGRESS_INTERVAL_MS = 1000
 
 /** Downloads a backup. If storage does not respond, there is none, because it might lack something. */
 export async function downloadBackup(): Promise<void> {
@@ -65,7 +62,10 @@ function toFile(work: BackedUpWork): Blob | null {
 
 /** Adds a backup to this browser's work, and resolves to whether that worked. An invalid file changes nothing. */
 export async function restoreBackup(file: ReadableFile): Promise<boolean> {
-  const work = await readWithProgress(file)
+  const work = await withProgressToast(
+    (done) => t('Checking the backup… {done, number, percent}', { done }),
+    (onProgress) => readBackup(file, onProgress),
+  )
   if (work === null) return false
   if (typeof work === 'string') {
     showToast(work, 'bad')
@@ -82,27 +82,6 @@ export async function restoreBackup(file: ReadableFile): Promise<boolean> {
       'bad',
     )
   return isStored
-}
-
-/** Reads a backup while the page stays responsive. If that is slow, a toast shows progress. Resolves to `null` if canceled. */
-async function readWithProgress(file: ReadableFile): Promise<BackedUpWork | string | null> {
-  const controller = new AbortController()
-  const cancel = { label: t('Cancel'), run: () => controller.abort() }
-  let pausedAt = performance.now()
-  let reportedAt = pausedAt
-  const work = await readBackup(file, async (done) => {
-    if (performance.now() - reportedAt >= PROGRESS_INTERVAL_MS) {
-      showToast(t('Checking the backup… {done, number, percent}', { done }), 'plain', cancel)
-      reportedAt = performance.now()
-    }
-    if (performance.now() - pausedAt >= SLICE_MS) {
-      await new Promise((resolve) => setTimeout(resolve))
-      pausedAt = performance.now()
-    }
-    controller.signal.throwIfAborted()
-  })
-  if (uiStore.getState().toast?.action === cancel) setToast(null)
-  return controller.signal.aborted ? null : work
 }
 
 /** Says what was added, and where this browser's own work stayed. A log board fits in a link, so it can be opened. */

@@ -28,8 +28,8 @@ export function addImage(id: string, url: string): void {
 }
 
 /** Makes the images in a lesson's file available to this page, and returns the text without their data. */
-export function takeImages(file: string): string {
-  const { text, images } = extractImages(file)
+export function takeImages(file: string, knownIds?: ReadonlyMap<string, string>): string {
+  const { text, images } = extractImages(file, knownIds)
   for (const [id, url] of images) addImage(id, url)
   return text
 }

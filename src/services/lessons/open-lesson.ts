@@ -1,3 +1,4 @@
+import { identifyImages } from '#content/lessons/image-text.ts'
 import { foldLessonSyntax } from '#content/lessons/markdown/fold-lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -5,6 +6,7 @@ import { MAX_SCENARIO_FILE_LENGTH } from '#core/scenario/file.ts'
 import { offerNewerVersionForFile } from '../offline/outdated-page.ts'
 import { navigate } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment, lessonUrlFragment } from '../routing/routes.ts'
+import { withProgressToast } from '../ui-state/progress-toast.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 import { markLessonsInFile } from './filed-lessons.ts'
 import { saveImages, takeImages } from './images.ts'
@@ -17,11 +19,16 @@ export const openLessonMarkdown = (markdown: string): Promise<boolean> =>
 /**
  * Saves a lesson in this browser, so that its notes and images survive a reload, and navigates to it. It
  * opens for reading, because the editor would show the answers. Only a lesson with a mistake opens in the
- * editor. If the lesson is too large, this shows a toast and resolves to false.
+ * editor. If the lesson is too large, this shows a toast. It then resolves to false, as it does if the user cancels.
  * @param markdown The lesson's text, followed by the data of its images.
  */
 export async function openStoredLesson(markdown: string): Promise<boolean> {
-  const text = takeImages(markdown.replace(/\r\n?/g, '\n'))
+  const imageIds = await withProgressToast(
+    (done) => t('Reading the images… {done, number, percent}', { done }),
+    (onProgress) => identifyImages(markdown, onProgress),
+  )
+  if (imageIds === null) return false
+  const text = takeImages(markdown.replace(/\r\n?/g, '\n'), imageIds)
   if (text.length > MAX_SCENARIO_FILE_LENGTH) return rejectLargeLesson()
   markLessonsInFile([text])
   const id = await saveUnlessPresent(text)
