@@ -34,10 +34,6 @@ test('--json prints a single object', () => {
   expect(link).toMatch(/^#w[01]\./)
 })
 
-test('a renamed property keeps the name that it had in version 1.0', () => {
-  expect(search('--property', 'VouchesForMore', '--seconds', '1')).toMatchObject({ status: 0, stderr: '' })
-})
-
 test('prints search statistics when it finds no violation', () => {
   const { status, lines } = search('--seconds', '1')
   expect(status).toBe(0)

@@ -39,7 +39,6 @@ import { joinSentences } from '#core/i18n/join.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { diffSettings } from '#core/scenario/settings/definition.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
-import { withJsonNames } from '#core/simulation/model/json-names.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { DEFAULT_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { formatBugList, parseBugName } from './break-option.ts'
@@ -241,7 +240,6 @@ function parseProperty(name: string | undefined, bugs: readonly SearchableBug[])
     return isOnlyProgressAtRisk(bugs) ? RECOVERY : listViolationKindsExpectedFromBugs(bugs)
   if (name === 'any') return null
   if (name === RECOVERY) return name
-  if (name === 'VouchesForMore') return ['AcknowledgedPastLog'] // Its name in version 1.0.
   const kind = SEARCHABLE_VIOLATION_KINDS.find((known) => known === name)
   if (kind !== undefined) return [kind]
   throw new UsageError(`There is no property "${name}". There are: ${PROPERTY_NAMES}.`)
@@ -317,7 +315,7 @@ function formatJson(
     ...stats,
     faults,
     sizes,
-    finding: withJsonNames(finding),
+    finding,
     findings,
     captions: plainCaptions,
     scenario,

@@ -64,7 +64,7 @@ test('--json prints one object per event and the same hash as the text output', 
   const { hash } = objects.pop()
   expect(objects.map(({ event }) => event)).toEqual(objects.map((_, i) => i))
   expect(objects[0]).toMatchObject({ event: 0, at: 151_564, cause: -1, kind: 'Timer', server: 3 })
-  expect(objects[0].facts[0]).toMatchObject({ kind: 'BecameCandidate', server: 3, term: 1, again: false })
+  expect(objects[0].facts[0]).toMatchObject({ kind: 'BecameCandidate', server: 3, term: 1, isRepeat: false })
   expect(objects[1]).toMatchObject({
     cause: 0,
     kind: 'Arrival',

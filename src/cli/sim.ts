@@ -23,7 +23,6 @@ import type { SimulationEventTrigger } from '#core/simulation/cluster/event-cont
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
-import { withJsonNames } from '#core/simulation/model/json-names.ts'
 import { isEditKind } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '#tools/trace/model/writing/trace-writer.ts'
@@ -258,7 +257,7 @@ function printTrace(scenario: Scenario, eventCount: number): void {
 }
 
 const formatJson = ({ event, at, cause, trigger, facts }: ExecutedEvent): string =>
-  JSON.stringify({ event, at, cause, ...flattenTrigger(trigger), facts: facts.map(withJsonNames) })
+  JSON.stringify({ event, at, cause, ...flattenTrigger(trigger), facts })
 
 /** Returns the JSON fields for an event's trigger. A message is reduced to its ID, payload and send time. */
 function flattenTrigger(trigger: SimulationEventTrigger): object {

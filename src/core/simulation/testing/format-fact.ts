@@ -1,6 +1,5 @@
 import { formatNodeName, type NodeId } from '../../base/ids.ts'
 import type { Fact } from '../model/facts.ts'
-import { withJsonNames } from '../model/json-names.ts'
 
 /**
  * Prints a fact's JSON fields on one line, so that snapshots do not depend on the wording of captions:
@@ -10,7 +9,7 @@ import { withJsonNames } from '../model/json-names.ts'
 export function formatFactAsData(fact: Fact): string {
   // Both client and server facts can have `client` and `server` fields, but only a server's cite a rule.
   const subjectKey = 'client' in fact && !('rule' in fact) ? 'client' : 'server'
-  const { kind, rule, [subjectKey]: subject, ...fields } = withJsonNames(fact)
+  const { kind, rule, [subjectKey]: subject, ...fields }: Record<string, unknown> = { ...fact }
   const name = subject === undefined ? '' : formatNodeName(subject as NodeId)
   return [name, kind, formatFields(fields, fact.kind), rule].filter(Boolean).join(' ')
 }

@@ -36,8 +36,8 @@ test('the causes of a problem are derived from the trace', () => {
       ],
       [
         true,
-        "S1 TermAdopted was=1 term=2 role=leader from=S3 message=RequestVote §5.1",
-        "S1 VoteGranted candidate=S3 term=2 broke=[voteTwice voteWithoutComparing] §5.2",
+        "S1 TermAdopted oldTerm=1 term=2 role=leader from=S3 message=RequestVote §5.1",
+        "S1 VoteGranted candidate=S3 term=2 bugs=[voteTwice voteWithoutComparing] §5.2",
       ],
     ]
   `)

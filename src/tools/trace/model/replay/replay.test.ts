@@ -97,19 +97,19 @@ test('derives facts from trace events like simulated ones', () => {
   expect(notable).toMatchInlineSnapshot(`
     [
       "S1 BecameCandidate term=1 waited=null why=TimedOut §5.2",
-      "S3 TermAdopted was=0 term=1 role=follower from=S1 message=RequestVote §5.1",
-      "S3 VoteGranted candidate=S1 term=1 logs=(mine=(index=0 term=0) theirs=(index=0 term=0)) §5.2",
-      "S2 TermAdopted was=0 term=1 role=follower from=S1 message=RequestVote §5.1",
-      "S2 VoteGranted candidate=S1 term=1 logs=(mine=(index=0 term=0) theirs=(index=0 term=0)) §5.2",
+      "S3 TermAdopted oldTerm=0 term=1 role=follower from=S1 message=RequestVote §5.1",
+      "S3 VoteGranted candidate=S1 term=1 logs=(voterLast=(index=0 term=0) candidateLast=(index=0 term=0)) §5.2",
+      "S2 TermAdopted oldTerm=0 term=1 role=follower from=S1 message=RequestVote §5.1",
+      "S2 VoteGranted candidate=S1 term=1 logs=(voterLast=(index=0 term=0) candidateLast=(index=0 term=0)) §5.2",
       "S1 BecameLeader term=1 voters=[S1 S3] servers=3 §5.2",
       "S1 EntryAdded index=1 term=1 text=x←1 §5.3",
       "S3 EntriesAppended leader=S1 first=1 last=1 §5.3",
       "S2 EntriesAppended leader=S1 first=1 last=1 §5.3",
-      "S1 Committed first=1 last=1 storedOn=[S1 S2 S3] earlier=0 §5.4.2",
+      "S1 Committed first=1 last=1 storedOn=[S1 S2 S3] oldTermEntryCount=0 §5.4.2",
       "S1 EntryAdded index=2 term=1 text=x←2 §5.3",
       "S2 BecameCandidate term=2 waited=null why=TimedOut §5.2",
-      "S3 TermAdopted was=1 term=2 role=follower from=S2 message=RequestVote §5.1",
-      "S3 VoteGranted candidate=S2 term=2 logs=(mine=(index=1 term=1) theirs=(index=1 term=1)) §5.2",
+      "S3 TermAdopted oldTerm=1 term=2 role=follower from=S2 message=RequestVote §5.1",
+      "S3 VoteGranted candidate=S2 term=2 logs=(voterLast=(index=1 term=1) candidateLast=(index=1 term=1)) §5.2",
       "S2 BecameLeader term=2 voters=[S2 S3] servers=3 §5.2",
     ]
   `)
