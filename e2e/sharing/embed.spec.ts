@@ -45,7 +45,7 @@ const test = base.extend<{ visitHost: (html: string) => Promise<string> }>({
 /** Runs in the page: collects the first embed's events in `window.embedEvents`. */
 function recordEmbedEvents(): void {
   const embedEvents: string[] = []
-  for (const kind of ['ready', 'playing', 'paused', 'step', 'stop', 'event', 'violation', 'ended', 'error'])
+  for (const kind of ['ready', 'playing', 'paused', 'step', 'event', 'violation', 'ended', 'error'])
     addEventListener(
       kind,
       ({ target, detail }: Event & CustomEventInit) => {

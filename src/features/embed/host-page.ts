@@ -18,7 +18,6 @@ import {
   stepPlaybackByEvent,
   waitForQueuedMoves,
 } from '#services/actions/playback.ts'
-import { withFormerNames } from '#services/compatibility/embeds.ts'
 import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.ts'
 import { OPAQUE_ORIGIN } from './options.ts'
 
@@ -41,9 +40,7 @@ export function connectToHostPage(origin: string | null): HostPageConnection | n
   const { parent } = window
   return {
     post(type, payload = {}) {
-      // Some messages are also sent under a former name, for host pages that still listen for it.
-      for (const message of withFormerNames({ ...payload, whitewater: type }))
-        parent.postMessage(message, origin === OPAQUE_ORIGIN ? '*' : origin)
+      parent.postMessage({ ...payload, whitewater: type }, origin === OPAQUE_ORIGIN ? '*' : origin)
     },
     onCommand(listener) {
       const onMessage = ({ source, origin: senderOrigin, data }: MessageEvent<unknown>) => {

@@ -17,12 +17,12 @@ describe('parseEmbedOptions', () => {
     })
   })
 
-  test('shows the logs in place of the former panel of state machines', () => {
-    expect(parseEmbedOptions('?logs=no&panel=state-machines&controls=no')).toMatchObject({
+  test('an unknown panel is reported, and the rest still holds', () => {
+    expect(parseEmbedOptions('?panel=state-machines&controls=no')).toMatchObject({
       panel: null,
       hasLogs: true,
       hasControls: false,
-      problems: [],
+      problems: [expect.stringContaining('state-machines')],
     })
   })
 

@@ -1,6 +1,5 @@
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
-import { upgradeEmbedQuery } from '#services/compatibility/embeds.ts'
 import { PERSISTENT_DEBUGGER_TABS } from '#ui/components/hooks/debugger-state.ts'
 
 /**
@@ -32,8 +31,7 @@ export interface EmbedOptions {
 
 /** Parses the query string of an embed URL. Missing or invalid values get their defaults. */
 export function parseEmbedOptions(query: string): EmbedOptions {
-  // This rewrites the options of older embed codes to their current form.
-  const params = upgradeEmbedQuery(query)
+  const params = new URLSearchParams(query)
   const problems: string[] = []
   /** Returns an option's value, or `null` if it is missing or invalid. `parse` returns `undefined` to reject it. */
   const read = <T>(name: string, parse: (text: string) => T | undefined): T | null => {
