@@ -5,13 +5,10 @@ import { openDialog } from '#services/ui-state/ui-store.ts'
 import type { FeatureModule } from '#ui/components/extensions/registry.ts'
 import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
 
-const LessonFromRunDialog = lazyDialog(async () => {
+const LessonFromRunDialog = lazyDialog(() => {
   // The dialog simulates a copy of the run as soon as it opens.
   startSpareSimulationWorker()
-  const module = await import('./views/LessonFromRunDialog.tsx')
-  // It leads to the editor, whose code loads meanwhile. A failure is reported like that of any download.
-  import('./LessonEditorRoute.tsx').catch(() => undefined)
-  return module.LessonFromRunDialog
+  return import('./views/LessonFromRunDialog.tsx').then((module) => module.LessonFromRunDialog)
 })
 
 /** Registers the command that turns the simulator's run into lesson steps, and the labels of the editor's commands. */
