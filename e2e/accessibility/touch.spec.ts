@@ -6,7 +6,7 @@ import { expect, test } from '../support/test.ts'
 test.use({ launchOptions: chromiumLaunchOptions() })
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
 
-// Regression: the browser treated a horizontal drag as a back gesture.
+// The browser must not take a horizontal drag for a back gesture.
 for (const [where, key] of [
   ['on the page', null],
   ['in a dialog', 'r'],

@@ -74,7 +74,7 @@ test.for([
   }),
 )
 
-test('a scenario link from that commit opens, and a task that can no longer be set becomes text', async () => {
+test('a link with a tour opens, and a task that lessons cannot set becomes text', async () => {
   const decoded = await decodeScenarioLink(
     '#w1.nwFwJI19ZczBCoJAFIXhO5qh7QIXLYIus44BXbqTcCe0mCeY8oaCNuBcV-K7-KihEgRtf853ROBdAMD3QwAQh10sTjrBxqF52IGRLXLTEdqBFXjgwbyHSCfYkqmcAhDB8dYbVyPXtEbqVbgVnXjzHpbXOCpaejLqVJ1Hua1kll4lU9_lXJJxLLN0Ej6AgGIx_xJH-bYss3FVLq_JVPdX-T2bfvUH',
   )

@@ -268,7 +268,7 @@ describe('random seeks and edits match a simulation from scratch', () => {
   )
 })
 
-describe('regressions found by random testing', { tags: 'slow' }, () => {
+describe('rare sequences of requests', { tags: 'slow' }, () => {
   const S2 = serverId(2)
   const steady = { ...DEFAULT_SCENARIO, settings: { ...BASIC_CLUSTER_SETTINGS, clientRate: 20 } }
 

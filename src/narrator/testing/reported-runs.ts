@@ -1,7 +1,7 @@
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 
-/** The links of runs that earlier versions told badly. Append one to the app's address to see it. */
+/** The links of runs that are hard to tell well. Append one to the app's address to see it. */
 export const REPORTED_LINKS = {
   'two-terms':
     '#w1.c26r_gljZGOSZ2BgYJFyVCgvyixJVUgpLcrMS1dIVChILCrJLMnMz2Nn_zXHs5CFkbGC0fDtNi5GTiYmZhZmRiZWRiaQaCWjESOz5CKW70v9GZV2npBi5D39VIyxkA2k3pjj4pc8JgYGMfb80pLk_NxUzryf_O8B',

@@ -41,7 +41,7 @@ describe('a client with sessions (Thesis §6.3)', () => {
     expect(run.factsOfKind('ClientAnswered').at(-1)).toMatchObject({ result: { kind: 'Done' } })
   })
 
-  // Regression test: nothing requested a new session, so all commands waited until they timed out.
+  // Otherwise every command would wait until it timed out.
   it('requests another session if opening the first one times out', () => {
     const crashes = [1, 2, 3].map((server) => scriptItemAt(0, { kind: 'Crash', server }))
     const later = scriptItemAt(300, clientPutIntervention('2'))

@@ -102,8 +102,8 @@ describe.each(Object.entries(PLANS))('no false positives for a correct cluster %
   })
 })
 
-/** Regression cases for false positives, with their fast-check seeds and paths. */
-const ONCE_BLAMED = [
+/** Correct runs that are easy to blame, with their fast-check seeds and paths. */
+const EASILY_BLAMED = [
   ['a server that is removed and comes back', 'as it is', -1391894985, '619'],
   ['a server that comes back to a cluster that restarts', 'without restarts', -482669662, '2017'],
   [
@@ -132,7 +132,7 @@ const ONCE_BLAMED = [
   ['terms that are lost in a longer run without messages', 'without restarts', 1, '682', crashFuzzPlans],
 ] as const
 
-test.each(splitByTestSize(ONCE_BLAMED, 7))(
+test.each(splitByTestSize(EASILY_BLAMED, 7))(
   'no false positive for %s',
   { tags: 'sized' },
   (...[, name, seed, path, plans = safeFuzzPlans]) => {
