@@ -6,7 +6,6 @@ import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { type Cursor, cursorAt } from '#analysis/story/cursor.ts'
 import { isCampaign } from '#analysis/story/elections.ts'
-import { isKeyBeat } from '#analysis/story/short-outline.ts'
 import { suggestTitle } from '#content/narration/run-title.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { micros, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
@@ -27,7 +26,7 @@ import {
   createRestSlide,
   type RunSlide,
 } from './rest-slides.ts'
-import { pickShortSlides, type RestSlides } from './short-slides.ts'
+import { hasKeyBeat, pickShortSlides, type RestSlides } from './short-slides.ts'
 
 /** All the slides that a run can give. */
 export interface RunSlides {
@@ -131,7 +130,16 @@ async function readUnsettledEnd(run: Run, last: RestSlides | undefined): Promise
   const { latencyMax } = (await fetchFrame(run, cursorAt(last.step.at))).settings
   const at = micros(last.step.at + 2 * latencyMax)
   const slide = createClosingSlide(last.step, await fetchFrame(run, cursorAt(at)), at)
-  return slide && { ...last, ...slide, told: undefined, short: undefined, loss: undefined, isStuck: true }
+  return (
+    slide && {
+      ...last,
+      ...slide,
+      autoBeat: undefined,
+      shortSlide: undefined,
+      lostWriteSlide: undefined,
+      isStuck: true,
+    }
+  )
 }
 
 /** Returns the rest at which a run is paused, or `null` if it has no caption. */
@@ -142,14 +150,14 @@ function readRest(run: Run): RestSlides | null {
   if (moment === null || subject === null) return null
   const beat = moment.frame.violation === null ? moment.beat : null
   const slide = createRestSlide(run, subject, moment)
-  const told = moment.schedule.story.beats.findLast(
+  const autoBeat = moment.schedule.story.beats.findLast(
     ({ level, position }) => stepping === 'beat' && level !== 'detail' && position === beat?.position,
   )
   return {
     ...slide,
-    short: told && createShortSlide(run, told, moment, slide),
-    loss: stepping === 'beat' ? createLossSlide(slide, moment) : undefined,
-    told,
+    shortSlide: autoBeat && createShortSlide(run, autoBeat, moment, slide),
+    lostWriteSlide: stepping === 'beat' ? createLossSlide(slide, moment) : undefined,
+    autoBeat,
     firstEvent: subject.firstEvent,
     lastEvent: Math.max(subject.firstEvent, ...subject.neighbors.map(({ event }) => event)),
     topic: beat?.topic ?? 'violation',
@@ -157,14 +165,14 @@ function readRest(run: Run): RestSlides | null {
   }
 }
 
-/** Returns a rest's `slide` for the short version, which lacks the rests before it. `told` is its beat at Auto speed. */
-function createShortSlide(run: Run, told: Beat, moment: PlaybackMoment, slide: RunSlide): RunSlide {
+/** Returns a rest's `slide` for the short version, which lacks the rests before it. */
+function createShortSlide(run: Run, autoBeat: Beat, moment: PlaybackMoment, slide: RunSlide): RunSlide {
   // A summary names all the commands that were under way together. An election's own stages say more than its
   // summaries, but a campaign must also say why the candidate timed out.
-  const namesMore = told.facts.length > (moment.beat?.facts.length ?? 0)
-  if (!told.isSummary || !(namesMore || isCampaign(told))) return slide
-  const stage = namesMore ? told.stage : moment.beat?.stage
-  return createRestSlide(run, toCaptionSubject({ ...told, stage }, moment), moment)
+  const namesMore = autoBeat.facts.length > (moment.beat?.facts.length ?? 0)
+  if (!autoBeat.isSummary || !(namesMore || isCampaign(autoBeat))) return slide
+  const stage = namesMore ? autoBeat.stage : moment.beat?.stage
+  return createRestSlide(run, toCaptionSubject({ ...autoBeat, stage }, moment), moment)
 }
 
 /** @throws If the simulation has failed, which stepping cannot tell from an idle one. */
@@ -208,10 +216,9 @@ export function suggestParts({ rests, parts, shortSlides }: RunSlides): readonly
 /** Lists the rests of a part's short version. If none matters to the run, that is the part's outcome. */
 function listShortRests({ rests, shortSlides }: RunSlides, part: RunPart): number[] {
   const own = part.rests.filter((index) => shortSlides.has(index))
-  const isKey = (told: Beat | undefined) => told !== undefined && isKeyBeat(told)
   return own.length > 0
     ? own
-    : [part.rests.findLast((index) => isKey(rests[index]?.told)) ?? getLastRest(part)]
+    : [part.rests.findLast((index) => hasKeyBeat(rests[index])) ?? getLastRest(part)]
 }
 
 /** Counts the slides of a part's short version. */
@@ -235,7 +242,7 @@ export function listSlides(
   const indexes = sort(union(inFull, ...chosen.map((part) => listShortRests(slides, part))))
   return indexes.flatMap((index, i) => {
     const rest = rests[index] as RestSlides
-    const own = inFull.has(index) ? [rest] : (shortSlides.get(index) ?? [rest.short ?? rest])
+    const own = inFull.has(index) ? [rest] : (shortSlides.get(index) ?? [rest.shortSlide ?? rest])
     const previous = indexes[i - 1]
     const skipped = range((previous ?? -1) + 1, index)
     const start = min(chosen.map(getFirstRest).filter((first) => first === index || skipped.includes(first)))

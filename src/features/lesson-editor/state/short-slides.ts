@@ -11,11 +11,12 @@ import { createCommitsSlide, LOSS_CLAIMS, omitClaims, type RunSlide } from './re
 
 /** A rest's slide, and what places it in the run. */
 export interface RestSlides extends RunSlide, RestOutline {
-  /** If Auto speed tells this rest, its beat there, and its slide in the short version. */
-  readonly told: Beat | undefined
-  readonly short: RunSlide | undefined
-  /** If a write is lost there, the slide that says so in the short version. */
-  readonly loss: RunSlide | undefined
+  /** The beat that Auto speed tells at this rest, if any. */
+  readonly autoBeat: Beat | undefined
+  /** The slide of `autoBeat`, worded for the short version, which lacks the rests before it. */
+  readonly shortSlide: RunSlide | undefined
+  /** If a write is lost at this rest, the slide that says so in the short version. */
+  readonly lostWriteSlide: RunSlide | undefined
 }
 
 /** Rules are added only up to this many slides, which is about what a lecture has room for. */
@@ -30,47 +31,54 @@ const ABSENCE_CLAIMS: readonly Claim['id'][] = ['serversStopped', 'lackEntries',
  */
 export function pickShortSlides(rests: readonly RestSlides[]): Map<number, RunSlide[]> {
   const picked = pickRests(rests)
-  const hasLoss = rests.some(({ loss }) => loss)
+  const hasLostWrite = rests.some(({ lostWriteSlide }) => lostWriteSlide)
   const hasSplitVote = [...picked.keys()].some(({ topic }) => topic === 'splitVote')
   const omitted = [
-    ...(hasLoss ? LOSS_CLAIMS : []),
+    ...(hasLostWrite ? LOSS_CLAIMS : []),
     ...(hasSplitVote ? [] : ['randomTimeoutsEndedSplit' as const]),
   ]
   const slides = new Map<number, RunSlide[]>()
   for (const [index, rest] of rests.entries()) {
     const slide = picked.get(rest)
-    const isNeeded = slide !== undefined && !(rest.loss && LOSS_CLAIMS.includes(slide.claims[0]?.id ?? null))
-    const own = isNeeded ? [rest.topic === 'violation' ? slide : nameCheck(omitClaims(slide, omitted))] : []
-    if (isNeeded || rest.loss) slides.set(index, own.concat(rest.loss ?? []))
+    const own: RunSlide[] = []
+    if (slide !== undefined && !(rest.lostWriteSlide && leadsWithLoss(slide)))
+      own.push(rest.topic === 'violation' ? slide : nameCheck(omitClaims(slide, omitted)))
+    if (rest.lostWriteSlide) own.push(rest.lostWriteSlide)
+    if (own.length > 0) slides.set(index, own)
   }
   return slides
 }
 
+const leadsWithLoss = ({ claims }: RunSlide): boolean => LOSS_CLAIMS.includes(claims[0]?.id ?? null)
+
+/** Returns the rests of the short version, each with its slide: a violation, a stuck ending, and those of the outline. */
 function pickRests(rests: readonly RestSlides[]): Map<RestSlides, RunSlide> {
-  const losses = rests.filter(({ loss }) => loss)
-  const hasLostRequest = rests.some(({ told }) => told && findRecord(told.facts, 'RequestLost'))
+  const lostWriteCount = rests.filter(({ lostWriteSlide }) => lostWriteSlide).length
+  const autoBeats = rests.flatMap(({ autoBeat }) => autoBeat ?? [])
   // An ending must add something to the slides before it.
-  const known = [...ABSENCE_CLAIMS, ...(losses.length > 0 ? LOSS_CLAIMS : [])]
-  if (hasLostRequest) known.push('undelivered', 'mustRetry')
-  const last = rests.at(-1)
+  const known = [...ABSENCE_CLAIMS, ...(lostWriteCount > 0 ? LOSS_CLAIMS : [])]
+  if (autoBeats.some(({ facts }) => findRecord(facts, 'RequestLost'))) known.push('undelivered', 'mustRetry')
   const isEnding = (rest: RestSlides) =>
-    rest === last && rest.isStuck && !rest.claims.every(({ id }) => known.includes(id))
+    rest === rests.at(-1) && rest.isStuck && !rest.claims.every(({ id }) => known.includes(id))
   const extras = rests.filter((rest) => rest.topic === 'violation' || isEnding(rest))
   const slides = new Map<RestSlides, RunSlide>(extras.map((rest) => [rest, rest]))
-  const told = rests.flatMap((rest) => rest.told ?? [])
-  const lastOutcome = rests.findLast((rest) => rest.loss || (rest.told && isKeyBeat(rest.told)))
-  const hasEpilogue = extras.some(isEnding) || lastOutcome?.loss !== undefined
-  for (const beats of pickShortVersion(told, ROOM - extras.length - losses.length, hasEpilogue)) {
-    const group = rests.filter((rest) => rest.told !== undefined && beats.includes(rest.told))
+  const lastOutcome = rests.findLast((rest) => rest.lostWriteSlide || hasKeyBeat(rest))
+  const hasEpilogue = extras.some(isEnding) || lastOutcome?.lostWriteSlide !== undefined
+  for (const beats of pickShortVersion(autoBeats, ROOM - extras.length - lostWriteCount, hasEpilogue)) {
+    const group = rests.filter(({ autoBeat }) => autoBeat !== undefined && beats.includes(autoBeat))
     const latest = group.at(-1) as RestSlides
     // After a bug or a lost disk, each commit's caption says what is in doubt.
     const canShareSlide =
       group.length > 1 && group.every(({ claims }) => claims.some(({ id }) => id === 'neverLost'))
     if (canShareSlide) slides.set(latest, createCommitsSlide(beats, latest))
-    else for (const rest of group) slides.set(rest, rest.short ?? rest)
+    else for (const rest of group) slides.set(rest, rest.shortSlide ?? rest)
   }
   return slides
 }
+
+/** Whether Auto speed tells a key beat at a rest. See `isKeyBeat`. */
+export const hasKeyBeat = (rest: RestSlides | undefined): boolean =>
+  rest?.autoBeat !== undefined && isKeyBeat(rest.autoBeat)
 
 /** One slide stands for all the stages in which a leader looks for a conflict, so it also names their rule. */
 function nameCheck(slide: RunSlide): RunSlide {
