@@ -25,11 +25,12 @@ const OTHER_OUTCOMES: readonly Topic[] = [
   'transfer',
 ]
 const OUTLINE_TOPICS = [...ACTIONS, ...ELECTION_OUTCOMES, ...WRITE_OUTCOMES, ...OTHER_OUTCOMES]
+/** The outcomes that a beat of another topic can tell along the way, as when a candidate withdraws and votes. */
+const SIDE_OUTCOMES: readonly (Topic | undefined)[] = ['concession', 'commit', 'duplicate', 'lostWrite']
 
-/** Whether a beat belongs to the outline, by its own topic or by that of a fact which it tells along the way. */
+/** Whether a beat belongs to the outline, by its own topic or by that of one of its facts. */
 export function isInOutline({ topic, reason, isOutcome, facts }: Beat): boolean {
   if (isOutcome || isFaultTopic(topic) || OUTLINE_TOPICS.includes(topic) || reason === 'NoMajority')
     return true
-  const outcomes: readonly unknown[] = ['concession', 'commit', 'duplicate', 'lostWrite']
-  return facts.some((record) => outcomes.includes(findCategory([record])?.topic))
+  return facts.some((record) => SIDE_OUTCOMES.includes(findCategory([record])?.topic))
 }

@@ -47,14 +47,17 @@ export interface RepairEvent {
 }
 
 interface TrackedRepair extends Repair {
-  /** The last index that the follower has accepted, or 0. */
+  /** The last index that the follower has accepted, or 0 until it accepts any. */
   copiedUpTo: number
+  /** The index of the latest event that was part of it. */
   lastEvent: number
+  /** Whether an event has had the `request` stage, which a repair has only once. */
   hasRequestStage: boolean
 }
 
 /** A repair that is due, according to the requests that a leader has sent. */
 interface Need extends Pick<Repair, 'leader' | 'follower'> {
+  /** How the two logs differed at the latest of those requests. */
   gap: LogGap
   /** The events that sent the first and the latest of those requests. */
   readonly firstSentIn: number
@@ -75,13 +78,13 @@ const CHANGES_REACH: ReadonlySet<FactKind> = new Set<FactKind>([
   'ServerResumed',
 ])
 
-const INTERRUPTIONS: readonly FactKind[] = [
-  'ServerCrashed',
-  'ServerPaused',
-  'PreVoteStarted',
-  'BecameCandidate',
-  'TermAdopted',
-]
+/** Whether a fact interrupts the repair of its server. */
+const isInterruption = (fact: Fact) =>
+  fact.kind === 'ServerCrashed' ||
+  fact.kind === 'ServerPaused' ||
+  fact.kind === 'PreVoteStarted' ||
+  fact.kind === 'BecameCandidate' ||
+  fact.kind === 'TermAdopted'
 
 /** Bounds the memory of a long run. */
 const MAX_RECENT_REPAIRS = 1000
@@ -94,12 +97,19 @@ const measureRepair = (gap: LogGap | undefined): number =>
 
 /** Turns the records of a simulated run or a trace into repairs. What it says of an event never depends on later ones. */
 export class RepairTracker {
+  /**
+   * At most one for each leader and follower. A request across a gap adds it. It is removed when the follower appends
+   * entries or installs a snapshot in a repair, or when the leader wins again.
+   */
   private needs: Need[] = []
+  /** Each follower's latest repair. A complete one stays until an interruption, because late replies still belong to it. */
   private readonly latestByFollower = new Map<ServerId, TrackedRepair>()
-  /** The round that new repairs can join. */
+  /** The latest round, which new repairs may join. `null` from each victory until the next repair begins. */
   private round: RepairRound | null = null
+  /** The repair of each fact that has been read and is part of one. */
   private readonly repairsByRecord = new WeakMap<FactRecord, Repair>()
-  private recent: TrackedRepair[] = []
+  /** The latest repairs in the order in which they began, for finding the one that a request leads to. */
+  private readonly recent: TrackedRepair[] = []
 
   /** Returns the repair that a fact is part of, or that a leader's request leads to, as far as events have been read. */
   findRepairOf(record: FactRecord | MessageRecord): Readonly<Repair> | undefined {
@@ -112,14 +122,15 @@ export class RepairTracker {
 
   /** Reads the next event's facts, and the messages that it sent. Returns `null` if it is no part of a repair. */
   readEvent(facts: readonly FactRecord[], sent: readonly MessageRecord[]): RepairEvent | null {
-    for (const { fact } of facts) this.readInterruption(fact)
-    const repair = facts.map((record) => this.assignToRepair(record)).findLast((found) => found !== undefined)
+    for (const { fact } of facts) this.noteInterruption(fact)
+    let repair: TrackedRepair | undefined
+    for (const record of facts) repair = this.assignToRepair(record) ?? repair
     const event = repair === undefined ? null : this.advance(repair, facts)
-    for (const message of sent) this.readRequest(message)
+    for (const message of sent) this.noteNeed(message)
     return event
   }
 
-  private readRequest({ from, to, event, gap }: MessageRecord): void {
+  private noteNeed({ from, to, event, gap }: MessageRecord): void {
     if (gap === undefined) return
     const servers = { leader: from as ServerId, follower: to as ServerId }
     const latest = { gap, lastSentIn: event }
@@ -128,9 +139,9 @@ export class RepairTracker {
     else Object.assign(need, latest)
   }
 
-  private readInterruption(fact: Fact): void {
-    if (INTERRUPTIONS.includes(fact.kind) && 'server' in fact) {
-      const repair = this.latestByFollower.get(fact.server as ServerId)
+  private noteInterruption(fact: Fact): void {
+    if (isInterruption(fact)) {
+      const repair = this.latestByFollower.get(fact.server)
       if (repair?.status === 'underWay') repair.status = 'interrupted'
       if (repair?.status === 'complete') this.latestByFollower.delete(repair.follower)
     }
@@ -141,6 +152,7 @@ export class RepairTracker {
     if (CHANGES_REACH.has(fact.kind)) for (const need of this.needs) need.round = undefined
   }
 
+  /** Adds a fact to the repair that it continues or begins, if any, and returns that repair. */
   private assignToRepair(record: FactRecord): TrackedRepair | undefined {
     const { fact } = record
     const servers = getLeaderAndFollower(fact)
@@ -154,7 +166,10 @@ export class RepairTracker {
     return repair
   }
 
-  /** Replies, the entries after a snapshot and the news of a commit can all come after a repair has seemed complete. */
+  /**
+   * Whether a fact belongs to its follower's latest repair. Replies, the entries after a snapshot and the news of a
+   * commit can all come after a repair has seemed complete.
+   */
   private continues({ status, round, copiedUpTo, snapshotIndex }: TrackedRepair, fact: Fact): boolean {
     switch (fact.kind) {
       case 'NextBackedUp':
@@ -206,14 +221,13 @@ export class RepairTracker {
     return this.round
   }
 
+  /** Updates a repair with one of its events, and returns what that event contributes. */
   private advance(repair: TrackedRepair, facts: readonly FactRecord[]): RepairEvent {
-    const erasure = findRecord(facts, 'EntriesErased')
-    if (erasure !== undefined)
-      Object.assign(repair, { deletes: true, deletesIn: repair.deletesIn ?? erasure.event })
     const stages = listStages(facts, repair)
     repair.hasRequestStage ||= stages[0]?.stage === 'request'
-    for (const { fact } of facts) noteProgress(repair, fact)
-    repair.completion = repair.status === 'complete' ? (repair.completion ?? facts[0]) : undefined
+    for (const record of facts) noteProgress(repair, record)
+    if (repair.status === 'complete') repair.completion ??= facts[0]
+    else repair.completion = undefined
     if (facts.some(({ fact }) => fact.kind === 'EntriesAppended' || fact.kind === 'SnapshotInstalled'))
       this.needs = this.needs.filter(({ follower }) => follower !== repair.follower)
     return { repair, stages }
@@ -246,18 +260,29 @@ function getLeaderAndFollower(fact: Fact): Servers | null {
   }
 }
 
+/** These facts of a follower always begin a repair, unless they continue one. A leader's facts never do. */
+const BEGINS_REPAIR: readonly FactKind[] = [
+  'AppendRefused',
+  'EntriesErased',
+  'ChunkReceived',
+  'SnapshotInstalled',
+]
+
 /** An append begins a repair only if the follower had missed the entries. One that merely lags under load has not. */
 function beginsRepair({ fact, cause }: FactRecord, need: Need | undefined): boolean {
-  if (fact.kind !== 'EntriesAppended') return 'leader' in fact && fact.kind !== 'CommitLearned'
+  if (fact.kind !== 'EntriesAppended') return BEGINS_REPAIR.includes(fact.kind)
   if (fact.catchUp === 'complete') return true
   if (need === undefined) return false
   return fact.catchUp === 'partial' || (cause >= need.firstSentIn && cause <= need.lastSentIn)
 }
 
-function noteProgress(repair: TrackedRepair, fact: Fact): void {
+function noteProgress(repair: TrackedRepair, { fact, event }: FactRecord): void {
   if (fact.kind === 'AppendRefused' && fact.why.kind !== 'StaleTerm') {
     const index = fact.why.kind === 'LogTooShort' ? fact.why.prevLogIndex : fact.why.index
     repair.rejectedIndex = Math.max(repair.rejectedIndex, index)
+  } else if (fact.kind === 'EntriesErased') {
+    repair.deletes = true
+    repair.deletesIn ??= event
   } else if (fact.kind === 'EntriesAppended') {
     repair.copiedUpTo = fact.last
     repair.status = fact.catchUp !== 'partial' && fact.last >= repair.rejectedIndex ? 'complete' : 'underWay'
@@ -279,16 +304,17 @@ function listStages(facts: readonly FactRecord[], repair: TrackedRepair): Repair
   // The logs are compared once, and only if some entry precedes the new ones.
   const hasMatch = copy !== undefined && copy.fact.first > 1 && repair.copiedUpTo === 0
   const losses = facts.filter(({ fact }) => fact.kind === 'CommandLost')
-  const stage = (stage: RepairStage, main: FactRecord | undefined | false, others: FactRecord[] = []) =>
-    main ? [{ stage, facts: [main, ...others] }] : []
-  return [
-    ...stage('request', !repair.hasRequestStage && arrival, newLeader && !stepsDown ? [newLeader] : []),
-    ...stage('stepDown', arrival && stepsDown && newLeader),
-    ...stage('reject', rejection),
-    ...stage('backUp', findRecord(facts, 'NextBackedUp')),
-    ...stage('match', hasMatch && copy),
-    ...stage('delete', findRecord(facts, 'EntriesErased'), losses),
-    ...stage('copy', copy),
-    ...stage('apply', findRecord(facts, 'CommitLearned')),
-  ]
+  const stages: RepairEvent['stages'][number][] = []
+  const addIfFound = (stage: RepairStage, main: FactRecord | undefined, others: FactRecord[] = []) => {
+    if (main !== undefined) stages.push({ stage, facts: [main, ...others] })
+  }
+  if (!repair.hasRequestStage) addIfFound('request', arrival, newLeader && !stepsDown ? [newLeader] : [])
+  if (arrival && stepsDown) addIfFound('stepDown', newLeader)
+  addIfFound('reject', rejection)
+  addIfFound('backUp', findRecord(facts, 'NextBackedUp'))
+  if (hasMatch) addIfFound('match', copy)
+  addIfFound('delete', findRecord(facts, 'EntriesErased'), losses)
+  addIfFound('copy', copy)
+  addIfFound('apply', findRecord(facts, 'CommitLearned'))
+  return stages
 }

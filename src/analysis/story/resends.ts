@@ -22,16 +22,16 @@ export function listResends(event: number, messages: readonly MessageRecord[]): 
   return messages.slice(start, end).flatMap(({ from, to, entries, sentAt, copy }) => {
     const request = earlier.findLast((other) => other.from === from && other.to === to && other.entries)
     if (!entries || !request?.entries || copy > 0) return []
-    const loss = request.lossReason
-      ? request
-      : earlier.findLast(
-          (other) =>
-            other.from === to && other.to === from && other.sentAt >= request.endsAt && !other.routine,
-        )
+    const loss = request.lossReason ? request : findReply(request, earlier)
+    if (loss?.lossReason !== 'Loss' || loss.endsAt >= sentAt) return []
     const first = Math.max(entries.first, request.entries.first)
     const last = Math.min(entries.last, request.entries.last)
-    return loss?.lossReason === 'Loss' && loss.endsAt < sentAt && first <= last
-      ? { to, first, last, loss }
-      : []
+    return first <= last ? { to, first, last, loss } : []
   })
 }
+
+/** Returns the latest message, unless routine, that a request's receiver has sent back since the request arrived. */
+const findReply = ({ from, to, endsAt }: MessageRecord, messages: readonly MessageRecord[]) =>
+  messages.findLast(
+    (other) => other.from === to && other.to === from && other.sentAt >= endsAt && !other.routine,
+  )

@@ -71,7 +71,9 @@ export function findRuleOfBeat(stage: Stage | undefined, fact: Fact, others: rea
   if (stage === 'announce' && fact.kind === 'BecameLeader') return 'follower.resetTimer'
   // A candidate is short of votes, or a write is stuck, because of what has not happened.
   if (stage === 'stuck' || (stage === 'outcome' && fact.kind !== 'BecameLeader')) return null
-  return (stage && RULE_OF_STAGE[stage]) ?? RULE_OF_FACT[fact.kind] ?? findRuleByReason(fact)
+  const ruleOfStage = stage && RULE_OF_STAGE[stage]
+  if (ruleOfStage !== undefined) return ruleOfStage
+  return RULE_OF_FACT[fact.kind] ?? findRuleByReason(fact)
 }
 
 /** Returns the rule behind a kind of fact that several rules can lead to. */

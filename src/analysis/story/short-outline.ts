@@ -4,6 +4,7 @@
 import { dequal } from 'dequal'
 import { findRecord } from '#core/simulation/history/records.ts'
 import type { Beat } from './beat.ts'
+import { findCommand } from './fact-fields.ts'
 import { isFaultTopic, type Topic } from './topics.ts'
 
 /** The topics that can explain how an outcome came about, the most telling first. */
@@ -27,29 +28,32 @@ const RULE_TOPICS: readonly Topic[] = [
  * @param hasEpilogue Whether something else will show how the run ends. Otherwise, its last beat must.
  */
 export function pickShortVersion(told: readonly Beat[], room: number, hasEpilogue: boolean): Beat[][] {
-  const key = told
-    .filter((beat) => isKeyBeat(beat) && !hasBetterOutcome(beat, told))
-    .filter((beat, i, all) => !isSideCatchUp(beat, i, all))
-    .filter(isNeededIfCatchUp)
-  const picked = new Set(
-    key.filter((beat, i) => isNeeded(beat, i, key) || (beat === key.at(-1) && !hasEpilogue)),
-  )
-  for (const check of listConsistencyCheck(told)) picked.add(check)
-  const group = () => groupCommits(told.filter((beat) => picked.has(beat)))
-  let groups = group()
+  const picked = new Set([...listNeededBeats(told, hasEpilogue), ...listConsistencyCheck(told)])
+  const groupPicked = () => groupCommits(told.filter((beat) => picked.has(beat)))
+  let groups = groupPicked()
   for (const rule of listRules(told)) {
     picked.add(rule)
-    if (group().length > room) break
-    groups = group()
+    const withRule = groupPicked()
+    if (withRule.length > room) break
+    groups = withRule
   }
   return groups
+}
+
+/** Lists the key beats that no other says better. Each filter judges a beat among those that the one before has kept. */
+function listNeededBeats(told: readonly Beat[], hasEpilogue: boolean): Beat[] {
+  return told
+    .filter((beat) => isKeyBeat(beat) && !hasBetterOutcome(beat, told))
+    .filter((beat, i, all) => !isSideCatchUp(beat, i, all))
+    .filter((beat, i, all) => !isCatchUp(beat) || isCatchUpNeeded(i, all))
+    .filter((beat, i, all) => addsToNeighbors(beat, i, all) || (beat === all.at(-1) && !hasEpilogue))
 }
 
 /** Whether a beat that Auto speed tells is something done to the cluster, an outcome, or a rule that always decides one. */
 export function isKeyBeat({ level, topic, reason, stage, facts }: Beat): boolean {
   // A write's append and commit say more than its request and reply. A membership change has no such stages.
   if (topic === 'request' || topic === 'reply')
-    return facts.some(({ fact }) => 'command' in fact && fact.command.kind === 'ChangeMembers')
+    return facts.some(({ fact }) => findCommand(fact)?.kind === 'ChangeMembers')
   const isNoOpCommit = topic === 'commit' && stage === undefined
   // That a candidate steps down or runs out of time follows from the next victory.
   if (isNoOpCommit || topic === 'concession' || topic === 'voteGranted' || topic === 'timeout') return false
@@ -89,7 +93,7 @@ function listConsistencyCheck(told: readonly Beat[]): Beat[] {
 
 const isFault = (beat: Beat | undefined): boolean => beat !== undefined && isFaultTopic(beat.topic)
 
-/** The stage that ends a repair has no topic of its own. */
+/** Whether a key beat ends a repair. The followed repair ends with its `copy` stage, whose topic is just `stage`. */
 const isCatchUp = ({ topic }: Beat): boolean => topic === 'catchUp' || topic === 'stage'
 
 /** Lists the beats before the one at an index since the latest fault, and those after it until the next. */
@@ -107,32 +111,35 @@ function isSideCatchUp(beat: Beat, i: number, all: readonly Beat[]): boolean {
   return isCatchUp(beat) && !beat.repair && others.some((other) => isCatchUp(other) && other.repair)
 }
 
-/** A catch-up is needed only as the outcome of a fault's end or of a lost message, or as the last thing before a fault or the run's end. */
-function isNeededIfCatchUp(beat: Beat, i: number, all: readonly Beat[]): boolean {
+/**
+ * Whether the catch-up at an index gets a slide. It does as the outcome of a fault's end or of a lost message, or as the
+ * last thing before a fault or the run's end.
+ */
+function isCatchUpNeeded(i: number, all: readonly Beat[]): boolean {
   const followsFault = isFault(all[i - 1]) || all.slice(0, i).some(({ topic }) => topic === 'messageFault')
   const isLastChange = all.slice(i + 1).every(({ topic }) => topic === 'commitHeld')
-  return !isCatchUp(beat) || isLastChange || followsFault || isFault(all[i + 1])
+  return followsFault || isLastChange || isFault(all[i + 1])
 }
 
-function isNeeded({ topic, reason }: Beat, i: number, all: readonly Beat[]): boolean {
+/** Whether a beat says something that those around it do not. An append does not, for example, if its commit is next. */
+function addsToNeighbors({ topic, reason }: Beat, i: number, all: readonly Beat[]): boolean {
   const later = all.slice(i + 1)
   const [next] = later
   const [sinceFault, untilFault] = listBetweenFaults(i, all)
-  if (topic === 'defeat')
-    return all[i - 1]?.topic !== topic && !untilFault.some((beat) => beat.topic === 'newLeader')
   switch (topic) {
+    case 'defeat':
+      return all[i - 1]?.topic !== topic && !untilFault.some(isVictory)
     case 'append':
       // The last of several stuck writes shows them all.
       if (next?.topic === 'stuckWrite') return false
       return reason === 'NoMajority' ? next?.reason !== reason : next?.topic !== 'commit'
     case 'commitHeld':
       return next?.topic !== topic && later.some(commitsOlderEntries)
-    case 'splitVote':
-      // A split vote is only a delay if the run goes on after the victory.
-      return (
-        next?.topic !== topic &&
-        !(all.some(isFault) && later.slice(0, -1).some((beat) => beat.topic === 'newLeader'))
-      )
+    case 'splitVote': {
+      // In a run with faults, a split vote is only a delay if the run goes on after the victory.
+      const isOnlyDelay = all.some(isFault) && later.slice(0, -1).some(isVictory)
+      return next?.topic !== topic && !isOnlyDelay
+    }
     case 'erasure':
       return !sinceFault.some((beat) => beat.topic === topic)
     default:
@@ -140,15 +147,18 @@ function isNeeded({ topic, reason }: Beat, i: number, all: readonly Beat[]): boo
   }
 }
 
+const isVictory = ({ topic }: Beat): boolean => topic === 'newLeader'
+
 const commitsOlderEntries = ({ stage, facts }: Beat): boolean =>
   stage === 'commit' && Boolean(findRecord(facts, 'Committed')?.fact.oldTermEntryCount)
 
 /**
- * Lists the first beat of each rule's topic after the first leader, who only sets the scene, except the run's last.
- * After those come the election that follows a split vote, and the entries that arrive despite a fault.
+ * Lists the beats that get a slide if there is room, the most useful first: the first beat of each of `RULE_TOPICS`,
+ * and then any election that follows a split vote, and any entries that arrive despite a fault. The first election
+ * only sets the scene, so its beats are left out, and so is the run's last beat.
  */
 function listRules(all: readonly Beat[]): Beat[] {
-  const told = all.slice(all.findIndex(({ topic }) => topic === 'newLeader') + 1, -1)
+  const told = all.slice(all.findIndex(isVictory) + 1, -1)
   const consequences = told.filter(
     ({ topic, stage }, i) =>
       (topic === 'timeout' && told[i - 1]?.topic === 'splitVote') ||

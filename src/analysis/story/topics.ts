@@ -1,10 +1,12 @@
-// Says which events are worth a beat, judging by their facts. Each has a topic, which sets how it is told.
+// Says which events are worth a beat. Each fact has a topic, such as `commit`, or is routine, like a heartbeat. An event
+// takes the most important topic among its facts, and that topic's row in `TOPICS` sets how it is told.
 
 import { MANUAL_CLIENT_ID } from '#core/base/ids.ts'
 import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
+import { makesUpForDrop } from './fact-fields.ts'
 
 /** How the beats of one topic are told. */
 interface Traits {
@@ -22,13 +24,14 @@ interface Traits {
   readonly isEssential?: true
 }
 
-/** The usual limit. A reset takes longer than an isolated candidate waits between two elections. */
+/** The usual limit. The reset takes more than one timeout, so that an isolated server's endless elections stay untold. */
 const REPEATABLE = { repetitionLimit: 3, resetAfterTimeouts: 1.25 } as const
 /**
  * Elections get a higher limit. After several failed ones, a caption explains why they keep failing, and playback must
  * still be pausing for them by then. An election that a fault interrupts also counts toward the limit.
  */
 const PER_ELECTION = { ...REPEATABLE, repetitionLimit: 4 } as const
+/** A command needs no timeout to finish, so a shorter silence makes the next one worth telling. */
 const PER_COMMAND = { repetitionLimit: 3, resetAfterTimeouts: 0.5 } as const
 const ALWAYS = { repetitionLimit: Infinity, resetAfterTimeouts: 0 } as const
 
@@ -91,7 +94,7 @@ const TOPICS = {
   followers: ALWAYS,
   // A stage that explains a rule of elections, such as why a voter takes a term.
   electionRule: ALWAYS,
-  // A candidate has had all its answers, and has not won. The first term of a series stands for the rest.
+  // A candidate has had all its answers, and has not won. If that happens term after term, only the first is told.
   defeat: { ...REPEATABLE, repetitionLimit: 1 },
   // A leader has lost its majority while it replicates one of the user's writes.
   stuckWrite: ALWAYS,
@@ -203,11 +206,11 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], Topic>> = {
   ClientNeedsSession: 'request',
 }
 
-/** Returns `null` if the fact is routine. */
+/** Returns the category of one fact, or `null` if it is routine. */
 function findCategoryOfFact(fact: Fact): Category | null {
   const { kind } = fact
-  // A retry gets a beat only if it makes up for a dropped message.
-  if ('afterDrop' in fact) return { topic: 'resend', kind }
+  // Other retries are routine, because a server retries to a crashed peer forever.
+  if (makesUpForDrop(fact)) return { topic: 'resend', kind }
   switch (kind) {
     case 'BecameCandidate':
       return { topic: 'timeout', kind, term: fact.term }
@@ -268,7 +271,7 @@ function findConditionalTopic(fact: Fact): Topic | null {
 export function isEssentialFact(fact: Fact): boolean {
   const category = findCategoryOfFact(fact)
   if (category === null) return false
-  return getTraits(category.topic).isEssential ?? isUserCommandMilestone(fact)
+  return getTraits(category.topic).isEssential || isUserCommandMilestone(fact)
 }
 
 /** Whether a beat must be told: it is a fault, or one of its facts is essential. */
