@@ -17,22 +17,26 @@ import { findCategory } from './topics.ts'
 
 type Ballot = RecordOf<'VoteGranted' | 'VoteRefused' | 'PreVoteRefused'>
 
+/** How much the user learns from a voter's answer. The story follows the answer with the highest value. */
+const INTEREST = { refusedOverLog: 4, comparedLogs: 3, gaveUpRole: 2, tookTerm: 1, none: 0 } as const
+
 /** Finds the voters' stages. It must be given the events in order. */
 export class VoteStages {
   private readonly selected: number | null
-  /** By candidate, the answer that is followed in its latest election. */
-  private readonly followed = new Map<number, Ballot['fact']>()
+  /** By candidate, the answer that is shown rule by rule. It is chosen at the first answer of each election. */
+  private readonly followedAnswers = new Map<number, Ballot['fact']>()
   /** By candidate, the latest term in which a voter has found its log to be behind. */
   private readonly refusedTerms = new Map<number, number>()
-  /** The latest term that a voter was shown to take, and the latest that was won or split. */
+  /** The term of the latest `newTerm` stage. Other followers that take this term get no such stage, unless selected. */
   private explainedTerm = 0
+  /** The highest term that was won or split. Logs are compared only in later terms. */
   private decidedTerm = 0
 
   constructor(selected: number | null) {
     this.selected = selected
   }
 
-  /** Notes that a term was won or split. Its voters' logs are not compared after that. */
+  /** Notes that a term was won or split. */
   noteDecidedTerm(term: number): void {
     this.decidedTerm = Math.max(this.decidedTerm, term)
   }
@@ -43,51 +47,56 @@ export class VoteStages {
   }
 
   /**
-   * Returns the stages of an event in which a voter answers, in order.
+   * Reads the next event. If a voter answers in it, returns its stages in order: new term, compare and vote.
    * @param ahead The events that follow, as far as the horizon.
    */
   read(event: RecordedEvent, ahead: readonly RecordedEvent[]): BeatContent[] {
     const ballot = findBallot(event)
     if (ballot === undefined) return []
-    const { server, term, kind } = ballot.fact
-    if (kind === 'VoteRefused' && findDifferentLogs(ballot.fact))
-      this.refusedTerms.set(ballot.fact.candidate, term)
-    const isFollowed = ballot.fact === this.chooseAnswer(ballot, [event, ...ahead])
-    const adoption = findRecord(event.facts, 'TermAdopted')
-    const stages: BeatContent[] = []
-    const isNewRule = isFollowed && (term > this.explainedTerm || server === this.selected)
-    if (adoption && (isNewRule || givesUpRole(adoption))) {
-      this.explainedTerm = term
-      const isOwnNews = adoption.fact.role === 'leader' || findRecord(event.facts, 'VoteSplit')
-      stages.push(isOwnNews ? toStage('newTerm', adoption) : toRule('newTerm', adoption))
-    }
+    const { fact } = ballot
+    const { candidate, term } = fact
+    const logsDiffer = findDifferentLogs(fact) !== undefined
+    if (fact.kind === 'VoteRefused' && logsDiffer) this.refusedTerms.set(candidate, term)
+    if (this.followedAnswers.get(candidate)?.term !== term) this.followOneAnswer(ballot, [event, ...ahead])
+    const isFollowed = fact === this.followedAnswers.get(candidate)
     // Once the term is decided, the candidate's log may no longer be the one in its request.
-    if (isFollowed && term > this.decidedTerm && findDifferentLogs(ballot.fact))
-      stages.push(toRule('compare', ballot))
-    // Auto speed tells a rival's withdrawal along with its vote.
-    const facts = adoption?.fact.role === 'candidate' ? [ballot, adoption] : [ballot]
-    return [...stages, { ...toStage(kind === 'PreVoteRefused' ? undefined : 'vote', ballot), facts }]
+    const showsComparison = isFollowed && logsDiffer && term > this.decidedTerm
+    return [
+      ...this.readNewTerm(ballot, event, isFollowed),
+      ...(showsComparison ? [toRuleStage('compare', ballot)] : []),
+      toVoteStage(ballot, event),
+    ]
   }
 
-  /** Returns the selected server's answer to a ballot's candidate, or else the first of those that teach most. */
-  private chooseAnswer(
-    { fact: { candidate, term } }: Ballot,
-    events: readonly RecordedEvent[],
-  ): Fact | undefined {
-    if (this.followed.get(candidate)?.term !== term) {
-      const answers = events.flatMap((event) => {
-        const fact = findBallot(event)?.fact
-        return fact?.candidate === candidate && fact.term === term
-          ? { fact, interest: rateAnswer(fact, event) }
-          : []
-      })
-      const chosen =
-        answers.find(({ fact }) => fact.server === this.selected) ??
-        greatest(answers, ({ interest }) => interest)
-      if (chosen !== undefined) this.followed.set(candidate, chosen.fact)
-    }
-    return this.followed.get(candidate)
+  /** Follows the selected server's answer to a ballot's candidate, or else the first of those that teach most. */
+  private followOneAnswer({ fact: { candidate, term } }: Ballot, events: readonly RecordedEvent[]): void {
+    const answers = events.flatMap((event) => {
+      const fact = findBallot(event)?.fact
+      return fact?.candidate === candidate && fact.term === term
+        ? { fact, interest: rateAnswer(fact, event) }
+        : []
+    })
+    const selectedAnswer = answers.find(({ fact }) => fact.server === this.selected)
+    const chosen = selectedAnswer ?? greatest(answers, ({ interest }) => interest)
+    if (chosen !== undefined) this.followedAnswers.set(candidate, chosen.fact)
   }
+
+  /** Taking the candidate's term is a stage for the followed voter, and for any that stops leading or campaigning. */
+  private readNewTerm({ fact }: Ballot, { facts }: RecordedEvent, isFollowed: boolean): BeatContent[] {
+    const adoption = findRecord(facts, 'TermAdopted')
+    const explainsRule = isFollowed && (fact.term > this.explainedTerm || fact.server === this.selected)
+    if (adoption === undefined || !(explainsRule || givesUpRole(adoption))) return []
+    this.explainedTerm = fact.term
+    const isOwnNews = adoption.fact.role === 'leader' || findRecord(facts, 'VoteSplit') !== undefined
+    return [isOwnNews ? toElectionStage('newTerm', adoption) : toRuleStage('newTerm', adoption)]
+  }
+}
+
+function toVoteStage(ballot: Ballot, event: RecordedEvent): BeatContent {
+  const adoption = findRecord(event.facts, 'TermAdopted')
+  // Auto speed tells a rival's withdrawal along with its vote.
+  const facts = adoption?.fact.role === 'candidate' ? [ballot, adoption] : [ballot]
+  return { ...toElectionStage(ballot.fact.kind === 'PreVoteRefused' ? undefined : 'vote', ballot), facts }
 }
 
 /** Returns the last entries by which a voter has decided, or `undefined` if they are equal or did not matter. */
@@ -98,12 +107,12 @@ export function findDifferentLogs(fact: Fact): ComparedLogs | undefined {
   return dequal(logs?.voterLast, logs?.candidateLast) ? undefined : logs
 }
 
-/** A refusal over logs teaches most, then any other comparison, then giving up a role, and then taking the term. */
 function rateAnswer(fact: Ballot['fact'], { facts }: RecordedEvent): number {
-  if (findDifferentLogs(fact)) return fact.kind === 'VoteGranted' ? 3 : 4
+  if (findDifferentLogs(fact))
+    return fact.kind === 'VoteGranted' ? INTEREST.comparedLogs : INTEREST.refusedOverLog
   const adoption = findRecord(facts, 'TermAdopted')
-  if (adoption === undefined) return 0
-  return givesUpRole(adoption) ? 2 : 1
+  if (adoption === undefined) return INTEREST.none
+  return givesUpRole(adoption) ? INTEREST.gaveUpRole : INTEREST.tookTerm
 }
 
 /** Whether taking a later term ends a leadership or a candidacy. */
@@ -117,7 +126,7 @@ function findBallot({ facts }: RecordedEvent): Ballot | undefined {
 }
 
 /** Returns a stage that only explains a rule. It changes nothing that Auto speed must tell. */
-export const toRule = (stage: Stage | undefined, record: FactRecord): BeatContent => ({
+export const toRuleStage = (stage: Stage | undefined, record: FactRecord): BeatContent => ({
   topic: 'electionRule',
   kind: record.fact.kind,
   stage,
@@ -125,8 +134,8 @@ export const toRule = (stage: Stage | undefined, record: FactRecord): BeatConten
   endsAfter: stage === 'timeOut' || stage === 'compare' ? stage : 'roleChange',
 })
 
-/** Returns a stage with the topic of its fact. */
-export const toStage = (stage: Stage | undefined, record: FactRecord): BeatContent => ({
-  ...toRule(stage, record),
+/** Returns a stage that is news of its own, such as a victory, and so has the topic of its fact. */
+export const toElectionStage = (stage: Stage | undefined, record: FactRecord): BeatContent => ({
+  ...toRuleStage(stage, record),
   ...findCategory([record]),
 })
