@@ -8,6 +8,7 @@ import { findRecord, isOneLinkChange, type RecordedEvent } from '#core/simulatio
 import { type Beat, type BeatContent, joinBeats } from './beat.ts'
 import { ALL_EVENTS, cursorAt } from './cursor.ts'
 import { isBallot, isCampaign } from './elections.ts'
+import { findServer } from './fact-fields.ts'
 import { HORIZON_EVENTS } from './look-ahead.ts'
 import { getTraits, isFaultTopic, needsCaption } from './topics.ts'
 
@@ -34,13 +35,22 @@ export function isSameRound(earlier: Beat, later: Beat, roundMicros: number): bo
 const usesOneVoteRule = ({ stage, kind, reason }: Beat): boolean =>
   stage === 'vote' && (kind === 'VoteGranted' || reason === 'AlreadyVoted')
 
+/** What a voter has refused, and why. */
+interface Refusal {
+  readonly voter: number
+  readonly candidate: number
+  readonly term: Beat['term']
+  readonly reason: Beat['reason']
+}
+
 /** Builds the beats of the `detail` level. */
 export class RoundBuilder {
   /** The beats that have no level yet, in the order of their positions. The story takes them from the front. */
   readonly beats: Beat[] = []
-  /** When the last significant message in flight arrives, in µs. */
+  /** When the last of the significant messages sent so far arrives, in µs. It never decreases. */
   private busyUntil = 0
-  private readonly latestRefusals = new Map<number, unknown>()
+  /** By voter, the latest refusal that `add` could have left out, so that it can leave out a repeat. */
+  private readonly latestRefusals = new Map<number, Refusal>()
   private readonly selected: number | null
 
   constructor(selected: number | null) {
@@ -48,96 +58,119 @@ export class RoundBuilder {
   }
 
   /** Adds what there is to tell of the next event, which may be nothing. */
-  read({ event, at, sent }: RecordedEvent, contents: readonly BeatContent[], roundMicros: number): void {
-    const transitTimes = sent.flatMap(({ significantTransitTime }) => significantTransitTime ?? [])
-    this.busyUntil = Math.max(this.busyUntil, at + Math.max(0, ...transitTimes))
-    for (const content of contents) {
-      const position = { at, eventCount: event + 1, stage: content.endsAfter }
-      const flightTimes = (content.messages ?? []).map(
-        (message) => message.significantTransitTime ?? message.plannedEndsAt - at,
-      )
-      const underWayAt = at + Math.floor(UNDER_WAY_FRACTION * (min(flightTimes) ?? 0))
-      const rest = underWayAt > at ? cursorAt(underWayAt) : position
-      const quietAt = 1 + Math.max(this.busyUntil, at + Math.max(0, ...flightTimes))
-      const beat = {
-        ...content,
-        level: 'detail',
-        event,
-        at,
-        changes: [position],
-        position,
-        rest,
-        quietAt,
-      } as const
-      // A round takes longer on a slow link, as the event's own reply shows.
-      this.add(beat, Math.max(roundMicros, min(transitTimes) ?? 0))
-    }
-    if (transitTimes.length > 0) this.postponeQuiet(at)
+  read(event: RecordedEvent, contents: readonly BeatContent[], roundMicros: number): void {
+    const transitTimes = event.sent.flatMap(({ significantTransitTime }) => significantTransitTime ?? [])
+    this.busyUntil = Math.max(this.busyUntil, event.at + Math.max(0, ...transitTimes))
+    // A round takes longer on a slow link, as the event's own reply shows.
+    const ownRoundMicros = Math.max(roundMicros, min(transitTimes) ?? 0)
+    for (const content of contents) this.add(createBeat(content, event, this.busyUntil), ownRoundMicros)
+    if (transitTimes.length > 0) this.postponeQuiet(event.at)
   }
 
+  /** Leaves a beat out, joins it to a similar one of its round, or appends it. */
   private add(beat: Beat, roundMicros: number): void {
     const { beats } = this
-    const latest = beats.at(-1)
-    const isCrowded = latest !== undefined && beat.at - latest.at <= roundMicros
-    if (getTraits(beat.topic).isMinor && isCrowded && latest.topic !== beat.topic) return
-    const continuesEvent = latest?.position.eventCount === beat.position.eventCount
-    if (beat.topic === 'voteRefused' && !needsRest(beat) && this.addsNothing(beat) && !continuesEvent) return
-    const index =
-      beat.repair || beat.messages || isAboutOneServer(beat)
-        ? -1
-        : beats.findLastIndex(
-            (other) => isSameRound(other, beat, roundMicros) && dequal(other.entries, beat.entries),
-          )
-    const [similar, ...between] = index === -1 ? [] : beats.slice(index)
-    const joins = similar !== undefined && between.every((other) => this.canPass(similar, other))
-    if (similar !== undefined && !joins && !(continuesEvent && isBallot(beat)) && isEcho(beat, between))
+    if (this.isCrowdedOut(beat, roundMicros)) return
+    const continuesEvent = beats.at(-1)?.position.eventCount === beat.position.eventCount
+    if (beat.topic === 'voteRefused' && !needsRest(beat)) {
+      const addsNothing = this.isVoteSplit(beat) || this.repeatsRefusal(beat)
+      // If earlier stages of its event are told, the refusal must be too, or they would lack their end.
+      if (addsNothing && !continuesEvent) return
+      if (!addsNothing) this.noteRefusal(beat)
+    }
+    const similar = this.findSimilar(beat, roundMicros)
+    if (similar === undefined) {
+      this.append(beat)
       return
-    if (joins) beats.splice(index, 1)
-    if (joins && between.length > 0) this.restInFlight(index - 1)
-    if (!joins || between.length > 0) this.endLatest(beat)
-    beats.push(joins ? joinBeats(similar, beat) : beat)
+    }
+    const between = beats.slice(beats.lastIndexOf(similar) + 1)
+    if (between.every((other) => this.canWaitBehind(similar, other))) this.join(similar, beat)
+    else if ((continuesEvent && isBallot(beat)) || !isNeedlessStraggler(beat, between)) this.append(beat)
   }
 
-  /** Whether a refusal comes after the vote is split, or only repeats the server's answer to a retry. */
-  private addsNothing({ facts, term, reason }: Beat): boolean {
-    if (this.beats.some((other) => other.topic === 'splitVote' && other.term === term)) return true
-    const refusal = findRecord(facts, 'VoteRefused')?.fact
-    if (refusal === undefined) return false
-    const answer = [refusal.candidate, term, reason]
-    const isRepeat = dequal(this.latestRefusals.get(refusal.server), answer)
-    this.latestRefusals.set(refusal.server, answer)
-    return isRepeat
+  /** Whether a beat is minor, and comes right after one of another topic. */
+  private isCrowdedOut({ topic, at }: Beat, roundMicros: number): boolean {
+    const latest = this.beats.at(-1)
+    if (latest === undefined || !getTraits(topic).isMinor) return false
+    return latest.topic !== topic && at - latest.at <= roundMicros
   }
 
-  /** Whether a beat can wait for the rest of its round, although another is then told first. */
-  private canPass(beat: Beat, other: Beat): boolean {
+  private isVoteSplit({ term }: Beat): boolean {
+    return this.beats.some((other) => other.topic === 'splitVote' && other.term === term)
+  }
+
+  /** Whether a voter only gives the same answer again, as it does to a candidate's retry. */
+  private repeatsRefusal(beat: Beat): boolean {
+    const refusal = findRefusal(beat)
+    return refusal !== undefined && dequal(this.latestRefusals.get(refusal.voter), refusal)
+  }
+
+  private noteRefusal(beat: Beat): void {
+    const refusal = findRefusal(beat)
+    if (refusal !== undefined) this.latestRefusals.set(refusal.voter, refusal)
+  }
+
+  /** Returns the latest beat that could share its caption with a new one. */
+  private findSimilar(beat: Beat, roundMicros: number): Beat | undefined {
+    if (beat.repair || beat.messages || isAboutOneServer(beat)) return undefined
+    return this.beats.findLast(
+      (other) => isSameRound(other, beat, roundMicros) && dequal(other.entries, beat.entries),
+    )
+  }
+
+  /** Whether a beat can wait for the rest of its round, although the later beat `other` is then told first. */
+  private canWaitBehind(beat: Beat, other: Beat): boolean {
     if (isBallot(beat) && other.topic === 'electionRule')
       return other.stage === 'newTerm' || other.stage === 'compare'
     if (needsCaption(beat)) return false
     if (beat.topic === 'followers' && other.topic === 'electionRule') return other.stage === 'newTerm'
     if (isBallot(beat)) return isBallot(other) && other.term === beat.term
-    const isSelected = beat.facts.some(({ fact }) => 'server' in fact && fact.server === this.selected)
+    const isSelected = beat.facts.some(({ fact }) => findServer(fact) === this.selected)
     return beat.topic === 'followers' && other.topic === 'followers' && !isSelected
   }
 
+  private append(beat: Beat): void {
+    this.endLatestBefore(beat)
+    this.beats.push(beat)
+  }
+
+  /** Replaces an earlier beat by one that also covers a new beat, at the end of the list. */
+  private join(earlier: Beat, beat: Beat): void {
+    const { beats } = this
+    const index = beats.lastIndexOf(earlier)
+    const movesBehindOthers = index < beats.length - 1
+    beats.splice(index, 1)
+    if (movesBehindOthers) {
+      this.moveRestEarlier(index - 1)
+      this.endLatestBefore(beat)
+    }
+    beats.push(joinBeats(earlier, beat))
+  }
+
   /** Keeps the latest beat's `rest` and `quietAt` from lying beyond the start of the next. */
-  private endLatest({ at, event }: Beat): void {
+  private endLatestBefore({ at, event }: Beat): void {
     const beat = this.beats.pop()
     if (beat === undefined) return
     const justBefore = at === beat.position.at ? beat.position : { at, eventCount: event }
-    const rest = beat.rest.eventCount === ALL_EVENTS && beat.rest.at >= at ? justBefore : beat.rest
+    const restsTooLate = beat.rest.eventCount === ALL_EVENTS && beat.rest.at >= at
+    const rest = restsTooLate ? justBefore : beat.rest
+    const isQuietTooLate = beat.quietAt !== null && beat.quietAt > at
     // Stepping looks for a stuck cluster at `quietAt`, and on a slow network, endless elections never fall quiet.
-    const fallback = isCampaign(beat) && rest.at < at ? rest.at + 1 : null
-    this.beats.push({ ...beat, rest, quietAt: (beat.quietAt ?? 0) <= at ? beat.quietAt : fallback })
+    const earlierQuietAt = isCampaign(beat) && rest.at < at ? rest.at + 1 : null
+    this.beats.push({ ...beat, rest, quietAt: isQuietTooLate ? earlierQuietAt : beat.quietAt })
   }
 
-  /** Playback no longer waits before a beat that another has passed, so the rest that ended there needs its own time. */
-  private restInFlight(index: number): void {
+  /**
+   * If the beat at an index rests just before the next, moves that rest 1 µs earlier. The next beat has moved, so
+   * playback no longer waits there, and the rest needs a time of its own.
+   */
+  private moveRestEarlier(index: number): void {
     const beat = this.beats[index]
     if (beat !== undefined && beat.rest.eventCount !== ALL_EVENTS && beat.rest.at > beat.position.at)
       this.beats[index] = { ...beat, rest: cursorAt(beat.rest.at - 1) }
   }
 
+  /** Extends the latest beat's `quietAt` over messages that are sent before it, such as the replies to its requests. */
   private postponeQuiet(sentAt: number): void {
     const { beats, busyUntil } = this
     const beat = beats.at(-1)
@@ -146,6 +179,23 @@ export class RoundBuilder {
     const rest = beat.topic === 'splitVote' ? cursorAt(busyUntil) : beat.rest
     beats[beats.length - 1] = { ...beat, rest, quietAt: Math.max(beat.quietAt, busyUntil + 1) }
   }
+}
+
+/** Returns the beat of one event's content. If that has messages, stepping rests where they are under way. */
+function createBeat(content: BeatContent, { event, at }: RecordedEvent, busyUntil: number): Beat {
+  const position = { at, eventCount: event + 1, stage: content.endsAfter }
+  const flightTimes = (content.messages ?? []).map(
+    (message) => message.significantTransitTime ?? message.plannedEndsAt - at,
+  )
+  const underWayAt = at + Math.floor(UNDER_WAY_FRACTION * (min(flightTimes) ?? 0))
+  const rest = underWayAt > at ? cursorAt(underWayAt) : position
+  const quietAt = 1 + Math.max(busyUntil, at + Math.max(0, ...flightTimes))
+  return { ...content, level: 'detail', event, at, changes: [position], position, rest, quietAt }
+}
+
+function findRefusal({ facts, term, reason }: Beat): Refusal | undefined {
+  const fact = findRecord(facts, 'VoteRefused')?.fact
+  return fact && { voter: fact.server, candidate: fact.candidate, term, reason }
 }
 
 /** Whether a beat's sentence has no plural: a rule as one server applies it, or a ballot that breaks one. */
@@ -160,8 +210,8 @@ const isAboutOneServer = ({ topic, stage, facts }: Beat): boolean =>
 const needsRest = (beat: Beat): boolean =>
   needsCaption(beat) || findRecord(beat.facts, 'TermAdopted') !== undefined
 
-/** Whether a straggler of a round that has been told is not worth a beat, given the beats since. */
-function isEcho(beat: Beat, since: readonly Beat[]): boolean {
+/** Whether a beat that is too late to join its round, such as a vote after the victory, is not worth its own caption. */
+function isNeedlessStraggler(beat: Beat, since: readonly Beat[]): boolean {
   if (needsRest(beat) || (beat.topic === 'messageFault' && beat.kind === 'MessageLost')) return false
   if (since.some(({ topic }) => isFaultTopic(topic))) return false
   // Any vote may turn out to count.
