@@ -35,4 +35,5 @@ export function crashesBeforeSending(event: RecordedEvent, ahead: readonly Recor
 }
 
 /** Whether a fact says what became of one of the user's actions. Its beat is told, however routine it is otherwise. */
-export const isOutcome = (record: FactRecord): boolean => findCategory([record])?.topic === 'actionOutcome'
+export const isActionOutcome = (record: FactRecord): boolean =>
+  findCategory([record])?.topic === 'actionOutcome'

@@ -59,7 +59,7 @@ export interface Beat extends BeatContent {
   readonly at: number
   /** The position just after each of its events, in order. */
   readonly changes: readonly Cursor[]
-  /** The last of `changes`. The caption appears only there, so it is written once and foretells nothing. */
+  /** The last of `changes`. The caption appears only there, so it never changes or describes what is still to come. */
   readonly position: Cursor
   /** Where stepping stops: at `position`, or once the messages are under way or have arrived. */
   readonly rest: Cursor
@@ -86,6 +86,12 @@ export interface Hindsight {
   listAhead(rounds?: number): readonly Beat[]
 }
 
+/** Chooses which beats of one kind Auto speed tells. It remembers what it was given, so beats must come in order. */
+export interface BeatPicker {
+  /** Reads the next beat. Returns it, a summary to tell in its place, or `null` to leave it out of the `main` level. */
+  pick(beat: Beat, hindsight: Hindsight): Beat | null
+}
+
 /** Whether a telling at `level` includes a beat. */
 export function isToldAt(level: Level, beat: Beat): boolean {
   if (level === 'detail') return !beat.isSummary
@@ -102,7 +108,7 @@ export const toStage = (stage: Stage, record: FactRecord, content: Partial<BeatC
   ...content,
 })
 
-/** Returns one beat that covers two, at the position of the later. If only one has a `reason`, the other leads. */
+/** Returns one beat that covers two, at the position of the later. A vote joined with a refusal is told as a vote. */
 export const joinBeats = (earlier: Beat, later: Beat): Beat => ({
   ...earlier,
   ...(later.reason === undefined && { topic: later.topic, kind: later.kind, reason: undefined }),

@@ -3,8 +3,15 @@
 import { greatest, least } from 'd3-array'
 import type { RepairStage } from '#core/scenario/stages.ts'
 import { type FactRecord, findRecord } from '#core/simulation/history/records.ts'
-import { type Beat, type BeatContent, type Hindsight, type StoryOptions, toStage } from './beat.ts'
-import { isUsers } from './commands.ts'
+import {
+  type Beat,
+  type BeatContent,
+  type BeatPicker,
+  type Hindsight,
+  type StoryOptions,
+  toStage,
+} from './beat.ts'
+import { isUserBeat } from './commands.ts'
 import { listRoleChange } from './election-stages.ts'
 import type { Repair, RepairEvent, RepairRound } from './repair-tracker.ts'
 import { findCategory, isFaultTopic, type Topic } from './topics.ts'
@@ -14,11 +21,11 @@ import { findCategory, isFaultTopic, type Topic } from './topics.ts'
  * the one with the most to repair. Whole events tell every deletion alike, so there it does not matter which is first.
  */
 export function chooseFollower({ repairs }: RepairRound, { selected, unit }: StoryOptions): number {
-  const chosen =
-    repairs.find(({ follower }) => follower === selected) ??
-    (unit === 'stage' ? least(repairs.filter(deletes), ({ deletesIn }) => deletesIn) : undefined) ??
-    greatest(repairs, ({ size }) => size)
-  return (chosen as Repair).follower
+  const selectedRepair = repairs.find(({ follower }) => follower === selected)
+  if (selectedRepair !== undefined) return selectedRepair.follower
+  const firstToDelete = least(repairs.filter(deletes), ({ deletesIn }) => deletesIn)
+  if (unit === 'stage' && firstToDelete !== undefined) return firstToDelete.follower
+  return (greatest(repairs, ({ size }) => size) as Repair).follower
 }
 
 const deletes = ({ deletesIn }: Repair): boolean => deletesIn !== undefined
@@ -54,37 +61,46 @@ export function summarizeRepair(eventFacts: readonly FactRecord[]): BeatContent 
 
 /** A snapshot in several chunks can take this many rounds of messages to arrive. */
 const SNAPSHOT_ROUNDS = 20
+/** A catch-up is not explained if one of the user's commands is committed within this many rounds. */
+const COMMIT_ROUNDS = 3
 /** How many repairs that delete are explained between two faults. */
 const MAX_EXPLAINED_DELETIONS = 3
 
 /** Chooses the beats of repairs for the `main` level. It explains those that delete, and the first plain catch-up. */
-export class RepairPicker {
+export class RepairPicker implements BeatPicker {
+  /** Whether Auto speed tells every stage of a repair. This is decided at its first beat, and never changes. */
   private readonly isExplained = new WeakMap<Repair, boolean>()
+  /** Set for good once a repair that deletes nothing is explained. */
   private hasExplainedCatchUp = false
-  private deletionsSinceFault = 0
+  /** How many repairs that delete have been explained. Reset at each fault. */
+  private explainedDeletions = 0
 
-  /** Returns the beat, a summary to tell in its place, or `null` to leave it out. */
   pick(beat: Beat, hindsight: Hindsight): Beat | null {
     const { repair, topic, stage, facts } = beat
-    if (isFaultTopic(topic)) this.deletionsSinceFault = 0
+    if (isFaultTopic(topic)) this.explainedDeletions = 0
     // A snapshot that is sent to a crashed server leads nowhere.
     const isInstallation = (next: Beat) => findRecord(next.facts, 'SnapshotInstalled')
     if (topic === 'snapshotSent' && !hindsight.listAhead(SNAPSHOT_ROUNDS).some(isInstallation)) return null
     if (repair === undefined) return beat
-    if (!this.isExplained.has(repair)) this.isExplained.set(repair, this.admit(repair, hindsight))
+    if (!this.isExplained.has(repair)) this.recordChoice(repair, this.isWorthExplaining(repair, hindsight))
     if (this.isExplained.get(repair)) return beat
+    // Of any other repair, the user sees only a change of role, a deletion and the end.
     if (stage === 'stepDown' || stage === 'delete') return beat
     const summary = stage === 'copy' ? summarizeRepair(facts) : listRoleChange(facts)[0]
     return summary ? { ...beat, stage: undefined, ...summary, isSummary: true } : null
   }
 
-  private admit(repair: Repair, { listAhead }: Hindsight): boolean {
-    if (repair.deletes) return this.deletionsSinceFault++ < MAX_EXPLAINED_DELETIONS
+  private isWorthExplaining(repair: Repair, { listAhead }: Hindsight): boolean {
+    if (repair.deletes) return this.explainedDeletions < MAX_EXPLAINED_DELETIONS
     // A catch-up must not keep the user waiting for a commit, or take the time from a snapshot.
-    const hasRival =
-      listAhead(3).some((next) => isUsers(next, 'commit')) || repair.snapshotIndex !== undefined
-    if (this.hasExplainedCatchUp || hasRival) return false
-    this.hasExplainedCatchUp = true
-    return true
+    const delaysCommit = listAhead(COMMIT_ROUNDS).some((next) => isUserBeat(next, 'commit'))
+    return !this.hasExplainedCatchUp && !delaysCommit && repair.snapshotIndex === undefined
+  }
+
+  private recordChoice(repair: Repair, isExplained: boolean): void {
+    this.isExplained.set(repair, isExplained)
+    if (!isExplained) return
+    if (repair.deletes) this.explainedDeletions++
+    else this.hasExplainedCatchUp = true
   }
 }

@@ -17,10 +17,18 @@ import {
   type RunRecords,
 } from '#core/simulation/history/records.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
-import { crashesBeforeSending, isDropBeforeFault, isOutcome } from './actions.ts'
+import { crashesBeforeSending, isActionOutcome, isDropBeforeFault } from './actions.ts'
 import { BackgroundFilter } from './background.ts'
-import { type Beat, type BeatContent, type Hindsight, joinBeats, type StoryOptions } from './beat.ts'
-import { CommandPicker, CommandStages, isUsers } from './commands.ts'
+import {
+  type Beat,
+  type BeatContent,
+  type BeatPicker,
+  type Hindsight,
+  joinBeats,
+  type StoryOptions,
+} from './beat.ts'
+import { CommandStages } from './command-stages.ts'
+import { CommandPicker, isUserBeat } from './commands.ts'
 import { compareCursors } from './cursor.ts'
 import { addNewTerm, ElectionStages, listRoleChange } from './election-stages.ts'
 import { ElectionPicker } from './elections.ts'
@@ -38,7 +46,8 @@ export interface StorySource extends Pick<RunRecords, 'facts' | 'messages'> {
   readonly knownEventCount: number
 }
 
-type TrackedEvent = RecordedEvent & { readonly repair: RepairEvent | null }
+/** An event, and what it contributes to a repair. */
+type TrackedEvent = RecordedEvent & { readonly repairEvent: RepairEvent | null }
 
 /** A round is this many average latencies: more than its messages differ by, and less than a request and its reply. */
 const ROUND_LATENCIES = 7 / 6
@@ -50,27 +59,41 @@ export class Story {
   readonly options: StoryOptions
   /** In the order of their positions. Only those before `finalEventCount` are final. */
   readonly beats: Beat[] = []
+  /** The beats of this many events no longer change. It trails the known events by three horizons. */
   finalEventCount = -Infinity
+
+  // Reading the records.
+  /** The index of the first event that `extend` has not read yet. */
   private nextEvent = -Infinity
-  private settings: Settings
-  private readonly repairs = new RepairTracker()
-  private readonly repairEvents = new WeakMap<FactRecord, RepairEvent>()
-  /** The events whose stages have yet to be found. */
-  private readonly events: TrackedEvent[] = []
+  /** The run's messages, as of the latest `extend`. */
   private messages: readonly MessageRecord[] = []
+  private readonly repairs = new RepairTracker()
+  /** What each event that was read contributes to a repair, by the event's first fact. */
+  private readonly repairEvents = new WeakMap<FactRecord, RepairEvent>()
+
+  // Finding the stages, one horizon later.
+  /** The events that have been read, and whose stages have yet to be found, oldest first. */
+  private readonly eventsAhead: TrackedEvent[] = []
+  /** The settings as of the latest event whose stages were found. */
+  private settingsAtStage: Settings
   private readonly commands = new CommandStages()
   private readonly elections: ElectionStages
+  /** Joins the stages into beats, and holds those until they get a level. */
   private readonly rounds: RoundBuilder
+
+  // Choosing the levels, another horizon later.
+  /** The settings as of the latest beat that got a level. */
+  private settingsAtLevel: Settings
+  /** Each gets what the one before has picked, and then `repetition` does. A story of whole events has none. */
+  private readonly pickers: readonly BeatPicker[]
   private readonly repetition = new RepetitionLimit()
   private readonly background = new BackgroundFilter()
-  private readonly pickers: readonly { pick(beat: Beat, hindsight: Hindsight): Beat | null }[]
+  /** The latest of `beats` that Auto speed tells. A summary may still replace it. */
   private latestMain: Beat | undefined
-  /** The settings as of the latest beat that has a level. */
-  private toldSettings: Settings
 
   constructor(settings: Settings, options: StoryOptions) {
-    this.settings = settings
-    this.toldSettings = settings
+    this.settingsAtStage = settings
+    this.settingsAtLevel = settings
     this.options = options
     this.elections = new ElectionStages(options.selected)
     this.rounds = new RoundBuilder(options.selected)
@@ -88,132 +111,163 @@ export class Story {
     return this.repairEvents.get(first)
   }
 
-  /** Reads the records that are new since the last call. */
-  extend(source: StorySource): void {
-    if (source.knownEventCount - 3 * HORIZON_EVENTS === this.finalEventCount) return
-    if (this.beats.length > 2 * MIN_RETAINED_BEATS) this.beats.splice(0, MIN_RETAINED_BEATS)
-    this.messages = source.messages
-    for (const event of groupByEvent(source, this.nextEvent)) {
-      this.findStagesBefore(event.event - HORIZON_EVENTS)
-      const repair = this.repairs.readEvent(event.facts, event.sent)
-      if (repair !== null) this.repairEvents.set(event.facts[0] as FactRecord, repair)
-      this.events.push({ ...event, repair })
-      this.nextEvent = event.event + 1
-    }
-    this.findStagesBefore(source.knownEventCount - HORIZON_EVENTS)
-    this.pickBeatsBefore(source.knownEventCount - 2 * HORIZON_EVENTS)
-    this.finalEventCount = source.knownEventCount - 3 * HORIZON_EVENTS
-  }
-
-  private findStagesBefore(end: number): void {
-    while ((this.events[0]?.event ?? Infinity) < end) {
-      const event = this.events.shift() as TrackedEvent
-      this.pickBeatsBefore(event.event - HORIZON_EVENTS)
-      this.settings = applySettings(this.settings, event.facts)
-      const contents = this.listContents(event)
-      const told = this.options.unit === 'stage' ? addNewTerm(contents, event.facts) : contents
-      this.rounds.read(event, told, measureRound(this.settings))
-    }
-  }
-
-  /** Lists what there is to tell of an event, in order. */
-  private listContents(event: TrackedEvent): BeatContent[] {
-    const { repair } = event
-    // A lesson delays messages and sets timers only to arrange its scene.
-    const facts = event.facts.filter((record) => this.options.unit === 'stage' || !isOutcome(record))
-    if (isDropBeforeFault(event, this.events)) return []
-    if (repair !== null) repair.repair.round.followed ??= chooseFollower(repair.repair.round, this.options)
-    const category = findCategory(facts)
-    // The rejections of a repair that is only summed up would interrupt the story.
-    if (category?.topic === 'appendRefused' && repair?.stages.length && !isFollowed(repair.repair))
-      return listRoleChange(facts).map((content) => ({ ...content, endsAfter: undefined }))
-    const whole = category === null ? [] : [{ ...category, facts }]
-    if (this.options.unit === 'event') return whole
-    const stages = this.listStages(event)
-    if (stages.length === 0 && category !== null) return whole
-    if (stages.length === 0) {
-      const stuck = this.commands.listStuckWrite(event, this.events, measureRound(this.settings))
-      return stuck.length > 0 ? stuck : this.commands.listResending(event, this.messages)
-    }
-    // The rest of this event is the sending, which must not appear to have happened.
-    if (stages[0]?.stage === 'append' && crashesBeforeSending(event, this.events)) return stages.slice(0, 1)
-    return coverWholeEvent(stages, facts)
-  }
-
-  private listStages(event: TrackedEvent): BeatContent[] {
-    const { facts, repair } = event
-    const ofCommands = this.commands.read(event)
-    const ofElection = this.elections.read(event, this.events, measureRound(this.settings))
-    if (!isDivisibleEvent(facts)) return []
-    // A follower that hears of a command's commit along with the others shares their caption.
-    const learnsWithOthers = repair?.stages[0]?.stage === 'apply' && ofCommands.length > 0
-    if (repair?.stages.length && isFollowed(repair.repair) && !learnsWithOthers)
-      return listRepairStages(repair, facts)
-    const summary = summarizeRepair(facts)
-    const stages = summary ? [summary] : ofCommands
-    if (stages.length === 0 && ofElection.length > 0) return ofElection
-    const roleChange = listRoleChange(facts)
-    // An event that goes on to something else worth telling, such as a snapshot's installation, is told whole.
-    const others = facts.filter((record) => record !== roleChange[0]?.facts[0])
-    return stages.length === 0 && findCategory(others) !== null ? [] : [...roleChange, ...stages]
-  }
-
-  private pickBeatsBefore(end: number): void {
-    const { beats: ahead } = this.rounds
-    while (ahead[0] !== undefined && ahead[0].position.eventCount <= end) {
-      const beat = ahead.shift() as Beat
-      this.toldSettings = applySettings(this.toldSettings, beat.facts)
-      const silence = beat.at - (this.beats.at(-1)?.position.at ?? 0)
-      this.repetition.noteSilence(silence / this.toldSettings.electionTimeoutMax)
-      const roundMicros = measureRound(this.toldSettings)
-      const listAhead = (rounds = Infinity) =>
-        ahead.filter(({ at }) => at - beat.position.at <= rounds * roundMicros)
-      this.pick(beat, {
-        previous: this.latestMain,
-        latencyMin: this.toldSettings.latencyMin,
-        roundMicros,
-        listAhead,
-      })
-    }
-  }
-
-  /** Gives a beat its level. Similar beats that the `main` level would tell in a row get one summary. */
-  private pick(beat: Beat, hindsight: Hindsight): void {
-    const { beats, latestMain } = this
-    let told: Beat | null = beat
-    for (const picker of [...this.pickers, this.repetition]) told &&= picker.pick(told, hindsight)
-    if (this.options.unit === 'stage' && this.background.leavesOut(beat, hindsight)) told = null
-    if (told === null && beat.facts.some(isOutcome)) told = beat
-    if (told && latestMain && canSumUp(latestMain, told, hindsight)) {
-      const demoted = latestMain.isSummary ? [] : [{ ...latestMain, level: 'detail' } as const]
-      beats.splice(beats.lastIndexOf(latestMain), 1, ...demoted)
-      told = { ...joinBeats(latestMain, told), isSummary: true }
-    }
-    const added = told === beat ? [] : [beat]
-    if (told !== null) {
-      this.latestMain = { ...told, level: isInOutline(told) ? 'outline' : 'main' }
-      added.push(this.latestMain)
-    }
-    // A summary may end before the beat that it stands in for.
-    beats.push(...added.sort((a, b) => compareCursors(a.position, b.position)))
-  }
-
   /** Lists the beats whose captions appear in the events from `first` on, including some that are not final. */
   listBeatsFrom(first: number): Beat[] {
     return this.beats.slice(countLeadingMatches(this.beats, ({ position }) => position.eventCount <= first))
+  }
+
+  /** Reads the records that are new since the last call. */
+  extend(source: StorySource): void {
+    const finalEventCount = source.knownEventCount - 3 * HORIZON_EVENTS
+    if (finalEventCount === this.finalEventCount) return
+    if (this.beats.length > 2 * MIN_RETAINED_BEATS) this.beats.splice(0, MIN_RETAINED_BEATS)
+    this.messages = source.messages
+    for (const event of groupByEvent(source, this.nextEvent)) {
+      this.addStagesBefore(event.event - HORIZON_EVENTS)
+      this.readEvent(event)
+    }
+    this.addStagesBefore(source.knownEventCount - HORIZON_EVENTS)
+    this.assignLevelsBefore(source.knownEventCount - 2 * HORIZON_EVENTS)
+    this.finalEventCount = finalEventCount
+  }
+
+  private readEvent(event: RecordedEvent): void {
+    const repairEvent = this.repairs.readEvent(event.facts, event.sent)
+    if (repairEvent !== null) this.repairEvents.set(event.facts[0] as FactRecord, repairEvent)
+    this.eventsAhead.push({ ...event, repairEvent })
+    this.nextEvent = event.event + 1
+  }
+
+  /** Makes the first choice for the events before the index `end`, and hands their stages to `rounds`. */
+  private addStagesBefore(end: number): void {
+    const { eventsAhead } = this
+    while (eventsAhead[0] !== undefined && eventsAhead[0].event < end) {
+      const event = eventsAhead.shift() as TrackedEvent
+      this.assignLevelsBefore(event.event - HORIZON_EVENTS)
+      this.settingsAtStage = applySettings(this.settingsAtStage, event.facts)
+      const roundMicros = measureRound(this.settingsAtStage)
+      const contents = this.readContents(event, roundMicros)
+      const withNewTerm = this.options.unit === 'stage' ? addNewTerm(contents, event.facts) : contents
+      this.rounds.read(event, withNewTerm, roundMicros)
+    }
+  }
+
+  /** Returns what there is to tell of the next event, in order: its stages, the whole event, or nothing. */
+  private readContents(event: TrackedEvent, roundMicros: number): BeatContent[] {
+    const { eventsAhead, options } = this
+    if (isDropBeforeFault(event, eventsAhead)) return []
+    const round = event.repairEvent?.repair.round
+    if (round !== undefined) round.followed ??= chooseFollower(round, options)
+    // A lesson delays messages and sets timers only to arrange its scene, so it does not tell what became of them.
+    const facts = event.facts.filter((record) => options.unit === 'stage' || !isActionOutcome(record))
+    const category = findCategory(facts)
+    // The rejections of a repair that is only summed up would interrupt the story.
+    if (category?.topic === 'appendRefused' && isStageOfOtherRepair(event))
+      return listRoleChange(facts).map((content) => ({ ...content, endsAfter: undefined }))
+    const whole = category === null ? [] : [{ ...category, facts }]
+    if (options.unit === 'event') return whole
+    const stages = this.readStages(event, roundMicros)
+    if (stages === 'whole') return whole
+    if (stages.length === 0) return this.readRoutineEvent(event, roundMicros)
+    // The rest of this event is the sending, which must not appear to have happened.
+    if (stages[0]?.stage === 'append' && crashesBeforeSending(event, eventsAhead)) return stages.slice(0, 1)
+    return coverWholeEvent(stages, facts)
+  }
+
+  /**
+   * Returns an event's stages in the followed repair, or else in another repair, a command or an election. A routine
+   * event has none. One that is worth a beat, but is not divided into stages, gives `'whole'`.
+   */
+  private readStages(event: TrackedEvent, roundMicros: number): BeatContent[] | 'whole' {
+    const { facts, repairEvent } = event
+    // Both must read the event even if their stages are not used, to keep their fields up to date.
+    const ofCommands = this.commands.read(event)
+    const ofElection = this.elections.read(event, this.eventsAhead, roundMicros)
+    if (!isDivisibleEvent(facts)) return 'whole'
+    // A follower that hears of a command's commit along with the others shares their caption.
+    const learnsWithOthers = repairEvent?.stages[0]?.stage === 'apply' && ofCommands.length > 0
+    if (repairEvent?.stages.length && isFollowed(repairEvent.repair) && !learnsWithOthers)
+      return listRepairStages(repairEvent, facts)
+    const summary = summarizeRepair(facts)
+    const ofReplication = summary ? [summary] : ofCommands
+    const roleChange = listRoleChange(facts)
+    if (ofReplication.length > 0) return [...roleChange, ...ofReplication]
+    if (ofElection.length > 0) return ofElection
+    // An event that goes on to something else worth telling, such as a snapshot's installation, is told whole.
+    const others = facts.filter((record) => record !== roleChange[0]?.facts[0])
+    return findCategory(others) === null ? roleChange : 'whole'
+  }
+
+  /** An event with no topic, such as a heartbeat, may still show that a write is stuck or is sent again. */
+  private readRoutineEvent(event: TrackedEvent, roundMicros: number): BeatContent[] {
+    const stuck = this.commands.markStuckWrites(event, this.eventsAhead, roundMicros)
+    return stuck.length > 0 ? stuck : this.commands.countResend(event, this.messages)
+  }
+
+  /** Makes the second and third choices for the beats that end before the event `end`, and moves them to `beats`. */
+  private assignLevelsBefore(end: number): void {
+    const { beats: beatsAhead } = this.rounds
+    while (beatsAhead[0] !== undefined && beatsAhead[0].position.eventCount <= end) {
+      const beat = beatsAhead.shift() as Beat
+      this.settingsAtLevel = applySettings(this.settingsAtLevel, beat.facts)
+      const silenceMicros = beat.at - (this.beats.at(-1)?.position.at ?? 0)
+      this.repetition.noteSilence(silenceMicros / this.settingsAtLevel.electionTimeoutMax)
+      const hindsight = this.createHindsight(beat)
+      const picked = this.pick(beat, hindsight)
+      if (picked === null) this.beats.push(beat)
+      else this.addToMainLevel(beat, picked, hindsight)
+    }
+  }
+
+  private createHindsight({ position }: Beat): Hindsight {
+    const roundMicros = measureRound(this.settingsAtLevel)
+    const listAhead = (rounds = Infinity) =>
+      this.rounds.beats.filter(({ at }) => at - position.at <= rounds * roundMicros)
+    return { previous: this.latestMain, latencyMin: this.settingsAtLevel.latencyMin, roundMicros, listAhead }
+  }
+
+  /** Passes a beat through the pickers. Returns what Auto speed tells of it, if anything. */
+  private pick(beat: Beat, hindsight: Hindsight): Beat | null {
+    let picked: Beat | null = beat
+    for (const picker of [...this.pickers, this.repetition]) picked &&= picker.pick(picked, hindsight)
+    if (this.options.unit === 'stage') {
+      this.background.read(beat, hindsight)
+      if (this.background.leavesOut(beat)) picked = null
+    }
+    // What became of the user's own action is always told, such as the arrival of a message that they held.
+    return picked === null && beat.facts.some(isActionOutcome) ? beat : picked
+  }
+
+  /** Adds what was picked of a beat. If the previous caption is similar, as for two commits, one summary replaces both. */
+  private addToMainLevel(beat: Beat, picked: Beat, hindsight: Hindsight): void {
+    const { beats, latestMain } = this
+    let told = picked
+    if (latestMain !== undefined && canSumUp(latestMain, picked, hindsight)) {
+      const demoted = latestMain.isSummary ? [] : [{ ...latestMain, level: 'detail' } as const]
+      beats.splice(beats.lastIndexOf(latestMain), 1, ...demoted)
+      told = { ...joinBeats(latestMain, picked), isSummary: true }
+    }
+    this.latestMain = { ...told, level: isInOutline(told) ? 'outline' : 'main' }
+    // Stepping still shows the beat that a summary stands in for. The summary may end before it.
+    const added = told === beat ? [this.latestMain] : [beat, this.latestMain]
+    beats.push(...added.sort((a, b) => compareCursors(a.position, b.position)))
   }
 }
 
 /** Whether the story follows a repair, as opposed to summing it up. */
 export const isFollowed = ({ round, follower }: Repair): boolean => round.followed === follower
 
+const isStageOfOtherRepair = ({ repairEvent }: TrackedEvent): boolean =>
+  repairEvent !== null && repairEvent.stages.length > 0 && !isFollowed(repairEvent.repair)
+
+/** Whether two beats that Auto speed would tell in a row can share one caption. */
 function canSumUp(earlier: Beat, later: Beat, { roundMicros, latencyMin }: Hindsight): boolean {
   if (later.messages || later.topic === 'defeat' || (later.repair && !later.isSummary)) return false
   // A commit that can wait holds nothing up, so its caption need not be late for the sake of a distant one.
   if (earlier.canWait && later.at - earlier.position.at > latencyMin) return false
   // The commits of one round of requests spread over that round and the round of replies.
   if (!isSameRound(earlier, later, (later.stage === 'commit' ? 2 : 1) * roundMicros)) return false
-  const areUsersCommands = [earlier, later].every((beat) => isUsers(beat, 'append', 'commit'))
+  const areUsersCommands = [earlier, later].every((beat) => isUserBeat(beat, 'append', 'commit'))
   return areUsersCommands
     ? earlier.entries?.leader === later.entries?.leader
     : dequal(earlier.entries, later.entries)
