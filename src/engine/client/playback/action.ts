@@ -1,7 +1,8 @@
-// What the user sees on acting during playback. The action shows at once, and clicking never stops time.
+// Shows an action that the user takes during playback, such as a crash. It appears at once, even during another beat's
+// hold. Actions in quick succession share their holds, so that simulated time moves on however often the user clicks.
 
 import type { Frame } from '../../protocol/protocol.ts'
-import { HOLD_MS } from '../schedule/schedule.ts'
+import { HOLD_MS } from '../schedule/holds.ts'
 import type { PlaybackMoment } from './moment.ts'
 import {
   type FrameRequest,
@@ -12,7 +13,7 @@ import {
 } from './player-state.ts'
 import { getStartTime, showTime } from './show.ts'
 
-/** See `Standstill`. This is about the reading time of one more action. */
+/** The viewing time that further actions may add to a `Standstill`. It is about the reading time of one of them. */
 const ALLOWANCE_MS = 2800
 
 /** Whether a frame is that of an edit which has added an action at the shown time, while playback goes on. */
@@ -23,7 +24,8 @@ export function isActionDuringPlayback(
   context: PlaybackContext,
 ): state is PlayerState & { readonly shown: PlaybackMoment } {
   const { shown } = state
-  if (shown === null || (purpose !== 'edit' && purpose !== 'load') || !isPlaying(state, context)) return false
+  const hasScenarioChanged = purpose === 'edit' || purpose === 'load'
+  if (shown === null || !hasScenarioChanged || !isPlaying(state, context)) return false
   const isAtShownTime =
     frame.lastEventAt === Math.floor(shown.now) && frame.lastEvent?.trigger?.kind === 'Act'
   return isAtShownTime && frame.interventionCount > shown.frame.interventionCount
@@ -42,29 +44,32 @@ export function showAction(
   const remainingMs = measureRemainingMs(shown, standstill)
   const startMs = schedule.viewingTimeOfEvent({ event: eventCount - 1, at })
   const endMs = schedule.viewingTimeOfLeaving({ at, eventCount })
-  if (schedule.positionAt(startMs).transition === 1) {
+  const hasHold = schedule.positionAt(startMs).transition !== 1
+  if (!hasHold) {
     // Without a beat, the caption stays, and time stands still for as long as it would have anyway.
     const time = { schedule, viewingMs: Math.max(startMs, endMs - remainingMs) }
     return { ...state, shown: showTime(time, frame, context, state), request: null }
   }
   const addedMs = standstill === null ? 0 : Math.max(0, endMs - startMs - remainingMs)
-  const allowanceMs = (standstill?.allowanceMs ?? ALLOWANCE_MS) - addedMs
+  const allowanceMs = standstill?.allowanceMs ?? ALLOWANCE_MS
+  const excessMs = Math.max(0, addedMs - allowanceMs)
   return {
     ...state,
     shown: showTime({ schedule, viewingMs: startMs }, frame, context),
     request: null,
     standstill: {
       at,
-      allowanceMs: Math.max(0, allowanceMs),
-      skipped: { fromMs: endMs + Math.min(0, allowanceMs), toMs: endMs },
+      allowanceMs: Math.max(0, allowanceMs - addedMs),
+      skipped: { fromMs: endMs - excessMs, toMs: endMs },
     },
   }
 }
 
-/** Returns the standstill that an action at a time (µs) belongs to. One that has only just ended goes on. */
+/** Returns the standstill that an action at a time (µs) belongs to, or `null` if it begins a new one. */
 function findOngoingStandstill({ standstill, shown }: PlayerState, at: number): Standstill | null {
   if (standstill === null || shown === null) return null
-  return standstill.at === at || shown.viewingMs < standstill.skipped.toMs + HOLD_MS ? standstill : null
+  const hasJustEnded = shown.viewingMs < standstill.skipped.toMs + HOLD_MS
+  return standstill.at === at || hasJustEnded ? standstill : null
 }
 
 /** Returns how much longer playback would have stayed at the shown position. */
@@ -72,6 +77,7 @@ function measureRemainingMs(
   { schedule, position, viewingMs }: PlaybackMoment,
   standstill: Standstill | null,
 ): number {
-  const { fromMs = 0, toMs = 0 } = standstill?.skipped ?? {}
-  return Math.max(0, (viewingMs < toMs ? fromMs : schedule.viewingTimeOfLeaving(position)) - viewingMs)
+  const isInStandstill = standstill !== null && viewingMs < standstill.skipped.toMs
+  const leavesAtMs = isInStandstill ? standstill.skipped.fromMs : schedule.viewingTimeOfLeaving(position)
+  return Math.max(0, leavesAtMs - viewingMs)
 }

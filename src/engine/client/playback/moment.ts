@@ -12,8 +12,9 @@ import type { Stage } from '#core/scenario/stages.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { FactRecord, MessageRecord } from '#core/simulation/history/records.ts'
 import type { Frame } from '../../protocol/protocol.ts'
+import { TRANSITION_MS } from '../schedule/holds.ts'
 import { MAX_READING_MS } from '../schedule/reading-time.ts'
-import { type PlaybackSchedule, type TimedBeat, TRANSITION_MS } from '../schedule/schedule.ts'
+import type { PlaybackSchedule, TimedBeat } from '../schedule/schedule.ts'
 import { getFrameAfterStage } from './partial-frame.ts'
 import type { RunRecordsCache, ShownRecords } from './record-cache.ts'
 
@@ -35,6 +36,7 @@ export interface PlaybackMoment extends ShownRecords {
   readonly frame: Frame
   /** The same state after all of the last event. */
   readonly wholeFrame: Frame
+  /** The place in the run that is shown. Its time is `now`. */
   readonly position: Cursor
   /** Set if ‹ or › has stopped here. */
   readonly rest: RestKind | null
@@ -49,7 +51,7 @@ export interface PlaybackMoment extends ShownRecords {
   ageOf(record: { readonly event: number; readonly at: number }): number
   /** The viewing time in `schedule`, in milliseconds. */
   readonly viewingMs: number
-  /** Its later beats lie in the future. */
+  /** The schedule of the current telling. It includes beats that have not been shown yet. */
   readonly schedule: PlaybackSchedule
   /** The beat whose caption came last. After a switch of telling, it can be one that `schedule` does not tell. */
   readonly beat: TimedBeat | null
@@ -63,7 +65,7 @@ export interface PlaybackMoment extends ShownRecords {
   readonly phase: 'new' | 'past' | 'stuck' | 'event'
   /** The last two beats to which the picture has turned, latest first. It turns to one shortly before its caption. */
   readonly beatsInView: readonly TimedBeat[]
-  /** Those of them that are stages. */
+  /** The `beatsInView` that are stages, latest first. */
   readonly stages: readonly ShownStage[]
   /** The message that has just arrived, while the stages of a repair or an election show what it causes. */
   readonly request: InFlightMessage | null
@@ -130,13 +132,16 @@ export function createPlaybackMoment(source: PlaybackMomentSource): PlaybackMome
   }
 }
 
-/** Whether a cursor includes one of a beat's changes. Only the events count, since a run's last frame outlasts its time. */
+/** Whether a change has happened by a cursor. Times are ignored, since a run's last frame is also shown after its end. */
 const includesChange = (cursor: Cursor, change: Cursor): boolean =>
   compareCursors({ ...change, at: cursor.at }, cursor) <= 0
 
+const BEATS_IN_VIEW = 2
+
 /**
- * Returns `PlaybackMoment.beatsInView`. Tellings have different beats, so a moment that follows another takes from its
- * own schedule only those whose captions were still to come. It keeps the others as they were told.
+ * Returns `PlaybackMoment.beatsInView`. If the user steps to a vote and presses Play, the vote's caption stays, although
+ * Auto speed may have no such beat. So the beats already told come from the previous moment, and only later ones from
+ * the schedule.
  */
 function listBeatsInView(
   { schedule, previous, lastBeat }: PlaybackMomentSource,
@@ -146,14 +151,14 @@ function listBeatsInView(
   const begunCount = countLeadingMatches(beats, ({ start }) =>
     includesChange(lastBeat?.position ?? position, start),
   )
-  const latest = beats.slice(Math.max(0, begunCount - 2), begunCount).reverse()
+  const latest = beats.slice(Math.max(0, begunCount - BEATS_IN_VIEW), begunCount).reverse()
   if (previous === undefined) return latest
   const wasTold = (beat: Beat) => includesChange(previous.position, beat.position)
   const offsetMs = schedule.convert(previous, previous.position) - previous.viewingMs
   const kept = previous.beatsInView
     .filter(wasTold)
-    .map((beat) => (previous.schedule === schedule ? beat : schedule.adopt(beat, offsetMs)))
-  return [...latest.filter((beat) => !wasTold(beat)), ...kept].slice(0, 2)
+    .map((beat) => (previous.schedule === schedule ? beat : schedule.retimeBeat(beat, offsetMs)))
+  return [...latest.filter((beat) => !wasTold(beat)), ...kept].slice(0, BEATS_IN_VIEW)
 }
 
 /** Returns `PlaybackMoment.phase`. A caption that has given way does not come back as playback moves on. */
@@ -166,25 +171,32 @@ function findPhase(
   if (lastBeat !== undefined) return 'new'
   // While stepping, the user sets the pace, so a caption's time does not run out.
   if (stepping === null && viewingMs >= beat.endMs) return 'past'
-  if (previous === undefined || !includesChange(previous.position, beat.position)) return 'new'
+  const wasAlreadyTold = previous !== undefined && includesChange(previous.position, beat.position)
+  if (!wasAlreadyTold) return 'new'
   if (previous.phase !== 'event') return previous.phase
+  // Playback moves on from a single event. The beat's caption appears only if the beat ends with that event.
   return beat.position.eventCount === previous.position.eventCount ? 'new' : 'past'
 }
 
-/** Whether a jump has landed right on an event: by single events, or after the `latest` beat that the picture has turned to. */
+/**
+ * Whether the caption describes the last event by itself. It does if a jump has landed right on that event, and either
+ * the user moves by single events or the event comes after the `latest` beat, as a routine heartbeat does.
+ */
 function isAtSingleEvent(
   { frame, schedule, stepping = null, isAtRest, lastBeat }: PlaybackMomentSource,
   position: Cursor,
   latest: Beat | undefined,
 ): boolean {
-  if (!isAtRest || lastBeat !== undefined || frame.lastEvent === null || position.at !== frame.lastEventAt)
-    return false
+  const isAtEvent = frame.lastEvent !== null && position.at === frame.lastEventAt
+  if (!isAtRest || !isAtEvent || lastBeat !== undefined) return false
   const isByEvents = stepping === null && schedule.telling.unit === 'event'
   return isByEvents || latest === undefined || compareCursors(position, latest.rest) > 0
 }
 
+/** The stages of an election in which a server reacts to a message that has just arrived. */
 const CAUSED_BY_MESSAGE: readonly (Stage | undefined)[] = ['newTerm', 'compare', 'announce']
 
+/** Returns `PlaybackMoment.request`. `beat` is the latest one in view. */
 function findHandledRequest(
   { frame, now, records, schedule }: PlaybackMomentSource,
   beat: Beat | undefined,
@@ -199,6 +211,7 @@ function findHandledRequest(
   return isInCaption && facts.some((record) => schedule.story.findRepairOf(record)) ? flight : null
 }
 
+/** Returns `PlaybackMoment.stages`. A stage ends when its time is over, or when the picture turns to the next beat. */
 function listShownStages(
   { schedule, frame, now, viewingMs, stepping = null }: PlaybackMomentSource,
   beats: readonly TimedBeat[],
@@ -208,11 +221,9 @@ function listShownStages(
     if (kind === undefined) return []
     // Stepping can stop at `quietAt` to explain that the cluster is stuck. The stage must be over by then.
     const isQuiet = stepping !== null && quietAt !== null && now >= quietAt
-    const endMs = Math.min(
-      beat.viewingMs + MAX_READING_MS,
-      isQuiet ? schedule.viewingTimeOf(cursorAt(quietAt - 1)) : Infinity,
-      beats[i - 1]?.startMs ?? Infinity,
-    )
+    const quietMs = isQuiet ? schedule.viewingTimeOf(cursorAt(quietAt - 1)) : Infinity
+    const nextBeatMs = beats[i - 1]?.startMs ?? Infinity
+    const endMs = Math.min(beat.viewingMs + MAX_READING_MS, quietMs, nextBeatMs)
     const facts = beat.facts.filter((record) => record.event < frame.eventCount)
     return { kind, event, facts, ageMs: viewingMs - startMs, lifetimeMs: endMs - startMs }
   })

@@ -3,8 +3,9 @@
 import { ALL_EVENTS, cursorAt } from '#analysis/story/cursor.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import { TRANSITION_MS } from '../schedule/holds.ts'
 import { measureHurriedAdvance } from '../schedule/quiet-stretches.ts'
-import { TRANSITION_MS, type ViewingTime } from '../schedule/schedule.ts'
+import type { ViewingTime } from '../schedule/schedule.ts'
 import { getStepping, type PlaybackContext, type PlayerState, type Stepping } from './player-state.ts'
 import { getStartTime } from './show.ts'
 
@@ -29,7 +30,7 @@ export function measureAdvance(
 ): number {
   const { intent, limit } = state
   const usualMs = elapsedMs * context.autoRate
-  const measureStep = (speed: number) => measureSteppingAdvance(state, from, usualMs * speed, context)
+  const measureStep = (speed: number) => measureStepOfBothRuns(state, from, usualMs * speed, context)
   if (intent.kind === 'finishing') return measureStep(FINISHING_SPEED)
   if (intent.kind === 'stepping')
     return Math.max(measureStep(intent.speed), measureLongStep(intent, from, usualMs))
@@ -48,14 +49,15 @@ function measureSkip(
   { schedule, viewingMs }: ViewingTime,
   usualMs: number,
 ): number {
-  const isThere = schedule.telling.rate === undefined && standstill?.at === schedule.positionAt(viewingMs).at
-  if (!isThere) return 0
+  const isInStandstill =
+    schedule.telling.rate === undefined && standstill?.at === schedule.positionAt(viewingMs).at
+  if (!isInStandstill) return 0
   const { fromMs, toMs } = standstill.skipped
   return viewingMs + usualMs >= fromMs ? toMs - viewingMs : 0
 }
 
-/** Stepping hurries through idle time and finished holds, but only where a compared run can hurry too. */
-function measureSteppingAdvance(
+/** Returns how far a step advances. It hurries through idle time and finished holds, but only if a compared run can too. */
+function measureStepOfBothRuns(
   state: PlayerState,
   from: ViewingTime,
   usualMs: number,
@@ -72,6 +74,7 @@ function measureSteppingAdvance(
   )
 }
 
+/** Returns how far to fast-forward a step that has taken too long, and otherwise 0. See `LONG_STEP`. */
 function measureLongStep({ playedMs, destination }: Stepping, from: ViewingTime, usualMs: number): number {
   if (playedMs <= LONG_STEP.hurriesAfterMs) return 0
   const excessMs = from.schedule.viewingTimeOf(destination.cursor) - TRANSITION_MS - from.viewingMs
@@ -89,10 +92,10 @@ export function measureMaxMicros(
   advanceMs: number,
   { pointedMessage, compared, autoRate }: PlaybackContext,
 ): number {
-  const pointed = pointedMessage ?? compared?.context.pointedMessage ?? null
-  return pointed === null
-    ? Infinity
-    : (advanceMs / autoRate / POINTED_CROSSING_MS) * measureCrossingMicros(pointed)
+  const pointed = pointedMessage ?? compared?.context.pointedMessage
+  if (!pointed) return Infinity
+  const shareOfCrossing = advanceMs / autoRate / POINTED_CROSSING_MS
+  return shareOfCrossing * measureCrossingMicros(pointed)
 }
 
 /**

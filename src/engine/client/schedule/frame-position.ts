@@ -16,10 +16,10 @@ export const isFramePast = (frame: Frame, { at, eventCount }: Cursor): boolean =
 /** Whether a frame is the one to draw at a cursor. A run's last frame stands for all that lies beyond its end. */
 export function isFrameAt(frame: Frame, cursor: Cursor): boolean {
   const { at, eventCount } = cursor
-  const isShort = eventCount === ALL_EVENTS ? frame.nextEventAt <= at : frame.eventCount < eventCount
+  const lacksEvents = eventCount === ALL_EVENTS ? frame.nextEventAt <= at : frame.eventCount < eventCount
   // Events also run out if every server is down.
   const isLast = frame.end !== null || frame.nextEventAt === Infinity
-  return !isFramePast(frame, cursor) && (!isShort || isLast)
+  return !isFramePast(frame, cursor) && (!lacksEvents || isLast)
 }
 
 /** Returns the position of a frame that is displayed at the time `now`, in µs. */

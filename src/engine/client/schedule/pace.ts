@@ -41,32 +41,40 @@ export interface Stretch {
   readonly isIdle?: boolean
 }
 
+/** The simulated times from `from` up to but excluding `to`, in µs. */
+interface TimeSpan {
+  readonly from: number
+  readonly to: number
+}
+
 /**
  * Chooses the rate throughout a run. The caller alternates between `advanceTo` and reporting what happens at that
  * time, such as a message being sent. Only the past counts, so simulating further never changes a choice.
  */
 export class Pace {
+  /** The run's settings at the time `at`. */
   private settings: PaceSettings
-  /** The simulated time in which only the outline is told, in µs. */
-  private readonly outlined: { readonly from: number; readonly to: number }
-  /** The rate of a constant speed, which overrides all else. */
+  /** The simulated times between which only the outline is told, if any. */
+  private readonly outlined: TimeSpan | undefined
+  /** The rate of a constant speed. If it is set, the other fields have no effect on the stretches. */
   private readonly constantRate: number | undefined
-  /** Maps each upper limit on the rate to the simulated time at which it expires, as when a message arrives. */
-  private readonly rateLimits = new Map<number, number>()
   /**
-   * The simulated time at which the slow opening of the run ends: at the first hold, or after the shortest
-   * election timeout.
+   * Maps each upper limit on the rate to the simulated time at which it expires. A significant message adds one that
+   * lasts until it arrives, and so does a leader's crash, for one election timeout. `advanceTo` drops the expired ones.
    */
+  private readonly rateLimits = new Map<number, number>()
+  /** The simulated time at which the run's slow opening ends: the shortest election timeout, or the first hold if earlier. */
   private openingEndsAt: number
-  /** The simulated time that has been reached, in µs. */
+  /** The simulated time that has been reached, in µs. Only `advanceTo` changes it, and it never goes back. */
   private at = 0
+  /** The current rate, which is always positive. It rises in steps, and falls at once for a limit or after a hold. */
   private rate: number
-  /** The earliest simulated time at which the rate may rise again. */
+  /** The earliest simulated time at which the rate may rise again. Each change of the rate and each hold sets it. */
   private nextRiseAt = 0
-  /** The viewing time spent under a rate limit since the last hold. */
+  /** The viewing time spent under a rate limit since the last hold, which resets it. The more, the faster messages travel. */
   private trafficMs = 0
 
-  constructor(settings: PaceSettings, outlined = { from: Infinity, to: Infinity }, constantRate?: number) {
+  constructor(settings: PaceSettings, outlined?: TimeSpan, constantRate?: number) {
     this.constantRate = constantRate
     this.settings = settings
     this.outlined = outlined
@@ -85,7 +93,7 @@ export class Pace {
     const normalRate = (average * LATENCY_CLASS_RATIO ** latencyClass) / CROSSING_MS
     // A message on a very slow link takes long enough to be seen even at the idle rate.
     if (normalRate > this.rateForTimeout(IDLE_VIEWING_MS)) return
-    this.limitRate(normalRate * this.speedup(), transitTime)
+    this.limitRate(normalRate * this.getTrafficSpeedup(), transitTime)
   }
 
   /** Lets new messages travel at their highest speed, until the next hold. */
@@ -105,7 +113,7 @@ export class Pace {
 
   /** Slows down to the rate for an average message, so that playback eases out of a hold. */
   restartAfterHold(): void {
-    this.openingEndsAt = 0
+    this.openingEndsAt = Math.min(this.openingEndsAt, this.at)
     this.trafficMs = 0
     const slowRate = getAverageLatency(this.settings) / CROSSING_MS
     this.rate = Math.min(this.rate, slowRate)
@@ -117,7 +125,10 @@ export class Pace {
     if (this.constantRate !== undefined) return [{ at: 0, rate: this.constantRate }]
     const stretches: Stretch[] = []
     while (this.at < to) {
-      const until = Math.min(to, this.chooseRate())
+      this.dropExpiredLimits()
+      const targetRate = this.findTargetRate()
+      this.moveRateToward(targetRate)
+      const until = Math.min(to, this.findNextChangeAt(targetRate))
       const { at, rate } = this
       stretches.push({ at, rate, isIdle: this.rateLimits.size === 0 && at >= this.openingEndsAt })
       const ms = (until - at) / rate
@@ -143,31 +154,38 @@ export class Pace {
     return copy.advanceTo(Infinity)
   }
 
-  /** Sets the rate for the current time, and returns the simulated time until which it applies. */
-  private chooseRate(): number {
-    const isOpening = this.at < this.openingEndsAt
-    let targetRate = this.rateForTimeout(isOpening ? OPENING_VIEWING_MS : IDLE_VIEWING_MS)
-    const { from, to } = this.outlined
-    const speedup = from <= this.at && this.at < to ? OUTLINE_SPEEDUP : 1
-    let until = Math.min(...[this.openingEndsAt, from, to].filter((at) => at > this.at))
-    for (const [rate, expiresAt] of this.rateLimits) {
-      if (expiresAt <= this.at) this.rateLimits.delete(rate)
-      else {
-        targetRate = Math.min(targetRate, rate * speedup)
-        until = Math.min(until, expiresAt)
-      }
-    }
+  private dropExpiredLimits(): void {
+    for (const [rate, expiresAt] of this.rateLimits) if (expiresAt <= this.at) this.rateLimits.delete(rate)
+  }
+
+  /** Returns the highest rate that is allowed now. */
+  private findTargetRate(): number {
+    const { at, outlined } = this
+    const isOutlined = outlined !== undefined && outlined.from <= at && at < outlined.to
+    const lowestLimit = Math.min(...this.rateLimits.keys()) * (isOutlined ? OUTLINE_SPEEDUP : 1)
+    const idleRate = this.rateForTimeout(at < this.openingEndsAt ? OPENING_VIEWING_MS : IDLE_VIEWING_MS)
+    return Math.min(idleRate, lowestLimit)
+  }
+
+  /** Lowers the rate to a target at once, or raises it by one step if one is due. */
+  private moveRateToward(targetRate: number): void {
     const mustFall = targetRate < this.rate
     const mayRise = targetRate > this.rate && this.at >= this.nextRiseAt
-    if (mustFall || mayRise) {
-      this.rate = mustFall ? targetRate : Math.min(targetRate, this.rate * ACCELERATION.factor)
-      this.nextRiseAt = this.at + this.rate * ACCELERATION.intervalMs
-    }
-    return this.rate < targetRate ? Math.min(until, this.nextRiseAt) : until
+    if (!mustFall && !mayRise) return
+    this.rate = mustFall ? targetRate : Math.min(targetRate, this.rate * ACCELERATION.factor)
+    this.nextRiseAt = this.at + this.rate * ACCELERATION.intervalMs
+  }
+
+  /** Returns the next simulated time at which the rate may change, or `Infinity` if there is none. */
+  private findNextChangeAt(targetRate: number): number {
+    const times = [this.openingEndsAt, ...this.rateLimits.values()]
+    if (this.outlined !== undefined) times.push(this.outlined.from, this.outlined.to)
+    const targetChangesAt = Math.min(...times.filter((at) => at > this.at))
+    return this.rate < targetRate ? Math.min(targetChangesAt, this.nextRiseAt) : targetChangesAt
   }
 
   /** Returns how many times faster than normal a new message travels, from 1 to `MAX_SPEEDUP`. */
-  private speedup(): number {
+  private getTrafficSpeedup(): number {
     const { from, to } = SPEEDUP_RANGE_MS
     if (this.trafficMs <= from) return 1
     const progress = Math.min(1, (this.trafficMs - from) / (to - from))

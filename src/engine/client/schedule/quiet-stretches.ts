@@ -1,6 +1,6 @@
 import { countLeadingMatches } from '#core/base/count-while.ts'
-import { MAX_READING_MS } from './reading-time.ts'
-import { type PlaybackSchedule, STATUS_READING_MS } from './schedule.ts'
+import { MAX_READING_MS, STATUS_READING_MS } from './reading-time.ts'
+import type { PlaybackSchedule } from './schedule.ts'
 
 /** Normal speed resumes this long before the next beat, so that a timer is seen running out. */
 const BEFORE_NEXT_MS = 1200
@@ -22,9 +22,11 @@ export function measureHurriedAdvance(
 ): number {
   const { beats } = schedule
   const begunCount = countLeadingMatches(beats, ({ startMs }) => startMs <= fromMs)
-  const isStillReading = fromMs < (beats[begunCount - 1]?.viewingMs ?? 0) + MAX_READING_MS + STATUS_READING_MS
+  const lastCaptionMs = beats[begunCount - 1]?.viewingMs ?? 0
+  const isStillReading = fromMs < lastCaptionMs + MAX_READING_MS + STATUS_READING_MS
   if (isStillReading) return elapsedMs
-  const skippableMs = Math.min(endMs, beats[begunCount]?.startMs ?? Infinity) - BEFORE_NEXT_MS - fromMs
+  const quietUntilMs = Math.min(endMs, beats[begunCount]?.startMs ?? Infinity)
+  const skippableMs = quietUntilMs - BEFORE_NEXT_MS - fromMs
   const speedup = Math.max(MIN_SPEEDUP, skippableMs / SKIP_MS)
   const hurriedMs = Math.min(skippableMs, elapsedMs * speedup)
   return Math.max(elapsedMs, hurriedMs)

@@ -14,6 +14,8 @@ export const MIN_CAPTION_MS = 2000
 const SENTENCE_MS = 1800
 /** No caption keeps the next one waiting for longer. */
 export const MAX_READING_MS = 6000
+/** A caption gives way to the cluster's status only if that can stay this long. */
+export const STATUS_READING_MS = 4000
 
 /**
  * The time that the usual caption of a topic takes to read, at 20 English characters a second. Any other
@@ -51,7 +53,7 @@ const READING_MS: Readonly<Partial<Record<Topic, number>>> = {
   staleTerm: 2200,
 }
 
-/** The same for each stage. */
+/** The time that the usual caption of a stage takes to read. It takes precedence over the time of its topic. */
 const STAGE_READING_MS: Readonly<Partial<Record<Stage, number>>> = {
   timeOut: 3800,
   campaign: 4500,
@@ -84,18 +86,25 @@ const SHORT_COMMIT_SAVING_MS = 1700
 
 /** Returns the milliseconds that a beat's caption needs, given the beats that were told before it. */
 export function estimateReadingMs(beat: Beat, earlier: readonly Beat[]): number {
+  const savedMs = isShortCommit(beat, earlier) ? SHORT_COMMIT_SAVING_MS : 0
+  return Math.min(MAX_READING_MS, estimateUsualMs(beat) + estimateExtraNamesMs(beat) - savedMs)
+}
+
+/** Returns the time for the commands and servers that a caption names after the first of each. */
+function estimateExtraNamesMs(beat: Beat): number {
   const commandCount = Math.min(MAX_NAMED_COMMANDS, countCommands(beat))
   const servers = new Set(
-    beat.facts.map(({ fact }) => fact.kind === beat.kind && 'server' in fact && fact.server),
+    beat.facts.flatMap(({ fact }) => (fact.kind === beat.kind && 'server' in fact ? [fact.server] : [])),
   )
-  servers.delete(false)
-  const namesMs =
-    NAME_MS.command * Math.max(0, commandCount - 1) + NAME_MS.server * Math.max(0, servers.size - 1)
-  const isSameWording = (other: Beat) => other.stage === 'commit' && countCommands(other) <= 1
-  const isShort =
-    beat.stage === 'commit' && (beat.isSummary || (commandCount <= 1 && earlier.some(isSameWording)))
-  return Math.min(MAX_READING_MS, estimateUsualMs(beat) + namesMs - (isShort ? SHORT_COMMIT_SAVING_MS : 0))
+  return NAME_MS.command * Math.max(0, commandCount - 1) + NAME_MS.server * Math.max(0, servers.size - 1)
 }
+
+function isShortCommit(beat: Beat, earlier: readonly Beat[]): boolean {
+  if (beat.stage === 'commit' && beat.isSummary) return true
+  return isSingleCommit(beat) && earlier.some(isSingleCommit)
+}
+
+const isSingleCommit = (beat: Beat): boolean => beat.stage === 'commit' && countCommands(beat) <= 1
 
 const countCommands = ({ kind, facts }: Beat): number =>
   sum(facts, ({ fact }) => {

@@ -13,8 +13,9 @@ import { DEFAULT_SCENARIO, FRESH_SCENARIO, type Scenario } from '#core/scenario/
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
+import { HOLD_MS, TRANSITION_MS } from './holds.ts'
 import { MIN_CAPTION_MS } from './reading-time.ts'
-import { HOLD_MS, PlaybackSchedule, type Telling, TRANSITION_MS } from './schedule.ts'
+import { PlaybackSchedule, type Telling } from './schedule.ts'
 import { HeadlessPlayback, playMoments } from './testing/play-moments.ts'
 
 const ROUNDING_MS = 1e-6

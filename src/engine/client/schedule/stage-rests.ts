@@ -15,7 +15,7 @@ export function getRestStage({ stage, topic, rest }: Pick<Beat, 'stage' | 'topic
   return rest.stage === 'roleChange' ? 'roleChange' : 'event'
 }
 
-/** Whether a bookmark's stage names a beat. In version 1.4, elections had no stages, and their names then still count. */
+/** Whether a bookmark's stage names a beat. A stored link may also name an election's beat as if it had no stage. */
 export const isNamedBy = (beat: Beat, stage: Stage): boolean =>
   getRestStage(beat) === stage ||
   (isElectionStage(beat.stage) && getRestStage({ ...beat, stage: undefined }) === stage)
@@ -25,13 +25,13 @@ export const isNamedBy = (beat: Beat, stage: Stage): boolean =>
  * result is `position` itself unless the rest lies before it.
  */
 export function findStageRest(schedule: PlaybackSchedule, position: Cursor, stage: Stage): Cursor | null {
-  // These states last, so the position's own time will do.
+  // Being stuck and sending heartbeats go on for a while, so playback can stop at the position itself.
   if (stage === 'stuck' || stage === 'heartbeats') return position
   const isReached = (other: Cursor) => compareCursors(other, position) <= 0
   for (const beat of schedule.beats.filter((other) => isNamedBy(other, stage)).reverse()) {
     // Once its messages are under way, any time up to the rest shows a beat.
-    if (beat.position.at < beat.rest.at && isReached(beat.position) && position.at <= beat.rest.at)
-      return position
+    const restsLater = beat.position.at < beat.rest.at
+    if (restsLater && isReached(beat.position) && position.at <= beat.rest.at) return position
     const change = beat.changes.findLast((other) => other.at === position.at && isReached(other))
     if (change !== undefined) return change
   }

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, memo, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { t } from '#core/i18n/translate.ts'
-import { HOLD_MS } from '#engine/client/schedule/schedule.ts'
+import { HOLD_MS } from '#engine/client/schedule/holds.ts'
 import { useThrottledRunState } from '../../components/hooks/run-context.ts'
 import { lazyComponent } from '../../components/lazy/lazy-component.tsx'
 import { type EpisodeMark, layOutEpisodeMarks } from './seek-bar-layout.ts'

@@ -1,7 +1,7 @@
 import { dequal } from 'dequal'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { onAnimationFrame, requestRedraw } from '#engine/client/run/frame-loop.ts'
-import { TRANSITION_MS } from '#engine/client/schedule/schedule.ts'
+import { TRANSITION_MS } from '#engine/client/schedule/holds.ts'
 import { smoothstep } from '../common/geometry.ts'
 import { interpolateRingScenes } from './scene/interpolate-scenes.ts'
 import { areServersMoving, type RingScene } from './scene/shapes.ts'
