@@ -33,16 +33,16 @@ export function advance(state: PlayerState, elapsedMs: number, context: Playback
   if (shown === null) return { state }
   if (intent.kind === 'finishing') return { state: finishEvent(state, shown, elapsedMs, context) }
   if (!canAdvance(state, context)) return { state }
-  const unknown = findUnsimulatedTarget(state)
-  if (unknown !== null) return { state: { ...state, request: createRequest('lookup', unknown) } }
+  const unsimulated = findUnsimulatedTarget(state)
+  if (unsimulated !== null) return { state: { ...state, request: createRequest('lookup', unsimulated) } }
   if (hasEnded(shown, context)) return { state: stopAtEnd(state) }
 
   const from = getStartTime(state, shown, context)
   const viewingMs = measureAdvance(state, from, elapsedMs, context)
-  // A constant speed does not even slow down for a message under the pointer.
+  // A constant speed stays constant, even while the user points at a message.
   const latestAt = from.schedule.telling.rate ? Infinity : findLatestTime(shown, viewingMs, context)
   const to = addViewingTime(from, viewingMs, latestAt)
-  const next = moveTo(countPlayedTime(state, elapsedMs * context.autoRate), shown, from, to, context)
+  const next = moveTo(addPlayedTime(state, elapsedMs * context.autoRate), shown, from, to, context)
   const hasArrived = next.request?.purpose === 'arrival'
   return hasArrived ? { state: next } : { state: next, passed: { viewingMs, at: getCursor(to).at } }
 }
@@ -74,7 +74,7 @@ function findUnsimulatedTarget({ intent, limit }: PlayerState): Target | null {
 const hasEnded = ({ frame, transition, position }: PlaybackMoment, context: PlaybackContext): boolean =>
   frame.end !== null && transition === 1 && position.stage === undefined && !canPlayPastEnd(context)
 
-/** Ends playback at the end of the run, which then stands for any place beyond it. */
+/** Pauses at the end of the run. A destination or a limit that lies beyond it counts as reached. */
 function stopAtEnd(state: PlayerState): PlayerState {
   if (state.intent.kind !== 'playing') return skipToDestination(state)
   return state.limit === null
@@ -82,7 +82,8 @@ function stopAtEnd(state: PlayerState): PlayerState {
     : arriveAt(state, state.limit.bookmark)
 }
 
-const countPlayedTime = (state: PlayerState, ms: number): PlayerState =>
+/** Adds to the time that a step has taken so far, so that a long one can begin to hurry. */
+const addPlayedTime = (state: PlayerState, ms: number): PlayerState =>
   state.intent.kind === 'stepping'
     ? { ...state, intent: { ...state.intent, playedMs: state.intent.playedMs + ms } }
     : state
@@ -110,7 +111,7 @@ function addViewingTime(
 
 const getCursor = ({ schedule, viewingMs }: ViewingTime) => schedule.positionAt(viewingMs)
 
-/** Moves on to a later time, or asks for the frame that this takes. */
+/** Shows a later time if the shown frame covers it, and otherwise asks for its frame. */
 function moveTo(
   state: PlayerState,
   { wholeFrame: frame }: PlaybackMoment,
@@ -142,7 +143,7 @@ export function findReachedEnd(
   const { intent, limit } = state
   const mayBeAtLimit = limit !== null && getCursor(time).at >= limit.bookmark.at
   const isAtLimit = mayBeAtLimit && hasReached(time, resolve(limit.bookmark, frame, context).cursor)
-  // A destination before the limit comes first. If it lies beyond, its arrival is held to the limit.
+  // If both are reached, ask for the destination. Should it lie beyond the limit, `receiveJump` shows the limit instead.
   if (hasReachedDestination(state, time, context)) {
     if (intent.kind === 'stepping') return intent.destination
     // A click that waits needs time to pass, so playback goes on past a lesson's step.
@@ -177,7 +178,10 @@ function isFollowerAnimating(at: number, context: PlaybackContext): boolean {
   return follower !== null && beat?.position.at === at && !hasReached(follower, beat.position)
 }
 
-/** Plays the remaining stages of the shown event, all of which its frame has. Then it lets the edit be shown. */
+/**
+ * Plays the remaining stages of the shown event, such as a deletion, before the user's edit is shown. That takes no new
+ * frame, since the shown one has the whole event.
+ */
 function finishEvent(
   state: PlayerState,
   shown: PlaybackMoment,
@@ -187,9 +191,11 @@ function finishEvent(
   const from = getStartTime(state, shown, context)
   const to = addViewingTime(from, measureAdvance(state, from, elapsedMs, context), Infinity)
   const { eventCount, stage } = getCursor(to)
-  const isAllTold = stage !== shown.position.stage && !hasDecisionsLeft(shown, to.schedule)
-  const isOver = isAllTold || eventCount !== shown.frame.eventCount || !context.canDelayEdit()
-  // The edit's request has been held back. With another intent, it is fetched.
-  if (isOver) return stopHeading(state)
+  const leavesEvent = eventCount !== shown.frame.eventCount
+  // The shown stage gets its full time. The edit does not wait for later ones whose results stay visible, such as sending.
+  const leavesStage = stage !== shown.position.stage
+  const leavesLastDecision = leavesStage && !hasDecisionsLeft(shown, to.schedule)
+  // `Player` holds the edit's request back while the intent is `finishing`, and fetches it once that ends.
+  if (leavesEvent || leavesLastDecision || !context.canDelayEdit()) return stopHeading(state)
   return { ...state, shown: showTime(to, shown.wholeFrame, context, state) }
 }

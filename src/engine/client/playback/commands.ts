@@ -63,7 +63,7 @@ export const load = (
   request: createRequest(purpose, target),
 })
 
-/** Gives up a long seek. It stays at what is shown, or if that predates an edit, at how far the seek has got. */
+/** Gives up a long seek, and stays at what is shown. If that is from before an edit, it shows how far the seek has got. */
 export function cancelSeek(state: PlayerState, context: PlaybackContext): PlayerState {
   const { shown, request } = state
   if (!isJump(request)) return state
@@ -77,15 +77,15 @@ export function stepTo(state: PlayerState, destination: Destination, context: Pl
   const { schedule, viewingMs } = getShownTime(state.shown, context.getSchedule(destination.telling))
   const durationMs = schedule.viewingTimeOf(cursorAt(destination.cursor.at)) - viewingMs
   const speed = destination.rest === 'heartbeats' ? Math.min(1, durationMs / MIN_HEARTBEAT_ROUND_MS) : 1
-  return setOut(state, { kind: 'stepping', destination, speed, playedMs: 0 })
+  return startHeading(state, { kind: 'stepping', destination, speed, playedMs: 0 })
 }
 
 /** Plays along a route. */
 export const playTo = (state: PlayerState, route: Route): PlayerState =>
-  setOut(state, { kind: 'heading', route, plan: null })
+  startHeading(state, { kind: 'heading', route, plan: null })
 
 /** Heads somewhere new. A jump that is under way still happens first, but no longer pauses playback. */
-function setOut(state: PlayerState, intent: Intent): PlayerState {
+function startHeading(state: PlayerState, intent: Intent): PlayerState {
   const { request } = state
   if (request?.purpose === 'arrival') return { ...state, intent, request: { ...request, purpose: 'skip' } }
   return { ...state, intent, request: isJump(request) ? request : null }
@@ -116,13 +116,13 @@ export const setLimit = (state: PlayerState, bookmark: Bookmark | null, hurries 
 /** Makes a player keep up with a compared run from now on. */
 export const follow = (state: PlayerState): PlayerState => ({ ...state, intent: { kind: 'following' } })
 
-/** Forgets where playback was heading. */
+/** Forgets where playback was heading, as `dropDestination` describes. */
 export const stopHeading = (state: PlayerState): PlayerState => ({
   ...state,
   intent: dropDestination(state.intent),
 })
 
-/** Returns what remains of an intent without its destination. A step that does not arrive leaves playback paused. */
+/** Returns an intent without its destination. A route turns into ordinary playing, and a step into a pause. */
 export function dropDestination(intent: Intent): Intent {
   if (intent.kind === 'finishing') return intent.next
   if (intent.kind === 'heading') return { kind: 'playing' }

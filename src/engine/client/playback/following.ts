@@ -14,11 +14,10 @@ import {
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { getFramePosition } from '../schedule/frame-position.ts'
 import { createRequest } from './commands.ts'
-import type { PlaybackMoment } from './moment.ts'
 import { isJump, type PlaybackContext, type PlayerState, type Target } from './player-state.ts'
 
 /** Whether a player is paused, and waits for no frame. */
-export const isStill = ({ intent, request }: PlayerState): boolean =>
+export const isPausedAndSettled = ({ intent, request }: PlayerState): boolean =>
   intent.kind === 'paused' && request === null
 
 /** Asks for the events of the shown instant that have yet to be shown, except at the very start of the run. */
@@ -45,21 +44,19 @@ export function findFollowerPosition(
   script: readonly ScriptItem[] = [],
 ): Bookmark | null {
   if (compared === null) return null
-  const { request, shown } = compared.state
-  const sought =
-    isJump(request) && request.position.kind === 'time' ? toStoredPosition(request.position) : null
-  const position = sought ?? (shown && getSharedPosition(shown))
+  const position = findSharedPosition(compared.state)
   if (position?.skip == null) return position
   // A comparison can open inside an instant. Each extra intervention at this exact time adds one event to the follower.
-  const count = (items: readonly ScriptItem[]) => items.filter(({ at }) => at === position.at).length
-  return {
-    at: position.at,
-    skip: position.skip + Math.max(0, count(script) - count(compared.context.script)),
-  }
+  const countAtTime = (items: readonly ScriptItem[]) => items.filter(({ at }) => at === position.at).length
+  const extraEventCount = Math.max(0, countAtTime(script) - countAtTime(compared.context.script))
+  return { at: position.at, skip: position.skip + extraEventCount }
 }
 
-/** Returns a moment's position. After the last event of an instant, that is after all of another run's events too. */
-function getSharedPosition({ wholeFrame, now }: PlaybackMoment): StoredPosition {
+/** Returns where a leader is or is jumping to. After an instant's last event, that is after all of the follower's too. */
+function findSharedPosition({ request, shown }: PlayerState): StoredPosition | null {
+  if (isJump(request) && request.position.kind === 'time') return toStoredPosition(request.position)
+  if (shown === null) return null
+  const { wholeFrame, now } = shown
   const position = getFramePosition(wholeFrame, now)
   return wholeFrame.nextEventAt > position.at ? afterEventsAt(position.at) : position
 }

@@ -13,7 +13,6 @@ import {
   type FrameRequest,
   hasStage,
   isViewingTime,
-  type Limit,
   type PlaybackContext,
   type PlayerState,
 } from './player-state.ts'
@@ -34,28 +33,29 @@ export function receiveJump(
   const shown = isViewingTime(place)
     ? showTime(place, frame, context)
     : showLanding(state, request, place, frame, context)
+  return finishJump(state, request, shown, context)
+}
+
+/** Shows the moment that a jump has reached, pauses if playback has arrived, and enforces the limit. */
+function finishJump(
+  state: PlayerState,
+  { purpose, target }: FrameRequest,
+  shown: PlaybackMoment,
+  context: PlaybackContext,
+): PlayerState {
   const { limit, intent } = state
   const landed = { ...state, shown, request: null, standstill: null }
   const paused = { ...landed, intent: { kind: 'paused' } } as const
-  if (limit === null || compareWithLimit(shown, request, limit, context) < 0) {
-    // The user may have pressed Play since playback arrived.
-    return request.purpose === 'arrival' && intent.kind !== 'playing' ? paused : landed
-  }
-  if (request.target === limit.bookmark) return { ...paused, limit: null }
-  // Playback's own jump has gone too far, so its frame is not shown. The limit is, with its own caption.
-  if (request.purpose !== 'seek') return arriveAt(state, limit.bookmark)
-  const isPastLimit = compareWithLimit(shown, request, limit, context) > 0
-  return { ...(isPastLimit ? landed : paused), limit: null }
-}
+  // The user may have pressed Play since playback arrived.
+  const beforeLimit = purpose === 'arrival' && intent.kind !== 'playing' ? paused : landed
+  if (limit === null) return beforeLimit
+  if (target === limit.bookmark) return { ...paused, limit: null }
 
-/** Returns a negative number if a jump has landed before the limit, 0 if it is there, and else a positive one. */
-function compareWithLimit(
-  { position, wholeFrame }: PlaybackMoment,
-  { target }: FrameRequest,
-  { bookmark }: Limit,
-  context: PlaybackContext,
-): number {
-  return target === bookmark ? 0 : compareCursors(position, resolve(bookmark, wholeFrame, context).cursor)
+  const order = compareCursors(shown.position, resolve(limit.bookmark, shown.wholeFrame, context).cursor)
+  if (order < 0) return beforeLimit
+  // Only the user's own seek may pass the limit. After any other jump, the user sees the limit, with its own caption.
+  if (purpose !== 'seek') return arriveAt(state, limit.bookmark)
+  return { ...(order > 0 ? landed : paused), limit: null }
 }
 
 /** Whether an edit has added an action just after the event that is shown in part, and more is to be told of that. */
@@ -84,13 +84,16 @@ export function hasDecisionsLeft(
   schedule: PlaybackSchedule,
 ): boolean {
   const endOfEvent = { ...position, stage: undefined }
-  const left = schedule.beats.slice(schedule.countBeatsUpTo(position), schedule.countBeatsUpTo(endOfEvent))
+  const beatsLeft = schedule.beats.slice(
+    schedule.countBeatsUpTo(position),
+    schedule.countBeatsUpTo(endOfEvent),
+  )
   // A receiver that has taken the request's term must also be seen to store its entries, which are still drawn on their way.
   const isHalfDelivered = position.stage === 'request' && findArrivingMessage(wholeFrame, 'request') === null
-  return left.some(({ stage }) => isHalfDelivered || !LASTING_STAGES.includes(stage))
+  return beatsLeft.some(({ stage }) => isHalfDelivered || !LASTING_STAGES.includes(stage))
 }
 
-/** Puts off an edit's frame. It is fetched again when the event has finished, as a `load`, which is not put off. */
+/** Lets the shown event finish first. The edit's frame is then fetched again, as a `load`, so that it is put off only once. */
 const startFinishing = (state: PlayerState, request: FrameRequest): PlayerState => ({
   ...state,
   intent: { kind: 'finishing', next: { kind: state.intent.kind === 'playing' ? 'playing' : 'paused' } },
@@ -105,28 +108,21 @@ function showLanding(
   frame: Frame,
   context: PlaybackContext,
 ): PlaybackMoment {
-  // A changed scenario can open earlier in its last event than it asked for, unless it names a stage.
-  const mayOpenEarlier = (purpose === 'load' || purpose === 'edit') && !hasStage(target)
-  const earlier = mayOpenEarlier ? showUsersAppend(state, destination, frame, context) : null
-  const told = state.intent.kind === 'following' ? asLeaderTells(destination, context) : destination
-  return earlier ?? showDestination(told, frame, context)
+  const { kind } = state.intent
+  if (kind === 'following') return showDestination(withLeadersTelling(destination, context), frame, context)
+  const { cursor } = destination
+  const isPlainEdit = (purpose === 'load' || purpose === 'edit') && !hasStage(target)
+  const isPausedByUser = kind === 'paused' && !context.isPacedByLesson(cursor.at)
+  if (isPlainEdit && isPausedByUser && isAtUsersAppend(frame, cursor.at)) {
+    // A user who sends a command while paused sees it appended but not yet sent, and so can act in between.
+    const telling = getSteppingTelling(context.selectedServer)
+    return showDestination({ cursor: { ...cursor, stage: 'append' }, telling, rest: 'beat' }, frame, context)
+  }
+  return showDestination(destination, frame, context)
 }
 
-/** A user who sends a command while paused sees it appended but not sent, and can act in between. Else it is `null`. */
-function showUsersAppend(
-  { intent }: PlayerState,
-  { cursor }: Destination,
-  frame: Frame,
-  context: PlaybackContext,
-): PlaybackMoment | null {
-  const isPausedByUser = intent.kind === 'paused' && !context.isPacedByLesson(cursor.at)
-  if (!isPausedByUser || !isAtUsersAppend(frame, cursor.at)) return null
-  const telling = getSteppingTelling(context.selectedServer)
-  return showDestination({ cursor: { ...cursor, stage: 'append' }, telling, rest: 'beat' }, frame, context)
-}
-
-/** A follower shows a place as its leader shows the same time. */
-function asLeaderTells(destination: Destination, { compared }: PlaybackContext): Destination {
+/** Gives a follower's destination the telling and the rest of its leader, so that their captions are of the same kind. */
+function withLeadersTelling(destination: Destination, { compared }: PlaybackContext): Destination {
   const leader = compared?.state.shown
   return leader ? { ...destination, telling: leader.schedule.telling, rest: leader.rest } : destination
 }

@@ -100,20 +100,27 @@ function undoLaterStages(frame: Frame, stage: InnerStage): Frame {
     inFlightMessages,
     inFlightCount: frame.inFlightCount - (frame.inFlightMessages.length - inFlightMessages.length),
     lastEvent: { ...lastEvent, facts: lastEvent.facts.slice(0, shownCount) },
-    // `changes` lists the variables that the whole event changed. Only sending follows `commit`, so the list is then
-    // accurate. After other stages, keep only the term and the vote, which a server updates before it touches its log.
-    changes:
-      stage === 'commit'
-        ? frame.changes
-        : frame.changes.filter(
-            ({ name, server, before }) =>
-              (name === 'currentTerm' || name === 'votedFor') && servers[server - 1]?.[name] !== before,
-          ),
+    changes: listShownChanges(frame, stage, servers),
     clients: laterFacts.some(({ kind }) => kind === 'EntriesErased') ? undoLosses(frame) : frame.clients,
     // Show a safety violation only once the whole event has been shown.
     violation: null,
     cause: null,
   }
+}
+
+/** Returns which of the variables that a whole event has changed are marked after a stage. `servers` are as shown then. */
+function listShownChanges(
+  { changes }: Frame,
+  stage: InnerStage,
+  servers: Frame['servers'],
+): Frame['changes'] {
+  // Only sending follows `commit`, so all the changes have happened.
+  if (stage === 'commit') return changes
+  // After other stages, keep only the term and the vote, which a server updates before it touches its log.
+  return changes.filter(
+    ({ name, server, before }) =>
+      (name === 'currentTerm' || name === 'votedFor') && servers[server - 1]?.[name] !== before,
+  )
 }
 
 /** A command is lost when its last copy is deleted. This undoes the losses that happened in the frame's last event. */
@@ -138,6 +145,7 @@ const undoServerFacts = (server: ServerViewModel, facts: readonly Fact[], frame:
 
 function undoFact(server: ServerViewModel, fact: Fact, frame: Frame): ServerViewModel {
   switch (fact.kind) {
+    // This fact is undone only if it deposed a leader. Any other server adopts a term in the event's first stage.
     case 'TermAdopted':
       return {
         ...server,
@@ -187,8 +195,9 @@ function removeEntriesFrom(server: ServerViewModel, first: number): ServerViewMo
   // A frame has only parts of a log: `tailTerms` has the terms of the last few entries, and `entries` has the range
   // that the page asked for. If the whole tail is removed, fall back on `entries`, and then on the snapshot.
   const tailTerms = server.tailTerms.slice(0, -removedCount)
-  const lastTerm =
-    tailTerms.at(-1) ?? entries.at(-1)?.term ?? server.snapshot?.lastIncludedTerm ?? (0 as Term)
+  const lastEntryTerm = tailTerms.at(-1) ?? entries.at(-1)?.term
+  const emptyLogTerm = server.snapshot?.lastIncludedTerm ?? (0 as Term)
+  const lastTerm = lastEntryTerm ?? emptyLogTerm
   return { ...server, entries, tailTerms, lastTerm, lastIndex: logIndex(first - 1) }
 }
 

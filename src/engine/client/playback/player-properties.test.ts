@@ -175,7 +175,7 @@ function summarize(late: LateRun) {
 const parseMoves = (text: string): Move[] =>
   text.split(' ').map((word) => [word.split(':')[0] as Move[0], Number(word.split(':')[1] ?? 0)])
 
-/** @param examples Inputs on which the property has once failed. They are tried first. */
+/** @param examples Inputs that reach situations which random ones rarely do. They are tried first. */
 function check<Values>(property: fc.IAsyncProperty<Values>, ...examples: Values[]): Promise<void> {
   const numRuns = examples.length + byTestSize({ quick: 12, full: 100, long: 1000 })
   return fc.assert(property, { numRuns, seed: FUZZ_SEED, examples })

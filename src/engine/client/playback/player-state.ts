@@ -17,10 +17,16 @@ import type { RunRecordsCache } from './record-cache.ts'
 export interface PlayerState {
   /** What is on screen, or `null` before the first frame. It changes only once the frame to draw has arrived. */
   readonly shown: PlaybackMoment | null
+  /** What playback is doing. Commands set it, and it changes by itself when playback arrives or has to stop. */
   readonly intent: Intent
+  /** The place not to pass, such as the end of a link's walkthrough, or `null` if there is none. */
   readonly limit: Limit | null
-  /** What to ask the worker for. Playback does not move beyond the shown frame until that has been answered. */
+  /**
+   * The frame that the player waits for, or `null`. A new request replaces it, and its answer clears it. Until then,
+   * playback does not move beyond the shown frame.
+   */
   readonly request: FrameRequest | null
+  /** Set when an action with a beat is shown during playback, and cleared by any other jump. */
   readonly standstill: Standstill | null
 }
 
@@ -46,7 +52,7 @@ export type Intent =
 
 interface Paused {
   readonly kind: 'paused'
-  /** What Play goes on with, instead of just playing. */
+  /** The route that playback was on when the user paused. Play resumes it. */
   readonly interrupted?: Heading
 }
 
@@ -88,14 +94,14 @@ export interface Route {
 }
 
 /**
- * A place that playing and stepping do not pass. Playback pauses there, and the limit is then lifted. So it is by an
- * edit, and by a seek beyond it.
+ * A place that playing and stepping do not pass. It is lifted when playback has paused there, when the user edits
+ * the scenario, and when the user seeks beyond it.
  */
 export interface Limit {
   readonly bookmark: Bookmark
   /** Whether playing fast-forwards through quiet stretches on the way, and passes breakpoints and violations. */
   readonly hurries: boolean
-  /** Whether the run has been simulated that far. Until then, nobody knows which stretches are quiet. */
+  /** Whether the run has been simulated that far. A lookup sets it, since fast-forwarding needs the beats ahead. */
   readonly isSimulated: boolean
 }
 
@@ -105,7 +111,7 @@ export interface Limit {
  * which is renewed only when time has moved on for a while.
  */
 export interface Standstill {
-  /** In µs. */
+  /** The simulated time of the latest action, in µs. */
   readonly at: number
   /** How much longer further actions may make it last, in ms of viewing time. */
   readonly allowanceMs: number
@@ -154,7 +160,7 @@ export interface FrameRequest {
   readonly progress?: Pick<Frame, 'time' | 'eventCount'>
 }
 
-/** What the transitions may read besides the state. They change none of it. */
+/** What the functions of this folder may read besides the state. They change none of it. */
 export interface PlaybackContext {
   readonly records: RunRecordsCache
   /** Returns the schedule of a telling, as far as the records go. In a run that has no stages, its unit is `event`. */
@@ -165,12 +171,13 @@ export interface PlaybackContext {
   readonly selectedServer: ServerId | null
   /** The speed that the user has chosen, as viewing time per real time. */
   readonly autoRate: number
-  /** See `RunState`. */
+  /** The constant speed that the user has chosen, as a fraction of real time, or `null` for Auto. */
   readonly constantRate: number | null
-  /** Whether this run or the compared one is frozen. See `RunState`. */
+  /** Whether this run or the compared one is kept from moving on, as while the user drags something in it. */
   readonly isFrozen: boolean
   /** Whether a click of the user's waits for something to happen in the run, such as an election. */
   readonly isClickWaiting: boolean
+  /** Whether the worker has failed, so that no more frames will come. */
   readonly hasFailed: boolean
   /** The moving message that the user points at, if any. Playback slows down so that it can be clicked. */
   readonly pointedMessage: InFlightMessage | null
@@ -215,13 +222,16 @@ export function getRoute({ intent }: PlayerState): Route | undefined {
 export const hasStage = (target: Target): target is Bookmark =>
   isBookmark(target) && target.stage !== undefined
 
-/** Whether a request will make playback jump, so that what is shown is no place to edit or to move on from. */
+/** Whether a request will make playback jump, as after a seek. What is shown is then about to be replaced. */
 export const isJump = (request: FrameRequest | null): request is FrameRequest =>
   request !== null && request.purpose !== 'playback' && request.purpose !== 'lookup'
 
 /** Whether time may pass beyond the end of this run, because it follows a compared run, or leads one that goes on. */
-export const canPlayPastEnd = ({ compared }: PlaybackContext): boolean =>
-  compared !== null && (compared.state.intent.kind !== 'following' || !compared.state.shown?.frame.end)
+export function canPlayPastEnd({ compared }: PlaybackContext): boolean {
+  if (compared === null) return false
+  const isLeader = compared.state.intent.kind === 'following'
+  return !isLeader || !compared.state.shown?.frame.end
+}
 
 /**
  * Returns the simulated time (µs) to show for `at`. It stops at the end of the run, if `frame` has reached that. The

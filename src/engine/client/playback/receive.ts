@@ -12,6 +12,7 @@ import type { PlaybackSchedule, ViewingTime } from '../schedule/schedule.ts'
 import { findReachedEnd } from './advance.ts'
 import { arriveAt, createRequest, playTo } from './commands.ts'
 import { receiveJump } from './jump.ts'
+import type { PlaybackMoment } from './moment.ts'
 import { findPlaybackStop } from './playback-stop.ts'
 import {
   type Destination,
@@ -42,9 +43,9 @@ export function receive(
   if (request.purpose === 'lookup') return receiveLookup({ ...state, request: null }, frame, context)
   const place = findPlace(request.target, frame, context)
   const cursor = getCursor(place)
-  // A frame that has stopped at a breakpoint is meant to fall short.
-  if (frame.breakpoint ? isFramePast(frame, cursor) : !isFrameAt(frame, cursor))
-    return { ...state, request: { ...request, position: toSeekPosition(cursor) } }
+  // A frame that has stopped at a breakpoint may lie before the target.
+  const isWrongFrame = frame.breakpoint ? isFramePast(frame, cursor) : !isFrameAt(frame, cursor)
+  if (isWrongFrame) return { ...state, request: { ...request, position: toSeekPosition(cursor) } }
   if (request.purpose === 'playback' && isViewingTime(place))
     return receivePlayback({ ...state, request: null }, frame, place, context)
   return receiveJump(state, request, place, frame, context)
@@ -65,15 +66,20 @@ function findPlace(target: Target, frame: Frame, context: PlaybackContext): Dest
 const getCursor = (place: Destination | ViewingTime): Cursor =>
   isDestination(place) ? place.cursor : place.schedule.positionAt(place.viewingMs)
 
-/** While the user drags the seek bar, every frame answers an older seek. Those are shown, or nothing would be. */
+/**
+ * Ignores the answer to an older request, except while the user drags the seek bar. Every frame then answers an older
+ * seek, so the picture would not move until the drag ends.
+ */
 function receiveSuperseded(
   state: PlayerState,
   frame: Frame,
   answered: FrameRequest,
   context: PlaybackContext,
 ): PlayerState {
-  const isScrubbing = [answered, state.request].every((request) => isJump(request) && isRough(request.target))
-  return isScrubbing ? showOnTheWay(state, frame, context) : state
+  const isScrubbing = [answered, state.request].every(
+    (request) => isJump(request) && allowsPreview(request.target),
+  )
+  return isScrubbing ? showPreview(state, frame, context) : state
 }
 
 /** A long seek takes several responses. The request stays, and the user sees how far it has got. */
@@ -89,31 +95,45 @@ function receiveProgress(
     ? state
     : { ...state, request: { ...request, progress: { time, eventCount } } }
   // The position of a viewing time is only a guess, so the frame could lie beyond it.
-  const isBeforeTarget = isRough(request.target) && !isViewingTime(request.target)
-  return isBeforeTarget && request.purpose !== 'arrival' ? showOnTheWay(next, frame, context) : next
+  const isBeforeTarget = allowsPreview(request.target) && !isViewingTime(request.target)
+  return isBeforeTarget && request.purpose !== 'arrival' ? showPreview(next, frame, context) : next
 }
 
-/** Whether a target names no stage or rest, so that a whole frame near it gives nothing away. */
-const isRough = (target: Target): boolean => !isDestination(target) && !hasStage(target)
+/** Whether frames on the way to a target may be shown. Near a stage or a rest, a whole event could give away what follows. */
+const allowsPreview = (target: Target): boolean => !isDestination(target) && !hasStage(target)
 
-/** Shows a frame at its own time until the right one arrives, if that is any use. */
-function showOnTheWay(state: PlayerState, frame: Frame, context: PlaybackContext): PlayerState {
-  const { records, epoch } = context
-  const shown = state.shown?.frame
-  // The worker resumes from a saved state, which can lie well before what is shown.
-  const isProgress = shown?.epoch === epoch && shown.eventCount <= frame.eventCount
-  // If only the look ahead is missing, the frame's beat is known in no time.
-  const awaitsLookAhead = records.endEvent >= frame.eventCount && records.lacksFactsUpTo(frame.eventCount)
-  if (frame.isSeekDone ? awaitsLookAhead : !isProgress) return state
+/** Shows a frame at its own time until the right one arrives. */
+function showPreview(state: PlayerState, frame: Frame, context: PlaybackContext): PlayerState {
+  if (wouldFlicker(state, frame, context)) return state
   const position = { at: frame.time, skip: frame.time === frame.lastEventAt ? frame.eventCountAtTime : 0 }
   return { ...state, shown: showDestination(resolve(position, frame, context), frame, context) }
 }
 
-/** Plans the way to a place that has just been simulated. */
+/** Whether showing a frame as a preview would make the picture jump back, or the caption blink. */
+function wouldFlicker({ shown }: PlayerState, frame: Frame, { records, epoch }: PlaybackContext): boolean {
+  // The worker resumes a seek from a saved state, which can lie well before what is shown.
+  if (!frame.isSeekDone) return shown?.frame.epoch !== epoch || frame.eventCount < shown.frame.eventCount
+  // A caption also depends on the events just after its frame. If only their records are missing, the frame will come
+  // again in a moment, with its caption. If its own are missing too, that can take long, so the picture goes first.
+  const hasOwnRecords = records.endEvent >= frame.eventCount
+  return hasOwnRecords && records.lacksFactsUpTo(frame.eventCount)
+}
+
+/** Goes on once the run has been simulated up to the end of a route, or else up to the limit. */
 function receiveLookup(state: PlayerState, frame: Frame, context: PlaybackContext): PlayerState {
   const { intent, limit, shown } = state
-  if (intent.kind !== 'heading' || shown === null)
-    return { ...state, limit: limit && { ...limit, isSimulated: true } }
+  if (intent.kind === 'heading' && shown !== null) return planRoute(state, intent, shown, frame, context)
+  return { ...state, limit: limit && { ...limit, isSimulated: true } }
+}
+
+/** Chooses the speed at which a route takes at most its `maxMs`. If that would be too fast, playback skips the beginning. */
+function planRoute(
+  state: PlayerState,
+  intent: Heading,
+  shown: PlaybackMoment,
+  frame: Frame,
+  context: PlaybackContext,
+): PlayerState {
   const { to, maxMs = Infinity, maxSpeedup = Infinity } = intent.route
   const destination = resolve(to, frame, context)
   const atSpeed = (speed: number): Heading => ({
@@ -151,7 +171,7 @@ function receivePlayback(
   time: ViewingTime,
   context: PlaybackContext,
 ): PlayerState {
-  // The user has grabbed what is shown. A compared run has moved on already, though.
+  // The picture must not change while the user drags something in it, unless a compared run has already moved on.
   if (context.isFrozen && context.compared === null) return state
   const stop = findPlaybackStop(frame, {
     fromEventCount: state.shown?.frame.eventCount ?? 0,
@@ -166,6 +186,7 @@ function receivePlayback(
   }
   if (end !== null) return arriveAt(state, end)
   const next = { ...state, shown: showTime(time, frame, context, state) }
+  // After a violation, play only until its animation has finished.
   return stop === null ? next : playTo(next, { to: { kind: 'events', eventCount: frame.eventCount } })
 }
 

@@ -26,7 +26,7 @@ export interface ShownRecords {
 
 /** A copy of the worker's records. */
 class CopiedRecords extends RunRecords {
-  /** The index of the first event whose records may be missing. */
+  /** The index of the first event whose records may be missing. Each update sets it, and an edit can lower it. */
   endEvent = 0
 
   /** Replaces the end of the records with an update's, updates changed messages, and evicts the oldest records. */
@@ -53,7 +53,7 @@ class CopiedRecords extends RunRecords {
 export class RunRecordsCache extends CopiedRecords {
   /** All that the worker has sent, including the look ahead. Only the story, its schedules and the search for a rest read it. */
   readonly withLookAhead = new CopiedRecords()
-  /** See `StorySource`. */
+  /** How many events `withLookAhead` covers after the latest delta, or `Infinity` if the run has no more. */
   knownEventCount = 0
   /** The time at which the lists end, in µs. */
   simulatedTo = 0
@@ -71,6 +71,7 @@ export class RunRecordsCache extends CopiedRecords {
   truncationCount = 0
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
+  /** The latest result of `getRecordsUpTo`. It is reused until the arguments or the `version` in its key change. */
   private lastShown: { readonly key: string; readonly records: ShownRecords } | null = null
 
   /** Returns the number to send with the next request, so that the worker knows which records the page has. */
@@ -80,14 +81,26 @@ export class RunRecordsCache extends CopiedRecords {
 
   /** Takes in the worker's next update. */
   applyDelta(delta: RunRecordsDelta): void {
-    const { withLookAhead } = this
-    // An edit can also make a run go on that had come to its end.
-    const isResumed =
-      this.knownEventCount === Infinity && (delta.endEvent > delta.firstEvent || !delta.isLast)
-    const isTruncating = delta.firstEvent < withLookAhead.endEvent || isResumed
+    const isTruncating = this.isTruncatedBy(delta)
     if (isTruncating || delta.changed.length > 0) this.rewriteCount++
     if (isTruncating) this.truncationCount++
-    withLookAhead.update(delta)
+    this.withLookAhead.update(delta)
+    this.copyReachedRecords(delta)
+    this.deltaNumber = delta.number
+    this.knownEventCount = delta.isLast ? Infinity : delta.endEvent
+    this.simulatedTo = delta.simulatedTo
+    this.version++
+  }
+
+  /** Whether a delta replaces records that the page has, or continues a run that had ended. An edit can do either. */
+  private isTruncatedBy({ firstEvent, endEvent, isLast }: RunRecordsDelta): boolean {
+    const isResumed = this.knownEventCount === Infinity && (endEvent > firstEvent || !isLast)
+    return firstEvent < this.withLookAhead.endEvent || isResumed
+  }
+
+  /** Updates this cache's own lists from `withLookAhead`, up to the event that playback has reached. */
+  private copyReachedRecords(delta: RunRecordsDelta): void {
+    const { withLookAhead } = this
     const endEvent = Math.min(delta.endEvent, delta.reachedEventCount)
     const firstEvent = Math.min(delta.firstEvent, this.endEvent, endEvent)
     const slice = <T extends EventRecord>(list: readonly T[]) =>
@@ -100,10 +113,6 @@ export class RunRecordsCache extends CopiedRecords {
       statusChanges: slice(withLookAhead.statusChanges),
       facts: slice(withLookAhead.facts),
     })
-    this.deltaNumber = delta.number
-    this.knownEventCount = delta.isLast ? Infinity : delta.endEvent
-    this.simulatedTo = delta.simulatedTo
-    this.version++
   }
 
   /** What the story reads. */

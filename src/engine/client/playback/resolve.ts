@@ -13,6 +13,7 @@ import {
   getSteppingTelling,
   type PlaybackSchedule,
   type Telling,
+  type TimedBeat,
   WHOLE_EVENTS,
 } from '../schedule/schedule.ts'
 import { findStageRest, getRestStage, isNamedBy } from '../schedule/stage-rests.ts'
@@ -20,12 +21,12 @@ import type { PlaybackMoment } from './moment.ts'
 import { clampToEnd, type Destination, isBookmark, type PlaybackContext } from './player-state.ts'
 
 /**
- * Returns what a bookmark, or a plain position, shows. If its stage does not occur there, that is whole events.
+ * Returns what a bookmark, or a plain position, shows. A stage that does not occur there is ignored.
  * @param frame A frame at the bookmark's time. With any other, the cursor is only good for comparing with that frame's.
  */
 export function resolve(place: Bookmark | RunPosition, frame: Frame, context: PlaybackContext): Destination {
-  const stage = isBookmark(place) ? resolveStage(place, frame, context) : null
-  if (stage !== null) return stage
+  const atStage = isBookmark(place) ? resolveStage(place, frame, context) : null
+  if (atStage !== null) return atStage
   const cursor = locate(place, frame, context)
   // Between events, the caption is the one that Auto speed would have there. At an event, it is that event's own.
   const showsEvents = cursor.at === frame.lastEventAt || context.isPacedByLesson(cursor.at)
@@ -34,36 +35,53 @@ export function resolve(place: Bookmark | RunPosition, frame: Frame, context: Pl
 
 /** Like `resolve`, but returns `null` unless the bookmark has a stage that occurs there. */
 export function resolveStage(bookmark: Bookmark, frame: Frame, context: PlaybackContext): Destination | null {
-  const { stage } = bookmark
+  const { stage, telling: stored } = bookmark
   if (stage === undefined || stage === 'whole') return null
   const position = locate(bookmark, frame, context)
-  const untoldCount = bookmark.telling?.untoldCount
-  if (untoldCount !== undefined && bookmark.telling?.level === 'main') {
-    const schedule = context.getSchedule(AUTO_TELLING)
-    const lastBeat = schedule.beats[schedule.countBeatsUpTo(position) - 1 - untoldCount]
-    const occurs = lastBeat !== undefined && isNamedBy(lastBeat, stage)
-    return occurs ? { cursor: position, telling: AUTO_TELLING, rest: null, lastBeat } : null
-  }
+  if (stored?.level === 'main' && stored.untoldCount !== undefined)
+    return resolveKeptCaption(position, stage, stored.untoldCount, context)
   for (const telling of listTellings(bookmark, frame, context)) {
     const schedule = context.getSchedule(telling)
     const cursor = findStageRest(schedule, position, stage)
-    if (cursor !== null && telling.level !== 'main') return { cursor, telling, rest: toRestKind(stage) }
-    if (cursor !== null) return keepJoinedCommands(cursor, position, schedule)
+    if (cursor !== null && telling.level === 'main') return resolveAutoStage(cursor, position, schedule)
+    if (cursor !== null) return { cursor, telling, rest: toRestKind(stage) }
     // The bookmark may have been made after the stage's rest. See `nameCaptionBetweenRests`.
-    if (bookmark.telling?.selected !== telling.selected) continue
-    const told = schedule.beats.slice(0, schedule.countBeatsUpTo(position))
-    const lastBeat = told.findLast((beat) => isNamedBy(beat, stage))
-    // Playing on would have replaced that caption at the next beat of Auto speed, unless that was left out.
-    const played = untoldCount ? null : context.getSchedule(AUTO_TELLING).findBeat(position)
-    if (lastBeat !== undefined && (played === null || compareCursors(played.position, lastBeat.rest) <= 0))
+    if (stored?.selected !== telling.selected) continue
+    const toldBeats = schedule.beats.slice(0, schedule.countBeatsUpTo(position))
+    const lastBeat = toldBeats.findLast((beat) => isNamedBy(beat, stage))
+    const hasLeftOutBeats = (stored.untoldCount ?? 0) > 0
+    if (lastBeat !== undefined && (hasLeftOutBeats || !isReplacedByPlaying(lastBeat, position, context)))
       return { cursor: position, telling, rest: null, lastBeat }
   }
   return null
 }
 
-/** Returns the destination of a stage of Auto speed. Commands that joined the first show under its caption. */
-function keepJoinedCommands(cursor: Cursor, position: Cursor, schedule: PlaybackSchedule): Destination {
-  const [{ telling }, lastBeat] = [schedule, schedule.findBeat(cursor)]
+/** Shows a position with the caption that Auto speed had `untoldCount` beats earlier, if that is of the given stage. */
+function resolveKeptCaption(
+  position: Cursor,
+  stage: Stage,
+  untoldCount: number,
+  context: PlaybackContext,
+): Destination | null {
+  const schedule = context.getSchedule(AUTO_TELLING)
+  const lastBeat = schedule.beats[schedule.countBeatsUpTo(position) - 1 - untoldCount]
+  const occurs = lastBeat !== undefined && isNamedBy(lastBeat, stage)
+  return occurs ? { cursor: position, telling: AUTO_TELLING, rest: null, lastBeat } : null
+}
+
+/** Whether a user who plays on from a beat's rest sees another caption of Auto speed before reaching a position. */
+function isReplacedByPlaying({ rest }: TimedBeat, position: Cursor, context: PlaybackContext): boolean {
+  const latest = context.getSchedule(AUTO_TELLING).findBeat(position)
+  return latest !== null && compareCursors(latest.position, rest) > 0
+}
+
+/**
+ * Returns the destination of a stage of Auto speed, whose rest is at `cursor`. If the user has sent three commands at once,
+ * only the first has a beat, so the bookmark's own `position` is kept to show all three under that caption.
+ */
+function resolveAutoStage(cursor: Cursor, position: Cursor, schedule: PlaybackSchedule): Destination {
+  const { telling } = schedule
+  const lastBeat = schedule.findBeat(cursor)
   return lastBeat?.topic === 'request'
     ? { cursor: position, telling, rest: null, lastBeat }
     : { cursor, telling, rest: null }
@@ -72,8 +90,9 @@ function keepJoinedCommands(cursor: Cursor, position: Cursor, schedule: Playback
 const toRestKind = (stage: Stage) => (stage === 'stuck' || stage === 'heartbeats' ? stage : 'beat')
 
 /**
- * Lists the tellings to look for a stage in. Stepping tells some stages only of the server that it follows, and it still has
- * those that Auto speed told in earlier versions.
+ * Lists the tellings to look for a stage in, best first. Stepping tells some stages only of the server that it follows, so
+ * each server is tried. A stage of Auto speed is also looked for in stepping, since an old link can name one that Auto
+ * speed now leaves out.
  */
 function listTellings({ telling }: Bookmark, { servers }: Frame, context: PlaybackContext): Telling[] {
   if (telling?.level === 'main') return [AUTO_TELLING, getSteppingTelling(null)]
@@ -128,15 +147,18 @@ function nameCaptionBetweenRests(
   const isOnScreen = phase === 'new' || phase === 'stuck'
   if (hasStepped && isOnScreen && rest === null && beat?.telling.unit === 'stage')
     return { stage: phase === 'stuck' ? phase : getRestStage(beat), telling: toStored(beat.telling) }
+  // Without a stage, a command that has been sent would open as only appended.
   return isAtUsersAppend(moment.wholeFrame, moment.now)
     ? { stage: 'whole', telling: toStored(AUTO_TELLING) }
     : {}
 }
 
 /**
- * Returns how many beats of Auto speed have passed since the caption on screen, because a click was waiting. Even with
- * none, a wait passes faster, and so keeps a caption for longer. A caption also outlasts an event that has no beat, such as
- * a command that joins others. Returns `null` if neither has kept this one.
+ * Returns how many beats of Auto speed have passed since the caption on screen. It is `null` unless that caption is
+ * still shown for one of these reasons, which a plain position would not reproduce:
+ * - Later beats were left out, because a click was waiting.
+ * - None were, but time passed faster during that wait.
+ * - The last event has no beat, such as a command that joins others.
  */
 function countUntoldBeats(
   { beat, phase, position, schedule, frame }: PlaybackMoment,
@@ -169,13 +191,14 @@ function findStageAt(
   if (rest === 'stuck' || rest === 'heartbeats') return rest
   // Between two events, a bookmark without a stage shows the beats of Auto speed anyway.
   if (level === 'main' && position.at !== frame.lastEventAt) return undefined
-  if (beat?.telling.unit !== unit || !dequal(toStored(beat.telling), toStored(schedule.telling)))
-    return undefined
+  const isOfThisTelling =
+    beat?.telling.unit === unit && dequal(toStored(beat.telling), toStored(schedule.telling))
+  if (!isOfThisTelling) return undefined
   const stage = getRestStage(beat)
   const cursor = findStageRest(schedule, position, stage)
   if (cursor === null) return undefined
-  const isJoined = level === 'main' && beat.topic === 'request'
-  return isJoined || compareCursors(cursor, position) === 0 ? stage : undefined
+  const mayHaveJoinedCommands = level === 'main' && beat.topic === 'request'
+  return mayHaveJoinedCommands || compareCursors(cursor, position) === 0 ? stage : undefined
 }
 
 /** Whether the user has just given a leader a command. A paused run then loads with the entry appended, but not sent. */

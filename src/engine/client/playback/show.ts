@@ -30,6 +30,7 @@ export function showDestination(
   const schedule = context.getSchedule(telling)
   const now = clampToEnd(cursor.at, frame, context)
   const wholeEvent: Cursor = { at: now, eventCount: frame.eventCount }
+  // If this telling does not stop at the cursor's stage, the user sees the whole event.
   const stageMs = schedule.viewingTimeOf({ ...wholeEvent, stage: cursor.stage })
   const stopsAtStage = schedule.positionAt(stageMs).stage === cursor.stage
   const viewingMs = stopsAtStage ? stageMs : schedule.viewingTimeOf(wholeEvent)
@@ -47,18 +48,23 @@ export function showTime(
   context: PlaybackContext,
   from?: PlayerState,
 ): PlaybackMoment {
-  // Converting a time to viewing time and back can round it down.
+  // The clock must not run backward, although converting a time to viewing time and back can round it down.
   const at = Math.max(schedule.positionAt(viewingMs).at, from?.shown?.now ?? 0)
   const now = clampToEnd(at, frame, context)
   const source = { frame, now, viewingMs, records: context.records, schedule }
   if (from === undefined) return createPlaybackMoment(source)
   const stepping = getStepping(from, context)
-  // A constant speed keeps no caption of another speed, and leaves none behind.
-  const previous = from.shown?.schedule.telling.rate === schedule.telling.rate ? from.shown : null
-  return createPlaybackMoment({ ...source, stepping, previous: previous ?? undefined })
+  // When the user switches to or from a constant speed, the caption changes at once to the one that the new speed has
+  // here. The old one is not kept, because a constant speed tells fewer beats and gives them no time to be read.
+  const isSameRate = from.shown?.schedule.telling.rate === schedule.telling.rate
+  const previous = isSameRate && from.shown !== null ? from.shown : undefined
+  return createPlaybackMoment({ ...source, stepping, previous })
 }
 
-/** Shows a moment of another run, which has the same history, or nothing. `frame` is a copy of that moment's frame. */
+/**
+ * Shows the moment of another run that has the same history, or nothing if that run shows nothing.
+ * @param frame A copy of that moment's frame.
+ */
 export function showCopy(
   state: PlayerState,
   moment: PlaybackMoment | null,
@@ -83,8 +89,8 @@ export function finishTransition(state: PlayerState, context: PlaybackContext): 
 }
 
 /**
- * Shows what a pause leaves on screen. That is the stage that is under way with its animation finished, but not the rest of
- * its event. After a constant speed, it is what Auto speed shows at the same place.
+ * Finishes the running animation when the user pauses, so that no entry is left half deleted, for example. Later stages of
+ * the event stay hidden. After a constant speed, the user sees what Auto speed shows at the same place.
  */
 export function showPause(state: PlayerState, context: PlaybackContext): PlayerState {
   const { shown } = state
@@ -97,7 +103,7 @@ export function showPause(state: PlayerState, context: PlaybackContext): PlayerS
   return { ...state, shown: showTime(time, wholeFrame, context, state) }
 }
 
-/** Draws what is shown from a new copy of its frame, which has other log entries. Any other frame changes nothing. */
+/** Swaps in a copy of the shown frame with other log entries, as after scrolling the logs. Any other frame is ignored. */
 export function replaceFrame(state: PlayerState, wholeFrame: Frame): PlayerState {
   const { shown } = state
   const isCopy = shown?.frame.epoch === wholeFrame.epoch && shown.frame.eventCount === wholeFrame.eventCount
@@ -123,6 +129,7 @@ export const getShownTime = (shown: PlaybackMoment, schedule: PlaybackSchedule):
   viewingMs: schedule.convert(shown, shown.position),
 })
 
+/** Returns the telling in which playback moves on. The schedule's README has a table of them. */
 function chooseTelling(
   { intent, limit }: PlayerState,
   shown: PlaybackMoment,
@@ -136,21 +143,25 @@ function chooseTelling(
   if (intent.kind === 'heading' && intent.plan?.destination.rest) return intent.plan.destination.telling
   if (context.isPacedByLesson(shown.now)) return WHOLE_EVENTS
   const { constantRate } = context
-  if (constantRate !== null && intent.kind === 'playing' && limit === null && compared === null)
-    return getConstantTelling(constantRate)
+  const isPlayingFreely = intent.kind === 'playing' && limit === null && compared === null
+  if (constantRate !== null && isPlayingFreely) return getConstantTelling(constantRate)
   const isReplay = intent.kind === 'heading' && intent.route.level === 'detail'
   return isReplay ? getSteppingTelling(context.selectedServer) : chooseAutoTelling(shown, context)
 }
 
 /**
- * While a click waits, Auto speed tells only the outline. That is a part of one schedule, and not a switch to another,
- * so the captions at both of its ends keep their reading time.
+ * Returns the telling of Auto speed. If the user sends a command during an election, the click waits for a leader, and
+ * only the outline is told meanwhile, unless the user has chosen a slower or faster speed. The telling marks where the wait
+ * begins and ends, so that the captions on screen at those places keep their reading time.
  */
 function chooseAutoTelling({ schedule, position, beat }: PlaybackMoment, context: PlaybackContext): Telling {
   const { outlined } = schedule.telling
-  const { after = position, until = position } = outlined ?? {}
-  if (context.isClickWaiting && context.autoRate === 1) return { ...AUTO_TELLING, outlined: { after } }
-  const isLastCaptionShown =
-    outlined && beat && compareCursors(beat.position, until) <= 0 && compareCursors(until, position) <= 0
-  return isLastCaptionShown ? { ...AUTO_TELLING, outlined: { after, until } } : AUTO_TELLING
+  if (context.isClickWaiting && context.autoRate === 1)
+    return { ...AUTO_TELLING, outlined: { after: outlined?.after ?? position } }
+  if (outlined === undefined || beat === null) return AUTO_TELLING
+  // The wait is over, and ends here if its end is not marked yet. Its telling stays until its last caption is replaced.
+  const { after, until = position } = outlined
+  const hasLaterCaption = compareCursors(beat.position, until) > 0
+  const hasGoneBack = compareCursors(position, until) < 0
+  return hasLaterCaption || hasGoneBack ? AUTO_TELLING : { ...AUTO_TELLING, outlined: { after, until } }
 }

@@ -44,15 +44,17 @@ export async function findAdjacentRest(
   const { telling } = run.player.steppingSchedule
   const from = getStart(run, direction)
   const find = direction === 1 ? findRestAfter : findRestBefore
-  const own = await find(run, from, isCancelled)
-  const sameTime = direction === 1 ? cursorAt(from.at) : { at: from.at, eventCount: 0 }
-  const other = compared && (await find(compared, sameTime, isCancelled))
-  const isOtherNearer = other && (own === null || direction * (other.cursor.at - own.cursor.at) < 0)
-  if (isOtherNearer) return { ...other, cursor: cursorAt(other.cursor.at), telling }
-  return { ...(own ?? { cursor: cursorAt(findEndOfHeartbeatRound(run, from)), rest: 'heartbeats' }), telling }
+  const ownRest = await find(run, from, isCancelled)
+  const fromInCompared = direction === 1 ? cursorAt(from.at) : { at: from.at, eventCount: 0 }
+  const otherRest = compared && (await find(compared, fromInCompared, isCancelled))
+  const isOtherNearer =
+    otherRest && (ownRest === null || direction * (otherRest.cursor.at - ownRest.cursor.at) < 0)
+  if (isOtherNearer) return { ...otherRest, cursor: cursorAt(otherRest.cursor.at), telling }
+  if (ownRest !== null) return { ...ownRest, telling }
+  return { cursor: cursorAt(findEndOfHeartbeatRound(run, from)), rest: 'heartbeats', telling }
 }
 
-/** Returns the shown cursor, in the form that excludes the shown rest from a search in a direction. */
+/** Returns the cursor to search from. It is adjusted so that the button does not lead to the rest that is already shown. */
 function getStart({ player }: Run, direction: 1 | -1): Cursor {
   const { position = START, frame } = player.getMoment() ?? {}
   const at = Math.floor(position.at)
@@ -79,10 +81,15 @@ async function findRestAfter(run: Run, from: Cursor, isCancelled: () => boolean)
       ({ cursor }) => compareCursors(cursor, from) > 0,
     )
     const found = await findFirstConfirmed(run, candidates, isCancelled)
-    // A rest beyond the frame may come after a violation that has not been seen yet.
-    if (found !== undefined && (hasRunEnded || found.cursor.at <= searchTo)) return found
-    if (found === undefined && (searchTo >= idleAt || hasRunEnded)) return null
-    searchTo = found?.cursor.at ?? Math.min(idleAt, searchTo + (searchTo - from.at))
+    if (found === undefined) {
+      if (hasRunEnded || searchTo >= idleAt) return null
+      // Search twice as far.
+      searchTo = Math.min(idleAt, searchTo + (searchTo - from.at))
+    } else {
+      if (hasRunEnded || found.cursor.at <= searchTo) return found
+      // The rest lies beyond the frame, so simulate up to it. A violation on the way would come first.
+      searchTo = found.cursor.at
+    }
   }
 }
 
@@ -124,9 +131,10 @@ async function findRestBefore(run: Run, from: Cursor, isCancelled: () => boolean
   // A long run keeps some old facts without their messages, and so knows only some of their beats.
   const firstMessage = run.records.withLookAhead.messages[0]
   const cached = await findLast(run.state.getState().frame)
-  const isSure = cached !== undefined && cached.cursor.at >= (firstMessage?.sentAt ?? 0)
-  const found = isSure ? cached : ((await findLast(await fetchEarlierRecords(run))) ?? cached)
-  return found ?? { cursor: START, rest: 'beat' }
+  const completeFromAt = firstMessage?.sentAt ?? 0
+  if (cached !== undefined && cached.cursor.at >= completeFromAt) return cached
+  const fetched = await findLast(await fetchEarlierRecords(run))
+  return fetched ?? cached ?? { cursor: START, rest: 'beat' }
 }
 
 /**
@@ -179,7 +187,9 @@ const getQuietFrames = memoizePerRun((): { readonly quiet: Cursor; readonly fram
 /** Like `run.lookAheadTo`, but reuses a recent frame of the same position. */
 async function fetchQuietFrame(run: Run, quiet: Cursor, isCancelled: () => boolean): Promise<Frame | null> {
   const recent = getQuietFrames(run)
-  const kept = recent.find((it) => compareCursors(it.quiet, quiet) === 0 && run.isCurrentFrame(it.frame))
+  const kept = recent.find(
+    (each) => compareCursors(each.quiet, quiet) === 0 && run.isCurrentFrame(each.frame),
+  )
   if (kept !== undefined) return kept.frame
   const frame = await run.lookAheadTo(toSeekPosition(quiet), isCancelled)
   if (frame !== null) recent.unshift({ quiet, frame })
@@ -204,8 +214,10 @@ function listQuietPositions(run: Run): Cursor[] {
 }
 
 /** Lists the beats whose records the page still has. */
-const listCachedBeats = ({ player, records }: Run): TimedBeat[] =>
-  player.steppingSchedule.beats.filter(({ event }) => event >= (records.withLookAhead.facts[0]?.event ?? 0))
+function listCachedBeats({ player, records }: Run): TimedBeat[] {
+  const firstCachedEvent = records.withLookAhead.facts[0]?.event ?? 0
+  return player.steppingSchedule.beats.filter(({ event }) => event >= firstCachedEvent)
+}
 
 /**
  * Lists, in order, the rests of the cached beats, the quiet positions between them, the violations up to

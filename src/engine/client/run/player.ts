@@ -1,5 +1,5 @@
 // The shell around a run's `PlayerState`. It feeds commands, animation frames and the worker's frames to the pure
-// transitions in `../playback`, fetches what the new state asks for, and publishes what it shows in the run's store.
+// functions in `../playback`, fetches what the new state asks for, and publishes what it shows in the run's store.
 
 import type { StoreApi } from 'zustand/vanilla'
 import { compareCursors } from '#analysis/story/cursor.ts'
@@ -10,11 +10,17 @@ import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
 import { advance, keepUp } from '../playback/advance.ts'
 import * as commands from '../playback/commands.ts'
-import { completeInstant, findFollowerPosition, findLeaderPosition, isStill } from '../playback/following.ts'
+import {
+  completeInstant,
+  findFollowerPosition,
+  findLeaderPosition,
+  isPausedAndSettled,
+} from '../playback/following.ts'
 import type { PlaybackMoment } from '../playback/moment.ts'
 import {
   canPlayPastEnd,
   type Destination,
+  type FrameRequest,
   getRoute,
   INITIAL_PLAYER_STATE,
   isJump,
@@ -62,18 +68,25 @@ const WATCHDOG_INTERVAL_MS = 500
 
 /** Plays a run. Other code can read what it shows and whether that moves, but can change them only with its commands. */
 export class Player {
+  /** Replaced, never mutated. Except in `follow`, `apply` does that, and keeps the store, the worker and a follower in step. */
   private state = INITIAL_PLAYER_STATE
+  /** The revision number of the scenario, which `load` sets. Frames of any other revision are ignored. */
   private epoch = 0
-  // `PlaybackContext` explains these three.
+  /** Whether a lesson's text explains the run at a time (µs). `paceByLesson` sets it. */
   private isPacedByLesson: PlaybackContext['isPacedByLesson'] = () => false
+  /** The moving message under the pointer, if any. `slowDownFor` sets it. */
   private pointedMessage: InFlightMessage | null = null
+  /** Whether a click waits for something to happen in the run, such as an election. `setClickWaiting` sets it. */
   private isClickWaiting = false
-  /** The player of the other run, while two are compared. */
+  /** The player of the other run. `follow` sets it in both players, and the end of the comparison clears the leader's. */
   private compared: Player | null = null
-  /** The range of log entries that frames are to include, and the one that the shown frame was fetched with. */
-  private window: LogWindow = { first: 'head', columns: 10 }
-  private shownWindow = this.window
+  /** The range of log entries that frames are to include. It stays the same object until the range changes. */
+  private logWindow: LogWindow = { first: 'head', columns: 10 }
+  /** The `logWindow` that the shown frame was fetched with. If the two differ, that frame is fetched again. */
+  private shownLogWindow = this.logWindow
+  /** The pending promises of `waitUntil`. After each change of the state, those that are done are resolved and removed. */
   private waiters: { isDone(): boolean; resolve(): void }[] = []
+  /** Ends the animation frames and the watchdog. It is set from `start` until `stop`. */
   private stopLoop: (() => void) | null = null
   private readonly listeners = new AnimationListeners(() => this.state.shown)
   private readonly fetcher: FrameFetcher
@@ -89,7 +102,7 @@ export class Player {
     this.fetcher = new FrameFetcher({
       records,
       getOrder: () => this.getOrder(),
-      onFailure: () => this.notify(),
+      onFailure: () => this.resolveWaiters(),
     })
     store.subscribe(requestRedraw)
   }
@@ -127,7 +140,7 @@ export class Player {
     if (this.isFollowing()) return this.leader.playTo(findLeaderPosition(to, this.context), options)
     const route = { ...options, to }
     this.apply((state) => commands.playTo(state, route))
-    return this.until(() => getRoute(this.state) !== route)
+    return this.waitUntil(() => getRoute(this.state) !== route)
   }
 
   /** Finishes any `stepTo` or `playTo` at once. */
@@ -140,6 +153,7 @@ export class Player {
     this.apply(finishTransition)
   }
 
+  /** Gives up a long seek, and stays where it has got to. */
   cancelSeek(): void {
     this.leader.apply(commands.cancelSeek)
   }
@@ -154,7 +168,7 @@ export class Player {
     this.compared = leader
     leader.compared = this
     this.state = commands.follow(this.state)
-    // Compared runs show whole events, and have their own ends.
+    // Compared runs show only whole events, and a limit of one run means nothing in the other.
     leader.apply((state, context) => finishTransition(commands.setLimit(state, null), context))
     return () => {
       leader.compared = null
@@ -168,11 +182,12 @@ export class Player {
 
   /** Sets the range of log entries that frames include. */
   setLogWindow(window: LogWindow): void {
-    if (window.first !== this.window.first || window.columns !== this.window.columns) this.window = window
+    const { first, columns } = this.logWindow
+    if (window.first !== first || window.columns !== columns) this.logWindow = window
     this.fetcher.fetchIfNeeded()
   }
 
-  /** Leaves the telling to a lesson's text, and so shows whole events, at the times (µs) that pass a test. */
+  /** Shows whole events instead of stages at the times (µs) that pass a test, because a lesson's text explains those. */
   paceByLesson(isPaced: (at: number) => boolean): void {
     this.isPacedByLesson = isPaced
   }
@@ -213,9 +228,9 @@ export class Player {
   /** Returns a negative number if what is shown comes before a bookmark, 0 if it is there, and else a positive one. */
   compareTo(bookmark: Bookmark): number {
     const { shown } = this.state
-    return shown
-      ? compareCursors(shown.position, resolve(bookmark, shown.wholeFrame, this.context).cursor)
-      : -1
+    // Before the first frame, every bookmark is still ahead.
+    if (shown === null) return -1
+    return compareCursors(shown.position, resolve(bookmark, shown.wholeFrame, this.context).cursor)
   }
 
   /** Whether a bookmark has a stage that occurs at its position. The run must have been simulated that far. */
@@ -229,7 +244,7 @@ export class Player {
     return this.getSchedule(AUTO_TELLING)
   }
 
-  /** The same for stepping and replays, which follow the selected server. */
+  /** Like `schedule`, but for stepping and replays, which follow the selected server. */
   get steppingSchedule(): PlaybackSchedule {
     return this.getSchedule(getSteppingTelling(findSelectedServer(this.store.getState())))
   }
@@ -268,7 +283,7 @@ export class Player {
 
   /** Resolves when the player waits for no frame. */
   settled(): Promise<void> {
-    return this.until(() => this.state.request === null)
+    return this.waitUntil(() => this.state.request === null)
   }
 
   // Animation frames.
@@ -336,48 +351,63 @@ export class Player {
 
   /** Returns the frame to fetch next: the requested one, or else the shown one with another range of log entries. */
   private getOrder(): FrameOrder | null {
-    const { window } = this
-    const { request, shown, intent } = this.state
-    const { breakpoints: rules, playing } = this.store.getState()
-    const handle = (transition: (frame: Frame) => Transition) => (frame: Frame) =>
-      this.apply((state, context) => {
-        const next = transition(frame)(state, context)
-        if (next.shown?.wholeFrame === frame) this.shownWindow = window
-        return next
-      })
+    const { request, intent } = this.state
     // The frame of an edit waits until the shown event has been told to its end.
     if (intent.kind === 'finishing') return null
-    if (request === null) {
-      if (shown === null || window === this.shownWindow) return null
-      const position = toRunPosition(getFramePosition(shown.wholeFrame, shown.now))
-      const onFrame = handle((frame) => (state) => replaceFrame(state, frame))
-      return { position, window, isPlayback: playing, onFrame }
+    return request === null ? this.getLogWindowOrder() : this.getRequestOrder(request)
+  }
+
+  private getLogWindowOrder(): FrameOrder | null {
+    const { logWindow: window } = this
+    const { shown } = this.state
+    if (shown === null || window === this.shownLogWindow) return null
+    return {
+      position: toRunPosition(getFramePosition(shown.wholeFrame, shown.now)),
+      window,
+      isPlayback: this.store.getState().playing,
+      onFrame: (frame) => this.applyFrame(frame, window, (state) => replaceFrame(state, frame)),
     }
+  }
+
+  private getRequestOrder(request: FrameRequest): FrameOrder {
+    const { logWindow: window } = this
+    const { breakpoints: rules, playing } = this.store.getState()
     const watchesRules = request.purpose === 'playback' && rules.length > 0 && stopsAtFindings(this.state)
     return {
       position: request.position,
       window,
-      breakpoints: watchesRules ? { rules, from: shown?.frame.eventCount ?? 0 } : undefined,
+      breakpoints: watchesRules ? { rules, from: this.state.shown?.frame.eventCount ?? 0 } : undefined,
       isLookingAhead: request.purpose === 'lookup',
       isPlayback: playing && !isJump(request),
-      onFrame: handle((frame) => (state, context) => receive(state, frame, request, context)),
+      onFrame: (frame) =>
+        this.applyFrame(frame, window, (state, context) => receive(state, frame, request, context)),
     }
   }
 
   // Changing the state.
 
-  /** Makes a transition, and carries out what follows from it. The store's subscribers may give further commands. */
-  private apply(transition: Transition): void {
+  /** Applies the update for a frame that was fetched with `window`, and remembers that window if the frame is then shown. */
+  private applyFrame(frame: Frame, window: LogWindow, update: StateUpdate): void {
+    this.apply((state, context) => {
+      const next = update(state, context)
+      if (next.shown?.wholeFrame === frame) this.shownLogWindow = window
+      return next
+    })
+  }
+
+  /** Updates the state, and carries out what follows from that. The store's subscribers may give further commands. */
+  private apply(update: StateUpdate): void {
     const { state: before, follower } = this
-    this.state = transition(before, this.context)
-    const hasStopped = follower !== null && isStill(this.state) && !isStill(before)
-    if (hasStopped) this.state = completeInstant(this.state)
-    if (hasStopped || hasJumped(before, this.state)) follower?.alignWithLeader()
+    this.state = update(before, this.context)
+    // When compared runs pause, both show all the events of that instant.
+    const hasLeaderPaused = follower !== null && isPausedAndSettled(this.state) && !isPausedAndSettled(before)
+    if (hasLeaderPaused) this.state = completeInstant(this.state)
+    if (hasLeaderPaused || hasJumped(before, this.state)) follower?.alignWithLeader()
     if (this.state !== before) requestRedraw()
     this.publish(before)
     follower?.publish(follower.state)
     this.fetcher.fetchIfNeeded()
-    this.notify()
+    this.resolveWaiters()
   }
 
   private alignWithLeader(): void {
@@ -391,20 +421,21 @@ export class Player {
   }
 
   /** Resolves once a condition holds, or the worker has failed or was stopped. */
-  private until(isDone: () => boolean): Promise<void> {
+  private waitUntil(isDone: () => boolean): Promise<void> {
     return new Promise((resolve) => {
       this.waiters.push({ isDone, resolve })
-      this.notify()
+      this.resolveWaiters()
     })
   }
 
-  private notify(): void {
+  private resolveWaiters(): void {
     const isOver = this.store.getState().status.kind === 'failed' || this.fetcher.client?.isStopped() === true
     const done = this.waiters.filter((waiter) => isOver || waiter.isDone())
     this.waiters = this.waiters.filter((waiter) => !done.includes(waiter))
     for (const waiter of done) waiter.resolve()
   }
 
+  /** The player that takes this one's commands: the one that it follows, or else itself. */
   private get leader(): Player {
     return this.isFollowing() && this.compared !== null ? this.compared : this
   }
@@ -442,8 +473,8 @@ export class Player {
   }
 }
 
-type Transition = (state: PlayerState, context: PlaybackContext) => PlayerState
+type StateUpdate = (state: PlayerState, context: PlaybackContext) => PlayerState
 
-/** Whether a transition has shown the target of a jump, or a frame on the way there. */
+/** Whether an update has shown the target of a jump, or a frame on the way there. */
 const hasJumped = (before: PlayerState, after: PlayerState): boolean =>
   isJump(before.request) && after.shown !== before.shown
