@@ -26,7 +26,7 @@ export interface CauseSubject {
   }
 }
 
-interface WhyState {
+export interface WhyState {
   readonly isOpen: boolean
   /** What the user has selected. Without it, the answer is about the caption. */
   readonly subject: WhySubject | null

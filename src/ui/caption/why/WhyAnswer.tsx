@@ -12,7 +12,7 @@ import { isCaptionAbout } from '#narrator/about/explain-subject.ts'
 import type { Argument } from '#narrator/arguments/argument.ts'
 import { toAnswer } from '#narrator/explain-caption.ts'
 import { canGoToAppend, goToAppend } from '#services/actions/go-to-append.ts'
-import { getWhyStore, openWhy } from '#services/actions/why.ts'
+import { getWhyStore, openWhy, type WhyState } from '#services/actions/why.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { formatMillisWithoutUnit } from '../../components/format.ts'
@@ -68,36 +68,37 @@ export function OpenWhyPanel({ onClose, ...props }: Props & { onClose: () => voi
   )
 }
 
-/** Follows the subject and the caption, unless the list of causes is unfolded. */
+/** What fills the panel: its body, the links below that, and the buttons that switch to another view. */
+type Parts = Record<'text' | 'links' | 'views', ReactNode>
+
+/**
+ * Follows the subject and the caption, unless the list of causes is unfolded. Both fill the same elements, so that the
+ * button that unfolds the list keeps the focus.
+ */
 export function WhyAnswer({ children, ...props }: Props & { children?: ReactNode }) {
   const run = useRun()
   const { causes, subject } = useStore(getWhyStore(run))
   const { isLoading } = useCaption()
-  const { text, links, views } = useAnswerParts(props)
+  const isUnfolded = causes !== null
+  const answerParts = useAnswerParts(props, !isUnfolded)
+  const { text, links, views } = isUnfolded ? getCauseParts(run, causes) : answerParts
   const body = useRef<HTMLDivElement>(null)
-  useAnnouncedText(body, causes === null)
+  useAnnouncedText(body, !isUnfolded)
   return (
     <div
       className="why"
-      data-unfolded={causes !== null || undefined}
+      data-unfolded={isUnfolded || undefined}
       data-has-subject={subject !== null || undefined}
     >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: The keyboard has to be able to scroll it. */}
       <div className="why-body" tabIndex={0} ref={body} aria-live="off" aria-busy={isLoading}>
-        {causes ? <CauseList key={causes.event} {...causes} /> : !isLoading && text}
+        {text}
       </div>
       <div className="why-links">
-        {causes ? (
-          <button type="button" onClick={() => void run.player.seek(causes.from)}>
-            <CornerUpLeft aria-hidden="true" />
-            {t('Back to {time} ms', { time: formatMillisWithoutUnit(causes.from.at) })}
-          </button>
-        ) : (
-          links
-        )}
+        {links}
         <div className="why-views">
           <PastButton />
-          {!causes && views}
+          {views}
         </div>
       </div>
       {children}
@@ -105,14 +106,25 @@ export function WhyAnswer({ children, ...props }: Props & { children?: ReactNode
   )
 }
 
-/** Returns the answer's text, its links to examples, and the button that switches to the general reason. */
-function useAnswerParts({
-  opener,
-  namesEvent = false,
-}: Props): Record<'text' | 'links' | 'views', ReactNode> {
+/** Returns the list of causes, and the button that leads back to where it was unfolded. */
+const getCauseParts = (run: Run, causes: NonNullable<WhyState['causes']>): Parts => ({
+  text: <CauseList key={causes.event} {...causes} />,
+  links: (
+    <button type="button" onClick={() => void run.player.seek(causes.from)}>
+      <CornerUpLeft aria-hidden="true" />
+      {t('Back to {time} ms', { time: formatMillisWithoutUnit(causes.from.at) })}
+    </button>
+  ),
+  views: null,
+})
+
+/**
+ * Returns the answer's text, its links to examples, and the button that switches to the general reason. That choice is
+ * remembered while the answer is not shown, but its evidence is then not highlighted.
+ */
+function useAnswerParts({ opener, namesEvent = false }: Props, isShown: boolean): Parts {
   const run = useRun()
-  const { causes } = useStore(getWhyStore(run))
-  const { text: captionText } = useCaption()
+  const { text: captionText, isLoading } = useCaption()
   // The answer is read from the player, and follows it.
   useThrottledRunState(({ frame }) => frame)
   const moment = run.player.getMoment()
@@ -122,11 +134,12 @@ function useAnswerParts({
   const [prefersGeneral, setPrefersGeneral] = useState(false)
   const hasSpecifics = subject !== null || caption?.argument !== undefined
   const general = caption ?? (moment && subject && toAnswer(subject.reason, moment.frame, run.capabilities))
-  useHighlights(prefersGeneral || causes ? undefined : (caption?.argument?.evidence ?? subject?.evidence))
+  const evidence = caption?.argument?.evidence ?? subject?.evidence
+  useHighlights(isShown && !prefersGeneral ? evidence : undefined)
   // Where a step's text has replaced the caption, the answer starts with its headline.
   const showsHeadline = (useShowsStep() || namesEvent) && named === undefined && subject === null
   return {
-    text: (
+    text: !isLoading && (
       <>
         {showsHeadline && <p className="why-event">{captionText?.headline}</p>}
         {!general && <p>{t('No rule of Raft decides this.')}</p>}
@@ -157,7 +170,8 @@ function PastButton() {
   const { causes, subject } = useStore(getWhyStore(run))
   const { text } = useCaption()
   const moment = run.player.getMoment()
-  if (causes === null && subject?.kind === 'entry')
+  const isFolded = causes === null
+  if (isFolded && subject?.kind === 'entry')
     return (
       canGoToAppend(run, subject) && (
         <button type="button" onClick={() => void goToAppend(run, subject)}>
@@ -168,12 +182,13 @@ function PastButton() {
     )
   const isAboutCaption = moment !== null && (subject === null || isCaptionAbout(moment, subject))
   // A learner's program does not report what its decisions depend on.
-  if (causes === null && (text === null || !isAboutCaption || run.capabilities.showsCode)) return null
+  const hasCauses = text !== null && isAboutCaption && !run.capabilities.showsCode
+  if (isFolded && !hasCauses) return null
   const toggle = () =>
-    openWhy(run, causes || !moment ? undefined : findCauseSubject(run, explainShownCaption(run, moment)?.id))
+    openWhy(run, isFolded && moment ? findCauseSubject(run, explainShownCaption(run, moment)?.id) : undefined)
   return (
-    <button type="button" aria-expanded={causes !== null} onClick={toggle}>
-      {causes ? <ChevronDown aria-hidden="true" /> : <ChevronRight aria-hidden="true" />}
+    <button type="button" aria-expanded={!isFolded} onClick={toggle}>
+      {isFolded ? <ChevronRight aria-hidden="true" /> : <ChevronDown aria-hidden="true" />}
       {t('What led here')}
     </button>
   )
