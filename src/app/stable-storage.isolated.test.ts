@@ -1,7 +1,6 @@
 // What version 1.7 left in a browser and wrote to files, and every later release must open whole (docs/compatibility.md).
 // Never edit these fixtures.
 
-import { readFileSync } from 'node:fs'
 import { assert, beforeAll, expect, test } from 'vitest'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { parseScenarioFile } from '#core/scenario/file.ts'
@@ -26,9 +25,9 @@ import { scenarioRepository } from '#services/persistence/scenario-repository.ts
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import { readWebPageFile } from '#services/sharing/web-page.ts'
 import { listEarlierPrograms, loadProgram } from '#tools/build-raft/index.ts'
-import { loadStoredWork } from './testing/stored-work.ts'
+import { loadStoredWork, readFixture } from './testing/stored-work.ts'
 
-const read = (name: string) => readFileSync(`${import.meta.dirname}/testing/version-1.7/${name}`, 'utf8')
+const read = (name: string) => readFixture('1.7', name)
 const toFile = (name: string) => new File([read(name)], name)
 const LINKS = JSON.parse(read('links.json'))
 const getSource = (fragment: string) => fragment.split('/').at(-1) ?? ''
@@ -39,7 +38,7 @@ async function openAssignment(fragment: string) {
   return assignment
 }
 
-beforeAll(loadStoredWork)
+beforeAll(() => loadStoredWork('1.7'))
 
 test('a scenario has its edits and its undone one, and its link and file have the same run', async () => {
   const saved = await scenarioRepository.inProgress()

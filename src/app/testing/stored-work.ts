@@ -1,5 +1,8 @@
+import { readFileSync } from 'node:fs'
 import { IndexedDbStore } from '#services/persistence/database.ts'
-import storageJson from './version-1.7/storage.json?raw'
+
+/** A release that has a dump of a browser's storage among its fixtures. */
+type Version = '1.7' | '2.0'
 
 /** Everything that a browser had stored, with each database's records under its name. */
 interface StorageDump {
@@ -8,9 +11,13 @@ interface StorageDump {
   readonly databases: Readonly<Record<string, readonly { readonly id: string }[]>>
 }
 
-/** Puts what version 1.7 left in a browser into this one's storage. */
-export async function loadStoredWork(): Promise<void> {
-  const dump: StorageDump = JSON.parse(storageJson)
+/** Returns the text of a file that a version wrote. */
+export const readFixture = (version: Version, name: string): string =>
+  readFileSync(`${import.meta.dirname}/version-${version}/${name}`, 'utf8')
+
+/** Puts what a version left in a browser into this one's storage. */
+export async function loadStoredWork(version: Version): Promise<void> {
+  const dump: StorageDump = JSON.parse(readFixture(version, 'storage.json'))
   Object.assign(localStorage, dump.localStorage)
   Object.assign(sessionStorage, dump.sessionStorage)
   for (const [name, records] of Object.entries(dump.databases))

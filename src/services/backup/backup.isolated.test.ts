@@ -14,7 +14,7 @@ async function openBrowser(contents: 'empty' | 'used') {
   localStorage.clear()
   globalThis.indexedDB = new IDBFactory()
   vi.resetModules()
-  if (contents === 'used') await loadStoredWork()
+  if (contents === 'used') await loadStoredWork('1.7')
   const { downloadBackup, restoreBackup } = await import('./backup.ts')
   const lessons = await import('../lessons/saved-lessons.ts')
   const { IndexedDbStore } = await import('../persistence/database.ts')
