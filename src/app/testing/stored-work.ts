@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs'
 import { IndexedDbStore } from '#services/persistence/database.ts'
 
 /** A release that has a dump of a browser's storage among its fixtures. */
@@ -11,9 +10,15 @@ interface StorageDump {
   readonly databases: Readonly<Record<string, readonly { readonly id: string }[]>>
 }
 
+const FIXTURES = import.meta.glob<string>('./version-{1.7,2.0}/*', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+
 /** Returns the text of a file that a version wrote. */
 export const readFixture = (version: Version, name: string): string =>
-  readFileSync(`${import.meta.dirname}/version-${version}/${name}`, 'utf8')
+  FIXTURES[`./version-${version}/${name}`] ?? ''
 
 /** Puts what a version left in a browser into this one's storage. */
 export async function loadStoredWork(version: Version): Promise<void> {
