@@ -56,6 +56,8 @@ export default defineConfig({
     singleFileCopyPlugin(),
     serviceWorkerPlugin(),
   ],
+  // Base UI imports a shim for React 17, which would add to the first download.
+  resolve: { alias: [{ find: /^use-sync-external-store\/shim$/, replacement: 'react' }] },
   // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.
   worker: {
     format: 'es',
@@ -100,8 +102,8 @@ export default defineConfig({
       // Simulations allocate many short-lived objects, so a larger young generation reduces GC time.
       '--min-semi-space-size=64',
       '--max-semi-space-size=64',
-      // From version 25, Node has a `localStorage` of its own, which would hide jsdom's.
-      ...('localStorage' in globalThis ? ['--no-experimental-webstorage'] : []),
+      // Node's own `localStorage` would hide jsdom's.
+      '--no-experimental-webstorage',
     ],
     // The reporter lists the files and tests that take longer than this, in milliseconds.
     slowTestThreshold: testSize === 'quick' ? 2000 : 15_000,

@@ -50,7 +50,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - if: matrix.packages
@@ -66,12 +66,7 @@ jobs:
           if-no-files-found: ignore
           overwrite: true
 
-  other-node-versions:
-    strategy:
-      fail-fast: false
-      matrix:
-        # The oldest that `engines` in package.json allows, and the newest release.
-        node: ['20.19.0', latest]
+  latest-node:
     env:
       # Turkish has a decimal comma and its own case rules, and this zone's offset is not a whole hour.
       LANG: tr_TR.UTF-8
@@ -82,7 +77,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: latest
           cache: npm
       - run: npm ci --engine-strict
       - run: npm test
@@ -90,7 +85,7 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: Traces of Node ${{ matrix.node }}
+          name: Traces of the latest Node
           path: node_modules/.cache/whitewater/e2e/*/trace.zip
           include-hidden-files: true
           if-no-files-found: ignore

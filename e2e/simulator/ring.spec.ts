@@ -346,7 +346,7 @@ test('servers do not animate into position when another scenario opens', async (
   const positions = page.evaluate(async () => {
     const seen = new Set<string>()
     // Count from the first frame with nine servers, however long they take to appear.
-    for (let frames = 0; frames < 20; ) {
+    for (let frames = 0; frames < 20;) {
       const all = [...document.querySelectorAll('.server')]
       if (all.length === 9) seen.add(all.map((one) => one.getAttribute('transform')).join())
       if (seen.size > 0) frames++

@@ -1,7 +1,7 @@
 // Whatever a user writes in a name, a note or a command is found unchanged in each export.
 
 import { csvParseRows } from 'd3'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { BLANK_LESSON, type LessonStep } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
@@ -49,7 +49,7 @@ const TEXT = fc
 
 const forAnyText = (numRuns: number, check: (text: string) => Promise<void> | void) =>
   fc.assert(
-    fc.asyncProperty(TEXT, async (text) => check(text)),
+    fc.property(TEXT, async (text) => check(text)),
     { seed: FUZZ_SEED, numRuns, examples: [['log[next[i]]>0'], ['_id_']] },
   )
 

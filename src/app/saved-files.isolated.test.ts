@@ -1,7 +1,7 @@
 // A file as people really save it gives the same result as a clean one, or a message that names the cause.
 
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { readFileText } from '#core/base/file-text.ts'
@@ -135,7 +135,7 @@ const KINDS: Record<string, Kind> = {
 test.for(Object.entries(KINDS))('%s: gives the clean result, or the cause', async ([, kind]) => {
   const expected = await kind.read(toFile(kind.clean))
   expect(expected).toBeTypeOf('object')
-  const property = fc.asyncProperty(HABITS, async (drawn) => {
+  const property = fc.property(HABITS, async (drawn) => {
     const habits = { ...drawn, ...kind.fixed }
     const result = await kind.read(save(kind.clean, habits))
     if (habits.encoding === 'Latin-1') expect(result).toMatch(/line \d+ reads “.*\ufffd.*Save it as UTF-8/)
@@ -180,7 +180,7 @@ test.for([
 ] as const)('a trace as %s gives the clean events, or the line', async ([, lines, text]) => {
   const expected = withoutLines(await readTrace(toFile(asText(lines))))
   expect(expected.length).toBeGreaterThan(1)
-  const property = fc.asyncProperty(HABITS, fc.integer({ min: 3, max: 99 }), async (habits, chunkBytes) => {
+  const property = fc.property(HABITS, fc.integer({ min: 3, max: 99 }), async (habits, chunkBytes) => {
     const trace = await readTrace(save(text, habits), chunkBytes)
     // An array's spaces are rewritten, but in Latin-1 a non-breaking one is an invalid byte.
     const isSpaceRead = text.startsWith('[') && habits.encoding !== 'Latin-1'

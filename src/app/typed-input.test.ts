@@ -1,7 +1,7 @@
 // Varies clean lessons, logs and commands in the ways that people type and save them. Each variant must give the clean
 // result, or a message that names the cause.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { foldLessonSyntax } from '#content/lessons/markdown/fold-lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
@@ -108,7 +108,7 @@ test('a lesson reads the same however its syntax is typed, and a title above it 
     LESSON.replace(/^(#{2,3}|>) /gm, '$1'),
     LESSON.replace(/(at|servers): /g, '$1:'),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(spacing.chain(varyLines), lineEnd, (lines, end) => {
       expect(openLesson(lines.join(end))).toEqual(clean)
     }),
@@ -156,9 +156,9 @@ const TITLES = [
   'Figure 7',
 ]
 
-test('logs read the same however they are typed, and a title gets a question whose answer removes it', () => {
+test('logs read the same however they are typed, and a title gets a question whose answer removes it', async () => {
   const logs = fc.constantFrom(...LOGS).chain((text) => fc.tuple(fc.constant(text), varyLines(text)))
-  fc.assert(
+  await fc.assert(
     fc.property(logs, lineEnd, fc.constantFrom(...TITLES), ([text, lines], end, title) => {
       const clean = parseClusterLogs(text)
       expect(clean.ok).toBe(true)
@@ -183,9 +183,9 @@ const COMMANDS = [
   'put x «你好，世界！»',
 ]
 
-test('a typed command reads the same however it is typed', () => {
+test('a typed command reads the same however it is typed', async () => {
   const commands = fc.constantFrom(...COMMANDS).chain((text) => fc.tuple(fc.constant(text), varyLines(text)))
-  fc.assert(
+  await fc.assert(
     fc.property(commands, lineEnd, ([text, lines], end) => {
       const clean = parseClientCommand(toClean(text))
       expect(clean.ok).toBe(true)

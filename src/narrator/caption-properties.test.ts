@@ -3,7 +3,7 @@
 // Checks every sentence of a caption or an event row against the simulator's raw state. A sentence's claim ID selects
 // its oracle in testing/oracles, which must arrive at the values that the sentence prints.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -94,16 +94,16 @@ const plans = fc.oneof(
 )
 
 /** Returns the number of events checked. */
-function checkRandomRun(checker: ClaimChecker, seed: number, source = plans): number {
-  const [plan] = fc.sample(source, { seed, numRuns: 1 })
+async function checkRandomRun(checker: ClaimChecker, seed: number, source = plans): Promise<number> {
+  const [plan] = await fc.sample(source, { seed, numRuns: 1 })
   const { setup, world } = runFuzzPlan(plan as FuzzPlan, { mayBreak: true })
   return checker.checkRun(`seed ${seed}`, setup, { eventCount: world.eventCount })
 }
 
-test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, { tags: 'slow' }, () => {
+test(`every sentence is true in ${RANDOM_EVENTS} events of random runs`, { tags: 'slow' }, async () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, eventCount = 0; eventCount < RANDOM_EVENTS; seed++)
-    eventCount += checkRandomRun(checker, seed)
+    eventCount += await checkRandomRun(checker, seed)
   expect([...checker.failures.values()]).toEqual([])
 })
 
@@ -111,9 +111,9 @@ test.each([
   [148, 'a leader adds a voter and commits that change on a minority within one event'],
   [480, 'a follower commits a wrong entry that precedes a right one'],
   [484, 'the copy of a command is delayed, and not the original'],
-])('every sentence is true in the random run with seed %i, in which %s', { tags: 'slow' }, (seed) => {
+])('every sentence is true in the random run with seed %i, in which %s', { tags: 'slow' }, async (seed) => {
   const checker = new ClaimChecker()
-  checkRandomRun(checker, seed)
+  await checkRandomRun(checker, seed)
   expect([...checker.failures.values()]).toEqual([])
 })
 
@@ -133,19 +133,19 @@ const ONE_WAY_RUNS = byTestSize({ full: 60, long: 600 })
 
 test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and bugs`, {
   tags: 'slow',
-}, () => {
+}, async () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * ONE_WAY_RUNS + 1; seed <= FUZZ_SEED * ONE_WAY_RUNS; seed++)
-    checkRandomRun(checker, seed, seed % 4 === 0 ? oneWayCutFuzzPlans : oneWayCutAndBugFuzzPlans)
+    await checkRandomRun(checker, seed, seed % 4 === 0 ? oneWayCutFuzzPlans : oneWayCutAndBugFuzzPlans)
   expect([...checker.failures.values()]).toEqual([])
 })
 
 const EDITED_RUNS = byTestSize({ full: 100, long: 3000 })
 
-test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 'slow' }, () => {
+test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 'slow' }, async () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * EDITED_RUNS + 1; seed <= FUZZ_SEED * EDITED_RUNS; seed++) {
-    const { setup, world } = runRandomEdits(seed)
+    const { setup, world } = await runRandomEdits(seed)
     checker.checkRun(`edits with seed ${seed}`, setup, { eventCount: world.eventCount })
   }
   expect([...checker.failures.values()]).toEqual([])
@@ -155,10 +155,10 @@ const REWRITTEN_RUNS = byTestSize({ full: 60, long: 600 })
 
 test(`every sentence is true in ${REWRITTEN_RUNS} runs in which edits change only commands`, {
   tags: 'slow',
-}, () => {
+}, async () => {
   const checker = new ClaimChecker()
   for (let seed = (FUZZ_SEED - 1) * REWRITTEN_RUNS + 1; seed <= FUZZ_SEED * REWRITTEN_RUNS; seed++) {
-    const { setup, eventCount } = planRewrittenCommands(seed)
+    const { setup, eventCount } = await planRewrittenCommands(seed)
     checker.checkRun(`rewritten commands with seed ${seed}`, setup, { eventCount })
   }
   expect([...checker.failures.values()]).toEqual([])
@@ -175,9 +175,9 @@ test.each([
   [2276, 'an acknowledgment outlives the entry that it was for'],
   [2396, 'the only voter elects a server that is not one'],
   [2445, 'a deleted entry is appended again at once'],
-])('every sentence is true with the edits of seed %i, in which %s', { tags: 'slow' }, (seed) => {
+])('every sentence is true with the edits of seed %i, in which %s', { tags: 'slow' }, async (seed) => {
   const checker = new ClaimChecker()
-  const { setup, world } = runRandomEdits(seed)
+  const { setup, world } = await runRandomEdits(seed)
   checker.checkRun(`edits with seed ${seed}`, setup, { eventCount: world.eventCount })
   expect([...checker.failures.values()]).toEqual([])
 })

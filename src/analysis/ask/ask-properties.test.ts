@@ -3,7 +3,7 @@
 // Checks Ask's answers, as the user reads them, and the examples of an entry's fate against the simulator's raw state
 // and against random futures. The oracles use none of the queries that the answers are made from.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   type ClusterQuestionAnswerText,
@@ -53,8 +53,8 @@ const PLANS = [oneWayCutFuzzPlans, oneWayCutAndBugFuzzPlans, anyBugFuzzPlans, ed
 test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))(
   'every answer is true in the random run with seed %i',
   { tags: 'slow' },
-  (seed) => {
-    for (const moment of listMoments(seed)) {
+  async (seed) => {
+    for (const moment of await listMoments(seed)) {
       checkElections(moment)
       checkProgress(moment)
       for (const entry of listLastEntries(moment.state)) {
@@ -66,17 +66,17 @@ test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))
 )
 
 /** Returns a random run and its length. One in six has entries that differ only in their commands. */
-function planRun(seed: number): { setup: SimulationConfig; eventCount: number } {
+async function planRun(seed: number): Promise<{ setup: SimulationConfig; eventCount: number }> {
   const plans = PLANS[seed % (PLANS.length + 1)]
   if (plans === undefined) return planRewrittenCommands(seed)
-  const [plan] = fc.sample(plans, { seed, numRuns: 1 }) as [FuzzPlan]
+  const [plan] = (await fc.sample(plans, { seed, numRuns: 1 })) as [FuzzPlan]
   const { setup, world } = runFuzzPlan({ ...plan, moves: plan.moves.slice(0, 30) }, { mayBreak: true })
   return { setup, eventCount: world.eventCount }
 }
 
 /** Returns three positions in a random run, or fewer if it ends early. */
-function listMoments(seed: number): Moment[] {
-  const { setup, eventCount: length } = planRun(seed)
+async function listMoments(seed: number): Promise<Moment[]> {
+  const { setup, eventCount: length } = await planRun(seed)
   const history = createSafetyCheckedHistory(setup)
   const { world } = history
   const steps = [0.4, 0.7, 1].map((share) => Math.floor(share * length))

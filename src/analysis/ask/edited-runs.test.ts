@@ -14,24 +14,28 @@ import { analyzeEntryLoss } from './loss.ts'
 
 const SEEDS = Array.from({ length: byTestSize({ full: 25, long: 50 }) }, (_, i) => i + 1)
 
-it.for(SEEDS)('every question has an answer after random edits with seed %i', { tags: 'slow' }, (seed) => {
-  const { setup, world: end } = runRandomEdits(seed)
-  const history = createSafetyCheckedHistory(setup)
-  history.goTo({ kind: 'time', at: end.now })
-  const { world, recording } = history
-  const last = world.event
-  for (const { start } of findRecordedEpisodes(recording, setup.settings))
-    expect(start.event).toBeLessThanOrEqual(last)
+it.for(SEEDS)(
+  'every question has an answer after random edits with seed %i',
+  { tags: 'slow' },
+  async (seed) => {
+    const { setup, world: end } = await runRandomEdits(seed)
+    const history = createSafetyCheckedHistory(setup)
+    history.goTo({ kind: 'time', at: end.now })
+    const { world, recording } = history
+    const last = world.event
+    for (const { start } of findRecordedEpisodes(recording, setup.settings))
+      expect(start.event).toBeLessThanOrEqual(last)
 
-  const state = world.snapshot()
-  const fork = new SimulationForkPoint(setup, state)
-  expect(forecastElections(setup, state)).toHaveLength(state.hosts.length)
-  expect(analyzeClusterProgress(fork)).toHaveProperty('recoveryPlan')
-  const [entry] = state.hosts.flatMap(({ server: { log } }) =>
-    entriesBetween(log, lastIndex(log), lastIndex(log)),
-  )
-  if (entry !== undefined) expect(analyzeEntryLoss(fork, entry)).toHaveProperty('lossExample')
+    const state = world.snapshot()
+    const fork = new SimulationForkPoint(setup, state)
+    expect(forecastElections(setup, state)).toHaveLength(state.hosts.length)
+    expect(analyzeClusterProgress(fork)).toHaveProperty('recoveryPlan')
+    const [entry] = state.hosts.flatMap(({ server: { log } }) =>
+      entriesBetween(log, lastIndex(log), lastIndex(log)),
+    )
+    if (entry !== undefined) expect(analyzeEntryLoss(fork, entry)).toHaveProperty('lossExample')
 
-  for (const { event } of recording.facts.slice(-3))
-    expect(findEventCauses(history, event)[0]?.event).toBe(event)
-})
+    for (const { event } of recording.facts.slice(-3))
+      expect(findEventCauses(history, event)[0]?.event).toBe(event)
+  },
+)

@@ -70,10 +70,10 @@ it.for<[SafetyPropertyId, Act[]]>([
 
 it('every violation of a Figure 3 property or of durability is blamed on an unsafe edit, and Why? leads to one', {
   tags: 'slow',
-}, () => {
+}, async () => {
   let blamed = 0
   for (let seed = 1; seed <= byTestSize({ full: 150, long: 300 }); seed++) {
-    const { setup, world } = runRandomEdits(seed)
+    const { setup, world } = await runRandomEdits(seed)
     const { history, facts, notes } = record(setup, world.now)
     for (const violation of listViolations(notes)) {
       if (violation.kind === 'ExactlyOnce' || violation.kind === 'Linearizability') continue

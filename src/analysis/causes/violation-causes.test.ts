@@ -1,6 +1,6 @@
 // @module-tag long/blame
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DEMONSTRATION_RUNS } from '#content/algorithm/demonstrations/testing/demonstration-runs.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
@@ -184,12 +184,14 @@ test('does not blame a harmless data loss or edit that follows the bug', () => {
   expect(describeFirstViolation(edited, millis(400))?.blamed).toBe('compareLengthOnly')
 })
 
-test('in random runs, every violation of a guarantee has a cause', { tags: 'slow' }, () => {
+test('in random runs, every violation of a guarantee has a cause', { tags: 'slow' }, async () => {
   const numRuns = 150
-  const found = fc.sample(fc.oneof(unsafeFuzzPlans, bugFuzzPlans), { seed: 1, numRuns }).flatMap((plan) => {
-    const { setup, world } = runFuzzPlan({ ...plan, before: 0 }, { mayBreak: true })
-    return listCauses(setup, { kind: 'events', eventCount: world.eventCount })
-  })
+  const found = (await fc.sample(fc.oneof(unsafeFuzzPlans, bugFuzzPlans), { seed: 1, numRuns })).flatMap(
+    (plan) => {
+      const { setup, world } = runFuzzPlan({ ...plan, before: 0 }, { mayBreak: true })
+      return listCauses(setup, { kind: 'events', eventCount: world.eventCount })
+    },
+  )
   expect(found.length).toBeGreaterThan(numRuns / 10)
   expect(found.filter(({ violation, cause }) => cause === null && violatesRaftGuarantee(violation))).toEqual(
     [],

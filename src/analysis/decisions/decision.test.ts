@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { logIndex, micros, type ServerId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -87,8 +87,8 @@ test.for([
 
 describe('in random runs', () => {
   let decisions: Decision[]
-  beforeAll(() => {
-    decisions = listRandomDecisions(RUNS)
+  beforeAll(async () => {
+    decisions = await listRandomDecisions(RUNS)
   })
 
   test('the right answer is the one that the paper gives', { tags: 'slow' }, () => {
@@ -131,9 +131,9 @@ const withOwnEntries = ({ log, ...server }: Server) => ({
 
 test('a step stops where the server is as the decision found it, and finds the same decision from there', {
   tags: 'slow',
-}, () => {
+}, async () => {
   let found = 0
-  for (const plan of fc.sample(safeFuzzPlans, { seed: 2, numRuns: RUNS / 5 })) {
+  for (const plan of await fc.sample(safeFuzzPlans, { seed: 2, numRuns: RUNS / 5 })) {
     const { setup, world: end } = runFuzzPlan(plan)
     for (const decision of DECISION_KINDS) {
       const query = { server: 1 as ServerId, decision, sender: null }

@@ -4,7 +4,7 @@
 // looks at a fact.
 
 import { sum } from 'd3-array'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { logIndex, millis, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
@@ -275,17 +275,17 @@ test.for([
   { seed: 372, situation: 'a repair begins with a hurried message' },
   { seed: 521, situation: 'a client gives up an unsent request while an equal one is open' },
   { seed: 611, situation: 'the message that deposes a leader overtakes the first probe' },
-])('episodes agree with the servers when $situation', { tags: 'slow' }, ({ seed }) => {
-  const { setup, world } = runFuzzPlan(fc.sample(safeFuzzPlans, { seed, numRuns: 1 })[0] as FuzzPlan)
+])('episodes agree with the servers when $situation', { tags: 'slow' }, async ({ seed }) => {
+  const { setup, world } = runFuzzPlan((await fc.sample(safeFuzzPlans, { seed, numRuns: 1 }))[0] as FuzzPlan)
   checkAgainstOracle(observe(setup, { eventCount: world.eventCount }))
 })
 
 test(`episodes agree with the servers' states in ${RANDOM_EVENTS} events of random runs`, {
   tags: 'slow',
-}, () => {
+}, async () => {
   const kinds = new Set<Episode['kind']>()
   for (let seed = (FUZZ_SEED - 1) * RANDOM_EVENTS + 1, eventCount = 0; eventCount < RANDOM_EVENTS; seed++) {
-    for (const plan of fc.sample(safeFuzzPlans, { seed, numRuns: 1 })) {
+    for (const plan of await fc.sample(safeFuzzPlans, { seed, numRuns: 1 })) {
       const { setup, world } = runFuzzPlan(plan)
       const run = observe(setup, { eventCount: world.eventCount })
       checkAgainstOracle(run)

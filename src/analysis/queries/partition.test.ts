@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis, type ServerId, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
@@ -115,9 +115,9 @@ const faultyCluster = fc.integer({ min: 2, max: 7 }).chain((servers) => {
 
 test('in simulation, a side elects a leader exactly if it is labeled a majority, and no message leaves it', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const shares = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(faultyCluster, ({ servers, groups, cuts, crashes }) => {
       const drawn = [0, 1, 2].map((n) => groups.flatMap((group, i) => (group === n ? [i + 1] : [])))
       const world = worldAfter(servers, [

@@ -1,6 +1,6 @@
 // @module-tag long/content
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatNodeName } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -61,9 +61,13 @@ const PLANS = [
 /** Plays a run with the observer that `trace` creates, and returns its final world. */
 type Run = (trace: (world: World) => SimulationObserver) => World
 
-const RANDOM_RUNS = PLANS.flatMap(([plans, runs]) =>
-  fc.sample(plans, { numRuns: byTestSize<number>({ full: runs, long: 60 }), seed: 27 }),
-).map(
+const SAMPLES = await Promise.all(
+  PLANS.map(([plans, runs]) =>
+    fc.sample(plans, { numRuns: byTestSize<number>({ full: runs, long: 60 }), seed: 27 }),
+  ),
+)
+
+const RANDOM_RUNS = SAMPLES.flat().map(
   (plan): Run =>
     (trace) =>
       runFuzzPlan(plan, { mayBreak: true, trace }).world,

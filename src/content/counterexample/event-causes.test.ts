@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { replayEvent } from '#analysis/causes/causal-events.ts'
 import { findEventCauses } from '#analysis/causes/event-causes.ts'
@@ -195,9 +195,9 @@ test.for<[string, SimulationConfig, (fact: Fact) => boolean, number]>([
 
 test('in random runs, every election timeout has a cause, and each cause agrees with the state', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const seen = new Set<string>()
-  for (const plan of fc.sample(safeFuzzPlans, { seed: 27, numRuns: byTestSize({ full: 60 }) })) {
+  for (const plan of await fc.sample(safeFuzzPlans, { seed: 27, numRuns: byTestSize({ full: 60 }) })) {
     const history = simulate(runFuzzPlan(plan).setup)
     history.seek(1500)
     const timeouts = history.recording.facts.filter(({ fact }) => isTimeout(fact))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { replayEvent } from '#analysis/causes/causal-events.ts'
 import { findEventCauses } from '#analysis/causes/event-causes.ts'
@@ -211,7 +211,7 @@ test('does not blame one follower’s crash for what happens at another', () => 
 
 test('in random runs, each state is traced to an earlier intervention or loss of the right kind', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const ORIGINS: Readonly<Record<string, RegExp>> = {
     Down: /^Crash/,
     Paused: /^Pause$/,
@@ -222,7 +222,7 @@ test('in random runs, each state is traced to an earlier intervention or loss of
     Cut: /./,
   }
   const seen = new Set<string>()
-  for (const plan of fc.sample(unsafeFuzzPlans, { seed: 1, numRuns: byTestSize({ full: 30 }) })) {
+  for (const plan of await fc.sample(unsafeFuzzPlans, { seed: 1, numRuns: byTestSize({ full: 30 }) })) {
     const history = createSafetyCheckedHistory(runFuzzPlan(plan, { mayBreak: true }).setup)
     for (let event = 0; event < 600; event += 7) {
       const executed = replayEvent(history, event)

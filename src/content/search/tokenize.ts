@@ -36,7 +36,7 @@ export function tokenize(text: string): Token[] {
   const tokens: Token[] = []
   // The unspaced characters since the last term. They belong to no known phrase.
   const looseCharacters: Word[] = []
-  for (let i = 0; i < words.length; ) {
+  for (let i = 0; i < words.length;) {
     const firstWord = words[i] as Word
     const { wordCount, terms } = readTermsAt(words, i)
     if (terms === null) looseCharacters.push(firstWord)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { micros } from '#core/base/ids.ts'
 import { splitByTestSize } from '#core/base/testing/test-size.ts'
@@ -215,7 +215,9 @@ test('the lessons of an assignment share one budget', { tags: 'slow' }, () => {
   expect([results[0], results.at(-1), parseLessonFile(padded).ok]).toEqual([true, false, true])
 })
 
-test('a damaged lesson is read or rejected with one of its lines, and never throws', { tags: 'slow' }, () => {
+test('a damaged lesson is read or rejected with one of its lines, and never throws', {
+  tags: 'slow',
+}, async () => {
   const files = COURSE_LESSONS.slice(1, 8).map((lesson) => formatLesson(lesson))
   const insertion = fc.constantFrom(
     '',
@@ -233,7 +235,7 @@ test('a damaged lesson is read or rejected with one of its lines, and never thro
     '99999',
     '<',
   )
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...files),
       fc.nat(),
@@ -299,7 +301,7 @@ describe('a copy', () => {
     expect(copySteps('A: "title"', steps)).toMatchObject({ title: 'A: "title"', steps })
   })
 
-  test('of any text can be read, and copying it again changes nothing', { tags: 'slow' }, () => {
+  test('of any text can be read, and copying it again changes nothing', { tags: 'slow' }, async () => {
     const piece = fc.constantFrom(
       ...['\n', '\n', '\n\n', ' ', '  ', 'a', '- ', '* ', '1. ', '|', '|-|', '---', '```', '~~~', '# ', '> '],
       ...['[x] ', '\\', '<b>', '<!--', 'at: ', 'servers: 3', 'scenario', '=', '[a]: b'],
@@ -308,7 +310,7 @@ describe('a copy', () => {
       copySteps('A', [{ ...BLANK_STEP, text }])
         .steps.map((step) => step.text)
         .join('<another step>')
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: piece, maxLength: 12 }), (text) => {
         const copied = copy(text)
         expect(copied).not.toContain('<another step>')

@@ -1,9 +1,9 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { countLeadingMatches } from './count-while.ts'
 
-test('counts the matching prefix with a logarithmic number of calls', () => {
-  fc.assert(
+test('counts the matching prefix with a logarithmic number of calls', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer()), fc.integer(), (numbers, bound) => {
       const sorted = numbers.toSorted((a, b) => a - b)
       let calls = 0

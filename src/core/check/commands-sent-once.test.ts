@@ -1,6 +1,6 @@
 // @module-tag long/properties
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '../base/testing/test-size.ts'
@@ -47,9 +47,9 @@ const plans = fc.record({
 
 test('with crashes, pauses and duplicated messages, a lost write never takes effect, and an unanswered one may', {
   tags: 'sized',
-}, () => {
+}, async () => {
   const seen = { lost: 0, appliedWithoutReply: 0 }
-  for (const plan of fc.sample(plans, {
+  for (const plan of await fc.sample(plans, {
     seed: FUZZ_SEED,
     numRuns: byTestSize({ quick: 8, full: 300, long: 600 }),
   })) {

@@ -1,6 +1,6 @@
 // @module-tag long/edits
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '../base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '../base/testing/test-size.ts'
@@ -16,9 +16,9 @@ const PLANS = { seed: FUZZ_SEED, numRuns: RUNS, endOnFailure: true }
 /** Far more events than any microsecond of these runs needs. */
 const MAX_SIMULTANEOUS_EVENTS = 300
 
-test('the edits that count as tolerated never lead to a violation', { tags: 'sized' }, () => {
+test('the edits that count as tolerated never lead to a violation', { tags: 'sized' }, async () => {
   let edits = 0
-  fc.assert(
+  await fc.assert(
     fc.property(editFuzzPlans, (plan) => {
       // Throws on a violation.
       const { setup, world } = runFuzzPlan({ ...plan, after: 300 })
@@ -32,9 +32,9 @@ test('the edits that count as tolerated never lead to a violation', { tags: 'siz
 
 test('after any edits, time goes on, no assertion fails, and a snapshot replays the same', {
   tags: 'sized',
-}, () => {
+}, async () => {
   let unsafe = 0
-  fc.assert(
+  await fc.assert(
     fc.property(editFuzzPlans, (plan) => {
       const run = runFuzzPlan({ ...plan, after: 0 }, { mayBreak: true })
       const { setup, world } = run

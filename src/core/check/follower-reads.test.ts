@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Micros } from '../base/ids.ts'
 import type { Fact } from '../simulation/model/facts.ts'
@@ -121,7 +121,7 @@ describe('ReadIndex at a follower (Thesis §6.4)', () => {
     expect(simulate({ followerReads: 'readIndex', sessions: true }, script).answers).toEqual(['S4: 1'])
   })
 
-  it('never returns a stale value under random faults', { tags: 'slow' }, () => {
+  it('never returns a stale value under random faults', { tags: 'slow' }, async () => {
     const plans = safeFuzzPlans.map((plan): FuzzPlan => {
       const reads = plan.seed % 2 === 0 ? 'log' : 'readIndex'
       const faults = { loss: 50_000, duplicate: 150_000, reorder: 150_000 }
@@ -141,7 +141,7 @@ describe('ReadIndex at a follower (Thesis §6.4)', () => {
     const fact = (seen: Fact) =>
       void (/^(ReadAnswered|ClientAnswered|FollowerRead)/.test(seen.kind) && facts.push(seen))
     // `runFuzzPlan` throws if the history is not linearizable. `stale` is a second, simpler oracle.
-    for (const plan of fc.sample(plans, { numRuns: 80, seed: 28 }))
+    for (const plan of await fc.sample(plans, { numRuns: 80, seed: 28 }))
       runFuzzPlan(plan, {
         trace: () => ({ fact, event: ignore, sent: ignore, ended: ignore, redirected: ignore }),
       })

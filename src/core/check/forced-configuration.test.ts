@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { logIndex } from '../base/ids.ts'
 import { entriesBetween, type LogEntry } from '../raft/model/log.ts'
@@ -119,9 +119,11 @@ class CommitOracle implements SimulationObserver {
   }
 }
 
-it('in random runs, the reported loss is exact, and the simulator never throws', { tags: 'slow' }, () => {
+it('in random runs, the reported loss is exact, and the simulator never throws', {
+  tags: 'slow',
+}, async () => {
   const seen = { losses: 0, writes: 0, intact: 0 }
-  for (const plan of fc.sample(safeFuzzPlans, { numRuns: 80, seed: 28 })) {
+  for (const plan of await fc.sample(safeFuzzPlans, { numRuns: 80, seed: 28 })) {
     const trial = runFuzzPlan(
       { ...plan, after: 0 },
       { mayBreak: true, trace: (world) => new CommitOracle(world) },

@@ -1,6 +1,6 @@
 // @module-tag long/liveness
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { type Micros, millis, type ServerId, serverId } from '../base/ids.ts'
@@ -93,8 +93,8 @@ const setups: fc.Arbitrary<SimulationConfig> = fc.integer({ min: 3, max: 7 }).ch
 describe('a stable leader is elected within the deadline', () => {
   it('whenever a majority is connected, with PreVote and CheckQuorum (Thesis §6.2, §9.6)', {
     tags: 'sized',
-  }, () => {
-    fc.assert(fc.property(setups, expectLeader), { numRuns: RUNS, seed: FUZZ_SEED })
+  }, async () => {
+    await fc.assert(fc.property(setups, expectLeader), { numRuns: RUNS, seed: FUZZ_SEED })
   })
 
   it.each([18, 30, 36, 45, 77, 142, 151, 175])(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { currentConfiguration } from '../raft/model/server.ts'
 import { LONG_CLIENT_TIMEOUTS } from '../scenario/build-scenario.ts'
@@ -159,7 +159,7 @@ it('a new server that never comes up costs the quorum as a voter, but not as a l
   expect(isAnswered(addLearner(4))).toBe(true)
 })
 
-it('in random runs, a learner neither campaigns nor counts toward a quorum', { tags: 'slow' }, () => {
+it('in random runs, a learner neither campaigns nor counts toward a quorum', { tags: 'slow' }, async () => {
   let checked = 0
   const trace = (world: World): SimulationObserver => ({
     fact(fact) {
@@ -179,7 +179,7 @@ it('in random runs, a learner neither campaigns nor counts toward a quorum', { t
       expect(counted.filter((id) => learners.includes(id))).toEqual([])
     },
   })
-  for (const plan of fc.sample(safeFuzzPlans, { numRuns: 60, seed: 28 })) {
+  for (const plan of await fc.sample(safeFuzzPlans, { numRuns: 60, seed: 28 })) {
     const moves = plan.moves.map((move) =>
       move.kind === 'Drop' || move.kind === 'Change' ? { ...move, kind: 'AddLearner' as const } : move,
     )

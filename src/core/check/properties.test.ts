@@ -1,6 +1,6 @@
 // @module-tag long/properties
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { MANUAL_CLIENT_ID, type Micros, millis } from '../base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '../base/testing/test-size.ts'
@@ -191,7 +191,11 @@ const tally = (names: readonly string[]): string =>
 const MAX_SHRINKS = 300
 
 /** Checks a property on random plans. Shrinking is capped, because fully shrinking a failure can take hours. */
-function forAllPlans(plans: fc.Arbitrary<FuzzPlan>, runs: number, check: (plan: FuzzPlan) => void): void {
+async function forAllPlans(
+  plans: fc.Arbitrary<FuzzPlan>,
+  runs: number,
+  check: (plan: FuzzPlan) => void,
+): Promise<void> {
   let left = MAX_SHRINKS
   const checkSome = (plan: FuzzPlan) => {
     if (left === 0) return
@@ -204,22 +208,22 @@ function forAllPlans(plans: fc.Arbitrary<FuzzPlan>, runs: number, check: (plan: 
       if (left < MAX_SHRINKS && left > 0) left--
     }
   }
-  fc.assert(fc.property(plans, checkSome), { numRuns: runs, seed: FUZZ_SEED })
+  await fc.assert(fc.property(plans, checkSome), { numRuns: runs, seed: FUZZ_SEED })
 }
 
 describe('under random interventions', () => {
-  it('the safety properties hold after every event', { tags: 'sized' }, () => {
+  it('the safety properties hold after every event', { tags: 'sized' }, async () => {
     let eventCount = 0
-    forAllPlans(safeFuzzPlans, RUNS, (plan) => {
+    await forAllPlans(safeFuzzPlans, RUNS, (plan) => {
       eventCount += runFuzzPlan(plan).world.eventCount
     })
     expect(eventCount / RUNS).toBeGreaterThan(1000)
   })
 
-  it('a leader is elected and commits once the faults are repaired (§5.2)', { tags: 'sized' }, () => {
+  it('a leader is elected and commits once the faults are repaired (§5.2)', { tags: 'sized' }, async () => {
     let healed = 0
     const lacking: string[] = []
-    forAllPlans(safeFuzzPlans, RUNS / 2.5, (plan) => {
+    await forAllPlans(safeFuzzPlans, RUNS / 2.5, (plan) => {
       const trial = runFuzzPlan(plan)
       heal(trial)
       const name = ensureLive(trial)
@@ -233,23 +237,23 @@ describe('under random interventions', () => {
   it.each(LIVENESS_CONDITIONS.filter(({ withhold }) => withhold !== null))(
     'nothing is committed without $name',
     { tags: 'sized' },
-    (need) => {
+    async (need) => {
       let checked = 0
-      forAllPlans(safeFuzzPlans, RUNS / 50, (plan) => {
+      await forAllPlans(safeFuzzPlans, RUNS / 50, (plan) => {
         if (expectStalledWithout(need, plan)) checked++
       })
       expect(checked).toBeGreaterThan(RUNS / 100)
     },
   )
 
-  it('nothing is committed with a short election timeout in a run that had nearby sites', () => {
-    const [plan] = fc.sample(safeFuzzPlans, { seed: 1, path: '21', numRuns: 1 })
+  it('nothing is committed with a short election timeout in a run that had nearby sites', async () => {
+    const [plan] = await fc.sample(safeFuzzPlans, { seed: 1, path: '21', numRuns: 1 })
     const need = LIVENESS_CONDITIONS.find(({ name }) => name.includes('§5.6'))
     expect(need && plan && expectStalledWithout(need, plan)).toBe(true)
   })
 
-  it('the recorded script reproduces the run', { tags: 'sized' }, () => {
-    forAllPlans(safeFuzzPlans, RUNS / 25, (plan) => {
+  it('the recorded script reproduces the run', { tags: 'sized' }, async () => {
+    await forAllPlans(safeFuzzPlans, RUNS / 25, (plan) => {
       const { world, setup } = runFuzzPlan(plan)
       const again = new World(setup)
       while (again.eventCount < world.eventCount) again.advance()
@@ -257,9 +261,11 @@ describe('under random interventions', () => {
     })
   })
 
-  it('unsafe settings cause reproducible violations and never crash the simulator', { tags: 'slow' }, () => {
+  it('unsafe settings cause reproducible violations and never crash the simulator', {
+    tags: 'slow',
+  }, async () => {
     const reached: string[] = []
-    const ends = collectOutcomes(unsafeFuzzPlans, (world) => new UnsafeBehaviorObserver(world, reached))
+    const ends = await collectOutcomes(unsafeFuzzPlans, (world) => new UnsafeBehaviorObserver(world, reached))
     const summary = `${tally(reached)}; outcomes: ${tally(ends)}`
     for (const behavior of UNSAFE_BEHAVIORS)
       expect(reached.filter((other) => other === behavior).length, summary).toBeGreaterThan(UNSAFE_RUNS / 30)
@@ -267,8 +273,8 @@ describe('under random interventions', () => {
       expect(ends, summary).toContain(end)
   })
 
-  it('bugs cause reproducible violations and never crash the simulator', { tags: 'slow' }, () => {
-    const ends = collectOutcomes(fc.oneof(bugFuzzPlans, anyBugFuzzPlans))
+  it('bugs cause reproducible violations and never crash the simulator', { tags: 'slow' }, async () => {
+    const ends = await collectOutcomes(fc.oneof(bugFuzzPlans, anyBugFuzzPlans))
     const summary = `outcomes: ${tally(ends)}`
     for (const end of ['ElectionSafety', 'StateMachineSafety', 'LogMatching', 'LeaderCompleteness'])
       expect(ends, summary).toContain(end)
@@ -279,13 +285,13 @@ describe('under random interventions', () => {
 const REPLAY_INTERVAL = byTestSize({ full: 5, long: 1 })
 
 /** Runs plans that may violate safety and returns how they ended. Asserts that replays end in the same state. */
-function collectOutcomes(
+async function collectOutcomes(
   plans: fc.Arbitrary<FuzzPlan>,
   trace?: (world: World) => SimulationObserver,
-): string[] {
+): Promise<string[]> {
   const ends: string[] = []
   let runs = 0
-  forAllPlans(plans, UNSAFE_RUNS, (plan) => {
+  await forAllPlans(plans, UNSAFE_RUNS, (plan) => {
     const { world, setup, violation } = runFuzzPlan(plan, { mayBreak: true, ...(trace && { trace }) })
     if (violation !== null) ends.push(violation.kind)
     if (world.halted !== null) ends.push(world.halted.fact.kind)

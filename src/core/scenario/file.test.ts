@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
@@ -51,7 +51,7 @@ describe('a scenario file', () => {
     })
   })
 
-  it('loads or fails with a readable message for arbitrary field values', { tags: 'slow' }, () => {
+  it('loads or fails with a readable message for arbitrary field values', { tags: 'slow' }, async () => {
     const odd = fc.constantFrom<unknown>(
       null,
       -1,
@@ -69,7 +69,7 @@ describe('a scenario file', () => {
     const { scenario = DEFAULT_SCENARIO } =
       SCENARIO_LIBRARY.find(({ id }) => id === 'figure-8-overwritten') ?? {}
     const given: unknown = JSON.parse(serializeScenario({ ...scenario, steps: [] }))
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...pathsIn(given)),
         fc.option(fc.string()),

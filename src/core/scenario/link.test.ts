@@ -1,5 +1,5 @@
 import { deflateRawSync } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
@@ -193,12 +193,12 @@ const scenarios: fc.Arbitrary<Scenario> = fc.integer({ min: 1, max: 9 }).chain((
 )
 
 const hashes = fc.option(fc.integer({ min: 0, max: 0xffff_ffff }))
-const sample = fc.sample(scenarios, { seed: 5, numRuns: 12 })
+const sample = await fc.sample(scenarios, { seed: 5, numRuns: 12 })
 
 describe('a link', () => {
   it('round-trips any scenario', { tags: 'sized' }, async () => {
     await fc.assert(
-      fc.asyncProperty(scenarios, hashes, async (scenario, stateHash) => {
+      fc.property(scenarios, hashes, async (scenario, stateHash) => {
         const opened = await decodeScenarioLink(await encodeScenarioLink(scenario, stateHash))
         expect(opened).toEqual({ ok: true, scenario, stateHash })
       }),
@@ -207,7 +207,7 @@ describe('a link', () => {
   })
 
   it.each(ALL_INTERVENTION_KINDS)('round-trips the %s intervention', async (kind) => {
-    const acts = fc.sample(arbitraryIntervention(kind, 5), { seed: 1, numRuns: 20 })
+    const acts = await fc.sample(arbitraryIntervention(kind, 5), { seed: 1, numRuns: 20 })
     const script = acts.map((act, i) => ({ at: micros(i * 700), skip: i % 3, act }))
     const checked = validateScenario({ ...SCENARIO_LIBRARY[0]?.scenario, script })
     if (!checked.ok) throw new Error(checked.sentence)
@@ -292,7 +292,7 @@ describe('a damaged link', () => {
 
   it('is rejected for arbitrary text', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string(), fc.constantFrom('', '#', '#w0.', '#w1.'), async (text, tag) => {
+      fc.property(fc.string(), fc.constantFrom('', '#', '#w0.', '#w1.'), async (text, tag) => {
         expect((await decodeScenarioLink(tag + text)).ok).toBe(false)
       }),
       { seed: 1 },
@@ -369,7 +369,7 @@ describe('a forged link with a valid checksum', () => {
         return bytes
       })
     await fc.assert(
-      fc.asyncProperty(fc.oneof(damaged, fc.uint8Array()), fc.boolean(), async (bytes, deflated) => {
+      fc.property(fc.oneof(damaged, fc.uint8Array()), fc.boolean(), async (bytes, deflated) => {
         const opened = await decodeScenarioLink(
           deflated ? forged(1, deflateRawSync(bytes)) : forged(0, bytes),
         )

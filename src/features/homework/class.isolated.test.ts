@@ -1,6 +1,6 @@
 // Random classes do homework on shared computers, and the report must agree with a model that knows who is who.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { type Assignment, countEverything, resolveAssignment } from './data/assignment.ts'
@@ -98,7 +98,7 @@ test('each student’s score is that of the model, whichever link the teacher op
   const saved = setup.links.slice(0, LOST_LINK)
   const classes = fc.array(VISIT, { minLength: 6, maxLength: 16 })
   await fc.assert(
-    fc.asyncProperty(classes, pick(saved.length), async (visits, opened) => {
+    fc.property(classes, pick(saved.length), async (visits, opened) => {
       const files = await Promise.all(
         doHomework(visits, setup).map((text) => {
           const file = new File([text], 'a.json')

@@ -167,7 +167,7 @@ test.for(CASES)(
   async ({ lecture, seed }) => {
     const random = new RandomSequence(seed, RandomPurpose.Search, 0)
     const [rehearsal, live] = [await present(lecture), await present(lecture)]
-    for (let isOver = false; !isOver; ) {
+    for (let isOver = false; !isOver;) {
       const expected = await watch(rehearsal)
       await play(live, random.pick([0, 500, 1500]))
       const wasPlaying = readState(live).isPlayingToStep

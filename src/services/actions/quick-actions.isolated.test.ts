@@ -1,6 +1,6 @@
 // @module-tag long/completeness
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { findCommandToRetry } from '#analysis/queries/clients.ts'
 import { currentLeader } from '#analysis/queries/cluster.ts'
@@ -142,7 +142,7 @@ describe('split, write on both sides and heal', () => {
     async (servers) => {
       const numRuns = byTestSize({ quick: 0, full: 10, long: 30 })
       const fastest = { seed: FRESH_SCENARIO.seed, pausesMs: [0, 0, 0, 0], isMinorityFirst: true }
-      for (const story of [fastest, ...fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns })]) {
+      for (const story of [fastest, ...(await fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns }))]) {
         const session = await open({ servers, seed: story.seed })
         await playStory(session, story.pausesMs, story.isMinorityFirst)
         const writes = session.script().filter((act) => act.kind === 'Command')

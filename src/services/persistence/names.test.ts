@@ -1,13 +1,13 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
 import { formatScenarioTitle, sanitizeNameInput, toScenarioFileName } from './names.ts'
 
-test('any input is sanitized to a valid name', () => {
+test('any input is sanitized to a valid name', async () => {
   const anything = fc.string({ unit: 'binary', maxLength: 200 })
   const odd = fc.constantFrom('\u202e', '\u2028', '\n', '\0', '\ud83d', '👩‍👩‍👧', ' ')
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.oneof(anything, odd)), (parts) => {
       const scenario = { ...DEFAULT_SCENARIO, name: sanitizeNameInput(parts.join('')) }
       expect(validateScenario(scenario)).toEqual({ ok: true, scenario })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sourceText } from '#dev/testing/source-text.ts'
 import { PLACEHOLDER_HTML } from '../ui-state/placeholder.ts'
@@ -35,7 +35,7 @@ const hostileText = fc
 
 test('any text comes back unchanged, and adds no element to the page', () =>
   fc.assert(
-    fc.asyncProperty(hostileText, hostileText, async (title, lesson) => {
+    fc.property(hostileText, hostileText, async (title, lesson) => {
       const saved = { ...DOCUMENT, title, lessons: [lesson] }
       const html = buildWebPage(SINGLE_FILE, saved)
       expect(await read(html)).toEqual(saved)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
 import { runFuzzPlan } from '#core/check/testing/fuzz-run.ts'
 import { copyServer } from '#core/raft/model/server.ts'
@@ -7,9 +7,9 @@ import type { Host } from '#core/simulation/cluster/host.ts'
 import { type Decision, decide } from '../decision.ts'
 
 /** Lists every decision that any server makes in `numRuns` random runs of correct Raft. */
-export function listRandomDecisions(numRuns: number): Decision[] {
+export async function listRandomDecisions(numRuns: number): Promise<Decision[]> {
   const decisions: Decision[] = []
-  for (const plan of fc.sample(safeFuzzPlans, { seed: 1, numRuns }))
+  for (const plan of await fc.sample(safeFuzzPlans, { seed: 1, numRuns }))
     runFuzzPlan(plan, {
       trace: (world) => ({
         input(id, input) {

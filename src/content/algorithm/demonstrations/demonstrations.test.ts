@@ -1,6 +1,6 @@
 // @module-tag long/content
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { findBlame } from '#analysis/causes/blame.ts'
 import { listViolations, summarizeSafetyChecks } from '#analysis/queries/safety.ts'
@@ -132,27 +132,32 @@ describe('in random runs', { tags: 'slow' }, () => {
     full: ['voteTwice', 'countMinority'],
     long: BUG_IDS,
   })
-  it.for(rulesToReach)('%s is reached', (rule) => {
-    const seeds = Array.from({ length: MAX_PLANS_TO_REACH_RULE }, (_, i) => i + 1)
-    const reaches = (seed: number) =>
-      fc.sample(safeFuzzPlans, { numRuns: 1, seed }).some((plan) => isReported(plan, rule))
-    expect(seeds.some(reaches)).toBe(true)
+  it.for(rulesToReach)('%s is reached', async (rule) => {
+    let isReached = false
+    for (let seed = 1; seed <= MAX_PLANS_TO_REACH_RULE && !isReached; seed++) {
+      const plans = await fc.sample(safeFuzzPlans, { numRuns: 1, seed })
+      isReached = plans.some((plan) => isReported(plan, rule))
+    }
+    expect(isReached).toBe(true)
   })
 
-  it('the bugs that are safe alone are safe together', () => {
+  it('the bugs that are safe alone are safe together', async () => {
     const bugSets = fc.shuffledSubarray(
       BUG_IDS.filter((id) => !SAFETY_BUG_IDS.includes(id)),
       { minLength: 2 },
     )
-    const runs = fc.sample(fc.tuple(safeFuzzPlans, bugSets), { numRuns: 20 * numRuns, seed: FUZZ_SEED })
+    const runs = await fc.sample(fc.tuple(safeFuzzPlans, bugSets), { numRuns: 20 * numRuns, seed: FUZZ_SEED })
     for (const [plan, ids] of runs) expect(runFuzzPlan(breakRulesInPlan(plan, ids)).violation).toBeNull()
   })
 
-  it.for(BUG_IDS)('%s changes nothing until it is reported, and is unsafe only if it says so', (rule) => {
-    const mayBreak = SAFETY_BUG_IDS.includes(rule)
-    for (const plan of plansFor(rule)) {
-      const { setup, world } = runFuzzPlan(breakRulesInPlan({ ...plan, before: 0 }, [rule]), { mayBreak })
-      expectSameUntilReported(setup, rule, world.eventCount)
-    }
-  })
+  it.for(BUG_IDS)(
+    '%s changes nothing until it is reported, and is unsafe only if it says so',
+    async (rule) => {
+      const mayBreak = SAFETY_BUG_IDS.includes(rule)
+      for (const plan of await plansFor(rule)) {
+        const { setup, world } = runFuzzPlan(breakRulesInPlan({ ...plan, before: 0 }, [rule]), { mayBreak })
+        expectSameUntilReported(setup, rule, world.eventCount)
+      }
+    },
+  )
 })

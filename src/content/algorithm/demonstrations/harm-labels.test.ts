@@ -2,7 +2,7 @@
 
 // A bug may be labeled as harming safety only if some run violates a property of Figure 3 or linearizability.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
@@ -88,9 +88,9 @@ test.for(BUGS.filter(({ harm }) => harm === 'safety'))(
 test.for(BUG_IDS.filter((id) => BUG_TRAITS[id].harm === 'invariant'))(
   '%s violates neither in random runs with sessions and safe reads',
   { tags: 'slow' },
-  (id) => {
+  async (id) => {
     const numRuns = byTestSize({ full: 100, long: 3000 })
-    for (const plan of fc.sample(safeFuzzPlans, { numRuns, seed: FUZZ_SEED })) {
+    for (const plan of await fc.sample(safeFuzzPlans, { numRuns, seed: FUZZ_SEED })) {
       const { setup, world } = runFuzzPlan(breakRulesInPlan({ ...plan, before: 0 }, [id]), { mayBreak: true })
       const script = setup.script.filter(({ act }) => act.kind !== 'Change')
       const followerReads = setup.settings.followerReads === 'off' ? 'off' : 'readIndex'

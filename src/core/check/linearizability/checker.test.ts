@@ -1,6 +1,6 @@
 // @module-tag long/linearizability
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { clientId, micros } from '../../base/ids.ts'
 import { byTestSize } from '../../base/testing/test-size.ts'
@@ -408,9 +408,9 @@ describe('on small histories', () => {
   const lostIn = (all: readonly Draft[]) => (operation: ObservedClientOperation) =>
     all[(operation.client ?? 11) - 11]?.lost ?? false
 
-  it('the offline and online checkers agree with brute force', { tags: 'slow' }, () => {
+  it('the offline and online checkers agree with brute force', { tags: 'slow' }, async () => {
     let wrong = 0
-    forAll(drafts(8), (all) => {
+    await forAll(drafts(8), (all) => {
       const operations = toHistory(all)
       const expected = bruteForce(operations) ? 'yes' : 'no'
       if (expected === 'no') wrong++
@@ -421,8 +421,8 @@ describe('on small histories', () => {
     expect(wrong).toBeLessThan(RUNS * 0.9)
   })
 
-  it('every returned order is a valid linearization', { tags: 'sized' }, () => {
-    forAll(drafts(8), (all) => {
+  it('every returned order is a valid linearization', { tags: 'sized' }, async () => {
+    await forAll(drafts(8), (all) => {
       const result = checkLinearizabilityOffline(toHistory(all))
       if (result.kind !== 'yes') return
       for (const order of result.orders.values()) {
@@ -440,9 +440,9 @@ describe('on small histories', () => {
 
   it('evidence is contradictory and minimal, and lists exactly the possible values', {
     tags: 'sized',
-  }, () => {
+  }, async () => {
     let wrong = 0
-    forAll(drafts(8), (all) => {
+    await forAll(drafts(8), (all) => {
       const operations = toHistory(all)
       const result = checkLinearizabilityOffline(operations)
       const online = play(operations, undefined, lostIn(all)).verdict()
@@ -507,8 +507,8 @@ describe('on small histories', () => {
     })
   }
 
-  it('restoring a checkpoint discards all later operations', { tags: 'sized' }, () => {
-    forAll(
+  it('restoring a checkpoint discards all later operations', { tags: 'sized' }, async () => {
+    await forAll(
       fc.tuple(drafts(8), drafts(8), fc.nat(30)),
       ([all, others, cut]) => {
         const lost = lostIn(all)
@@ -530,12 +530,12 @@ describe('on small histories', () => {
 })
 
 describe('on longer histories', { tags: 'sized' }, () => {
-  it('the offline and online checkers agree', () => {
+  it('the offline and online checkers agree', async () => {
     let wrong = 0
     let unknown = 0
     const rarelyLie = (all: readonly Draft[]) =>
       all.map((item, i) => (i % 12 === 0 ? item : { ...item, wrongValue: undefined }))
-    forAll(
+    await forAll(
       fc.array(draft, { minLength: 20, maxLength: 60 }).map(rarelyLie),
       (all) => {
         const spread = all.map((item, i) => {

@@ -1,6 +1,6 @@
 // @module-tag long/linearizability
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis, serverId } from '../../base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '../../base/testing/test-size.ts'
@@ -172,26 +172,18 @@ const numRuns = byTestSize({ quick: 15, full: 100, long: 1000 })
 
 test('with distinct values, the reads that are flagged are those that cannot be linearized', {
   tags: 'sized',
-}, () => {
-  const replies = fc
-    .sample(
-      randomRuns(90, (step) => step),
-      { seed: FUZZ_SEED, numRuns },
-    )
-    .flatMap(compareWithChecker)
+}, async () => {
+  const runs = randomRuns(90, (step) => step)
+  const replies = (await fc.sample(runs, { seed: FUZZ_SEED, numRuns })).flatMap(compareWithChecker)
   expect(replies.filter(({ stale, isImpossible }) => stale !== isImpossible)).toEqual([])
   expect(replies.filter(({ stale }) => stale).length).toBeGreaterThan(numRuns / 5)
 })
 
 test('with repeated values and overlapping commands, no read that can be linearized is flagged', {
   tags: 'sized',
-}, () => {
-  const replies = fc
-    .sample(
-      randomRuns(30, (step) => step % 3),
-      { seed: FUZZ_SEED, numRuns },
-    )
-    .flatMap(compareWithChecker)
+}, async () => {
+  const runs = randomRuns(30, (step) => step % 3)
+  const replies = (await fc.sample(runs, { seed: FUZZ_SEED, numRuns })).flatMap(compareWithChecker)
   expect(replies.filter(({ stale, isImpossible }) => stale && !isImpossible)).toEqual([])
   expect(replies.filter(({ stale }) => stale).length).toBeGreaterThan(numRuns / 5)
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Micros } from '../../base/ids.ts'
 import { BUG_IDS, type BugId, NO_BUGS } from '../../bugs/bugs.ts'
 import type { KeyValueCommand } from '../../raft/model/commands.ts'
@@ -276,8 +276,8 @@ export const editFuzzPlans = plansWith(
   return { ...plan, servers: Math.min(5, plan.servers), moves, after: 60 }
 })
 /** Returns the finished run of a random plan with edits, of which some are unsafe. */
-export const runRandomEdits = (seed: number): FuzzRun =>
-  runFuzzPlan(fc.sample(editFuzzPlans, { seed, numRuns: 1 })[0] as FuzzPlan, { mayBreak: true })
+export const runRandomEdits = async (seed: number): Promise<FuzzRun> =>
+  runFuzzPlan((await fc.sample(editFuzzPlans, { seed, numRuns: 1 }))[0] as FuzzPlan, { mayBreak: true })
 
 /** Generates plans with random bugs. */
 export const bugFuzzPlans = plansWith(bugs, { ...WEIGHTS, RestartWithout: 2 })

@@ -1,7 +1,7 @@
 // Raft tells entries apart by index and term alone, so no server notices an edit that changes only a command. Captions
 // must not take such entries for copies. `runRandomEdits` rarely makes this edit, because it also draws the terms.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { entriesBetween, firstIndex, type LogEntry, lastIndex } from '../../raft/model/log.ts'
 import type { EditedEntry } from '../../simulation/model/edit.ts'
 import {
@@ -15,8 +15,10 @@ import { editFuzzPlans } from './fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from './fuzz-run.ts'
 
 /** Returns a random run whose only edits give an entry in a log or in a message another command, and its length. */
-export function planRewrittenCommands(seed: number): { setup: SimulationConfig; eventCount: number } {
-  const [plan] = fc.sample(editFuzzPlans, { seed, numRuns: 1 }) as [FuzzPlan]
+export async function planRewrittenCommands(
+  seed: number,
+): Promise<{ setup: SimulationConfig; eventCount: number }> {
+  const [plan] = (await fc.sample(editFuzzPlans, { seed, numRuns: 1 })) as [FuzzPlan]
   const moves = plan.moves.map((move) =>
     isEditKind(move.kind) ? { ...move, kind: 'Command' as const } : move,
   )

@@ -89,7 +89,7 @@ describe('sending entries (§5.3)', () => {
     const conflict = { conflictTerm: null, conflictIndex: 1 }
     bench.receive(buildAppendEntriesReply(newest(bench.wait(50_000)), { conflict }))
     const received: number[][] = []
-    for (let request = newest(bench); request.entries.length > 0; ) {
+    for (let request = newest(bench); request.entries.length > 0;) {
       received.push(request.entries.map(({ index }) => index))
       bench.clearEffects().receive(buildAppendEntriesReply(request))
       if (bench.sent('AppendEntries').length === 0) break

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it, test } from 'vitest'
 import { fromBase64url, toBase64url } from './base64url.ts'
 import { ByteReader, ByteWriter, DecodeError } from './bytes.ts'
@@ -20,8 +20,8 @@ describe('ByteWriter and ByteReader', () => {
     expect([bytes.length, new ByteReader(bytes).varint()]).toEqual([length, value])
   })
 
-  it('round-trip every value type', () => {
-    fc.assert(
+  it('round-trip every value type', async () => {
+    await fc.assert(
       fc.property(fc.nat(0xffff_ffff), fc.maxSafeNat(), fc.string({ unit: 'grapheme' }), (word, n, text) => {
         const time = n % 1e12
         const bytes = new ByteWriter().uint32(word).varint(n).time(time).text(text).toBytes()

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MANUAL_CLIENT_ID, millis } from '../../base/ids.ts'
 import { byTestSize } from '../../base/testing/test-size.ts'
@@ -73,8 +73,8 @@ const outages = fc.integer({ min: 3, max: 9 }).chain((servers) =>
   }),
 )
 
-test('liveness: while a majority is connected, every request is answered', { tags: 'sized' }, () => {
-  fc.assert(
+test('liveness: while a majority is connected, every request is answered', { tags: 'sized' }, async () => {
+  await fc.assert(
     fc.property(outages, ({ servers, seed, minority, faults, isOneWay, target, sentAt, kind, settings }) => {
       const majority = idsUpTo(servers).filter((id) => !minority.includes(id))
       const command = kind === 'Put' ? { kind, key: 'x', value: '1' } : { kind, key: 'x' }

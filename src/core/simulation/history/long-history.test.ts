@@ -125,7 +125,7 @@ describe('a long history', () => {
     const isOver = () => whole.world.eventCount > EVENTS
     const events = (what: SeekableEventKind): number[] => {
       const found: number[] = []
-      for (let from = 0; from <= EVENTS; ) {
+      for (let from = 0; from <= EVENTS;) {
         const event = whole.findNextEvent(what, from, isOver)
         if (event === 'later' || event < 0) break
         found.push(event)

@@ -1,6 +1,6 @@
 // @module-tag long/properties
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { millis } from '../../base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '../../base/testing/test-size.ts'
@@ -86,7 +86,7 @@ describe('a command that is sent once', () => {
 
 test('in random runs, exactly the appended commands that are never applied are reported lost', {
   tags: 'sized',
-}, () => {
+}, async () => {
   const step = fc.record({ n: fc.nat(9), server: fc.integer({ min: 1, max: 5 }) })
   const plans = fc.record({
     seed: fc.nat(),
@@ -95,7 +95,7 @@ test('in random runs, exactly the appended commands that are never applied are r
     snapshotAt: fc.constantFrom(0, 3),
   })
   let losses = 0
-  for (const plan of fc.sample(plans, {
+  for (const plan of await fc.sample(plans, {
     seed: FUZZ_SEED,
     numRuns: byTestSize({ quick: 15, full: 500, long: 1000 }),
   })) {

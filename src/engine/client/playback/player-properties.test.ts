@@ -4,7 +4,7 @@
 
 import { pairs } from 'd3-array'
 import { dequal } from 'dequal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
 import { millis, serverId } from '#core/base/ids.ts'
@@ -176,14 +176,14 @@ const parseMoves = (text: string): Move[] =>
   text.split(' ').map((word) => [word.split(':')[0] as Move[0], Number(word.split(':')[1] ?? 0)])
 
 /** @param examples Inputs that reach situations which random ones rarely do. They are tried first. */
-function check<Values>(property: fc.IAsyncProperty<Values>, ...examples: Values[]): Promise<void> {
+function check<Values>(property: fc.Property<Values>, ...examples: Values[]): Promise<void> {
   const numRuns = examples.length + byTestSize({ quick: 12, full: 100, long: 1000 })
   return fc.assert(property, { numRuns, seed: FUZZ_SEED, examples })
 }
 
 test('cursors are totally ordered', { tags: 'sized' }, () =>
   check(
-    fc.asyncProperty(seeds, movesOf(ANY), async (seed, moves) => {
+    fc.property(seeds, movesOf(ANY), async (seed, moves) => {
       const late = await open(seed)
       const cursors = new Map<string, Cursor>()
       const add = (cursor: Cursor) => cursors.set(`${cursor.at} ${cursor.eventCount} ${cursor.stage}`, cursor)
@@ -202,7 +202,7 @@ test('cursors are totally ordered', { tags: 'sized' }, () =>
 
 test('a stored bookmark shows the same position and caption in another run', { tags: 'sized' }, () =>
   check(
-    fc.asyncProperty(seeds, movesOf(ANY), movesOf(FORWARD), async (seed, moves, laterMoves) => {
+    fc.property(seeds, movesOf(ANY), movesOf(FORWARD), async (seed, moves, laterMoves) => {
       const sender = await openAfter(seed, [...moves, ...laterMoves.slice(0, 6)])
       const { scenario, selection } = sender.run.state.getState()
       const bookmark = sender.run.player.getBookmark() ?? expect.unreachable()
@@ -236,7 +236,7 @@ test('a stored bookmark shows the same position and caption in another run', { t
 
 test('playing and stepping do not pass the limit, and end exactly there', { tags: 'sized' }, () =>
   check(
-    fc.asyncProperty(
+    fc.property(
       seeds,
       fc.integer({ min: 1, max: 12 }),
       fc.boolean(),
@@ -274,7 +274,7 @@ test('playing and stepping do not pass the limit, and end exactly there', { tags
 
 test('‹ undoes a › from one beat to the next', { tags: 'sized' }, () =>
   check(
-    fc.asyncProperty(seeds, movesOf(ANY), async (seed, moves) => {
+    fc.property(seeds, movesOf(ANY), async (seed, moves) => {
       const late = await openAfter(seed, moves)
       const { rest, frame } = await late.step(1)
       fc.pre(rest === 'beat' && frame.end === null)
@@ -289,7 +289,7 @@ test('‹ undoes a › from one beat to the next', { tags: 'sized' }, () =>
 
 test('while moving forward, no caption goes back or appears early', { tags: 'sized' }, () =>
   check(
-    fc.asyncProperty(seeds, movesOf(ANY), movesOf(FORWARD), async (seed, firstMoves, moves) => {
+    fc.property(seeds, movesOf(ANY), movesOf(FORWARD), async (seed, firstMoves, moves) => {
       const late = await openAfter(seed, firstMoves.slice(0, 8))
       const seen: { moment: PlaybackMoment; subject: CaptionSubject | null }[] = []
       const look = () => void seen.push({ moment: late.shown, subject: findSubject(late) })

@@ -1,6 +1,6 @@
 // @module-tag long/schedule
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { cursorAt } from '#analysis/story/cursor.ts'
 import { LOOK_AHEAD_EVENTS } from '#analysis/story/look-ahead.ts'
@@ -53,12 +53,16 @@ test.for(splitByTestSize(LIBRARY_RUNS, 8))(
   ({ scenario, until }) => checkSchedule(scenario, until),
 )
 
-test('the schedules of random runs are sound', { tags: 'slow' }, () => {
+test('the schedules of random runs are sound', { tags: 'slow' }, async () => {
   const isSound = fc.property(safeFuzzPlans, (plan) => {
     const { setup, world } = runFuzzPlan(plan)
     checkSchedule({ ...DEFAULT_SCENARIO, ...setup }, world.now)
   })
-  fc.assert(isSound, { seed: FUZZ_SEED, numRuns: byTestSize({ full: 100, long: 1000 }), endOnFailure: true })
+  await fc.assert(isSound, {
+    seed: FUZZ_SEED,
+    numRuns: byTestSize({ full: 100, long: 1000 }),
+    endOnFailure: true,
+  })
 })
 
 test('a removed leader is seen to step down, although more commands are on their way', () => {

@@ -1,6 +1,6 @@
 // @module-tag long/editor
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import { LIBRARY_LESSONS } from '#content/built-in/library-lessons.ts'
 import { COURSE_CHALLENGES } from '#content/challenges/challenges.ts'
@@ -672,16 +672,13 @@ test('no sequence of edits, pastes, added runs, undos and reloads loses anything
     // Otherwise the saves of a long sweep pile up, and outlast the test.
     await finishPendingWork()
   }
-  await fc.assert(
-    fc.asyncProperty(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check),
-    {
-      seed: FUZZ_SEED,
-      numRuns: byTestSize({ full: 50, long: 1500 }),
-    },
-  )
+  await fc.assert(fc.property(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check), {
+    seed: FUZZ_SEED,
+    numRuns: byTestSize({ full: 50, long: 1500 }),
+  })
 })
 
-test('whatever is typed into a field is read back as it is shown', { tags: 'slow' }, () => {
+test('whatever is typed into a field is read back as it is shown', { tags: 'slow' }, async () => {
   const { lesson } = open(SAMPLE_LESSON).getDraft()
   const check = (title: string, text: string, line: string, reply: string) => {
     const options = [
@@ -701,7 +698,7 @@ test('whatever is typed into a field is read back as it is shown', { tags: 'slow
     ]
     expect(describeSteps(parse(formatLesson({ ...lesson, title, steps })))).toEqual(steps.map(describeStep))
   }
-  fc.assert(fc.property(typedLine, typedText, typedLine, typedText, check), {
+  await fc.assert(fc.property(typedLine, typedText, typedLine, typedText, check), {
     seed: FUZZ_SEED,
     examples: [
       ['', '', '', '**|\n|-|'],

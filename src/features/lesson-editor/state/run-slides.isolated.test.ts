@@ -1,7 +1,7 @@
 // @module-tag long/editor
 
 import { sort } from 'd3-array'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
@@ -789,7 +789,8 @@ test('after random presses, a lesson tells every change in order and ends at res
   tags: 'slow',
 }, async () => {
   const numRuns = byTestSize({ full: 200, long: 3000 })
-  for (const scene of fc.sample(randomScenes, { seed: FUZZ_SEED, numRuns })) await checkAgainstStates(scene)
+  for (const scene of await fc.sample(randomScenes, { seed: FUZZ_SEED, numRuns }))
+    await checkAgainstStates(scene)
 })
 
 test('a deposed leader’s catch-up is told, although a later leader also failed to reach the server', {

@@ -1,7 +1,7 @@
 // Drives a comparison with random controls, while its workers answer late. At every pause, each side must show what its
 // run shows alone at that instant.
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { findRunDifferences } from '#analysis/compare/run-diff.ts'
 import { summarizeSafetyChecks } from '#analysis/queries/safety.ts'
@@ -183,7 +183,7 @@ test.for<[string, () => [Scenario, Scenario]]>([
   async ([, getScenarios]) => {
     const names = fc.constantFrom(...(Object.keys(MOVES) as Move[]), 'play')
     const moves = fc.array(fc.tuple(names, fc.nat(99)), { minLength: 12, maxLength: 12 })
-    const property = fc.asyncProperty(moves, async (chosen) => {
+    const property = fc.property(moves, async (chosen) => {
       const comparison = await open(...getScenarios(), START)
       for (const [name, n] of chosen) await move(comparison, name, n)
     })

@@ -47,7 +47,7 @@ function respond(worker: Worker): boolean {
 
 /** Answers all requests, with the first worker much slower than the others. Each round takes 20 ms. */
 function respondToAll(): void {
-  for (let round = 0; workers.some(({ requests, isTerminated }) => requests.length > 0 && !isTerminated); ) {
+  for (let round = 0; workers.some(({ requests, isTerminated }) => requests.length > 0 && !isTerminated);) {
     for (const worker of workers.slice(round++ % 4 === 0 ? 0 : 1)) respond(worker)
     vi.advanceTimersByTime(20)
   }

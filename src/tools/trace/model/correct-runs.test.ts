@@ -1,6 +1,6 @@
 // @module-tag long/traces
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { crashFuzzPlans, safeFuzzPlans } from '#core/check/testing/fuzz-plans.ts'
@@ -77,18 +77,18 @@ type Whole = readonly TraceOutputLine[]
 const PLANS = { 'under random faults': safeFuzzPlans, 'under repeated crashes': crashFuzzPlans }
 
 describe.each(Object.entries(PLANS))('no false positives for a correct cluster %s', (_, plans) => {
-  test('in the original trace', { tags: 'slow' }, () => {
+  test('in the original trace', { tags: 'slow' }, async () => {
     let events = 0
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, false)
       events += lines.length
       expectNone(lines)
     }
-    fc.assert(fc.property(plans, check), options)
+    await fc.assert(fc.property(plans, check), options)
     expect(events / RUNS).toBeGreaterThan(50)
   })
 
-  test('in reformatted and incomplete traces', { tags: 'slow' }, () => {
+  test('in reformatted and incomplete traces', { tags: 'slow' }, async () => {
     let forms = 0
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, true)
@@ -97,7 +97,7 @@ describe.each(Object.entries(PLANS))('no false positives for a correct cluster %
         forms++
       }
     }
-    fc.assert(fc.property(plans, check), { ...options, numRuns: REWRITTEN })
+    await fc.assert(fc.property(plans, check), { ...options, numRuns: REWRITTEN })
     expect(forms).toBe(8 * REWRITTEN)
   })
 })
@@ -135,12 +135,12 @@ const EASILY_BLAMED = [
 test.each(splitByTestSize(EASILY_BLAMED, 7))(
   'no false positive for %s',
   { tags: 'sized' },
-  (...[, name, seed, path, plans = safeFuzzPlans]) => {
+  async (...[, name, seed, path, plans = safeFuzzPlans]) => {
     const isWhole = name !== 'as it is'
     const check = (plan: FuzzPlan) => {
       const lines = traceOf(plan, isWhole)
       expectNone(isWhole ? (FORMS[name]?.(lines, plan.seed) ?? []) : lines, name)
     }
-    fc.assert(fc.property(plans, check), { seed, path, numRuns: 1, endOnFailure: true })
+    await fc.assert(fc.property(plans, check), { seed, path, numRuns: 1, endOnFailure: true })
   },
 )

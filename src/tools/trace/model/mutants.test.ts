@@ -3,7 +3,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { rolldown } from 'rolldown'
 import { expect, test } from 'vitest'
 import type { Micros } from '#core/base/ids.ts'
@@ -50,9 +50,14 @@ interface Tally {
 }
 
 /** Runs fuzz plans until the bug has manifested `runs` times, or the sample is exhausted. */
-function tally(name: string, run: typeof runFuzzPlan, broken: Partial<Settings>, runs: number): Tally {
+async function tally(
+  name: string,
+  run: typeof runFuzzPlan,
+  broken: Partial<Settings>,
+  runs: number,
+): Promise<Tally> {
   const result: Tally = { name, shown: 0, named: 0, early: 0 }
-  for (const plan of fc.sample(safeFuzzPlans, { numRuns: runs * 10, seed: 7 })) {
+  for (const plan of await fc.sample(safeFuzzPlans, { numRuns: runs * 10, seed: 7 })) {
     if (result.shown === runs) break
     const { first, lines, prematureLines } = traceOf(plan, run, broken)
     const { findings } = checkTrace(parseTraceLines(lines))

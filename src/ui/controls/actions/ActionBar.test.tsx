@@ -2,7 +2,7 @@
 
 import { act, cleanup, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
@@ -158,6 +158,17 @@ test.for([
   ])
 })
 
+const RANDOM_SEQUENCES = await fc.sample(
+  fc.record({
+    presses: fc.array(fc.tuple(fc.nat(59), fc.constantFrom(0, 30, 600, 3000)), {
+      minLength: 6,
+      maxLength: 6,
+    }),
+    changes: fc.record({ seed: fc.nat(), servers: fc.constantFrom(3, 5) }, { noNullPrototype: true }),
+  }),
+  { seed: FUZZ_SEED, numRuns: byTestSize({ full: 4, long: 10 }) },
+)
+
 describe('between interventions, every action stays in its place', () => {
   /** A label can change, as when "Send to majority" comes to name a leader. */
   const listActions = () =>
@@ -210,19 +221,8 @@ describe('between interventions, every action stays in its place', () => {
     }),
   )
 
-  const sequences = fc.record({
-    presses: fc.array(fc.tuple(fc.nat(59), fc.constantFrom(0, 30, 600, 3000)), {
-      minLength: 6,
-      maxLength: 6,
-    }),
-    changes: fc.record({ seed: fc.nat(), servers: fc.constantFrom(3, 5) }, { noNullPrototype: true }),
-  })
-  const numRuns = byTestSize({ full: 4, long: 10 })
-
-  test.for(fc.sample(sequences, { seed: FUZZ_SEED, numRuns }))(
-    'in random sequence %#',
-    { tags: 'slow' },
-    ({ presses, changes }) => watch(presses, changes),
+  test.for(RANDOM_SEQUENCES)('in random sequence %#', { tags: 'slow' }, ({ presses, changes }) =>
+    watch(presses, changes),
   )
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Episode } from '#analysis/episodes/episode.ts'
 import { micros, serverId } from '#core/base/ids.ts'
@@ -20,7 +20,7 @@ function place(kind: 'command' | 'repair', left: number, length: number): Placed
   return { episode, left, right: left + length }
 }
 
-test('every episode is in a mark near it, and marks are wide enough to click and never overlap', () => {
+test('every episode is in a mark near it, and marks are wide enough to click and never overlap', async () => {
   const [width, minWidth] = [400, 24]
   const episodes = fc.array(fc.tuple(fc.constantFrom('command', 'repair'), fc.nat(width), fc.nat(90)), {
     maxLength: 40,
@@ -36,7 +36,7 @@ test('every episode is in a mark near it, and marks are wide enough to click and
       expect(Math.abs(left - start.event)).toBeLessThanOrEqual(minWidth)
     }
   })
-  fc.assert(property, { seed: 1 })
+  await fc.assert(property, { seed: 1 })
 })
 
 test('a steady load is one mark, and does not hide a repair', () => {

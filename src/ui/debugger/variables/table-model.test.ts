@@ -1,7 +1,7 @@
 // @module-tag long/variables
 
 import { dequal } from 'dequal'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
@@ -67,11 +67,10 @@ function crashAll(hosts: readonly Host[]): Host[] {
 
 test('in random runs, the table marks exactly what each event changed, however the event is reached', {
   tags: 'slow',
-}, () => {
+}, async () => {
   const seen = new Set<string>()
-  const plans = [safeFuzzPlans, bugFuzzPlans].flatMap((all) =>
-    fc.sample(all, { seed: 27, numRuns: byTestSize({ full: 5, long: 20 }) }),
-  )
+  const options = { seed: 27, numRuns: byTestSize({ full: 5, long: 20 }) }
+  const plans = [...(await fc.sample(safeFuzzPlans, options)), ...(await fc.sample(bugFuzzPlans, options))]
   for (const plan of plans) {
     const { setup } = runFuzzPlan(plan, { mayBreak: true })
     const scenario = { ...DEFAULT_SCENARIO, ...setup }

@@ -109,8 +109,8 @@ test.for([
 
 test('in random runs, the verdict agrees with the answer, and an open board does not depend on it', {
   tags: 'slow',
-}, () => {
-  const decisions = listRandomDecisions(byTestSize({ full: 40, long: 100 }))
+}, async () => {
+  const decisions = await listRandomDecisions(byTestSize({ full: 40, long: 100 }))
   const isPassed = ({ kind, rightAnswer, server }: Decision) =>
     ({
       vote: rightAnswer === VOTE_ANSWERS.grant,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatClusterLogs, parseClusterLogs } from './board-text.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './board-url.ts'
@@ -175,13 +175,13 @@ test.for(['1--3', '1-.1', '1~a.1~a', 'i10', 'i10.1_3'])('the link %s is rejected
   expect(decodeClusterLogsFromUrl(encoded).ok).toBe(false)
 })
 
-test('no symbol between two entries is dropped, unless it is a separator', () => {
+test('no symbol between two entries is dropped, unless it is a separator', async () => {
   const symbol = fc.string({
     unit: fc.constantFrom(...'-_?x….*#()[]{}<>:=/\\~!+&"′a'),
     minLength: 1,
     maxLength: 3,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(symbol, (text) => {
       fc.pre(!/^[-=]+>$/.test(text))
       expect(parseClusterLogs(`S1: 1 1 ${text} 3 3`).ok, text).toBe(false)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   clientPutIntervention,
@@ -52,7 +52,7 @@ const damage = fc.record({
   ),
 })
 
-test('parses and checks a corrupted trace without throwing', { tags: 'slow' }, () => {
+test('parses and checks a corrupted trace without throwing', { tags: 'slow' }, async () => {
   const whole = someTrace()
   const traces = [whole, toCourseLabFormat(whole)].map((lines) => lines.map((line) => JSON.stringify(line)))
   const check = (which: number, damages: readonly { line: number; place: number; by: string }[]) => {
@@ -69,7 +69,7 @@ test('parses and checks a corrupted trace without throwing', { tags: 'slow' }, (
       expect(finding).not.toMatch(/undefined|NaN|Infinity/)
     }
   }
-  fc.assert(fc.property(fc.nat(1), fc.array(damage, { minLength: 1, maxLength: 8 }), check), {
+  await fc.assert(fc.property(fc.nat(1), fc.array(damage, { minLength: 1, maxLength: 8 }), check), {
     numRuns: 40,
     seed: 1,
   })
