@@ -1,6 +1,5 @@
 // Every way in which a lecture from version 0.1 can reach the app, and what that version left in a browser.
 
-import { File as NodeFile } from 'node:buffer'
 import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { sourceText } from '#dev/testing/source-text.ts'
@@ -36,8 +35,7 @@ test.for([`#/talk/${LINK}/2`, `#/join/talk/${LINK}`])(
 
 test('a lecture’s file gets the same error', { tags: 'slow' }, async () => {
   const run = await renderApp()
-  // A file of jsdom has no `text` method.
-  const file = new NodeFile([FILE], 'week-1.lecture.json') as unknown as File
+  const file = new File([FILE], 'week-1.lecture.json')
   expect(await openUserFile(run, file)).toBe(false)
   expect(uiStore.getState().toast).toMatchObject({ text: sourceText('retiredLecture'), tone: 'bad' })
 })

@@ -36,7 +36,6 @@ export function stubBrowserApis(): void {
   }
   vi.stubGlobal('ResizeObserver', IdleObserver)
   vi.stubGlobal('IntersectionObserver', IdleObserver)
-  vi.stubGlobal('PointerEvent', class extends MouseEvent {})
   Object.assign(Element.prototype, {
     scrollIntoView: doNothing,
     scrollTo: doNothing,

@@ -16,21 +16,16 @@ Reflect.get(globalThis, PENDING_CLEANUP)?.()
 // Generous, because a lazily loaded module is compiled by whichever test first shows it.
 configure({ asyncUtilTimeout: 30_000 })
 
-// jsdom's files lack `arrayBuffer`.
-Blob.prototype.arrayBuffer ??= function (this: Blob) {
-  const reader = new FileReader()
-  reader.readAsArrayBuffer(this)
-  return new Promise((resolve) =>
-    reader.addEventListener('load', () => resolve(reader.result as ArrayBuffer)),
-  )
-}
+// jsdom blurs a hidden element in its next frame. Nothing can cancel that frame, and if its timer is cleared or faked,
+// jsdom never starts another.
+Reflect.get(globalThis, 'jsdom').window._requestFocusFixup = () => undefined
 
 const { href } = location
 const testingLibraryConfig = { ...getConfig() }
 const undoChanges = [
   ...[globalThis, document, navigator, Element.prototype, URL].map(saveProperties),
   ...[window, document].map(trackListeners),
-  // jsdom runs animation frames on an interval. If that is cleared while a frame is pending, it never starts another.
+  // For the same reason, frames are canceled before the timers are.
   trackTimers('requestAnimationFrame', cancelAnimationFrame),
   trackTimers('setTimeout', clearTimeout),
   trackTimers('setInterval', clearInterval),

@@ -45,11 +45,11 @@ function readStyleRules(path: string): CSSStyleRule[] {
 function listStyles(page: Element): string[] {
   const matching = DRAWING_RULES.filter(({ selectorText }) => page.querySelector(selectorText) !== null)
   const rules = [
-    'svg {background: var(--surface);}',
+    'svg { background: var(--surface); }',
     ...matching.map(({ cssText }) => cssText.replace(/\s+/g, ' ')),
   ]
   const tokens = new Set([...rules, page.innerHTML].join().match(/(?<=var\()[\w-]+/g))
-  return [...[...tokens].sort().map((name) => `:root {${name}: ${readToken(name)};}`), ...rules]
+  return [...[...tokens].sort().map((name) => `:root { ${name}: ${readToken(name)}; }`), ...rules]
 }
 
 const readToken = (name: string) =>

@@ -1,14 +1,10 @@
 // @module-tag slow
 
-import { File as NodeFile } from 'node:buffer'
 import { expect, test, vi } from 'vitest'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import type { Assignment } from './data/assignment.ts'
-
-// jsdom's files cannot be read as text.
-vi.stubGlobal('File', NodeFile)
 
 async function loadHomework() {
   return {

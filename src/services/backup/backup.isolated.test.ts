@@ -1,12 +1,9 @@
-import { Blob } from 'node:buffer'
 import { IDBFactory } from 'fake-indexeddb'
 import { afterEach, expect, test, vi } from 'vitest'
 import { loadStoredWork } from '#app/testing/stored-work.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
 import { MAX_BACKUP_BYTES, serializeBackup } from './backup-file.ts'
 
-// jsdom's blobs cannot be read as text.
-vi.stubGlobal('Blob', Blob)
 afterEach(() => vi.restoreAllMocks())
 
 /** Starts the app's storage modules in a browser that has nothing, or what version 1.7 left. */

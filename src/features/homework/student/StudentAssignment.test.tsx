@@ -57,7 +57,6 @@ const completed = () => screen.getByRole<HTMLProgressElement>('progressbar').val
 
 async function loadFile(submission: Submission, from = assignment): Promise<void> {
   const text = serializeResultFile(from, submission, 0)
-  // jsdom's files cannot be read as text.
   const file = new File([text], 'a.json')
   await userEvent.upload(screen.getByLabelText('Result file'), file)
   await waitFor(() => expect(uiStore.getState().toast).not.toBeNull())

@@ -9,9 +9,6 @@ import { DropdownMenu } from './DropdownMenu.tsx'
 import { MenuPopup } from './MenuPopup.tsx'
 import type { MenuItems } from './menu-item.ts'
 
-// Base UI turns Enter into a `PointerEvent`, which jsdom lacks.
-vi.stubGlobal('PointerEvent', class extends MouseEvent {})
-
 const onSelect = vi.fn()
 const action = (label: string) => ({ kind: 'action', label, onSelect: () => onSelect(label) }) as const
 const ITEMS: MenuItems = [
