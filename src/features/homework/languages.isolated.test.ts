@@ -1,6 +1,6 @@
 // @module-tag slow
 
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { PRACTICE_KINDS } from '#analysis/practice/practice.ts'
 import { importInChinese } from '#content/locales/testing/chinese.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
