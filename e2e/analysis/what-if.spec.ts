@@ -93,7 +93,7 @@ test('a what-if crash can be added, moved, applied and undone without affecting 
   await expect(side(page, 'What if')).toContainText(crashAt('490.0 ms', id))
   await press(page, 'p')
 
-  await page.getByRole('button', { name: 'Keep “What if”' }).click()
+  await page.getByRole('button', { name: 'Keep this: What if' }).click()
   await expect(leaderButton(page)).toHaveAccessibleName(/term 2/)
   await press(page, 'Control+z')
   await expect(leaderButton(page)).toHaveAccessibleName(new RegExp(`^S${id}, leader, term 1`))

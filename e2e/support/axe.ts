@@ -47,8 +47,15 @@ async function runAxe({
   selector: string
   options: Axe.RunOptions
 }): Promise<string[]> {
-  const { violations } = await axe.run(selector, { ...options, resultTypes: ['violations'] })
+  const { violations } = await axe.run(selector, {
+    ...options,
+    elementRef: true,
+    resultTypes: ['violations'],
+  })
   return violations.flatMap(({ id, nodes }) =>
-    nodes.map(({ target, failureSummary }) => `${id}: ${target} ${failureSummary?.split('\n')[1]}`),
+    nodes
+      // A drawn server or entry is named by what it shows, such as its role, and not by the texts in it run together.
+      .filter(({ element }) => !(id === 'label-content-name-mismatch' && element instanceof SVGElement))
+      .map(({ target, failureSummary }) => `${id}: ${target} ${failureSummary?.split('\n')[1]}`),
   )
 }

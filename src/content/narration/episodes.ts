@@ -51,7 +51,7 @@ export function describeEpisode(episode: Episode, othersInMark: number): string 
     case 'catchUp':
       return t('Replay the catch-up of {servers}', { servers: formatNodeList(episode.followers) })
     case 'repair':
-      return t('Replay the log repair on {servers}', { servers: formatNodeList(episode.followers) })
+      return t('Replay the repair on {servers}', { servers: formatNodeList(episode.followers) })
     case 'snapshot':
       return t('Replay the snapshot transfer to {servers}', { servers: formatNodeList(episode.followers) })
   }

@@ -91,7 +91,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework
           <Button
             small
             className="what-if-keep"
-            aria-label={t('Keep “{run}”', { run: labels.name })}
+            aria-label={t('Keep this: {run}', { run: labels.name })}
             onClick={() => (isVariant ? keepWhatIfScenario(comparison) : endComparison())}
           >
             {t('Keep this')}
