@@ -101,19 +101,20 @@ test('a used browser keeps its own work beside the backup’s, however often tha
   expect(await office.dump()).toEqual(once)
 })
 
-test('an older backup takes back no later edit, and brings back a deleted lesson', async () => {
+test('an older backup takes back no later edit but offers its own version, and brings back a deleted lesson', async () => {
   const browser = await openBrowser('empty')
   const [edited = ''] = ['Edited', 'Deleted'].map(browser.addLesson)
   const backup = await browser.backUp()
   browser.updateLesson(edited, 'Edited again')
   for (const lesson of browser.listLessons()) if (lesson.id !== edited) browser.removeLesson(lesson)
   await browser.restore(backup)
-  expect(
-    browser
-      .listLessons()
-      .map(({ text }) => text)
-      .sort(),
-  ).toEqual(['Deleted', 'Edited again'])
+  const listTexts = () => browser.listLessons().map(({ text }) => text)
+  expect(listTexts().sort()).toEqual(['Deleted', 'Edited again'])
+  expect(browser.getToast()?.text).toContain(sourceText('backupLessonsOlder'))
+  browser.getToast()?.action?.run()
+  expect(listTexts().sort()).toEqual(['Deleted', 'Edited', 'Edited again'])
+  await browser.restore(backup)
+  expect(browser.getToast()?.text).not.toContain(sourceText('backupLessonsOlder'))
 })
 
 test('a slow restore shows its progress, and canceling it changes nothing', async () => {

@@ -8,7 +8,7 @@ import { t } from '#core/i18n/translate.ts'
 import { markLessonsInFile } from '../lessons/filed-lessons.ts'
 import { IMAGE_LEFT_OUT_MESSAGE, readAllImages, storeImages } from '../lessons/images.ts'
 import { lessonRepository } from '../lessons/lesson-repository.ts'
-import { loadSavedLessons, savedLessonStore } from '../lessons/saved-lessons.ts'
+import { addLesson, loadSavedLessons, savedLessonStore } from '../lessons/saved-lessons.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '../persistence/database.ts'
 import { downloadFile } from '../persistence/files.ts'
 import type { DocumentRepository, StoredRecord } from '../persistence/repository.ts'
@@ -84,20 +84,30 @@ export async function restoreBackup(file: ReadableFile): Promise<boolean> {
   return isStored
 }
 
-/** Says what was added, and where this browser's own work stayed. A log board fits in a link, so it can be opened. */
+/** Says what was added, and where this browser's own work stayed. Offers the backup's lessons or log board then. */
 function confirmRestore(work: BackedUpWork): void {
   const overruled = listOverruledKeys(work.entries)
   const hasOtherBoard = overruled.includes(BOARD_KEY)
+  const savedTexts = new Set(savedLessonStore.getState().all?.map(({ text }) => text))
+  const olderLessons = work.lessons.filter(({ text }) => !savedTexts.has(text))
   const text = joinSentences(
     t(/* id: backupRestored */ 'The backup is added to your work.'),
     describeContents(work),
+    olderLessons.length > 0
+      ? t(/* id: backupLessonsOlder */ 'Lessons that you have edited since keep those edits.')
+      : '',
     overruled.some((key) => key !== BOARD_KEY)
       ? t(/* id: backupProgressDiffers */ 'Where its answers or progress differ, this browser keeps its own.')
       : '',
     hasOtherBoard ? t(/* id: backupBoardDiffers */ 'Its log board does not replace yours.') : '',
   )
   const openBoard = () => navigate(`${LOG_BOARD_URL_FRAGMENT}/${work.entries[BOARD_KEY]}`)
-  showToast(text, 'plain', hasOtherBoard ? { label: t('Open it'), run: openBoard } : null)
+  const addOlderLessons = () => {
+    for (const lesson of olderLessons) addLesson(lesson.text)
+  }
+  if (olderLessons.length > 0)
+    showToast(text, 'plain', { label: t('Add their older versions'), run: addOlderLessons })
+  else showToast(text, 'plain', hasOtherBoard ? { label: t('Open it'), run: openBoard } : null)
 }
 
 async function addWork({ lessons, scenarios, images, entries }: BackedUpWork): Promise<boolean> {
