@@ -66,8 +66,12 @@ test('a missing page has the navigation, whose Help shows the legend, the shortc
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
-  test('Help lists no shortcuts', async ({ page }) => {
+  test('a tap outside the menu only closes it, and Help lists no shortcuts', async ({ page }) => {
     await openApp(page, '#/learn')
+    await page.getByRole('button', { name: 'Menu' }).tap()
+    await page.touchscreen.tap(330, 500)
+    await expect(page.getByRole('button', { name: 'Menu', expanded: false })).toBeVisible()
+    await expect(page).toHaveURL(/#\/learn$/)
     await page.getByRole('button', { name: 'Menu' }).tap()
     await page.getByRole('button', { name: 'Help' }).tap()
     await expect(dialogByTitle(page, 'Help').getByRole('listitem').first()).toBeVisible()
