@@ -56,3 +56,22 @@ test('a term that is too long for its cell leaves an ellipsis', () => {
   )
   expect(container.textContent).toBe('…')
 })
+
+test('a command without a term leaves room for its arrow, which is wider than a letter', () => {
+  const { container } = render(
+    <svg aria-hidden="true">
+      <EntryGlyph
+        look="committed"
+        term={1}
+        label="x←7"
+        hasTerm={false}
+        minFontSize={10}
+        width={58}
+        height={82}
+      />
+    </svg>,
+  )
+  const widthInInterEm = 2.05
+  const fontSize = Number(container.querySelector('text')?.getAttribute('font-size'))
+  expect(widthInInterEm * fontSize).toBeLessThan(58)
+})

@@ -244,8 +244,8 @@ function CenteredText(
   const { width, height, minFontSize, margin = MARGIN_PX.centered, share = FONT_SHARE.centered } = props
   const fittingSize = (text: string) => (width - 2 * margin) / estimateLabelWidth(text, 1)
   const text = fittingSize(props.text) >= minFontSize ? props.text : '…'
-  const size = Math.min(Math.max(minFontSize, share * height), fittingSize(text))
-  if (size < minFontSize || height < MIN_HEIGHT_EM * size) return null
+  const size = Math.max(minFontSize, Math.min(share * height, MAX_LABEL_FILL * fittingSize(text)))
+  if (fittingSize(text) < minFontSize || height < MIN_HEIGHT_EM * size) return null
   return (
     <text className="entry-only" x={width / 2} y={centeredBaseline(height / 2, size)} fontSize={size}>
       {text}
