@@ -29,7 +29,9 @@ export const EXPERIMENT_SUMMARIES = {
   },
   'message-loss': {
     title: msg('How much message loss can Raft take?'),
-    finding: t('As more messages are lost, more commands fail to complete within the client’s timeout.'),
+    finding: t(
+      'As more messages are lost, the client’s own among them, more commands fail to complete within its timeout.',
+    ),
   },
   'pre-vote': {
     title: msg('What does PreVote do on a flaky link?'),

@@ -264,10 +264,13 @@ export function describeStuckWrite(id: ServerId, frame: Frame, first?: number): 
   const leader = runningLeaders(frame.servers).find((server) => server.id === id)
   if (leader === undefined || !hasStuckWrite(frame, leader)) return null
   const { lastIndex: last, members, peers } = leader
-  const isOnLeadersDisk = leader.writing === null || leader.writing.durableIndex >= last
-  const hasCopy = (voter: number) =>
-    voter === id ? isOnLeadersDisk : peers.some((peer) => peer.id === voter && peer.matchIndex >= last)
-  const { count: copyCount, needed } = countVotersTowardQuorum(members, frame.settings, hasCopy)
+  const hasCopy = (voter: number, index: number) =>
+    voter === id
+      ? leader.writing === null || leader.writing.durableIndex >= index
+      : peers.some((peer) => peer.id === voter && peer.matchIndex >= index)
+  const countCopies = (index: number) =>
+    countVotersTowardQuorum(members, frame.settings, (voter) => hasCopy(voter, index))
+  const { count: copyCount, needed } = countCopies(last)
   if (copyCount >= needed) return null
   const values = {
     leader: id,
@@ -276,9 +279,10 @@ export function describeStuckWrite(id: ServerId, frame: Frame, first?: number): 
     needed,
   }
   const headline = say('writeIsStuck', values)
-  const count = isInJointConsensus(members) ? [] : [say('tooFewCopies', values)]
+  const hasOneCount = !isInJointConsensus(members) && countCopies(first ?? last).count === copyCount
+  const count = hasOneCount ? [say('tooFewCopies', values)] : []
   const awaited = frame.servers.filter(
-    (voter) => listVoters(members).includes(voter.id) && !hasCopy(voter.id),
+    (voter) => listVoters(members).includes(voter.id) && !hasCopy(voter.id, last),
   )
   return [headline, ...count, ...describeFaultsOf(awaited, leader, frame)]
 }

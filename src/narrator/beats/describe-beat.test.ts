@@ -72,6 +72,13 @@ test.for<[said: ClaimId, unsaid: ClaimId, logs: string[], acts: Act[]]>([
   expect(ids).not.toContain(unsaid)
 })
 
+test('stuck writes that have different numbers of copies get no count', () => {
+  const run = shortRun({ servers: 5 }, ELECT_S1, [50, crash(3), crash(4), crash(5), put()], [90, put()])
+  const listIds = (ms: number) => describeStuckWrite(serverId(1), frameOfRun(run, ms), 1)?.map(({ id }) => id)
+  expect(listIds(102)).toEqual(['writeIsStuck', 'serversAreStopped'])
+  expect(listIds(130)).toEqual(['writeIsStuck', 'tooFewCopies', 'serversAreStopped'])
+})
+
 test('a stuck write counts the copies of the leader and of the followers that it reaches', () => {
   const frame = frameOfRun(shortRun({ servers: 5 }, ELECT_S1, [50, crash(3), crash(4), crash(5), put()]), 90)
   expect(describeStuckWrite(serverId(1), frame)).toMatchObject([

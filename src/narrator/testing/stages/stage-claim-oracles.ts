@@ -265,7 +265,8 @@ export const STAGE_ORACLES: Readonly<Record<BeatClaimId, StageOracle>> = {
   tooFewCopies: ({ leader, contents, copyCount, needed }, evidence) => {
     const server = getLatest(leader, evidence)
     const majority = Math.floor(currentConfiguration(server).voters.length / 2) + 1
-    return countAcknowledged(server, contents.last) === copyCount && copyCount < needed && needed === majority
+    const counts = [contents.first, contents.last].map((index) => countAcknowledged(server, index))
+    return counts.every((count) => count === copyCount) && copyCount < needed && needed === majority
   },
 
   leaderSendsEntries: (values, evidence) => {

@@ -109,8 +109,9 @@ function listLabels(
   const isBlockedByEarlierTerm = status === 'held'
   if (isBlockedByEarlierTerm)
     return [
-      t('{entry} is not committed yet: it is not from the current term, {term}', {
+      t('{entry} is not committed yet: it is not from {server}’s term, {term}', {
         entry,
+        server,
         term: displayTerm(servers[leader - 1]?.currentTerm ?? 0),
       }),
       prefixIfOutOfView(t('earlier term: not committed')),
