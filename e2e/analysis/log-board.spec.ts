@@ -155,7 +155,7 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
   for (const name of ['Yes, it can', 'S1', 'S3', 'Not committed']) await pick(name)
   await userAnswers.getByRole('button', { name: 'Check answer' }).click()
   await expect(userAnswers.getByRole('list', { name: 'Reasons' }).getByRole('listitem')).toHaveText([
-    wins('S2', 'S3'),
+    `${sourceText('puzzleAlsoWins', { server: 'S2' })} ${sourceText('boardVoters', { voters: 'S3', count: 1 })}`,
     loses('S3', 'S1 and S2', 2),
     sourceText('puzzleDefinitelyCommitted', { index: 2 }),
   ])

@@ -190,7 +190,7 @@ function GuessForm({ board, cell, guess, onChange }: GuessFormProps) {
       </Choice>
       {isReachable !== false && (
         <>
-          <Choice title={t('Who can win an election now?')}>
+          <Choice title={t('Who can win an election now? Select all that apply.')}>
             {board.map((_, s) => (
               <ToggleButton
                 key={s}

@@ -46,3 +46,11 @@ test.for(LOG_PUZZLES)('%s: correct answers are accepted and wrong ones explained
   expect(explainPuzzleMistakes({ ...correctGuess, isReachable: false }, analysis, cell)).toHaveLength(1)
   expect(explainPuzzleMistakes({ ...correctGuess, winners: [] }, analysis, cell)).toHaveLength(winners.length)
 })
+
+test.for([
+  [1, 'S2 can also win, but you did not select it. S1 and S3 vote for it.'],
+  [3, 'S1 can win, but you did not select it. S3 votes for it.'],
+] as const)('a guess of only S%i is told which winner it left out', ([id, mistake]) => {
+  const guess = { isReachable: true, winners: [serverId(id)], commitStatus: null }
+  expect(explainPuzzleMistakes(guess, analyzeEncodedLogs('44.46.4'), null)[0]).toBe(mistake)
+})

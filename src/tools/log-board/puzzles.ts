@@ -1,4 +1,5 @@
 import {
+  getServerLabel,
   type LogBoardCell,
   type LogBoardState,
   predictElectionsFromLogs,
@@ -13,7 +14,6 @@ import {
   describeElectionResultFromLogs,
   describeLeaderHistory,
   describeWhetherEntryIsSafe,
-  formatVerdict,
 } from './model/text/answers.ts'
 import { withServerLabels } from './model/text/server-labels.ts'
 import { explainUnreachableLogs } from './model/text/unreachable.ts'
@@ -61,9 +61,18 @@ export function explainPuzzleMistakes(
       ),
     ]
   // A puzzle gives no terms or votes, so its reasons compare only the logs.
-  const winnerMistakes = predictElectionsFromLogs(board)
+  const candidates = predictElectionsFromLogs(board)
+  const hasFoundWinner = candidates.some(({ server, wins }) => wins && winners.includes(server))
+  const winnerMistakes = candidates
     .filter(({ server, wins }) => wins !== winners.includes(server))
-    .map((candidate) => formatVerdict(describeElectionResultFromLogs(candidate, board)))
+    .map((candidate) => {
+      const { verdict, reason } = describeElectionResultFromLogs(candidate, board)
+      const server = getServerLabel(board, candidate.server)
+      const omission = hasFoundWinner
+        ? t(/* id: puzzleAlsoWins */ '{server} can also win, but you did not select it.', { server })
+        : t('{server} can win, but you did not select it.', { server })
+      return joinSentences(candidate.wins ? omission : verdict, reason)
+    })
   const actualStatus =
     cell === null ? null : (result.commitStatuses[cell.server - 1]?.[cell.index - 1] ?? null)
   if (cell === null || actualStatus === null || actualStatus === commitStatus) return winnerMistakes
