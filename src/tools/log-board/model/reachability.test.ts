@@ -50,7 +50,9 @@ test('Figure 8 (c): an entry is on a majority, but it is not committed', async (
   expect(describeLeaderHistory(analysis.history)).toBe(
     'Here is one way. S2 was the leader of term 1. S1 was the leader of terms 2 and 4. S5 was the leader of term 3.',
   )
-  expect(summarizeRunThatProducesLogs(analysis)).toContain('The run involves 4 elections and 5 new entries.')
+  expect(summarizeRunThatProducesLogs(analysis)).toContain(
+    'The run involves 4 successful elections and 5 new entries.',
+  )
   expect(buildScenarioProducingLogs(board, analysis.replay).script.length).toBeLessThanOrEqual(15)
   expect(buildScenarioProducingLogs(board, analysis.replay).steps.map(({ text }) => text)).toEqual([
     '**S2 is the leader of term 1.** S1 and S3 voted for it. It appends entries 1–2. It replicates its log to S1, S3, S4 and S5.',

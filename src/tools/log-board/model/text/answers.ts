@@ -269,7 +269,7 @@ function describeEntryLoss({
       )
 }
 
-/** Summarizes a run that produces the user-entered logs: its leaders, and the number of elections and entries. */
+/** Summarizes a run that produces the user-entered logs: its leaders, and the elections won and entries. */
 export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis): string {
   if (history.length === 0) return describeLeaderHistory(history)
   const elections = history.length
@@ -280,9 +280,12 @@ export function summarizeRunThatProducesLogs({ history }: ReachableLogsAnalysis)
   return joinSentences(
     describeLeaderHistory(history),
     entries === 0
-      ? t('The run involves {elections, plural, one {# election} other {# elections}}.', { elections })
+      ? t(
+          'The run involves {elections, plural, one {# successful election} other {# successful elections}}.',
+          { elections },
+        )
       : t(
-          /* id: runInvolves */ 'The run involves {elections, plural, one {# election} other {# elections}} and {entries, plural, one {# new entry} other {# new entries}}.',
+          /* id: runInvolves */ 'The run involves {elections, plural, one {# successful election} other {# successful elections}} and {entries, plural, one {# new entry} other {# new entries}}.',
           { elections, entries },
         ),
   )
