@@ -41,7 +41,7 @@ test.for(LOG_BOARD_EXAMPLES)(
     const withSteps = buildWatchHowScenario({ board, replay: result.replay })
     expect(validateScenario(withSteps)).toEqual({ ok: true, scenario: withSteps })
     expect(withSteps.view.at).toBe(0)
-    expect(withSteps.steps.at(-1)?.text).toContain('These are your logs')
+    expect(withSteps.steps.at(-1)?.text).toContain('now have the given logs')
     expect(withSteps.steps.at(-1)?.at).toBe(buildScenarioProducingLogs(board, result.replay).view.at)
     const times = withSteps.steps.map(({ at }) => at)
     expect(times).toEqual([...new Set(times)].sort((a, b) => a - b))

@@ -54,7 +54,7 @@ export function buildWatchHowScenario(
     ...STEP_DEFAULTS,
     text: joinSentences(
       t(
-        /* id: boardStepsStart */ 'Every cluster starts with empty logs. **Watch how this one ends up with the logs you entered.**',
+        /* id: boardStepsStart */ 'Every cluster starts with empty logs. **Watch how this one ends up with the given logs.**',
       ),
       withSimulatorNames(board, () => describeAddedServers(board, enteredCount)),
       describeSimulatorDifferences(board),
@@ -64,7 +64,7 @@ export function buildWatchHowScenario(
     ...endOfRun,
     ...STEP_DEFAULTS,
     text: joinSentences(
-      t(/* id: boardStepsEnd */ '**These are your logs.**'),
+      t(/* id: boardStepsEnd */ '**The servers now have the given logs.**'),
       // Say so if the run ends with a commit index other than the one that the user entered.
       replay.matchesCommitIndex ? '' : withSimulatorNames(board, () => describeMissedCommitIndex(board)),
     ),
