@@ -108,11 +108,16 @@ test('choosing a leader fills in a term that suits the logs', async () => {
   expect(answers().textContent).toContain(sourceText('cannotHaveWon', { server: 'S4', term: 5 }))
 })
 
-test('a puzzle corrects the guess that its logs cannot occur', async () => {
+test('a puzzle corrects the guess that its logs cannot occur, and keeps that for a return', async () => {
   open('ask/112.111.1')
   await userEvent.click(screen.getByText('No, it cannot'))
   await userEvent.click(screen.getByText('Check answer'))
   expect(screen.getByLabelText('Reasons').textContent).toContain(sourceText('puzzleReachable'))
+  cleanup()
+  open('ask/112.111.1')
+  expect(screen.getByLabelText('Reasons').textContent).toContain(sourceText('puzzleReachable'))
+  await userEvent.click(screen.getByText('Try again'))
+  expect(screen.getByRole('button', { pressed: true }).textContent).toBe('No, it cannot')
 })
 
 const entry = (server: string, index: number) =>

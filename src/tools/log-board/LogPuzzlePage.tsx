@@ -50,19 +50,24 @@ export function LogPuzzlePage({ logs }: { logs: string }) {
   return <Questions logs={logs} board={decoded.board} />
 }
 
+/** The answer that was checked last. It outlives the page, so that it is still there after "Watch how". */
+let lastAnswer: { logs: string; guess: PuzzleGuess; mistakes: readonly string[] } | null = null
+
 function Questions({ logs, board: decodedBoard }: { logs: string; board: LogBoardState }) {
   // The parent decodes a new object on every render. Keep the first, so that the logs are analyzed only once.
   const [board] = useState(decodedBoard)
   const analysis = useLogAnalysis(board)
-  const [guess, setGuess] = useState(EMPTY_PUZZLE_GUESS)
+  const kept = lastAnswer?.logs === logs ? lastAnswer : null
+  const [guess, setGuess] = useState(kept?.guess ?? EMPTY_PUZZLE_GUESS)
   // An explanation of each wrong answer, or `null` until the user submits the answers.
-  const [mistakes, setMistakes] = useState<readonly string[] | null>(null)
+  const [mistakes, setMistakes] = useState(kept?.mistakes ?? null)
   const [activeCell, setActiveCell] = useState<LogBoardCell | null>(null)
   const cell = activeCell ?? (analysis === null ? null : pickQuestionCell(analysis))
   const check = () => {
     if (analysis === null) return
     const explanations = explainPuzzleMistakes(guess, analysis, cell)
     setMistakes(explanations)
+    lastAnswer = { logs, guess, mistakes: explanations }
     if (explanations.length === 0) markCourseItemDone(puzzleProgressId(logs))
   }
   const incompleteReason = isPuzzleGuessComplete(guess, cell) ? null : t('Answer every question first.')
