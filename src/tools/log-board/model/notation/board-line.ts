@@ -45,9 +45,11 @@ const VOTE = new RegExp(
 )
 /** Words after which "leader" does not mean the current one, as in `old leader` or `was the leader`. */
 const NOT_CURRENT = String.raw`\b(?:old|former|previous|ex|stale|deposed|was|not)(?:\s+(?:the|a))?[\s-]+`
+/** Matches a Chinese keyword that stands alone. At the start of a line, it is a label instead. */
+const chineseKeyword = (word: string): string => String.raw`(?<=[\s\d,(])${word}(?![^\s,)])`
 /** `leader`, `is the current leader`, `leader is` */
 export const LEADER = new RegExp(
-  String.raw`\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?(?<!${NOT_CURRENT})leader\b(?:\s+is\b)?`,
+  String.raw`\b(?:is\s+)?(?:the\s+)?(?:current\s+|new\s+)?(?<!${NOT_CURRENT})leader\b(?:\s+is\b)?|${chineseKeyword('领导者')}`,
   'i',
 )
 /** A star that marks the leader. A star inside the log does not match. */
@@ -60,7 +62,10 @@ const LEADER_STAR = anyOf(
   'u',
 )
 /** `down`, `crashed`, `is offline` */
-export const DOWN = /\b(?:is\s+)?(?:down|crashed|dead|failed|offline)\b/i
+export const DOWN = new RegExp(
+  String.raw`\b(?:is\s+)?(?:down|crashed|dead|failed|offline)\b|${chineseKeyword('宕机')}`,
+  'i',
+)
 const UP = /\bup\b/i
 /** The role "follower", which is ignored. If it is numbered, as in `Follower 1:`, it is a label and does not match. */
 const FOLLOWER = /\b(?:possible\s+)?followers?\b(?!\s*\d+\s*:)/i
