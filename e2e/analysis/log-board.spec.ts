@@ -173,6 +173,12 @@ test('a puzzle explains wrong answers and is marked as solved', async ({ page })
   await expect(page.getByText('2 / 20')).toBeVisible()
 })
 
+test('a puzzle on a phone shows the entry that it asks about', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await openApp(page, '#/board/ask/24444446.24554d.24558')
+  await expect(page.getByRole('cell', { name: 'index 8, term 6' })).toBeInViewport({ ratio: 0.9 })
+})
+
 test('logs export as self-contained images', async ({ page, newIsolatedPage }) => {
   await openBoard(page, '/1122.1222.11.1.1')
   await page.getByRole('button', { name: 'Share' }).click()

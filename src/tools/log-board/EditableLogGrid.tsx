@@ -4,6 +4,7 @@ import {
   getServerLabel,
   type LogBoardCell,
   type LogBoardState,
+  toShownIndex,
 } from '#analysis/logs/board.ts'
 import { serverId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
@@ -61,6 +62,8 @@ export function EditableLogGrid(props: Props) {
       <StaticLogs
         {...SIZES}
         maxHeight={props.maxHeight}
+        // A selection that the user cannot change is the subject of a question, so it must be in view.
+        {...(selected && !props.onSelect && { opensAt: toShownIndex(board, selected.index) })}
         logs={onChange === undefined ? logs : logs.map((log, row) => withControls(log, row, props))}
         getEntryButton={(entry, row) => getEntryButton(entry, row, props)}
         getNameButton={(row) => getNameButton(row, props)}
