@@ -3,7 +3,7 @@
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
-import type { Lesson } from './lesson.ts'
+import type { Lesson, LessonStep } from './lesson.ts'
 
 /** The fewest options that make a choice. */
 export const MIN_QUESTION_OPTIONS = 2
@@ -31,20 +31,40 @@ export function findQuestionGap(question: Question | null): QuestionGap | null {
 
 const isBlank = (part: { readonly text: string } | undefined): boolean => !part?.text.trim()
 
-/** A question with a gap, in its lesson. */
+/** Whether the author wrote the answer to a step's question, so that it does not follow a change to the run or moment. */
+export function hasWrittenAnswer({ question, assertions }: LessonStep): boolean {
+  if (question?.kind === 'winners') return assertions.winners !== undefined
+  return question !== null && question.kind !== 'decide' && 'right' in question && question.right !== null
+}
+
+/** Tells the author how to confirm or change a written answer that is marked for review. */
+export const CHECK_ANSWER_ADVICE = t(
+  'Check the answer, and then choose “It fits”. If the form has no field for the answer, change it in the Markdown.',
+)
+
+/** A question with a gap or an unconfirmed answer, in its lesson. */
 export interface IncompleteQuestion extends QuestionGap {
   readonly stepIndex: number
   /** Names the step, and gives the advice. */
   readonly message: string
 }
 
-/** Returns a lesson's first question with a gap, or `null`. */
+/** Returns a lesson's first question with a gap or with a written answer that is marked for review, or `null`. */
 export function findIncompleteQuestion({ steps }: Pick<Lesson, 'steps'>): IncompleteQuestion | null {
-  for (const [stepIndex, { question }] of steps.entries()) {
-    const gap = findQuestionGap(question)
-    if (gap === null) continue
-    const problem = t('The question on slide {number} is incomplete.', { number: stepIndex + 1 })
-    return { ...gap, stepIndex, message: joinSentences(problem, gap.advice) }
+  for (const [stepIndex, step] of steps.entries()) {
+    const number = stepIndex + 1
+    const report = (problem: string, gap: QuestionGap) => ({
+      ...gap,
+      stepIndex,
+      message: joinSentences(problem, gap.advice),
+    })
+    const gap = findQuestionGap(step.question)
+    if (gap !== null) return report(t('The question on slide {number} is incomplete.', { number }), gap)
+    if (step.needsReview && hasWrittenAnswer(step))
+      return report(t('The answer on slide {number} was written for another run or moment.', { number }), {
+        option: null,
+        advice: CHECK_ANSWER_ADVICE,
+      })
   }
   return null
 }

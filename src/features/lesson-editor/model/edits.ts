@@ -8,6 +8,7 @@ import { range } from 'd3-array'
 import { dequal } from 'dequal'
 import { buildDecisionQuestion, moveStepToDecision } from '#content/decisions/decision-step.ts'
 import { getWrittenSection, makeUniqueStepId, moveToSection } from '#content/lessons/include.ts'
+import { hasWrittenAnswer } from '#content/lessons/incomplete-questions.ts'
 import {
   BLANK_STEP,
   canStopAtStage,
@@ -82,11 +83,12 @@ function toOwnStep(step: LessonStep): LessonStep {
 
 /**
  * Changes the shown step. An included step stays a reference, unless its run, moment or answer changes. A new moment
- * replaces the stage too.
+ * replaces the stage too, and marks a written answer for review unless it comes with its own question.
  */
 export function updateStep(draft: Draft, change: Partial<LessonStep>): Draft {
   return replaceStep(draft, (step) => {
-    const changed = { ...step, ...change }
+    const outdatesAnswer = change.at !== undefined && change.question === undefined && hasWrittenAnswer(step)
+    const changed = { ...step, ...change, ...(outdatesAnswer && { needsReview: true }) }
     const { stage: _, ...withoutStage } = changed
     const leavesStage = change.at !== undefined && change.stage === undefined
     return leavesStage || !canStopAtStage(changed) ? withoutStage : changed

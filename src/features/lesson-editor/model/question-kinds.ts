@@ -1,5 +1,6 @@
 // Changing the kind of a step's question, in a way that changing it back reverses.
 
+import { hasWrittenAnswer } from '#content/lessons/incomplete-questions.ts'
 import { isSameScene, type LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
@@ -40,7 +41,17 @@ export function changeQuestionKind(
     return choice && { ...choice, ...reference }
   }
   const question = earlier?.question ?? createQuestion(kind)
-  return { ...(step.question?.kind === 'decide' && findOwnMoment(former)), question, ...reference }
+  const change = { ...(step.question?.kind === 'decide' && findOwnMoment(former)), question, ...reference }
+  return earlier && isAnswerOutdated(earlier, { ...step, ...change })
+    ? { ...change, needsReview: true }
+    : change
+}
+
+/** Whether a former step has a written answer that was not confirmed for the run and moment that `step` shows. */
+function isAnswerOutdated(earlier: LessonStep, step: LessonStep): boolean {
+  if (step.scene === null || !hasWrittenAnswer(earlier)) return false
+  const hasMoved = earlier.at !== step.at || earlier.skip !== step.skip || earlier.stage !== step.stage
+  return earlier.needsReview || hasMoved || !isSameScene(earlier.scene, step.scene)
 }
 
 /** Lists the decisions that a step can ask about. They follow the moment that it had before a decision moved it. */

@@ -1,6 +1,10 @@
 import { EventBudgetError, withEventBudget } from '#analysis/goals/event-budget.ts'
 import { findIncludable } from '#content/built-in/find-includable.ts'
-import { findQuestionGap } from '#content/lessons/incomplete-questions.ts'
+import {
+  CHECK_ANSWER_ADVICE,
+  findQuestionGap,
+  hasWrittenAnswer,
+} from '#content/lessons/incomplete-questions.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { findStepProblems, type LessonProblem } from '#content/lessons/markdown/check-lesson.ts'
 import { describeMissingIncludes } from '#content/lessons/markdown/parse-lesson.ts'
@@ -12,6 +16,7 @@ import {
   listLessonMistakes,
   MAX_LESSON_EVENTS,
 } from '#content/user-lessons/read-lesson-file.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { listBrokenLinks } from './broken-links.ts'
 import { findStageProblems } from './stage-problems.ts'
@@ -53,10 +58,11 @@ function simulate(step: LessonStep): readonly LessonProblem[] {
   }
 }
 
-/** The warning on a step whose run has been edited at an earlier moment. */
-export const REVIEW_MESSAGE = t(
-  /* id: stepNeedsReview */ 'The run has changed before this slide. Check that its text still fits.',
-)
+/** Returns the warning on a step that is marked for review. */
+export const describeReview = (step: LessonStep): string =>
+  hasWrittenAnswer(step)
+    ? joinSentences(t('This slide’s run or moment has changed.'), CHECK_ANSWER_ADVICE)
+    : t(/* id: stepNeedsReview */ 'The run has changed before this slide. Check that its text still fits.')
 
 /** Says that a "Be the server" question has changed its step's moment. */
 export const MOVED_TO_DECISION_MESSAGE = t(
@@ -86,7 +92,7 @@ export async function listProblems(text: string, isOutdated = () => false): Prom
     // Let the page respond to input between simulations.
     await new Promise((resolve) => setTimeout(resolve))
     if (isOutdated()) break
-    const review = step.needsReview ? [{ field: 'review', sentence: REVIEW_MESSAGE }] : []
+    const review = step.needsReview ? [{ field: 'review', sentence: describeReview(step) }] : []
     const gap = findQuestionGap(step.question)
     const gaps = gap === null ? [] : [{ field: 'question', sentence: gap.advice }]
     const problems = [...checkStep(step), ...review, ...gaps]

@@ -1,12 +1,13 @@
 import { Plus, X } from 'lucide-react'
 import { type KeyboardEvent, useId, useRef, useState } from 'react'
-import { formatDecisionAnswer } from '#content/decisions/answer-text.ts'
+import { formatAnswer } from '#content/lessons/answer-text.ts'
 import { findQuestionGap, MIN_QUESTION_OPTIONS } from '#content/lessons/incomplete-questions.ts'
 import type { LessonStep } from '#content/lessons/lesson.ts'
 import { describeElectionWinners } from '#content/narration/futures/election-forecasts.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { type DecisionQuestion, MAX_QUESTION_OPTIONS, type Question } from '#core/scenario/step.ts'
+import { findCorrectAnswer } from '#services/lessons/grading.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useElectionForecasts } from '#ui/components/hooks/use-election-forecasts.ts'
@@ -50,6 +51,7 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
   const session = useEditor()
   const { question } = step
   const gap = findQuestionGap(question)
+  const answer = question && question.kind !== 'choice' && findCorrectAnswer(question)
   return (
     <>
       <KindField step={step} />
@@ -60,11 +62,9 @@ export function QuestionFields({ step }: { readonly step: LessonStep }) {
             question={question}
             onChange={(question, field) => session.edit((draft) => updateStep(draft, { question }), field)}
           />
-          {question.kind === 'decide' && (
+          {answer && (
             <p className="editor-hint">
-              {t('Correct answer: {answer}', {
-                answer: formatDecisionAnswer(question.decision, question.right),
-              })}
+              {t('Correct answer: {answer}', { answer: formatAnswer(question, answer) })}
             </p>
           )}
           {question.kind === 'winners' && <Winners step={step} />}

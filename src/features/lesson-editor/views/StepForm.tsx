@@ -22,7 +22,7 @@ import {
   toggleHighlight,
   updateStep,
 } from '../model/edits.ts'
-import { checkStep, REVIEW_MESSAGE } from '../state/problems.ts'
+import { checkStep, describeReview } from '../state/problems.ts'
 import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { focusForm } from './field-focus.ts'
@@ -141,7 +141,7 @@ function StepFields({ step }: { readonly step: LessonStep }) {
 }
 
 /**
- * Asks the author to check the step if an edit has changed what its cluster does before the moment that the step shows.
+ * Asks the author to check the step if an edit has changed its run before its moment, or moved a written answer.
  * Also lists the problems that simulating the step finds.
  */
 function Warnings({ step }: { readonly step: LessonStep }) {
@@ -150,7 +150,7 @@ function Warnings({ step }: { readonly step: LessonStep }) {
     <>
       {step.needsReview && (
         <div className="notice editor-notice">
-          <p>{REVIEW_MESSAGE}</p>
+          <p>{describeReview(step)}</p>
           <Button
             small
             onClick={({ currentTarget }) => {

@@ -1,0 +1,59 @@
+import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { afterEach, expect, test, vi } from 'vitest'
+import { findIncompleteQuestion } from '#content/lessons/incomplete-questions.ts'
+import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
+import { millis } from '#core/base/ids.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
+import { updateStep } from '../model/edits.ts'
+import { EditorSession } from '../state/editor-session.ts'
+import { EditorContext } from './editor-context.ts'
+import { StepForm } from './StepForm.tsx'
+
+vi.stubGlobal('matchMedia', () => ({ matches: false }))
+afterEach(finishPendingWork)
+afterEach(cleanup)
+
+/** Shows the form of a lesson's only step. */
+function open(step: string) {
+  const session = new EditorSession({ text: `---\ntitle: A\n---\n\n## a\n${step}\n` }, 1)
+  render(
+    <EditorContext value={session}>
+      <StepForm />
+    </EditorContext>,
+  )
+  const readSaved = () => {
+    const parsed = parseLessonFile(session.state.getState().text)
+    return parsed.ok ? parsed.lesson : expect.unreachable()
+  }
+  const move = () => act(() => session.edit((draft) => updateStep(draft, { at: millis(20) })))
+  return { readSaved, move }
+}
+
+const chooseKind = (value: string) =>
+  fireEvent.change(screen.getByRole('combobox', { name: 'Question' }), { target: { value } })
+
+const PICK_SERVERS = '> at: 10 ms\n> answer: [S2]\n\n### Who?'
+const CHOICE = '> at: 10 ms\n\n### Who?\n\n- [x] S1\n- [ ] S2'
+
+test.for([PICK_SERVERS, CHOICE])('moving %j blocks the lesson until the answer is confirmed', (step) => {
+  const { readSaved, move } = open(step)
+  move()
+  expect(findIncompleteQuestion(readSaved())?.message).toMatch(/^The answer on slide 1 .* in the Markdown/)
+  fireEvent.click(screen.getByRole('button', { name: 'It fits' }))
+  expect(findIncompleteQuestion(readSaved())).toBeNull()
+})
+
+test('a question without a correct answer can be moved freely', () => {
+  const { readSaved, move } = open(CHOICE.replace('[x]', '[ ]'))
+  move()
+  expect(readSaved().steps[0]?.needsReview).toBeUndefined()
+})
+
+test('an answer that is brought back at another moment is shown, and must be confirmed', () => {
+  const { readSaved, move } = open(PICK_SERVERS)
+  chooseKind('none')
+  move()
+  chooseKind('servers')
+  expect(screen.getByText('Correct answer: S2')).toBeTruthy()
+  expect(findIncompleteQuestion(readSaved())).not.toBeNull()
+})
