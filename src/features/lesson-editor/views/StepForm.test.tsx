@@ -1,4 +1,5 @@
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react'
+import { userEvent } from '@testing-library/user-event'
 import { afterEach, expect, test, vi } from 'vitest'
 import { findIncompleteQuestion } from '#content/lessons/incomplete-questions.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
@@ -56,4 +57,16 @@ test('an answer that is brought back at another moment is shown, and must be con
   chooseKind('servers')
   expect(screen.getByText('Correct answer: S2')).toBeTruthy()
   expect(findIncompleteQuestion(readSaved())).not.toBeNull()
+})
+
+test.for([
+  ['> focus: text', 'Today{Enter}1. Elections{Enter}Logs', '- Today\n\n1. Elections\n2. Logs'],
+  ['> focus: text', '3. One{Enter}* Two', '1. One\n\n- Two'],
+  ['> at: 10 ms', '1. One{Enter}   1. Two{Enter}5. Three', '1. One\n   - Two\n2. Three'],
+  ['> at: 10 ms', '```{Enter}- a{Enter}7. b{Enter}```', '```\n- a\n7. b\n```'],
+] as const)('with %j, typing %j shows and saves %j', async ([step, keys, text]) => {
+  const { readSaved } = open(step)
+  const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Text' })
+  await userEvent.type(field, keys)
+  expect([field.value, readSaved().steps[0]?.text]).toEqual([text, text])
 })
