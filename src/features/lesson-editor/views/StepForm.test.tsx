@@ -70,3 +70,11 @@ test.for([
   await userEvent.type(field, keys)
   expect([field.value, readSaved().steps[0]?.text]).toEqual([text, text])
 })
+
+test.for([
+  [CHOICE, /the correct option’s feedback heads the answer/],
+  [PICK_SERVERS, /the explanation heads the answer/],
+] as const)('the hint for %j names a field that the form has', ([step, hint]) => {
+  open(step)
+  expect(screen.getByText(hint)).toBeTruthy()
+})

@@ -92,9 +92,13 @@ function StepFields({ step }: { readonly step: LessonStep }) {
         <p className="editor-hint">
           {step.origin
             ? t('On the slide, the question takes the title’s place.')
-            : t(
-                'On the slide, the question takes the title’s place. The first sentence of the explanation heads the answer.',
-              )}
+            : step.question.kind === 'choice'
+              ? t(
+                  'On the slide, the question takes the title’s place. The first sentence of the correct option’s feedback heads the answer.',
+                )
+              : t(
+                  'On the slide, the question takes the title’s place. The first sentence of the explanation heads the answer.',
+                )}
         </p>
       )}
       {step.experiment === undefined && (
