@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { cursorAt } from '#analysis/story/cursor.ts'
 import { millis } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
-import { getSteppingTelling } from '../schedule/schedule.ts'
+import { getSteppingTelling } from '../schedule/telling.ts'
 import { load, pause, play, playTo, seek, setLimit, skipToDestination } from './commands.ts'
 import { INITIAL_PLAYER_STATE as PLAYING, type PlaybackContext, type PlayerState } from './player-state.ts'
 

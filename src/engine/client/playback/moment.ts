@@ -14,7 +14,8 @@ import type { FactRecord, MessageRecord } from '#core/simulation/history/records
 import type { Frame } from '../../protocol/protocol.ts'
 import { TRANSITION_MS } from '../schedule/holds.ts'
 import { MAX_READING_MS } from '../schedule/reading-time.ts'
-import type { PlaybackSchedule, TimedBeat } from '../schedule/schedule.ts'
+import type { PlaybackSchedule } from '../schedule/schedule.ts'
+import type { TimedBeat } from '../schedule/telling.ts'
 import { getFrameAfterStage } from './partial-frame.ts'
 import type { RunRecordsCache, ShownRecords } from './record-cache.ts'
 

@@ -9,7 +9,8 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { Frame } from '../../protocol/protocol.ts'
-import type { PlaybackSchedule, Telling, TimedBeat, ViewingTime } from '../schedule/schedule.ts'
+import type { PlaybackSchedule, ViewingTime } from '../schedule/schedule.ts'
+import type { Telling, TimedBeat } from '../schedule/telling.ts'
 import type { PlaybackMoment, RestKind } from './moment.ts'
 import type { RunRecordsCache } from './record-cache.ts'
 
@@ -97,7 +98,7 @@ export interface Route {
  * A place that playing and stepping do not pass. It is lifted when playback has paused there, when the user edits
  * the scenario, and when the user seeks beyond it.
  */
-export interface Limit {
+interface Limit {
   readonly bookmark: Bookmark
   /** Whether playing fast-forwards through quiet stretches on the way, and passes breakpoints and violations. */
   readonly hurries: boolean

@@ -8,15 +8,15 @@ import type { Stage } from '#core/scenario/stages.ts'
 import { type RunPosition, type StoredPosition, toStoredPosition } from '#core/simulation/history/position.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { getFramePosition } from '../schedule/frame-position.ts'
+import type { PlaybackSchedule } from '../schedule/schedule.ts'
+import { findStageRest, getRestStage, isNamedBy } from '../schedule/stage-rests.ts'
 import {
   AUTO_TELLING,
   getSteppingTelling,
-  type PlaybackSchedule,
   type Telling,
   type TimedBeat,
   WHOLE_EVENTS,
-} from '../schedule/schedule.ts'
-import { findStageRest, getRestStage, isNamedBy } from '../schedule/stage-rests.ts'
+} from '../schedule/telling.ts'
 import type { PlaybackMoment } from './moment.ts'
 import { clampToEnd, type Destination, isBookmark, type PlaybackContext } from './player-state.ts'
 

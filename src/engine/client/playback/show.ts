@@ -2,15 +2,14 @@
 
 import { type Cursor, compareCursors } from '#analysis/story/cursor.ts'
 import type { Frame } from '../../protocol/protocol.ts'
+import type { PlaybackSchedule, ViewingTime } from '../schedule/schedule.ts'
 import {
   AUTO_TELLING,
   getConstantTelling,
   getSteppingTelling,
-  type PlaybackSchedule,
   type Telling,
-  type ViewingTime,
   WHOLE_EVENTS,
-} from '../schedule/schedule.ts'
+} from '../schedule/telling.ts'
 import { createPlaybackMoment, type PlaybackMoment } from './moment.ts'
 import { getFrameAfterStage } from './partial-frame.ts'
 import {

@@ -11,7 +11,7 @@ import { getLongestLatency } from '#core/simulation/model/settings.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import type { Destination } from '../playback/player-state.ts'
 import { toSeekPosition } from '../schedule/frame-position.ts'
-import type { TimedBeat } from '../schedule/schedule.ts'
+import type { TimedBeat } from '../schedule/telling.ts'
 import { memoizePerRun, type Run } from './run.ts'
 import { listStuckStates } from './stuck-states.ts'
 

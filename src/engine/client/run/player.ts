@@ -42,12 +42,8 @@ import {
   showPause,
 } from '../playback/show.ts'
 import { getFramePosition } from '../schedule/frame-position.ts'
-import {
-  AUTO_TELLING,
-  getSteppingTelling,
-  type PlaybackSchedule,
-  type Telling,
-} from '../schedule/schedule.ts'
+import type { PlaybackSchedule } from '../schedule/schedule.ts'
+import { AUTO_TELLING, getSteppingTelling, type Telling } from '../schedule/telling.ts'
 import type { SimulationWorkerClient } from '../workers/simulation-client.ts'
 import { AnimationListeners, type PlaybackTickListener } from './animation-listeners.ts'
 import type { RunCapabilities } from './capabilities.ts'

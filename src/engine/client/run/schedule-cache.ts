@@ -1,7 +1,8 @@
 import { dequal } from 'dequal'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { RunRecordsCache } from '../playback/record-cache.ts'
-import { PlaybackSchedule, type Telling } from '../schedule/schedule.ts'
+import { PlaybackSchedule } from '../schedule/schedule.ts'
+import type { Telling } from '../schedule/telling.ts'
 
 /** Keeps a run's schedules, one for each telling that has been asked for, up to date with its records. */
 export class ScheduleCache {

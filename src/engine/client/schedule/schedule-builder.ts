@@ -14,7 +14,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { chooseHoldMs, TRANSITION_MS } from './holds.ts'
 import { Pace, type Stretch } from './pace.ts'
 import { estimateReadingMs, MAX_READING_MS, STATUS_READING_MS } from './reading-time.ts'
-import type { Telling, TimedBeat } from './schedule.ts'
+import type { Telling, TimedBeat } from './telling.ts'
 
 /** The number of segments that a long run keeps. Older ones are merged into one. */
 const MIN_RETAINED_SEGMENTS = 30_000

@@ -15,7 +15,8 @@ import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { HOLD_MS, TRANSITION_MS } from './holds.ts'
 import { MIN_CAPTION_MS } from './reading-time.ts'
-import { PlaybackSchedule, type Telling } from './schedule.ts'
+import { PlaybackSchedule } from './schedule.ts'
+import type { Telling } from './telling.ts'
 import { HeadlessPlayback, playMoments } from './testing/play-moments.ts'
 
 const ROUNDING_MS = 1e-6

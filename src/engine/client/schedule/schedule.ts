@@ -9,7 +9,6 @@
 // - Hold: the last of them has voted, and one caption names them all.
 
 import { dequal } from 'dequal'
-import type { Beat, Level, StoryOptions } from '#analysis/story/beat.ts'
 import { ALL_EVENTS, type Cursor, compareCursors } from '#analysis/story/cursor.ts'
 import { Story, type StorySource } from '#analysis/story/story.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
@@ -19,6 +18,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { TRANSITION_MS } from './holds.ts'
 import { MAX_READING_MS } from './reading-time.ts'
 import { findCaptionEndMs, findViewingMsInTravel, ScheduleBuilder, type Segment } from './schedule-builder.ts'
+import { AUTO_TELLING, type Telling, type TimedBeat } from './telling.ts'
 
 /** Travel stops this many µs before the next segment, so that rounding cannot run that segment's events early. */
 const EPSILON_MICROS = 1e-3
@@ -32,53 +32,10 @@ const IDLE_SKIP_MS = 200
 /** The end of the last segment, which never ends. It is finite because speedups are computed from it. */
 const END_OF_SCHEDULE_MS = Number.MAX_SAFE_INTEGER
 
-/** Which of a run's beats playback shows, and how finely the run is divided into them. */
-export interface Telling extends StoryOptions {
-  readonly level: Level
-  /** The part of the run in which only the outline is told, because a click is waiting. `until` is set once the wait is over. */
-  readonly outlined?: { readonly after: Cursor; readonly until?: Cursor }
-  /** Set at a constant speed, in simulated µs per ms. Time then never stands still, not even for a caption to be read. */
-  readonly rate?: number
-}
-
-/** The telling of Auto speed. */
-export const AUTO_TELLING: Telling = { level: 'main', unit: 'stage', selected: null }
-/** The telling of a lesson's step without a stage, and of moving by single events. */
-export const WHOLE_EVENTS: Telling = { ...AUTO_TELLING, unit: 'event' }
-
-/** Returns the telling of stepping and replays, which follow the `selected` server wherever there is a choice. */
-export const getSteppingTelling = (selected: number | null): Telling => ({
-  level: 'detail',
-  unit: 'stage',
-  selected,
-})
-
-/** Returns the telling of a constant speed, which is given as a fraction of real time. */
-export const getConstantTelling = (fraction: number): Telling => ({
-  ...WHOLE_EVENTS,
-  level: 'outline',
-  rate: 1000 * fraction,
-})
-
 /** A viewing time in milliseconds, and the schedule in which it counts. */
 export interface ViewingTime {
   readonly schedule: PlaybackSchedule
   readonly viewingMs: number
-}
-
-/** A beat with its times, in milliseconds of viewing time. */
-export interface TimedBeat extends Beat {
-  /** The telling that it comes from. */
-  readonly telling: Telling
-  /** Where and when the picture turns to it: at its first change after the previous caption appeared. */
-  readonly start: Cursor
-  readonly startMs: number
-  /** When its caption appears. */
-  readonly viewingMs: number
-  /** When its caption has been read. */
-  readonly readMs: number
-  /** When its caption gives way to the next, or to the cluster's status. */
-  endMs: number
 }
 
 /** An event's index, and its time in µs. */

@@ -7,7 +7,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { RecordOf } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
+import type { TimedBeat } from '#engine/client/schedule/telling.ts'
 
 /** A server's answer to a request for its vote or pre-vote. */
 type Ballot = RecordOf<'VoteGranted' | 'VoteRefused' | 'PreVoteGranted' | 'PreVoteRefused'>

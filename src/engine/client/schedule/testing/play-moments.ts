@@ -7,7 +7,8 @@ import { SimulationWorkerSession } from '../../../worker/session.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '../../playback/moment.ts'
 import { RunRecordsCache } from '../../playback/record-cache.ts'
 import { isFrameAt, toSeekPosition } from '../frame-position.ts'
-import { AUTO_TELLING, PlaybackSchedule, type Telling } from '../schedule.ts'
+import { PlaybackSchedule } from '../schedule.ts'
+import { AUTO_TELLING, type Telling } from '../telling.ts'
 
 /** Shows a scenario at any viewing time, as playback at Auto speed would, without a browser or a worker. */
 export class HeadlessPlayback {

@@ -3,7 +3,7 @@ import { millis } from '#core/base/ids.ts'
 import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
 import { initialDiskState } from '#core/simulation/model/script-builders.ts'
-import type { Telling } from '#engine/client/schedule/schedule.ts'
+import type { Telling } from '#engine/client/schedule/telling.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import {
   buildRunScene,

@@ -9,7 +9,7 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { Telling } from '#engine/client/schedule/schedule.ts'
+import type { Telling } from '#engine/client/schedule/telling.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { OracleRun, Random } from '../../ring/testing/oracle-run.ts'
 import { randomIntervention, randomSetup } from '../../ring/testing/random-runs.ts'

@@ -12,7 +12,7 @@ import type { MessageKind } from '#core/raft/model/messages.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { TimedBeat } from '#engine/client/schedule/schedule.ts'
+import type { TimedBeat } from '#engine/client/schedule/telling.ts'
 import { messageProgressFraction } from '../../../components/selectors/messages.ts'
 import type { Point, Size } from '../../common/geometry.ts'
 import {
