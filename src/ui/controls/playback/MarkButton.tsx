@@ -45,13 +45,15 @@ export function MarkButton(props: MarkButtonProps) {
   const invitation = right - left > WIDE_MARK_PX ? t('Replay the repair') : t('Replay')
   const otherCount = count - 1
   const name = describeEpisode(episode, otherCount)
+  const label = invitesReplay ? invitation : formatEpisodeLabel(episode, otherCount)
   return (
     <button
       type="button"
       className="episode-mark"
       style={{ left: Math.round(left), width: Math.round(right) - Math.round(left) }}
       tabIndex={isTabStop ? 0 : -1}
-      aria-label={name}
+      // Voice control finds a button by its visible text (WCAG 2.5.3).
+      aria-label={name.toLowerCase().includes(label.toLowerCase()) ? name : `${label}: ${name}`}
       aria-current={isCurrent}
       data-invites-replay={invitesReplay || undefined}
       data-on-right={isOnRight}
@@ -62,7 +64,7 @@ export function MarkButton(props: MarkButtonProps) {
     >
       <span className="episode-mark-label">
         <Icon aria-hidden="true" />
-        <span>{invitesReplay ? invitation : formatEpisodeLabel(episode, otherCount)}</span>
+        <span>{label}</span>
       </span>
       <span className="seek-bar-tooltip" aria-hidden="true">
         {name}
