@@ -6,5 +6,13 @@ import { findFreePort } from './support/free-port.mjs'
 
 const config = fileURLToPath(new URL('playwright.config.ts', import.meta.url))
 const env = { ...process.env, WHITEWATER_PORT: await findFreePort() }
-const args = [PLAYWRIGHT_CLI, 'test', '--config', config, ...process.argv.slice(2)]
+// Tests import modules of the page, whose first read of `localStorage` would make Node warn.
+const args = [
+  '--no-experimental-webstorage',
+  PLAYWRIGHT_CLI,
+  'test',
+  '--config',
+  config,
+  ...process.argv.slice(2),
+]
 process.exit(spawnSync(process.execPath, args, { stdio: 'inherit', env }).status ?? 1)
