@@ -255,7 +255,7 @@ test('acting on the cluster marks the later steps, keeps their episodes, and can
   await expect(field(page, 'Text')).toHaveValue(/network/)
   await expect(command).toBeVisible()
   await click(thumbnails(page).nth(4))
-  await expect(page.getByText(sourceText('stepNeedsReview'))).toBeVisible()
+  await expect(page.getByText('This slide’s run or moment has changed. Check the answer')).toBeVisible()
   await click(button(page, 'It fits'))
   await expect(page.getByRole('img', { name: 'Needs review' })).toHaveCount(2)
 
