@@ -2,9 +2,10 @@
 // setting, and a lesson or lecture can show its results as a slide.
 
 import { msg, t } from '#core/i18n/translate.ts'
+import type { BuiltInExperimentId } from './experiment-ids.ts'
 
 /**
- * The summaries, by experiment ID. Links and lectures refer to the IDs, so never change one.
+ * The summaries, by experiment ID.
  * A `title` is saved in the experiment's links and files, so `msg` leaves it in English, to be translated when it is
  * shown. A `finding` is already translated.
  */
@@ -63,10 +64,4 @@ export const EXPERIMENT_SUMMARIES = {
       'With three servers, a command needs one round trip between the client and the leader, and another between the leader and its nearest follower.',
     ),
   },
-}
-
-export type BuiltInExperimentId = keyof typeof EXPERIMENT_SUMMARIES
-
-/** Whether `source`, the part of a link after `#/experiments/`, names a built-in experiment. */
-export const isBuiltInExperimentId = (source: string): source is BuiltInExperimentId =>
-  Object.hasOwn(EXPERIMENT_SUMMARIES, source)
+} satisfies Record<BuiltInExperimentId, { title: string; finding: string }>

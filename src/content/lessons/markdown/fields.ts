@@ -9,7 +9,7 @@ import type { HighlightTarget, PictureId } from '#core/scenario/step.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { RULE_IDS } from '../../algorithm/rule-text.ts'
 import { REASON_IDS, type ReasonId } from '../../reasons/reason-ids.ts'
-import { EXPERIMENT_SUMMARIES } from '../experiment-summaries.ts'
+import { BUILT_IN_EXPERIMENT_IDS } from '../experiment-ids.ts'
 import { formatImage, parseImage } from '../image-text.ts'
 import {
   LESSON_CHAPTERS,
@@ -143,7 +143,7 @@ const ENCODED_EXPERIMENT = /^\w+\.[\w-]+$/
 const experimentSyntax: Syntax<string> = {
   read(node) {
     const text = textSyntax.read(node)
-    return ENCODED_EXPERIMENT.test(text) ? text : choiceSyntax(Object.keys(EXPERIMENT_SUMMARIES)).read(node)
+    return ENCODED_EXPERIMENT.test(text) ? text : choiceSyntax(BUILT_IN_EXPERIMENT_IDS).read(node)
   },
   write: (source) => source,
 }

@@ -1,5 +1,5 @@
 import { findLesson } from '#content/built-in/find-lesson.ts'
-import { isBuiltInExperimentId } from '#content/lessons/experiment-summaries.ts'
+import { isBuiltInExperimentId } from '#content/lessons/experiment-ids.ts'
 import { FULL_LECTURE, type Lesson } from '#content/lessons/lesson.ts'
 import type { LessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { ellipsize } from '#core/base/ellipsize.ts'

@@ -1,4 +1,5 @@
-import { type BuiltInExperimentId, EXPERIMENT_SUMMARIES } from '#content/lessons/experiment-summaries.ts'
+import type { BuiltInExperimentId } from '#content/lessons/experiment-ids.ts'
+import { EXPERIMENT_SUMMARIES } from '#content/lessons/experiment-summaries.ts'
 import { millis, serverId, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import { msg } from '#core/i18n/translate.ts'
 import { buildScenario, type ScenarioOptions } from '#core/scenario/build-scenario.ts'
