@@ -74,7 +74,7 @@ function processStateOf({ up, paused }: Host): ServerStatus['state'] {
 function summaryOf(host: Host): ServerSummary {
   const { log, configurations, commitIndex, leaderId, peers } = host.server
   const { index, configuration } = configurations.at(-1) as ConfigurationWithLogIndex
-  // Copy the fields one by one. `...statusOf(host)` makes short simulations almost twice as slow in Node.js 20.
+  // Copy the fields one by one. `...statusOf(host)` makes short simulations almost twice as slow in some versions of V8.
   const { id, state, role, currentTerm } = statusOf(host)
   const { stall, currentWrite, heldMessages } = host.writing
   const isWritingToDisk = currentWrite !== null
