@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Message } from '#core/raft/model/messages.ts'
-import { describeMessageContents } from './messages.ts'
+import { describeMessageContents } from './message-contents.ts'
 
 test.for<[Message['kind'], object, RegExp]>([
   ['RequestVoteReply', { voteGranted: true, term: 2, requestTerm: 2 }, /Granted.*2/],

@@ -5,7 +5,7 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, onTestFinished, test } from 'vitest'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
-import { describeMessageContents } from '#content/narration/messages.ts'
+import { describeMessageContents } from '#content/narration/message-contents.ts'
 import { formatSentenceParts } from '#content/narration/sentence.ts'
 import { activateDisplayFormat } from '#core/base/display-format.ts'
 import { millis } from '#core/base/ids.ts'

@@ -1,5 +1,6 @@
 import { memo } from 'react'
-import { describeMessageContents, formatMessageTitle } from '#content/narration/messages.ts'
+import { describeMessageContents } from '#content/narration/message-contents.ts'
+import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'

@@ -5,7 +5,8 @@
 
 import { type ReactNode, useState } from 'react'
 import { describeFact } from '#content/narration/facts/describe-fact.ts'
-import { describeMessageContents, formatMessageTitle } from '#content/narration/messages.ts'
+import { describeMessageContents } from '#content/narration/message-contents.ts'
+import { formatMessageTitle } from '#content/narration/messages.ts'
 import { formatSentenceParts } from '#content/narration/sentence.ts'
 import { formatNodeName, type NodeId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
