@@ -92,6 +92,8 @@ export default defineConfig({
       fuzzSeed: Number(process.env['WHITEWATER_SEED'] ?? 1),
     },
     tags: TEST_TAGS,
+    // A cached `#compiled/…` module would miss changes to the Markdown, and leave its lessons unable to load.
+    fsModuleCache: false,
     // Generous, because speed is measured by the benchmarks.
     testTimeout: testSize === 'long' ? 3_600_000 : 120_000,
     hookTimeout: 120_000,
