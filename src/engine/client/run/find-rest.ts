@@ -12,7 +12,7 @@ import type { Frame } from '../../protocol/protocol.ts'
 import type { Destination } from '../playback/player-state.ts'
 import { toSeekPosition } from '../schedule/frame-position.ts'
 import type { TimedBeat } from '../schedule/telling.ts'
-import { memoizePerRun, type Run } from './run.ts'
+import type { Run } from './run.ts'
 import { listStuckStates } from './stuck-states.ts'
 
 /**
@@ -166,7 +166,7 @@ async function isNewlyStuck(run: Run, position: Cursor, isCancelled: () => boole
   const diagnosing = await import('./cluster-problems.ts').catch(() => null)
   if (diagnosing === null) return false
   const listStatesAt = async (quiet: Cursor) => {
-    const frame = await fetchQuietFrame(run, quiet, isCancelled)
+    const frame = await run.lookAheadTo(toSeekPosition(quiet), isCancelled)
     return frame?.end === null ? listStuckStates(diagnosing.diagnoseCluster(frame)) : []
   }
   const states = await listStatesAt(position)
@@ -177,24 +177,6 @@ async function isNewlyStuck(run: Run, position: Cursor, isCancelled: () => boole
     if (earlierStates !== null) return states.some((state) => !earlierStates.includes(state))
   }
   return true
-}
-
-/** A search goes over the same few quiet positions again and again, and each would make the worker replay events. */
-const MAX_KEPT_QUIET_FRAMES = 8
-/** The latest frames of `fetchQuietFrame`, newest first. */
-const getQuietFrames = memoizePerRun((): { readonly quiet: Cursor; readonly frame: Frame }[] => [])
-
-/** Like `run.lookAheadTo`, but reuses a recent frame of the same position. */
-async function fetchQuietFrame(run: Run, quiet: Cursor, isCancelled: () => boolean): Promise<Frame | null> {
-  const recent = getQuietFrames(run)
-  const kept = recent.find(
-    (each) => compareCursors(each.quiet, quiet) === 0 && run.isCurrentFrame(each.frame),
-  )
-  if (kept !== undefined) return kept.frame
-  const frame = await run.lookAheadTo(toSeekPosition(quiet), isCancelled)
-  if (frame !== null) recent.unshift({ quiet, frame })
-  recent.splice(MAX_KEPT_QUIET_FRAMES)
-  return frame
 }
 
 /**
