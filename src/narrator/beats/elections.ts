@@ -175,7 +175,9 @@ function describeNewTerm({ record: { fact, cause } }: FactSubject, moment: Playb
   if (source === undefined || (message === 'AppendEntriesReply' && frame.settings.acceptStaleLeader))
     return null
   const values = { server, term, sender: from }
-  const headline = say(source, values)
+  // A server that has lost its term can learn it again from a reply that accepts its earlier request.
+  const mayBeAcceptance = source === 'learnsTermFromRejection' && frame.safety.brokenAssumption !== null
+  const headline = say(mayBeAcceptance ? 'learnsTermFromReply' : source, values)
   if (role === 'leader')
     return [
       headline,

@@ -33,16 +33,17 @@ stubAnimationFrames()
 const PRESSES = byTestSize({ quick: 25, full: 70 })
 const RANDOM_RUNS = byTestSize({ full: 12, long: 300 })
 const SEEDS = range((FUZZ_SEED - 1) * RANDOM_RUNS, FUZZ_SEED * RANDOM_RUNS)
-/** In this run, the rests differ between the two directions if a search for one reuses an earlier search's frames. */
-const SEED_OF_FRAGILE_RESTS = 170
+/**
+ * In run 62, a server that has lost its disk learns its term from an acceptance. In run 170, the rests differ between
+ * the two directions if a search for one reuses an earlier search's frames.
+ */
+const RARE_SEEDS = [62, 170]
 const LIBRARY_IDS = byTestSize({ quick: ['figure-7', 'minority-leader'], full: ALL_LIBRARY_IDS })
 
 describe('each stage gets a true rest, in both directions,', () => {
   test.for(LIBRARY_IDS)('in %s', { tags: 'sized' }, (id) => checkStages(libraryRun(id).scenario))
-  test.for([...new Set([...SEEDS, SEED_OF_FRAGILE_RESTS])])(
-    'with the faults of seed %i',
-    { tags: 'slow' },
-    (seed) => checkStages({ ...FRESH_SCENARIO, ...createRandomRun(seed) }),
+  test.for([...new Set([...SEEDS, ...RARE_SEEDS])])('with the faults of seed %i', { tags: 'slow' }, (seed) =>
+    checkStages({ ...FRESH_SCENARIO, ...createRandomRun(seed) }),
   )
   test.for(SEEDS)('with the settings and commands of seed %i', { tags: 'slow' }, (seed) =>
     checkStages(randomRun(seed).scenario),
