@@ -246,7 +246,8 @@ describe('a damaged link', () => {
       for (let i = 1; i < link.length; i++) {
         // Try only two substitutions per position; trying all of them would take minutes.
         for (const wrong of ['AQgw0'.charAt(i % 5), '19_-.'.charAt(i % 5)]) {
-          if (wrong === link[i]) continue
+          // A final underscore is restored on purpose, and a period after a link is ignored.
+          if (wrong === link[i] || (link.slice(i) === '_' && wrong === '.')) continue
           const opened = await decodeScenarioLink(link.slice(0, i) + wrong + link.slice(i + 1))
           expect(opened.ok && opened.scenario).toBe(false)
           tried++
