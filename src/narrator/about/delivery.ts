@@ -12,8 +12,7 @@ import { nameServers, say, type View } from './view.ts'
 
 /** Which messages would carry some news. */
 export interface News {
-  /** By default, any message. */
-  readonly kinds?: readonly MessageKind[]
+  readonly kinds: readonly MessageKind[]
   /** The index of the event from which the sender has had the news, if the records show it. */
   readonly since: number | undefined
 }
@@ -44,7 +43,10 @@ export const explainMissingReplies = (
   server: ServerViewModel,
   peers: readonly ServerViewModel[],
   getNews: (peer: ServerViewModel) => News,
-): Claim[] => describe(REPLY_CLAIMS, server, peers, (peer) => findDelivery(view, peer, server, getNews(peer)))
+): Claim[] =>
+  describe(REPLY_CLAIMS, server, peers, (peer) =>
+    findDelivery(view, peer, server, getNews(peer), server.currentTerm),
+  )
 
 /** Says why some `peers` lack news from `server`, in one sentence for each cause. */
 export const explainMissingMessages = (
@@ -52,7 +54,10 @@ export const explainMissingMessages = (
   server: ServerViewModel,
   peers: readonly ServerViewModel[],
   news: News,
-): Claim[] => describe(MESSAGE_CLAIMS, server, peers, (peer) => findDelivery(view, server, peer, news))
+): Claim[] =>
+  describe(MESSAGE_CLAIMS, server, peers, (peer) =>
+    findDelivery(view, server, peer, news, server.currentTerm),
+  )
 
 function describe(
   ids: Partial<Record<Delivery, AboutClaimId>>,
@@ -67,11 +72,13 @@ function describe(
   })
 }
 
+/** @param term The term of the news. A message of an earlier one may leave after it, if it had to wait for the disk. */
 function findDelivery(
   view: View,
   from: ServerViewModel,
   to: ServerViewModel,
   { kinds, since }: News,
+  term: number,
 ): Delivery {
   if (to.state !== 'up') return to.state
   const sent = view.messages.filter(
@@ -79,10 +86,14 @@ function findDelivery(
       record.from === from.id &&
       record.to === to.id &&
       record.event >= (since ?? 0) &&
-      (kinds?.includes(record.kind) ?? true),
+      kinds.includes(record.kind),
   )
   const isArriving = view.frame.inFlightMessages.some(
-    ({ serial, lossReason }) => lossReason !== 'Cut' && sent.some((record) => record.serial === serial),
+    ({ serial, lossReason, message }) =>
+      lossReason !== 'Cut' &&
+      'term' in message &&
+      message.term >= term &&
+      sent.some((record) => record.serial === serial),
   )
   if (isArriving) return 'onItsWay'
   if (isCut(view, from.id, to.id)) return 'blocked'

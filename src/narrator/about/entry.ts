@@ -170,7 +170,9 @@ export function explainUnknownCommit(view: View, server: ServerViewModel, entry:
       : committer && committer !== leader?.id && say('wasCommittedBy', { ...values, leader: committer }),
   ]
   const reason = hasForgotten ? 'server.restart' : 'appendEntries.commit'
-  if (leader === null || leader.currentTerm < server.currentTerm) return point(reason, ...headline)
+  // A leader sends nothing to a server that has been removed.
+  const isInformed = leader === server || leader?.peers.some(({ id }) => id === server.id)
+  if (!leader || !isInformed || leader.currentTerm < server.currentTerm) return point(reason, ...headline)
   if (leader.commitIndex < entry.index) {
     const isOlder = entry.term < leader.currentTerm && holds(view, leader, entry)
     return point(
@@ -183,7 +185,10 @@ export function explainUnknownCommit(view: View, server: ServerViewModel, entry:
     reason,
     ...headline,
     !hasForgotten && say('learnsFromLeader', { ...values, leader: leader.id }),
-    ...explainMissingMessages(view, leader, [server], { since: findKnowing(leader.id)?.event }),
+    ...explainMissingMessages(view, leader, [server], {
+      kinds: ['AppendEntries', 'InstallSnapshot'],
+      since: findKnowing(leader.id)?.event,
+    }),
   )
 }
 

@@ -311,13 +311,11 @@ export const ABOUT_MESSAGES = {
   ),
   outlivesSender: msg('{sender} has crashed since, but that does not stop a message that is already sent.'),
   senderGaveUpRole: msg(
-    '{sender} sent it as {role, select, leader {the leader} other {a candidate}}, and has become a follower since.',
+    'It is from {sender}’s time as {role, select, leader {the leader} other {a candidate}}. {sender} has become a follower since.',
   ),
   carriedHeartbeat: msg('It was a heartbeat.'),
   carriedEntries: msg('It carried {entries}.'),
-  keepsSentTerm: msg(
-    'It carries term {oldTerm}, in which it was sent. {sender} has moved on to term {term}.',
-  ),
+  keepsSentTerm: msg('It still carries term {oldTerm}, although {sender} has moved on to term {term}.'),
   isHeartbeatFor: msg('This heartbeat tells {recipient} that {sender} leads, and how much is committed.'),
   carriesUnconfirmed: msg(
     '{sender} sends {contents}, because {recipient} has not confirmed {length, plural, one {it} other {them}}.',

@@ -8,6 +8,7 @@ import { BUG_IDS } from '#core/bugs/bugs.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import type { WhySubject } from '#core/scenario/why-subject.ts'
+import { simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
 import { listCommittedLogs, searchFutures } from './futures.ts'
 import { RecordedRun, type SentMessage, type ServerState, type State } from './recorded-run.ts'
 
@@ -421,7 +422,9 @@ export const ABOUT_ORACLES: Readonly<Record<AboutClaimId, Oracle>> = {
   leaderAwaitsOwnEntry: (v, r) =>
     r.get(v.leader).role === 'leader' && !knows(r.get(v.leader), v) && v.term < r.get(v.leader).term,
   learnsFromLeader: (v, r) =>
-    r.get(v.leader).role === 'leader' && knows(r.get(v.leader), v) && v.leader !== v.server,
+    r.get(v.leader).role === 'leader' &&
+    knows(r.get(v.leader), v) &&
+    r.get(v.leader).peers.some(({ id }) => id === v.server),
   othersAreUnaware: (v, r) => r.all(v.servers, (server) => has(server, v) && !knows(server, v)),
   commitNeededNoMore: (v, r) => r.isCommitted(v) && r.all(v.servers, (server) => !has(server, v)),
   keepsUntilConflict: (v, r) => has(r.get(v.server), v),
@@ -581,8 +584,10 @@ export const ABOUT_ORACLES: Readonly<Record<AboutClaimId, Oracle>> = {
   timedOutFirst: (v, r) => {
     const index = r.run.states.findIndex(({ servers }) => servers.some(({ term }) => term === v.term))
     const [before, after] = [index - 1, index].map((i) => r.run.states[i]?.servers[v.server - 1])
+    const { hosts, now } = (r.run.states[index] as State).world
+    const clock = hosts[v.server - 1]?.clock
     return (
-      after?.term === v.term && (before?.electionDue ?? Infinity) <= (r.run.states[index]?.world.now ?? 0)
+      after?.term === v.term && before && clock && before.electionDue <= simulationTimeToHostClock(clock, now)
     )
   },
   standsAfterTimeout: stoodAfter((messages) => messages.length === 0),
@@ -760,9 +765,7 @@ export const ABOUT_ORACLES: Readonly<Record<AboutClaimId, Oracle>> = {
   outlivesSender: (v, r) => r.get(v.sender).state === 'down',
   senderGaveUpRole: (v, r) =>
     r.get(v.sender).role === 'follower' &&
-    [0, 1].some(
-      (i) => r.run.states[(r.sentSubject?.flight.sentIn ?? 0) + i]?.servers[v.sender - 1]?.role === v.role,
-    ),
+    r.changes(v.sender).some(({ after }) => after.role === v.role && after.term === r.message.term),
   carriedHeartbeat: (_, r) => r.message.kind === 'AppendEntries' && r.message.entries.length === 0,
   carriedEntries: (v, r) =>
     r.message.kind === 'AppendEntries' &&
