@@ -31,7 +31,7 @@ import { buildRingScene } from '#ui/pictures/ring/scene/ring-scene.ts'
 import { loadReportedRun } from '../testing/reported-runs.ts'
 import { listFalseStageClaims } from '../testing/stages/false-stage-claims.ts'
 import { type WatchedEvent, watchEvents } from '../testing/stages/stage-oracle.ts'
-import { listSettledEvents, listUntoldTerms } from '../testing/stages/term-changes.ts'
+import { listUntoldTerms } from '../testing/stages/term-changes.ts'
 import { type SeenRest, Stepper } from '../testing/stepper.ts'
 import { watchRun } from '../testing/watch-run.ts'
 
@@ -183,12 +183,13 @@ function createContestedRun(seed: number): Scenario {
 }
 
 async function stepAndCheck(scenario: Scenario, selected?: number): Promise<SeenRest[]> {
-  const rests = await (await Stepper.open({ ...scenario, view: FRESH_SCENARIO.view }, selected)).press(1, 80)
+  const stepper = await Stepper.open({ ...scenario, view: FRESH_SCENARIO.view }, selected)
+  const rests = await stepper.press(1, 80)
   const events = watchEvents(scenario, rests.at(-1)?.moment.frame.eventCount ?? 0)
   const ofElections = rests.filter(({ caption }) => isElectionStage(caption?.stage))
   expect(listFalseStageClaims(scenario, ofElections, events)).toEqual([])
   expect(events.slice(0, -1).flatMap((_, event) => listUntold(event, events, rests))).toEqual([])
-  expect(listUntoldTerms(listSettledEvents(events, rests), rests)).toEqual([])
+  expect(await listUntoldTerms(events, rests, stepper)).toEqual([])
   return rests
 }
 

@@ -67,13 +67,14 @@ test.for<[string, ClaimId | null, () => SimulationConfig]>([
   ],
 ])('stepping tells of a term that comes with %s', async ([, said, build]) => {
   const setup = build()
-  const rests = await (await Stepper.open(setup)).press(1, 40)
+  const stepper = await Stepper.open(setup)
+  const rests = await stepper.press(1, 40)
   const events = watchEvents(setup, rests.at(-1)?.moment.frame.eventCount ?? 0)
   const isCaughtUp = events
     .at(-1)
     ?.after.every((server, _, [first]) => server.currentTerm === first?.currentTerm)
   expect(isCaughtUp).toBe(true)
-  expect(listUntoldTerms(events, rests)).toEqual([])
+  expect(await listUntoldTerms(events, rests, stepper)).toEqual([])
   expect(listFalseStageClaims(setup, rests, events)).toEqual([])
   expect(rests.flatMap(({ claims }) => claims.map(({ id }) => id))).toEqual(
     expect.arrayContaining(said ? [said] : []),

@@ -25,7 +25,7 @@ import {
   watchEvents,
 } from '../testing/stages/stage-oracle.ts'
 import { createEventfulRun, listSituations, SITUATIONS } from '../testing/stages/stage-situations.ts'
-import { listSettledEvents, listUntoldTerms } from '../testing/stages/term-changes.ts'
+import { listUntoldTerms } from '../testing/stages/term-changes.ts'
 import { type SeenRest, Stepper } from '../testing/stepper.ts'
 
 stubAnimationFrames()
@@ -115,7 +115,7 @@ async function checkStages(scenario: Scenario): Promise<void> {
       rests,
     ),
   ).toEqual([])
-  expect(listUntoldTerms(listSettledEvents(events, rests), rests)).toEqual([])
+  expect(await listUntoldTerms(events, rests, stepper)).toEqual([])
   expect(listFalseStageClaims(scenario, rests, events)).toEqual([])
   for (const rest of sound) checkPartialFrame(rest, events)
 

@@ -13,6 +13,7 @@ import { type Intervention, isSameMessageId, type ScriptItem } from '#core/simul
 import { crash, ELECT_S1, put, restart, shortRun, timeOut } from '#core/simulation/testing/short-scripts.ts'
 import { World } from '#core/simulation/world.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { getFrameAfterStage } from '#engine/client/playback/partial-frame.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { buildSimulatedServerViewModel } from '#engine/worker/frame.ts'
@@ -159,6 +160,12 @@ function simulate(scenario: Scenario, { at, skip }: Pick<ScriptItem, 'at' | 'ski
   return { servers, flights: world.network.inFlight.all() }
 }
 
+/** Returns the frame at the end of a moment's animation. Auto speed may go on from there to the rest of the event. */
+function finishAnimation({ frame, wholeFrame, position, schedule, transition }: PlaybackMoment) {
+  if (transition === 1) return frame
+  return getFrameAfterStage(wholeFrame, schedule.positionAt(schedule.viewingTimeOf(position)).stage)
+}
+
 /** Acts on a server or a message that is on screen, compares that with what the action meets, and undoes it. */
 async function checkAction(stepper: Stepper, random: RandomSequence): Promise<void> {
   const { run } = stepper
@@ -207,7 +214,9 @@ async function checkAction(stepper: Stepper, random: RandomSequence): Promise<vo
   await stepper.look()
   undoEdit(run)
   const after = await stepper.look()
-  expect(after.moment.frame.servers.map(summarize), where).toEqual(shown)
+  expect(after.moment.frame.servers.map(summarize), where).toEqual(
+    finishAnimation(before.moment).servers.map(summarize),
+  )
   if (before.moment.phase === 'new') expect(after.claims, where).toEqual(before.claims)
 }
 
