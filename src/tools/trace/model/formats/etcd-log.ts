@@ -12,6 +12,7 @@
 //
 // An entry is written as term/index. Each kind of line has a pattern and a method that reads the pattern's groups.
 
+import { foldTyped } from '#core/base/fold-typed.ts'
 import type {
   LineParseResult,
   ParsedTraceLine,
@@ -66,6 +67,9 @@ const DROPPED_APPEND = /^dropped: (?<node>\w+)->\w+ MsgApp Term:(?<term>\d+) /
 /** `1 switched to configuration voters=(1 2 3)`, which continues with `&&(1 2)` if the configuration is joint */
 const CONFIGURATION = /\b(?<node>\w+) switched to configuration voters=\((?<ids>[\d ]{0,2000})\)(?<joint>&&)?/
 
+/** All of a line up to the quoted command of an entry, which is the user's text. */
+const BEFORE_COMMAND = /^.*?(?= Entry\w+ "|$)/s
+
 /** The named groups of a match. */
 type Groups = Readonly<Record<string, string>>
 
@@ -113,7 +117,7 @@ export class EtcdLogReader implements TraceLineReader {
    * Parses a line of plain text, which may have been copied from a terminal or a web page. Returns `null` if there is
    * nothing to report.
    */
-  readonly text = (line: string): LineParseResult => this.readText(line.replaceAll('\u00a0', ' '))
+  readonly text = (line: string): LineParseResult => this.readText(line.replace(BEFORE_COMMAND, foldTyped))
 
   /** Without a `timestamp`, the time is looked for in front of what etcd/raft printed. */
   private readText(line: string, timestamp?: unknown): LineParseResult {

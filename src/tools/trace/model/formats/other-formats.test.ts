@@ -144,6 +144,17 @@ describe('the log of etcd/raft', () => {
     )
   })
 
+  test('reads full-width punctuation as ASCII, except in a command', () => {
+    const parse = (lines: string[]) => {
+      const parser = new TraceParser()
+      for (const line of lines) parser.take(line.trim().replace('""', '"好，"'))
+      return parser.end().events
+    }
+    const events = parse(trace.map((line) => line.replaceAll(':', '：').replaceAll(',', '，')))
+    expect(events).toEqual(parse(trace))
+    expect(JSON.stringify(events)).toContain('好，')
+  })
+
   test('has no event for a message that was dropped', () => {
     const dropped = 'dropped: 2->3 MsgVoteResp Term:2 Log:0/0'
     expect(listTraceFindings(['2->1 MsgVoteResp Term:2 Log:0/0', dropped])).toEqual([])
