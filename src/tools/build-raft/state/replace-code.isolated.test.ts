@@ -35,3 +35,10 @@ test('a homework result is rejected, although it contains a program', async () =
   expect(session.state.getState().source).toBe(PROGRAM)
   expect(uiStore.getState().toast?.text).toMatch(sourceText('notAProgram'))
 })
+
+test('a file that is too large for a program is rejected with the limit', async () => {
+  const session = createSession()
+  await openProgramFile(session, createFile(PROGRAM.padEnd(300_001)))
+  expect(session.state.getState().source).toBe(PROGRAM)
+  expect(uiStore.getState().toast?.text).toContain('100,000 characters')
+})

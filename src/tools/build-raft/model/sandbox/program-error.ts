@@ -6,7 +6,7 @@ export const MAX_PROGRAM_LENGTH = 100_000
 /** Why a learner's program cannot go on. Texts come from the program or its parser, and are not translated. */
 export type ProgramFault =
   | { readonly kind: 'syntax' | 'exception'; readonly message: string }
-  | { readonly kind: 'noClass' | 'tooSlow' | 'outOfMemory' | 'tooDeep' | 'tooLarge' | 'async' }
+  | { readonly kind: 'noClass' | 'tooSlow' | 'outOfMemory' | 'tooDeep' | 'tooLong' | 'tooLarge' | 'async' }
   /** The program produced a value that the API does not allow. */
   | {
       readonly kind: 'malformed'

@@ -81,7 +81,7 @@ export class ProgramSandbox {
    * @throws ProgramError if the source is too long or not valid JavaScript.
    */
   static async load(source: string, { isInteractive = false } = {}): Promise<ProgramSandbox> {
-    if (source.length > MAX_PROGRAM_LENGTH) throw new ProgramError({ kind: 'tooLarge' }, 1)
+    if (source.length > MAX_PROGRAM_LENGTH) throw new ProgramError({ kind: 'tooLong' }, 1)
     const wasmMemory = new WebAssembly.Memory(MEMORY_PAGES)
     const interpreter = await newQuickJSWASMModuleFromVariant(
       newVariant(variant, { wasmMemory: wasmMemory as never }),

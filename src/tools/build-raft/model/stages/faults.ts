@@ -1,6 +1,6 @@
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { ProgramFault } from '../sandbox/program-error.ts'
+import { MAX_PROGRAM_LENGTH, type ProgramFault } from '../sandbox/program-error.ts'
 
 /** Explains an error in a learner's program, such as an exception. */
 export function describeProgramFault(fault: ProgramFault): string {
@@ -21,8 +21,10 @@ export function describeProgramFault(fault: ProgramFault): string {
       return t('The program ran out of memory. Look for something that keeps growing.')
     case 'tooDeep':
       return t('Calls or data are nested too deeply. Look for endless recursion.')
+    case 'tooLong':
+      return t('A program can have at most {limit, number} characters.', { limit: MAX_PROGRAM_LENGTH })
     case 'tooLarge':
-      return t('The program, its log or the messages from one call are too large.')
+      return t('The program’s log or the messages from one call are too large.')
     case 'malformed': {
       // The value left the sandbox as JSON, which can turn undefined and NaN into null.
       const value = fault.value === 'null' ? t('null, undefined or NaN') : fault.value
