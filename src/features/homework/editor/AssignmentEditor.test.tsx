@@ -53,6 +53,16 @@ async function copyLink() {
 
 const status = () => document.querySelector('[role=status]')?.textContent
 
+test('a question whose run contradicts its step gets no link for as long as it counts', async () => {
+  const stale = QUIZ.replace('> answer: 3', '> at: 10 ms\n> expect: {leaders: [S2]}\n> answer: 3')
+  await assign(stale.replace('Quiz', 'Stale'))
+  expect(status()).toMatch(/slide 1 may not fit its run.*leaders: \[S2\]/)
+  await userEvent.click(screen.getByText('Copy link'))
+  expect(listSavedAssignments()).toEqual([])
+  await userEvent.click(screen.getByRole('checkbox', { name: /How many/, hidden: true }))
+  expect(status()).toBe('Total points: 1')
+})
+
 test('one click gives a link for just the lesson, and the earlier draft is kept', async () => {
   saveDraft(EARLIER)
   await assign(QUIZ)

@@ -12,7 +12,7 @@ import { useLinkReach } from '#ui/components/hooks/use-link-reach.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { LinkField } from '#ui/sharing/LinkField.tsx'
 import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
-import type { AssignedLesson } from '../data/assigned-lesson.ts'
+import { type AssignedLesson, findContradictedAnswer } from '../data/assigned-lesson.ts'
 import {
   type Assignment,
   type AssignmentDefinition,
@@ -56,7 +56,7 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   // A `problem` rules out both the link and the web page. Without one, a link may still be too long or lack images.
   const draftProblem = describeProblem(draft, assignment, encoded)
   // An assignment with an incomplete question may have been handed out already, so it can still be opened and graded.
-  const incomplete = findIncompleteLesson(assignment)
+  const incomplete = useMemo(() => findIncompleteLesson(assignment), [assignment])
   const problem = draftProblem ?? incomplete?.message ?? null
   const webPageAdvice = problem === null ? describeLinkLimit(assignment, isTooLongForLink) : null
   const whyCopyIsDisabled = problem ?? (isTooLongForLink ? webPageAdvice : null)
@@ -184,10 +184,10 @@ function describeProblem(
     : null
 }
 
-/** Describes the first incomplete question in the teacher's lessons. If its lesson is saved, `fragment` opens it there. */
+/** Describes the first question that is not ready in the teacher's lessons. If its lesson is saved, `fragment` opens it. */
 function findIncompleteLesson({ lessons }: Assignment) {
   for (const lesson of lessons) {
-    const question = findIncompleteQuestion(lesson)
+    const question = findIncompleteQuestion(lesson) ?? findContradictedAnswer(lesson)
     if (question === null) continue
     const saved = savedLessonStore
       .getState()
