@@ -131,6 +131,7 @@ test.each([
     /^There is no file no-such-thing that can be read, and no built-in scenario of that name\.$/,
   ],
   [['fresh', '--until', 'soon'], /^--until needs a time in milliseconds, not "soon"\.$/],
+  [['fresh', '--until', '1000000001'], /^--until can be at most 1,000,000,000 ms\.$/],
   [['fresh', '--fast'], /--fast/],
   [['#w9.AAAA'], /^This link is from a newer version/],
   [['#w1.'], /^This link is incomplete/],

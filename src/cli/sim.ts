@@ -240,8 +240,8 @@ const formatMillis = (micros: number): string => `${(micros / MICROS_PER_MS).toL
 /** Parses the value of `--until`, which is in milliseconds. */
 function parseEndTime(input: string): Micros {
   const until = parseTypedNumber(input, MICROS_PER_MS)
-  if (until === null || until > MAX_RUN_MICROS)
-    throw new UsageError(`--until needs a time in milliseconds, not "${input}".`)
+  if (until === null) throw new UsageError(`--until needs a time in milliseconds, not "${input}".`)
+  if (until > MAX_RUN_MICROS) throw new UsageError(`--until can be at most ${formatMillis(MAX_RUN_MICROS)}.`)
   return until as Micros
 }
 
