@@ -1,4 +1,4 @@
-// What versions 1.0 to 1.6 wrote, and every later 1.x must open (docs/compatibility.md). Never edit these fixtures.
+// What versions 1.0 to 1.6 wrote, and every later release must open (docs/compatibility.md). Never edit these fixtures.
 
 import { readFileSync } from 'node:fs'
 import { describe, expect, onTestFinished, test } from 'vitest'

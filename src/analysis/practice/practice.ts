@@ -18,9 +18,8 @@ export const PRACTICE_KINDS = ['vote', 'append', 'commit', 'winners'] as const
 export type PracticeKind = (typeof PRACTICE_KINDS)[number]
 
 /**
- * Increment this whenever a seed yields a different question, since saved answers refer to seeds.
- * Assignments that were made with an earlier version then no longer open, because they could not be graded
- * as they were.
+ * Assignments store this, and those of another version are refused. Saved answers refer to seeds, so a seed's question
+ * must stay as it is in every later release.
  */
 export const PRACTICE_GENERATOR_VERSION = 2
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import COMPATIBILITY from '../../../docs/compatibility.md?raw'
 import { REASON_IDS } from './reason-ids.ts'
 import { getReason } from './reasons.ts'
+import PUBLISHED_IDS from './testing/published-ids.txt?raw'
 
 test('a reason has two to four sentences and at most 50 words', () => {
   const misfits = REASON_IDS.filter((id) => {
@@ -19,6 +19,5 @@ test('a title can be read without the list of rules around it', () => {
 })
 
 test('the IDs are those that lessons may rely on, from which none must ever be removed', () => {
-  const [, section = ''] = /### The IDs of reasons(.*?)\n#/s.exec(COMPATIBILITY) ?? []
-  expect(section.match(/(?<=`)[\w.]+(?=`)/g)?.sort()).toEqual(REASON_IDS.toSorted())
+  expect(PUBLISHED_IDS.trim().split('\n').sort()).toEqual(REASON_IDS.toSorted())
 })

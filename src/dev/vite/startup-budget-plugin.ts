@@ -34,7 +34,7 @@ export const startupBudgetPlugin = (): Plugin => ({
     if (bytes > MAX_STARTUP_GZIP_BYTES) problems.push('The home page is over its budget.')
     if (doesLessonLoadSimulator(bundle))
       problems.push('A lesson must not wait for the simulator on the page.')
-    if (problems.length > 0) this.error([...problems, 'See docs/performance.md.'].join('\n'))
+    if (problems.length > 0) this.error([...problems, 'See src/app/boot/README.md.'].join('\n'))
   },
 })
 
