@@ -110,7 +110,8 @@ function ForwardButton({
   const isAtStep = useIsAtStep()
   const isAtEnd = useIsAtEnd()
   const isFinished = useLessonState((state) => state.isFinished)
-  const mustAnswerFirst = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
+  const actsOnQuestion = useLessonPlayback(isAtOrSeekingStep)
+  const mustAnswerFirst = useLessonState(isAwaitingAnswer) && requiresAnswer && actsOnQuestion
   const nextLabel = useLessonPlayback(getNextLabel)
   const variant = useLessonState(hasOpenTask) ? 'plain' : 'primary'
   if (!isAtEnd)
@@ -149,10 +150,10 @@ function ForwardButton({
 /** Whether playback has reached the last step, and no answer is waiting to be revealed there. */
 function useIsAtEnd(): boolean {
   const stepIndex = useStepIndex()
-  const isAtStep = useIsAtStep()
+  const actsOnQuestion = useLessonPlayback(isAtOrSeekingStep)
   const lastIndex = useLessonState((state) => state.lesson.steps.length - 1)
   const isOnItsWay = useLessonState(canSkipAhead)
-  const hasOpenQuestion = useLessonState(hasUnrevealedAnswer) && isAtStep
+  const hasOpenQuestion = useLessonState(hasUnrevealedAnswer) && actsOnQuestion
   return stepIndex === lastIndex && !isOnItsWay && !hasOpenQuestion
 }
 

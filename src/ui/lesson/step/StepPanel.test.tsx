@@ -16,7 +16,12 @@ import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
-import { getLessonStore, type LessonState, startLesson } from '#services/lesson-player/lesson-state.ts'
+import {
+  getLessonStore,
+  jumpToStep,
+  type LessonState,
+  startLesson,
+} from '#services/lesson-player/lesson-state.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { resolveLessonStep } from '#services/lessons/load-lesson.ts'
 import { RunContext } from '../../components/hooks/run-context.ts'
@@ -210,6 +215,15 @@ describe('moving through a lesson', () => {
     expect(readToast()).toBe(ANSWER_REQUIRED_MESSAGE)
     await click('Check answer')
     expect(isAnswerShown()).toBe(false)
+  })
+
+  test.for([2, 3])('nor does the button while step 2 of %i is still being simulated', async (count) => {
+    const steps = ['## A\n> at: 5 ms\n\nOne.', `## B\n> at: 9 ms\n\n${QUESTION}`, '## C\n\nTwo.']
+    const run = await renderLesson(parse(...steps.slice(0, count)), 0, { canSkipQuestions: false })
+    act(() => void jumpToStep(run, 1))
+    expect(run.player.seekTarget).not.toBeNull()
+    await click('Check answer')
+    expect([readStep(), isAnswerShown()]).toEqual(['Step 2', false])
   })
 
   test('a step that is locked opens neither by its digit nor from the progress bar', async () => {
