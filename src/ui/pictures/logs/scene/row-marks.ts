@@ -91,8 +91,13 @@ export function buildSurvivalNote(
   // A lesson may be waiting for an answer that the note would give away, or may not have introduced commitment.
   const canMentionCommit =
     !mayLoseCommittedEntries(frame) && !options.hasOpenQuestion && !omits(options, 'commitment')
+  // A leader may crash before any other server has heard of its last commit.
+  const ownCommit = timing.facts.findLast(({ fact }) => fact.kind === 'Committed' && fact.server === id)?.fact
+  const isOwnCommit = (index: number) => ownCommit?.kind === 'Committed' && index <= ownCommit.last
   const committed = canMentionCommit
-    ? entries.findLast((entry) => dequal(entry, findCommittedEntry(frame, entry.index)))
+    ? entries.findLast(
+        (entry) => isOwnCommit(entry.index) || dequal(entry, findCommittedEntry(frame, entry.index)),
+      )
     : undefined
   const entry = committed && nameEntry(layout, committed.index, committed.command)
   const texts = [...(entry ? [t('Still on disk. {entry} is committed.', { entry })] : []), t('still on disk')]

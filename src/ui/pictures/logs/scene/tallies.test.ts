@@ -4,6 +4,7 @@ import type { OmittableDetail } from '#content/lessons/lesson.ts'
 import { millis, serverId } from '#core/base/ids.ts'
 import { byTestSize } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { crash, ELECT_S1, put, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildRunScene, libraryRun, listMoments, playRun, watchScenes } from '../testing/logs-runs.ts'
 import { buildLogsScene, listShapeGroups } from './logs-scene.ts'
@@ -126,6 +127,24 @@ test.for([false, true])(
     expect(read(true)).toEqual(['still on disk'])
   },
 )
+
+test('the note names an entry whose commit only the crashed leader has seen', () => {
+  const setup = shortRun(
+    {},
+    ELECT_S1,
+    [40, put()],
+    [200, { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '2' } }],
+    [231, crash(1)],
+  )
+  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup })
+  const { servers } = playback.frameAt({ kind: 'time', at: millis(260) })
+  expect(servers.map(({ commitIndex }) => commitIndex)).toEqual([0, 1, 1])
+  const moment = playback.momentAt(playback.schedule.viewingTimeOf(cursorAt(millis(260))))
+  const shapes = listShapeGroups(buildLogsScene(moment, { width: 745, height: 420 })).flatMap(
+    ({ shapes }) => shapes,
+  )
+  expect(shapes).toContainEqual(expect.objectContaining({ text: 'Still on disk. x←2 is committed.' }))
+})
 
 test('a deposed leader’s tally says so once another entry is committed at its index', () => {
   const run = libraryRun('minority-leader')
