@@ -90,7 +90,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
           {hasParseError ? (
             <p className="board-loading">
               {t(
-                /* id: boardUnread */ 'Your logs could not be read, so the grid is not up to date. Correct them to see the answers.',
+                /* id: boardUnread */ 'The grid is not up to date, because the text has a problem. Correct it to see the answers.',
               )}
             </p>
           ) : (
