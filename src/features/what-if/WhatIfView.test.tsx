@@ -14,7 +14,7 @@ import {
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
-import { startComparison, useUiState } from '#services/ui-state/ui-store.ts'
+import { startComparison, uiStore, useUiState } from '#services/ui-state/ui-store.ts'
 import { useRunState } from '#ui/components/hooks/run-context.ts'
 import { timelineCamera } from '#ui/debugger/timeline/camera.ts'
 import { InterventionDragHandles } from './InterventionDragHandles.tsx'
@@ -154,6 +154,20 @@ test('the buttons for the differences lead to the first and then to the next', a
   expect(readTimeMs()).toBe(20)
   await click(/^Next difference/)
   expect(readTimeMs()).toBe(40)
+})
+
+test('leaving offers the user’s changes again, but only if there are any', async () => {
+  await renderComparison(80)
+  await press('Escape')
+  expect(uiStore.getState().toast).toBeNull()
+  act(() => startComparison({ scenario: VARIANT }))
+  await wait()
+  await press('3', 'x', 'Escape', 'Escape')
+  expect(listCrashed()).toEqual([])
+  act(() => uiStore.getState().toast?.action?.run())
+  await act(() => vi.dynamicImportSettled())
+  await wait()
+  expect(listCrashed()).toEqual(['S1', 'S3'])
 })
 
 test('Escape clears the selection first, and then leaves, paused where the comparison began', async () => {

@@ -6,21 +6,39 @@ import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { afterEventsAt, toRunPosition, toStoredPosition } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { editScenario, undoEdit } from '#services/actions/edit.ts'
 import { pauseAtTime, pausePlayback } from '#services/actions/playback.ts'
+import { showToastUntilRunChanges } from '#services/actions/run-toast.ts'
 import { getLessonStore, isLessonSuspended, returnToStep } from '#services/lesson-player/lesson-state.ts'
 import { setSelection } from '#services/selection/selection.ts'
-import { endComparison, isPresenting, showToast } from '#services/ui-state/ui-store.ts'
+import {
+  activeComparison,
+  endComparison,
+  isPresenting,
+  showToast,
+  uiStore,
+} from '#services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
+import { restoreSavedRunComparison } from './persistence.ts'
 
 /**
  * Ends the what-if comparison and restores the playback position and selection from when it started. A slide that the
- * presenter has not changed is shown at its own moment, even if it was still playing then.
+ * presenter has not changed is shown at its own moment, even if it was still playing then. A toast offers the user's
+ * changes again, unless it would cover a slide.
  */
-export function cancelRunComparison({ original, initialView }: RunComparison): void {
+export function cancelRunComparison({ original, variant, initialView }: RunComparison): void {
+  const openingEditCount = activeComparison()?.intervention === undefined ? 0 : 1
+  const hasChanges = variant.state.getState().operations.length > openingEditCount
   pausePlayback(original)
   endComparison()
+  // A detour's comparison is not saved.
+  if (hasChanges && !isPresenting() && uiStore.getState().detour === null)
+    showToastUntilRunChanges(original, t('Your run does not have the “What if” changes.'), {
+      label: t('Reopen'),
+      run: () => void trackWork(restoreSavedRunComparison({ isRequested: true })),
+    })
   setSelection(original, initialView.selection)
   const state = getLessonStore(original).getState()
   const isOnSlide = isPresenting() && !explainsScenario(state.lesson)

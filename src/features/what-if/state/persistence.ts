@@ -8,7 +8,7 @@ import { startComparison, uiStore } from '#services/ui-state/ui-store.ts'
 
 /** A comparison as it is stored. */
 export interface SavedComparison {
-  /** False once the user has closed it. Only its own history entry reopens it then. */
+  /** False once the user has closed it. Only its own history entry or a request reopens it then. */
   readonly isOpen: boolean
   /** JSON lines: first the variant's initial scenario, then one line for each edit. */
   readonly journal: string
@@ -26,11 +26,11 @@ export const getStorageKey = (): string =>
   `${KEY_PREFIX}${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
 
 /** Reopens the what-if comparison saved for the current scenario and route. Resolves to false if there is none. */
-export async function restoreSavedRunComparison(): Promise<boolean> {
+export async function restoreSavedRunComparison({ isRequested = false } = {}): Promise<boolean> {
   const key = getStorageKey()
   const saved = readSavedComparison(key)
   const isWanted = () =>
-    key === getStorageKey() && (saved?.isOpen || getHistoryEntryOverlay() === 'comparison')
+    key === getStorageKey() && (isRequested || saved?.isOpen || getHistoryEntryOverlay() === 'comparison')
   if (saved === null || !isWanted() || uiStore.getState().detour !== null) return false
   const { journal, view, begun, title } = saved
   const initialView = decodeBookmark(begun) as ScenarioViewState
