@@ -128,22 +128,25 @@ test.for([false, true])(
   },
 )
 
-test('the note names an entry whose commit only the crashed leader has seen', () => {
+test('the notes name an entry whose commit only the crashed leader has seen', () => {
   const setup = shortRun(
     {},
     ELECT_S1,
     [40, put()],
     [200, { kind: 'Command', server: 1, command: { kind: 'Put', key: 'x', value: '2' } }],
-    [231, crash(1)],
+    [231, crash(1), crash(2)],
   )
   const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup })
   const { servers } = playback.frameAt({ kind: 'time', at: millis(260) })
-  expect(servers.map(({ commitIndex }) => commitIndex)).toEqual([0, 1, 1])
+  expect(servers.map(({ commitIndex }) => commitIndex)).toEqual([0, 0, 1])
   const moment = playback.momentAt(playback.schedule.viewingTimeOf(cursorAt(millis(260))))
   const shapes = listShapeGroups(buildLogsScene(moment, { width: 745, height: 420 })).flatMap(
     ({ shapes }) => shapes,
   )
-  expect(shapes).toContainEqual(expect.objectContaining({ text: 'Still on disk. x←2 is committed.' }))
+  const notes = shapes.flatMap((shape) =>
+    shape.kind === 'text' && /on disk/.test(shape.text) ? shape.text : [],
+  )
+  expect(notes).toEqual(Array(2).fill('Still on disk. x←2 is committed.'))
 })
 
 test('a deposed leader’s tally says so once another entry is committed at its index', () => {
