@@ -12,7 +12,7 @@ import { useLinkReach } from '#ui/components/hooks/use-link-reach.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { LinkField } from '#ui/sharing/LinkField.tsx'
 import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
-import { type AssignedLesson, findContradictedAnswer } from '../data/assigned-lesson.ts'
+import type { AssignedLesson } from '../data/assigned-lesson.ts'
 import {
   type Assignment,
   type AssignmentDefinition,
@@ -24,6 +24,7 @@ import { countItems } from '../data/draft.ts'
 import { countPoints } from '../data/result-file.ts'
 import { createAssignmentPage, describeLinkLimit, getCopyLabel } from '../sharing/assignment-page.ts'
 import { UpdateNotice } from '../sharing/UpdateNotice.tsx'
+import { findContradictedAnswer } from './contradicted-answer.ts'
 import {
   copyAssignmentLink,
   openGradingPage,
