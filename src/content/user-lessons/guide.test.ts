@@ -30,7 +30,7 @@ test('the guide’s examples are lessons without mistakes', () => {
 })
 
 test('the guide writes each condition as the editor does', () => {
-  const section = GUIDE.slice(GUIDE.indexOf('## Conditions'), GUIDE.indexOf('## Lessons of the course'))
+  const section = GUIDE.slice(GUIDE.indexOf('## Conditions'), GUIDE.indexOf('## Including built-in steps'))
   const rows = [...section.matchAll(/^\| `(\w+)` \| `(.*?)` \|/gm)]
   expect(rows.length).toBeGreaterThan(20)
   for (const [, name, examples = ''] of rows)
