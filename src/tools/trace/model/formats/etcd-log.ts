@@ -70,6 +70,9 @@ const CONFIGURATION = /\b(?<node>\w+) switched to configuration voters=\((?<ids>
 /** All of a line up to the quoted command of an entry, which is the user's text. */
 const BEFORE_COMMAND = /^.*?(?= Entry\w+ "|$)/s
 
+/** Few lines need folding, and folding them all would slow down a long log by half. */
+const NON_ASCII = /[\u0080-\uffff]/
+
 /** The named groups of a match. */
 type Groups = Readonly<Record<string, string>>
 
@@ -117,7 +120,8 @@ export class EtcdLogReader implements TraceLineReader {
    * Parses a line of plain text, which may have been copied from a terminal or a web page. Returns `null` if there is
    * nothing to report.
    */
-  readonly text = (line: string): LineParseResult => this.readText(line.replace(BEFORE_COMMAND, foldTyped))
+  readonly text = (line: string): LineParseResult =>
+    this.readText(NON_ASCII.test(line) ? line.replace(BEFORE_COMMAND, foldTyped) : line)
 
   /** Without a `timestamp`, the time is looked for in front of what etcd/raft printed. */
   private readText(line: string, timestamp?: unknown): LineParseResult {
