@@ -22,8 +22,13 @@ import { singleFileCopyPlugin } from './src/dev/vite/single-file-copy-plugin.ts'
 import { splitCatalogPlugin, workerStringsPlugin } from './src/dev/vite/split-catalog-plugin.ts'
 
 const ISOLATED_TESTS = ['src/**/*.isolated.test.ts', 'src/**/*.test.tsx']
-/** A project inherits `maxWorkers`, which would override `--maxWorkers`. With 0, it uses the value of the whole run. */
-const PROJECT_DEFAULTS = { maxWorkers: 0 }
+/**
+ * The modules that the shared tests leave to Node, which runs them a fifth faster than Vite's module runner does. The
+ * isolated tests need fresh copies instead, and watch mode would not notice a change to them.
+ */
+const NATIVE_MODULES = process.argv.includes('run')
+  ? [/\/src\/(core|analysis|content|engine|narrator)\/(?!.*(testing\/|\.test\.)).*\.ts$/]
+  : []
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'
 
@@ -114,12 +119,16 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { ...PROJECT_DEFAULTS, name: 'shared', include: ['src/**/*.test.ts'], exclude: ISOLATED_TESTS },
+        test: {
+          name: 'shared',
+          include: ['src/**/*.test.ts'],
+          exclude: ISOLATED_TESTS,
+          server: { deps: { external: NATIVE_MODULES } },
+        },
       },
       {
         extends: true,
         test: {
-          ...PROJECT_DEFAULTS,
           name: 'isolated',
           include: ISOLATED_TESTS,
           environment: 'jsdom',
