@@ -159,17 +159,19 @@ test.for(ADDED_FAULTS)(
   { tags: 'slow' },
   (key) => {
     const add = (setup: SimulationConfig) => ({ ...setup, settings: { ...setup.settings, [key]: true } })
-    for (const { id, scenario, until } of UNSAFE_RUNS) {
+    const unaffected = UNSAFE_RUNS.flatMap(({ id, scenario, until }) => {
       const alone = describeFirstViolation(scenario, until)
-      if (alone === null) continue
+      if (alone === null) return []
       const both = describeFirstViolation(add(scenario), until)
       // If the added fault violates the same property by itself, either may be blamed.
       const repaired = { ...scenario, settings: { ...scenario.settings, ...NO_BUGS } }
       const isRival =
         BUG_IDS.some((rule) => scenario.settings[rule]) &&
         describeFirstViolation(add(repaired), until)?.kind === alone.kind
-      if (both?.violation === alone.violation && !isRival) expect.soft(both.blamed, id).toBe(alone.blamed)
-    }
+      return both?.violation === alone.violation && !isRival ? [{ id, alone, both }] : []
+    })
+    expect(unaffected.length).toBeGreaterThan(5)
+    for (const { id, alone, both } of unaffected) expect.soft(both.blamed, id).toBe(alone.blamed)
   },
 )
 

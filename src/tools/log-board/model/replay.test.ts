@@ -36,13 +36,13 @@ test('finds a history for every state that the simulator reaches', { tags: 'slow
 
 test('replaying a history produces exactly the logs on the board', { tags: 'slow' }, () => {
   const all = generateAllPossibleLogs(3, 3)
-  let count = 0
-  for (const logs of enumerateLogCombinations([all, all, all])) {
-    if (count++ % 19 > 0) continue
-    const board = logBoardFromStrings(logs)
-    if (findLeaderHistoryProducingLogs(board) === null) continue
+  const boards = [...enumerateLogCombinations([all, all, all])]
+    .filter((_, i) => i % 19 === 0)
+    .map((logs) => logBoardFromStrings(logs))
+    .filter((board) => findLeaderHistoryProducingLogs(board) !== null)
+  expect(boards.length).toBeGreaterThan(100)
+  for (const board of boards)
     expect(replayedBoard(board).map(({ log }) => log)).toEqual(board.map(({ log }) => log))
-  }
 })
 
 test('replaying a history also reproduces terms, votes and crashed servers', { tags: 'slow' }, () => {

@@ -220,11 +220,13 @@ const STEPS = BUILT_IN_LESSONS.flatMap(({ id, steps }) =>
 )
 
 test('every field that a lesson or scenario highlights is drawn', { tags: 'slow' }, () => {
-  for (const { step, name } of STEPS) {
-    const names = step.targets.flatMap((one) =>
-      one.kind === 'field' || one.kind === 'blank' ? [one.name] : [],
-    )
-    if (names.length === 0) continue
+  const highlighting = STEPS.map(({ step, name }) => ({
+    step,
+    name,
+    names: step.targets.flatMap((one) => (one.kind === 'field' || one.kind === 'blank' ? [one.name] : [])),
+  })).filter(({ names }) => names.length > 0)
+  expect(highlighting.length).toBeGreaterThan(10)
+  for (const { step, name, names } of highlighting) {
     const drawn = drawStep(step, SIZES.laptop)?.description ?? []
     const isDrawn = (field: string) =>
       drawn.some((line) => line.startsWith(formatFieldName(field as CloseUpField)))
@@ -236,7 +238,7 @@ test('every field that a lesson or scenario highlights is drawn', { tags: 'slow'
 })
 
 test('on the slides of all lessons, no text overlaps or is cut short', { tags: 'slow' }, () => {
-  const problems = STEPS.flatMap(({ step, name }) => {
+  const slides = STEPS.flatMap(({ step, name }) => {
     // Beside the ring or the logs, a close-up has only a part of the slide.
     const width = step.shows.includes('ring')
       ? 676
@@ -245,7 +247,10 @@ test('on the slides of all lessons, no text overlaps or is cut short', { tags: '
         : SIZES.projector.width
     const size = { ...SIZES.projector, width }
     const scene = drawStep(step, size)
-    if (scene === undefined) return []
+    return scene === undefined ? [] : [{ name, size, scene }]
+  })
+  expect(slides.length).toBeGreaterThan(10)
+  const problems = slides.flatMap(({ name, size, scene }) => {
     const cut = [
       ...listTexts(scene).flatMap(({ text }) => (/.…$/.test(text) ? [text] : [])),
       ...listEntries(scene).flatMap(({ label, box, minFontSize = 0 }) =>
