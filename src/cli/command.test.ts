@@ -1,5 +1,6 @@
 // @module-tag slow
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -39,3 +40,13 @@ test.each([
 test('escaped JSON parses to the original server name', () => {
   expect(JSON.parse(outputOf('trace', TRACE, '--json')).problems[0].sentence).toContain(SERVER)
 })
+
+// The other tests run a build, which would hide an import that Node cannot load.
+test.for(['sim', 'search', 'trace', 'build-raft', 'logs', 'experiment'])(
+  'the script %s runs its command from the sources',
+  (command) => {
+    const [, ...args] = JSON.parse(readFileSync('package.json', 'utf8')).scripts[command].split(' ')
+    const usage = execFileSync(process.execPath, [...args, '--help'], { encoding: 'utf8' })
+    expect(usage).toContain(`Usage: ${command} `)
+  },
+)

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // The `whitewater` executable. It runs the subcommand that its first argument names, or else serves the visualizer.
 
+import { enableCompileCache } from 'node:module'
 import { fileURLToPath } from 'node:url'
 import { runCliCommand, UsageError } from './command.ts'
 import { APP_PORT } from './port.ts'
@@ -28,6 +29,9 @@ const COMMANDS: Readonly<Record<string, () => Promise<unknown>>> = {
   logs: () => import('./logs.ts'),
   experiment: () => import('./experiment.ts'),
 }
+
+// In a checkout, stripping the types of a command's modules takes longer than most runs.
+enableCompileCache()
 
 const [name = ''] = process.argv.slice(2)
 const load = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined

@@ -1,14 +1,15 @@
 import { execFileSync, type SpawnSyncReturns, spawnSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 
-const RUN = fileURLToPath(new URL('../../dev/bundle/run.mjs', import.meta.url))
-const BUNDLES = new URL('../../../node_modules/.cache/whitewater/cli/', import.meta.url)
-const bundled = new Set<string>()
+/** Each of Vitest's workers has its own build, so that none reads another's while it is written. */
+const FOLDER = join(process.cwd(), `node_modules/.cache/whitewater/cli-${process.env['VITEST_POOL_ID']}`)
+const BUILD = ['node_modules/rolldown/bin/cli.mjs', '--config', 'src/dev/cli-package.config.ts']
+let isBuilt = false
 
-/** Runs a command such as `sim` in a new process. Bundling takes longer than most runs, so it is done once. */
+/** Runs a command such as `sim` in a new process. It uses the package's build, which starts sooner than the sources. */
 export function runCli(command: string, args: readonly string[], cwd?: string): SpawnSyncReturns<string> {
-  if (!bundled.has(command)) execFileSync(process.execPath, [RUN, `cli/${command}`, '--help'])
-  bundled.add(command)
-  const bundle = fileURLToPath(new URL(`${command}.mjs`, BUNDLES))
-  return spawnSync(process.execPath, [bundle, ...args], { cwd, encoding: 'utf8' })
+  if (!isBuilt) execFileSync(process.execPath, [...BUILD, '--dir', FOLDER])
+  isBuilt = true
+  const executable = join(FOLDER, 'whitewater.js')
+  return spawnSync(process.execPath, [executable, command, ...args], { cwd, encoding: 'utf8' })
 }

@@ -1,4 +1,4 @@
-// Lets Node run the project's TypeScript, and compiles its Markdown content at build time.
+// Compiles the project's Markdown content at build time.
 //
 // The modules `dev/content/*.compiled.ts` read lessons and other content from Markdown files. The app imports them
 // as `#compiled/…`. A page cannot read those files, so `compiledContentPlugin` runs each such module during the build,
@@ -19,12 +19,12 @@ import { rolldown } from 'rolldown'
 export const BUILD_CHECKS = { bundlerTimings: false }
 
 /**
- * Bundles a TypeScript module and its imports into one file in the cache folder, so that Node can import it.
+ * Bundles a TypeScript module and its imports into one file in the cache folder.
  * @param {string} root The project's folder.
- * @param {string} name The module's path in `src` without `.ts`, such as `cli/sim`.
+ * @param {string} name The module's path in `src` without `.ts`, such as `dev/i18n/content-messages`.
  * @returns {Promise<string>} the bundle's path
  */
-export async function bundle(root, name) {
+async function bundle(root, name) {
   const path = join(root, 'node_modules/.cache/whitewater', `${name}.mjs`)
   const input = join(root, 'src', `${name}.ts`)
   const isCompiledContent = name.endsWith('.compiled')
@@ -58,8 +58,6 @@ export async function bundle(root, name) {
  * @param {string} id
  */
 function isExternal(id) {
-  // Node cannot find the named exports of this CommonJS package.
-  if (id === 'gifenc') return false
   // A project module is a path, a `#…` alias, or a `KEY.loaded` module that `compiledContentPlugin` generates.
   const isProjectModule = /^[./#]|\.loaded$/.test(id)
   const isWindowsPath = /^[A-Za-z]:\\/.test(id)

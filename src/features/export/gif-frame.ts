@@ -1,4 +1,5 @@
-import { applyPalette, GIFEncoder, quantize } from 'gifenc'
+// Node would take the package's CommonJS build, and not find its exports.
+import { applyPalette, GIFEncoder, quantize } from 'gifenc/dist/gifenc.esm.js'
 import type { Size } from '#ui/pictures/common/geometry.ts'
 
 /** The most frequent colors are kept exactly. Otherwise whatever moves over a flat area would leave a faint trail. */

@@ -1,5 +1,5 @@
 /** Types for the parts of gifenc that we use. The package ships none. */
-declare module 'gifenc' {
+declare module 'gifenc/dist/gifenc.esm.js' {
   /** A list of colors, each as `[red, green, blue]`. */
   type Palette = number[][]
 
