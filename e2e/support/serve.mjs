@@ -2,7 +2,7 @@
 // PORT`.
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import { basename, extname, join, posix } from 'node:path'
+import { extname, join, posix } from 'node:path'
 import { gzipSync } from 'node:zlib'
 
 /** @type {Readonly<Record<string, string>>} */
@@ -18,6 +18,9 @@ const MIME_TYPES = {
 
 /** The URL path to which browsers report Content Security Policy violations, including those in workers. */
 export const CSP_REPORT_PATH = '/refused'
+
+/** The URL path of an empty page. */
+export const BLANK_PAGE_PATH = '/blank'
 
 /** Forbids inline scripts and styles, data-URL fonts, and all other origins. */
 const STRICT_CSP = [
@@ -68,6 +71,10 @@ export async function startStaticServer(
       response.writeHead(204).end()
       return
     }
+    if (path === BLANK_PAGE_PATH) {
+      response.writeHead(200, { 'content-type': 'text/html' }).end()
+      return
+    }
     try {
       const content = await readFile(join(folder, file))
       if (gzip && !compressed.has(file)) compressed.set(file, gzipSync(content))
@@ -90,6 +97,7 @@ export async function startStaticServer(
   return { url: `http://127.0.0.1:${at}/`, requests, close: () => server.close().closeAllConnections() }
 }
 
-const [, program = '', folder, port] = process.argv
-// By name, because the benchmark bundles this file, which changes its `import.meta.url`.
-if (basename(program) === 'serve.mjs' && folder !== undefined) await startStaticServer(folder, Number(port))
+const [, , folder, port] = process.argv
+// A browser may keep the files, so that the tests which share a page download and compile them once.
+if (import.meta.main && folder !== undefined)
+  await startStaticServer(folder, Number(port), { headers: { 'cache-control': 'max-age=3600' } })

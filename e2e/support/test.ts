@@ -8,7 +8,7 @@ import {
   type Page,
 } from '@playwright/test'
 import { CLASSROOM_HOST } from './addresses.ts'
-import { backdateClicks } from './backdate-clicks.ts'
+import { type BorrowedPage, type PageOptions, PagePool } from './page-pool.ts'
 import { CSP_REPORT_PATH } from './serve.mjs'
 
 /** Absolute path of the build under test. */
@@ -20,52 +20,77 @@ export const DIST_DIR = resolve(
 /** A request to any other host fails the test. */
 const TEST_HOSTS = ['127.0.0.1', CLASSROOM_HOST]
 
-interface Options {
+interface Options extends Pick<PageOptions, 'hasDoubleTaps'> {
   /** Matches the errors and warnings that a test causes on purpose. */
   readonly expectedErrors: RegExp | null
-  /** Whether two quick clicks in one place are a double tap. Otherwise only `dblclick` makes one. */
-  readonly hasDoubleTaps: boolean
 }
 
 interface Fixtures {
-  /** Opens a page in a new browser context, which shares no storage with the test's other pages. */
+  readonly pageOptions: PageOptions
+  /** Returns a page in a browser context of its own, which shares no storage with the test's other pages. */
   readonly newIsolatedPage: (options?: BrowserContextOptions) => Promise<Page>
+}
+
+interface WorkerFixtures {
+  readonly pagePool: PagePool
 }
 
 /**
  * Playwright's `test`, extended to fail if a page logs an error or warning, throws, makes an external
- * request, or violates the Content Security Policy.
+ * request, or violates the Content Security Policy. Its pages come from a `PagePool`.
  */
-export const test = base.extend<Fixtures & Options>({
+export const test = base.extend<Fixtures & Options, WorkerFixtures>({
   expectedErrors: [null, { option: true }],
   hasDoubleTaps: [false, { option: true }],
-  context: async ({ context, expectedErrors, hasDoubleTaps }, use) => {
-    if (!hasDoubleTaps) await context.addInitScript(backdateClicks)
-    const errors = collectErrors(context)
-    await use(context)
-    expect(unexpected(errors, expectedErrors)).toEqual([])
-  },
-  newIsolatedPage: async ({ browser, baseURL, expectedErrors, hasDoubleTaps }, use) => {
-    const contexts: BrowserContext[] = []
-    const errors: string[][] = []
-    await use(async (options = {}) => {
-      const context = await browser.newContext(baseURL === undefined ? options : { ...options, baseURL })
-      contexts.push(context)
-      if (!hasDoubleTaps) await context.addInitScript(backdateClicks)
-      errors.push(collectErrors(context))
-      return context.newPage()
+  pagePool: [({ browser }, use) => use(new PagePool(browser)), { scope: 'worker' }],
+  // An option that a test sets with `test.use` must be listed here, or the test may get a page without it.
+  pageOptions: (
+    {
+      baseURL,
+      colorScheme,
+      contextOptions,
+      hasDoubleTaps,
+      hasTouch,
+      isMobile,
+      locale,
+      reducedMotion,
+      serviceWorkers,
+      viewport,
+    },
+    use,
+  ) =>
+    use({
+      ...contextOptions,
+      baseURL,
+      colorScheme,
+      hasDoubleTaps,
+      hasTouch,
+      isMobile,
+      locale,
+      reducedMotion,
+      serviceWorkers,
+      viewport,
+    } as PageOptions),
+  newIsolatedPage: async ({ pagePool, pageOptions, expectedErrors }, use, testInfo) => {
+    const loans: { borrowed: BorrowedPage; stopCollecting: () => string[] }[] = []
+    await use(async (options) => {
+      const borrowed = await pagePool.borrow({ ...pageOptions, ...options })
+      loans.push({ borrowed, stopCollecting: collectErrors(borrowed.page.context()) })
+      return borrowed.page
     })
-    for (const context of contexts) await context.close()
-    expect(unexpected(errors.flat(), expectedErrors)).toEqual([])
+    const errors = loans.flatMap(({ stopCollecting }) => stopCollecting())
+    // After a failure, the page may hang, and Playwright starts a new worker anyway.
+    if (testInfo.status === 'passed') for (const { borrowed } of loans) await borrowed.giveBack()
+    expect(errors.filter((error) => expectedErrors?.test(error) !== true)).toEqual([])
   },
+  page: async ({ newIsolatedPage }, use) => use(await newIsolatedPage()),
+  context: ({ page }, use) => use(page.context()),
 })
 
 export { expect }
 
-const unexpected = (errors: readonly string[], expectedErrors: RegExp | null): string[] =>
-  errors.filter((error) => expectedErrors?.test(error) !== true)
-
-function collectErrors(context: BrowserContext): string[] {
+/** Collects a context's errors until the returned function is called, which returns them. */
+function collectErrors(context: BrowserContext): () => string[] {
   const errors: string[] = []
   context.on('console', (message) => {
     // Caused by `serviceWorkers: 'block'` in playwright.config.ts.
@@ -82,5 +107,8 @@ function collectErrors(context: BrowserContext): string[] {
     if (protocol.startsWith('http') && !TEST_HOSTS.includes(hostname))
       errors.push(`external request: ${request.url()}`)
   })
-  return errors
+  return () => {
+    for (const event of ['console', 'weberror', 'request']) context.removeAllListeners(event)
+    return errors
+  }
 }
