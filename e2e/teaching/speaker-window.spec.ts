@@ -286,6 +286,8 @@ test('a crash from the speaker window waits for the next leader', async ({ page 
   const count = await crashed(page).count()
   const crash = actionBar(speaker).getByRole('button', { name: 'Crash the leader' })
   await crash.click()
+  // A click adds nothing while the one before it is still waiting.
+  await expect(crashed(speaker)).toHaveCount(count + 1)
   await crash.click()
   await runClockUntilVisible(page, crashed(page).nth(count + 1))
   for (const window of [page, speaker]) await expect(crashed(window)).toHaveCount(count + 2)
