@@ -28,6 +28,7 @@ import {
 } from '../support/app.ts'
 import { showProgramFailure } from '../support/build-raft-smoke.ts'
 import { expect, test } from '../support/test.ts'
+import { ALSO_LONG, sampleCases } from '../support/test-size.ts'
 
 const link = await scenarioLinkAt(libraryScenarioWithoutSteps('minority-leader'), 900)
 
@@ -229,25 +230,29 @@ const SIZES = [
   [320, 256],
 ] as const
 
-for (const [count, cluster] of clusters) {
-  test(`ring elements do not overlap at any screen size in a cluster of ${count}`, async ({ page }) => {
-    await openApp(page, cluster)
-    // The ring has the least room beside the debugger.
-    await openDebugger(page)
-    for (const [width, height] of SIZES) {
-      await test.step(`${width}×${height}`, async () => {
-        await page.setViewportSize({ width, height })
-        await settled(page)
-        expect(await findOverlaps(page)).toEqual([])
-        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
-        await press(page, 'x')
-        await expect(page.getByText(sourceText('crashToolHelp'))).toBeVisible()
-        expect(await findOverlaps(page)).toEqual([])
-        await press(page, 'Escape')
-        await expect(page.getByText(sourceText('crashToolHelp'))).toBeHidden()
-      })
-    }
-  })
+for (const [count, cluster] of sampleCases(clusters, ([count]) => count !== 5)) {
+  test(
+    `ring elements do not overlap at any screen size in a cluster of ${count}`,
+    ALSO_LONG,
+    async ({ page }) => {
+      await openApp(page, cluster)
+      // The ring has the least room beside the debugger.
+      await openDebugger(page)
+      for (const [width, height] of SIZES) {
+        await test.step(`${width}×${height}`, async () => {
+          await page.setViewportSize({ width, height })
+          await settled(page)
+          expect(await findOverlaps(page)).toEqual([])
+          expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(width)
+          await press(page, 'x')
+          await expect(page.getByText(sourceText('crashToolHelp'))).toBeVisible()
+          expect(await findOverlaps(page)).toEqual([])
+          await press(page, 'Escape')
+          await expect(page.getByText(sourceText('crashToolHelp'))).toBeHidden()
+        })
+      }
+    },
+  )
 }
 
 test.describe('on a phone in landscape', () => {

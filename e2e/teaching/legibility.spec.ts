@@ -4,6 +4,7 @@ import { CLASSROOM_URL } from '../support/addresses.ts'
 import { click, findTextSmallerThan, press, settled } from '../support/app.ts'
 import { findClippedOrLargeText } from '../support/in-view.ts'
 import { expect, test } from '../support/test.ts'
+import { ALSO_LONG, sampleCases } from '../support/test-size.ts'
 
 // A QR code needs an address that phones can open.
 test.use({ baseURL: CLASSROOM_URL, contextOptions: { reducedMotion: 'reduce' } })
@@ -63,35 +64,39 @@ const VIEWS: readonly (readonly [slide: number, inputs: readonly Input[], shown:
 
 const ANYTHING_OPEN = '[role=dialog], .menu, .what-if, .why, .debugger, .selection-toolbar'
 
-for (const language of ['en', 'zh-CN'])
-  for (const { minPx, titlePx, ...viewport } of [
-    { width: 1280, height: 720, minPx: 20, titlePx: 42 },
-    { width: 1920, height: 1080, minPx: 30, titlePx: 63 },
-  ])
-    test(`all that present mode opens is whole and legible at ${viewport.width} px in ${language}`, async ({
-      page,
-    }) => {
-      const locate = (input: Exclude<Input, string>) => {
-        if ('selector' in input) return page.locator(input.selector)
-        const name = language === 'en' ? input.name : (CHINESE[input.name] ?? input.name)
-        const named = (role: 'button' | 'menuitem' | 'tab') => page.getByRole(role, { name })
-        return named('button').or(named('menuitem')).or(named('tab')).last()
-      }
-      await page.setViewportSize(viewport)
-      await page.goto(`/?lang=${language}#/learn/raft-in-45-minutes/1`)
-      await settled(page)
-      await press(page, 'p')
-      for (const [slide, inputs, shown, list] of VIEWS) {
-        await press(page, ...`${slide}`, 'Enter')
-        for (const input of inputs)
-          await (typeof input === 'string' ? press(page, input) : click(locate(input)))
-        const view = `${JSON.stringify(inputs)} on slide ${slide}`
-        await expect.soft(page.locator(shown).first(), view).toBeInViewport({ ratio: 0.99 })
-        const faults = [
-          ...(await findTextSmallerThan(page, minPx - 0.1)),
-          ...(await page.evaluate(findClippedOrLargeText, { titlePx, list })),
-        ]
-        expect.soft(faults, view).toEqual([])
-        while ((await page.locator(ANYTHING_OPEN).count()) > 0) await press(page, 'Escape')
-      }
-    })
+const SCREENS = [
+  { width: 1280, height: 720, minPx: 20, titlePx: 42 },
+  { width: 1920, height: 1080, minPx: 30, titlePx: 63 },
+]
+
+for (const [i, language] of ['en', 'zh-CN'].entries())
+  for (const { minPx, titlePx, ...viewport } of sampleCases(SCREENS, (screen) => screen === SCREENS[i]))
+    test(
+      `all that present mode opens is whole and legible at ${viewport.width} px in ${language}`,
+      ALSO_LONG,
+      async ({ page }) => {
+        const locate = (input: Exclude<Input, string>) => {
+          if ('selector' in input) return page.locator(input.selector)
+          const name = language === 'en' ? input.name : (CHINESE[input.name] ?? input.name)
+          const named = (role: 'button' | 'menuitem' | 'tab') => page.getByRole(role, { name })
+          return named('button').or(named('menuitem')).or(named('tab')).last()
+        }
+        await page.setViewportSize(viewport)
+        await page.goto(`/?lang=${language}#/learn/raft-in-45-minutes/1`)
+        await settled(page)
+        await press(page, 'p')
+        for (const [slide, inputs, shown, list] of VIEWS) {
+          await press(page, ...`${slide}`, 'Enter')
+          for (const input of inputs)
+            await (typeof input === 'string' ? press(page, input) : click(locate(input)))
+          const view = `${JSON.stringify(inputs)} on slide ${slide}`
+          await expect.soft(page.locator(shown).first(), view).toBeInViewport({ ratio: 0.99 })
+          const faults = [
+            ...(await findTextSmallerThan(page, minPx - 0.1)),
+            ...(await page.evaluate(findClippedOrLargeText, { titlePx, list })),
+          ]
+          expect.soft(faults, view).toEqual([])
+          while ((await page.locator(ANYTHING_OPEN).count()) > 0) await press(page, 'Escape')
+        }
+      },
+    )

@@ -12,6 +12,7 @@ import { settled } from '../support/app.ts'
 import { type Evidence, findOutOfView } from '../support/in-view.ts'
 import { openLesson } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
+import { ALSO_LONG, sampleCases } from '../support/test-size.ts'
 
 test.use({
   viewport: { width: 390, height: 664 },
@@ -24,7 +25,7 @@ const LESSONS = [...COURSE_LESSONS, ...COURSE_CHALLENGES, ...READY_LECTURES]
 /** Between them, these have goals, boards with long logs and with five rows, majorities, and a very low ring. */
 const SAMPLE =
   /^(raft-in-ten-minutes|whose-log-is-right|when-is-a-command-safe|leader-completeness|is-my-request-lost)$/
-const SWEPT_LESSONS = LESSONS.filter(({ id }) => process.env['WHITEWATER_SIZE'] === 'long' || SAMPLE.test(id))
+const SWEPT_LESSONS = sampleCases(LESSONS, ({ id }) => SAMPLE.test(id))
 const MANY_STEPS = 15
 /** The folder for a screenshot of each step, if one is wanted. */
 const SHOTS = process.env['WHITEWATER_SHOTS']
@@ -98,13 +99,17 @@ const isFirstUse = (lesson: Lesson, step: LessonStep): boolean =>
   LESSONS.find(({ steps }) => steps.includes(step)) === lesson
 
 for (const lesson of SWEPT_LESSONS)
-  test(`on a phone, each step of ${lesson.id} shows its evidence and its controls`, async ({ page }) => {
-    test.slow(lesson.steps.length > MANY_STEPS)
-    const problems: string[] = []
-    for (const step of lesson.steps)
-      if (isFirstUse(lesson, step)) problems.push(...(await checkStep(page, lesson, step)))
-    expect(problems).toEqual([])
-  })
+  test(
+    `on a phone, each step of ${lesson.id} shows its evidence and its controls`,
+    ALSO_LONG,
+    async ({ page }) => {
+      test.slow(lesson.steps.length > MANY_STEPS)
+      const problems: string[] = []
+      for (const step of lesson.steps)
+        if (isFirstUse(lesson, step)) problems.push(...(await checkStep(page, lesson, step)))
+      expect(problems).toEqual([])
+    },
+  )
 
 test('on a phone, the ring keeps its size between goals whose texts differ in length', async ({ page }) => {
   const boxes = []

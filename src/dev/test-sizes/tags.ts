@@ -32,6 +32,9 @@ export const LONG_TEST_PARTS = [
   'verdicts',
 ]
 
+/** One more part, which runs the Chromium tests that are tagged `@long` with all of their cases. */
+export const BROWSER_PART = 'screens'
+
 /** The Vitest tags that decide at which sizes a unit test runs. See docs/testing.md. */
 export const TEST_TAGS = [
   { name: 'sized', description: 'Runs in `npm test`, and with more or other inputs at the full size.' },
