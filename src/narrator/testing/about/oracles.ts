@@ -1,6 +1,7 @@
 // Checks each sentence about a subject against the recorded states and messages of a run, against copies in which a
 // message is delivered, and against random futures.
 
+import { group } from 'd3-array'
 import { dequal } from 'dequal'
 import type { AboutClaimId } from '#content/narration/facts/about-claims.ts'
 import type { ClaimValues } from '#content/narration/facts/claim.ts'
@@ -86,11 +87,11 @@ export class Evidence {
   /** The message that is the subject. */
   get sentSubject(): SentMessage | undefined {
     const { subject } = this
+    if (subject.kind !== 'message') return undefined
+    const { from, to, n, copy } = subject.message
     return this.run.messages.find(
-      ({ flight }) =>
-        subject.kind === 'message' &&
-        flight.sentIn < this.count &&
-        dequal({ ...flight.id }, { ...subject.message }),
+      ({ flight: { id, sentIn } }) =>
+        id.n === n && id.from === from && id.to === to && id.copy === copy && sentIn < this.count,
     )
   }
 
@@ -106,14 +107,15 @@ export class Evidence {
 
   /** Lists a server's changes so far, latest first, each with the message that it had just received, if any. */
   changes(id: number) {
+    const receivedByEvent = group(
+      this.run.messages.filter(({ lossReason, flight }) => lossReason === null && flight.message.to === id),
+      ({ endedIn }) => endedIn,
+    )
     return this.run.states
       .slice(1, this.count + 1)
       .flatMap(({ servers }, event) => {
         const [before, after] = [this.run.states[event]?.servers[id - 1], servers[id - 1]]
-        const received = this.run.messages.filter(
-          ({ endedIn, lossReason, flight }) =>
-            endedIn === event && lossReason === null && flight.message.to === id,
-        )
+        const received = receivedByEvent.get(event) ?? []
         return before && after
           ? {
               event,
