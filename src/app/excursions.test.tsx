@@ -1,4 +1,5 @@
 // @module-tag slow
+// @module-tag long/stepping
 
 // Outside a presentation, the button that leads back, the browser's Back and Forward, and a reload all agree.
 
@@ -6,7 +7,7 @@ import { act, screen } from '@testing-library/react'
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
-import { FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { crashOrRestartServer } from '#services/actions/cluster.ts'
@@ -18,7 +19,7 @@ import { executeUiCommand, getActiveViewRun } from '#ui/components/extensions/co
 import { clickButton } from './testing/controls.ts'
 import { reloadApp, renderScenario, settled } from './testing/render-app.tsx'
 
-const RUN_COUNT = 8
+const RUN_COUNT = byTestSize({ full: 3, long: 20 })
 
 /** What an entry of the browser's history showed last, and the label of its way back. */
 interface Entry {

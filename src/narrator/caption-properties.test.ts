@@ -28,7 +28,7 @@ import { ORACLES } from './testing/oracles/oracles.ts'
 import { REPORT_ORACLES } from './testing/oracles/reports.ts'
 import { RARE_CAPTION_SCENARIOS } from './testing/rare-caption-scenarios.ts'
 
-const RANDOM_EVENTS = byTestSize({ full: 20_000, long: 500_000 })
+const RANDOM_EVENTS = byTestSize({ full: 10_000, long: 500_000 })
 /** The library's runs under load go on for thousands of events, with nothing new to say. */
 const MAX_LIBRARY_EVENTS = 300
 const CLAIMS = SAMPLE_CLAIMS.filter(({ id }) => id !== null)
@@ -129,7 +129,7 @@ test('a leader whose snapshot has passed its commitIndex can be shown', () => {
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const ONE_WAY_RUNS = byTestSize({ full: 60, long: 600 })
+const ONE_WAY_RUNS = byTestSize({ full: 30, long: 600 })
 
 test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and bugs`, {
   tags: 'slow',
@@ -140,7 +140,7 @@ test(`every sentence is true in ${ONE_WAY_RUNS} runs with one-way cuts and bugs`
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const EDITED_RUNS = byTestSize({ full: 100, long: 3000 })
+const EDITED_RUNS = byTestSize({ full: 50, long: 3000 })
 
 test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 'slow' }, async () => {
   const checker = new ClaimChecker()
@@ -151,7 +151,7 @@ test(`every sentence is true in ${EDITED_RUNS} runs with random edits`, { tags: 
   expect([...checker.failures.values()]).toEqual([])
 })
 
-const REWRITTEN_RUNS = byTestSize({ full: 60, long: 600 })
+const REWRITTEN_RUNS = byTestSize({ full: 30, long: 600 })
 
 test(`every sentence is true in ${REWRITTEN_RUNS} runs in which edits change only commands`, {
   tags: 'slow',

@@ -30,8 +30,8 @@ import { formatSequence, pressImpatiently } from './testing/story/sequences.ts'
 import type { CaptionSample } from './testing/story/viewer.ts'
 import { watchRun } from './testing/watch-run.ts'
 
-const RUN_COUNT = byTestSize({ full: 100, long: 2000 })
-const USER_COUNT = byTestSize({ full: 30, long: 300 })
+const RUN_COUNT = byTestSize({ full: 40, long: 2000 })
+const USER_COUNT = byTestSize({ full: 12, long: 300 })
 /** A later event of a group can still rewrite its caption before that has been read. */
 const HURRIED_CAPTIONS = { perTest: 3, share: 0.06 }
 const DELAYING_ACTS: readonly Intervention['kind'][] = ['Change', 'SetLink', 'Delay', 'SetDisk', 'StallDisk']

@@ -28,7 +28,7 @@ import { listClusterStates } from './testing/story/cluster-state.ts'
 import { listMissingOutcomes, type ToldCaption } from './testing/story/outcomes.ts'
 import { readCaption } from './testing/story/viewer.ts'
 
-const RUN_COUNT = byTestSize({ quick: 2, full: 200, long: 1000 })
+const RUN_COUNT = byTestSize({ quick: 2, full: 70, long: 1000 })
 /** Long enough for the client to give up. */
 const AFTERMATH = millis(1500)
 

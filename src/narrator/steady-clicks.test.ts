@@ -1,6 +1,8 @@
+// @module-tag long/completeness
+
 // Clicking never stops time. All times are viewing times, so no clock is involved.
 
-import { greatest, groups, max, range } from 'd3-array'
+import { cross, greatest, groups, max, range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatClaim } from '#content/narration/facts/claim.ts'
@@ -16,10 +18,17 @@ import { readCaption, Viewer } from './testing/story/viewer.ts'
 
 const FIRST_CLICK_MS = 14_000
 const STEP_MS = 100
-const RHYTHMS_MS = byTestSize({
-  quick: [100, 1000],
-  full: [100, 200, 300, 500, 700, 1000, 1500, 2000, 3000, 5000],
-})
+const RHYTHMS_MS = [100, 200, 300, 500, 700, 1000, 1500, 2000, 3000, 5000]
+
+/** Pairs the variants of a test with rhythms. At the full size, they take turns, so that each rhythm is tried once. */
+const pairWithRhythms = <Variant>(variants: readonly Variant[]) =>
+  byTestSize({
+    quick: cross(variants, [100, 1000]),
+    full: RHYTHMS_MS.map((gapMs, i) => [variants[i % variants.length] as Variant, gapMs] as const),
+    long: cross(variants, RHYTHMS_MS),
+  })
+
+const countClicks = (gapMs: number) => byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 })
 
 /** The buttons that a user chooses from at each click. A slot's button changes as it is used. */
 const HABITS = {
@@ -53,13 +62,11 @@ async function clickSteadily({ habit, gapMs, count, servers = 5 }: Clicking, aft
   return seen
 }
 
-const SEND_CASES = byTestSize({ quick: [5], full: [3, 5, 9] }).flatMap((servers) =>
-  RHYTHMS_MS.map((gapMs) => ({
-    servers,
-    gapMs,
-    count: byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 }),
-  })),
-)
+const SEND_CASES = pairWithRhythms(byTestSize({ quick: [5], full: [3, 5, 9] })).map(([servers, gapMs]) => ({
+  servers,
+  gapMs,
+  count: countClicks(gapMs),
+}))
 
 test.for(SEND_CASES)(
   'with $servers servers and a command every $gapMs ms, the first is appended in 5 s, and each is committed in 13 s and told',
@@ -144,13 +151,11 @@ test.for([0, 1000, 2500, 4000])(
   },
 )
 
-const HABIT_CASES = (Object.keys(HABITS) as Clicking['habit'][]).flatMap((habit) =>
-  RHYTHMS_MS.map((gapMs) => ({
-    habit,
-    gapMs,
-    count: byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 }),
-  })),
-)
+const HABIT_CASES = pairWithRhythms(Object.keys(HABITS) as Clicking['habit'][]).map(([habit, gapMs]) => ({
+  habit,
+  gapMs,
+  count: countClicks(gapMs),
+}))
 
 test.for(HABIT_CASES)(
   'further clicks on $habit every $gapMs ms prolong a standstill by at most one reading time',

@@ -1,3 +1,5 @@
+// @module-tag long/completeness
+
 // A click that has to wait for a leader or a write: how long that takes, and what is told meanwhile.
 
 import { max, median, range } from 'd3-array'
@@ -122,7 +124,7 @@ test('a wait says that an election has failed, for as long as that takes to read
 
 test('each term that a wait skips is said to have had no winner', { tags: 'sized' }, async () => {
   let failureCount = 0
-  for (const seed of range(1, byTestSize({ quick: 8, full: 80 }))) {
+  for (const seed of range(1, byTestSize({ quick: 8, full: 30, long: 80 }))) {
     const viewer = await Viewer.open(seed % 2 === 0 ? 4 : 9, seed)
     await viewer.press(CRASH)
     await viewer.press(SEND)
@@ -156,7 +158,11 @@ test('at another speed than Auto, a wait tells as much as ever', async () => {
 })
 
 /** When a click comes after a crash, and how long it has waited, in ms. */
-const MOMENTS = byTestSize({ quick: [400, 4600], full: range(400, 9000, 600) }).flatMap((clickMs) =>
+const MOMENTS = byTestSize({
+  quick: [400, 4600],
+  full: range(400, 9000, 1800),
+  long: range(400, 9000, 600),
+}).flatMap((clickMs) =>
   byTestSize({ quick: [1400], full: range(200, 3400, 600) }).map((waitedMs) => ({ clickMs, waitedMs })),
 )
 

@@ -1,6 +1,9 @@
+// @module-tag long/stepping
+
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { type Micros, millis, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
 import { SafetyChecker } from '#core/check/safety-checker.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
@@ -257,8 +260,10 @@ test.for([
 )
 
 describe('random seeks and edits match a simulation from scratch', () => {
-  test.each(Array.from({ length: 60 }, (_, i) => i + 1))('seed %i', { tags: 'slow' }, (seed) =>
-    runRandomActions(seed),
+  test.each(Array.from({ length: byTestSize({ full: 20, long: 60 }) }, (_, i) => i + 1))(
+    'seed %i',
+    { tags: 'slow' },
+    (seed) => runRandomActions(seed),
   )
   // A small budget forces the evictions of a long run.
   test.each([61, 62, 63, 64, 65, 66, 67, 68])(

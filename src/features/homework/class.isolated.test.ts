@@ -1,3 +1,5 @@
+// @module-tag long/content
+
 // Random classes do homework on shared computers, and the report must agree with a model that knows who is who.
 
 import * as fc from 'fast-check'
@@ -117,6 +119,6 @@ test('each student’s score is that of the model, whichever link the teacher op
       expect(scores.sort()).toEqual(expected)
       expect(rejected).toHaveLength(visits.filter(({ link }) => link === REWORDED).length)
     }),
-    { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 12, full: 100 }) },
+    { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 12, full: 30, long: 300 }) },
   )
 })

@@ -1,3 +1,5 @@
+// @module-tag long/stepping
+
 // A lecture survives any question. Whatever the presenter does on a slide, they get back to it, and go on as rehearsed.
 
 import { range } from 'd3-array'
@@ -6,7 +8,7 @@ import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { getDemonstrationId, type Lesson } from '#content/lessons/lesson.ts'
 import { EXAMPLES } from '#content/reasons/examples.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
@@ -153,8 +155,8 @@ async function comeBack(run: Run, random: RandomSequence): Promise<void> {
   }
 }
 
-const CASES = READY_LECTURES.slice(0, byTestSize({ quick: 1, full: Infinity })).flatMap((lecture) =>
-  range(byTestSize({ quick: 1, full: 4 })).map((i) => ({
+const CASES = splitByTestSize(READY_LECTURES, Infinity).flatMap((lecture) =>
+  range(byTestSize({ full: 1, long: 4 })).map((i) => ({
     lecture,
     id: lecture.id,
     seed: 100 * FUZZ_SEED + i,

@@ -13,7 +13,7 @@ import { openLink, QUESTIONS } from '../testing/about/questions.ts'
 import { createRandomRun } from '../testing/fault-runs.ts'
 import { createEventfulRun } from '../testing/stages/stage-situations.ts'
 
-const RUN_COUNT = byTestSize({ full: 25, long: 400 })
+const RUN_COUNT = byTestSize({ full: 12, long: 400 })
 
 const examples = new Map<string, CheckedClaim>()
 

@@ -35,7 +35,7 @@ import { loadReportedRun } from '../testing/reported-runs.ts'
 import { createEventfulRun } from '../testing/stages/stage-situations.ts'
 import { Stepper } from '../testing/stepper.ts'
 
-const RUN_COUNT = byTestSize({ full: 20, long: 300 })
+const RUN_COUNT = byTestSize({ full: 8, long: 300 })
 const MAX_BEATS = 150
 
 /** Returns the answers at a run's beats, of stepping and of Auto speed, and at the statuses after them. */

@@ -37,7 +37,7 @@ import { watchRun } from '../testing/watch-run.ts'
 
 stubAnimationFrames()
 
-const RUN_COUNT = byTestSize({ full: 54, long: 900 })
+const RUN_COUNT = byTestSize({ full: 27, long: 900 })
 
 const listStages = (rests: readonly SeenRest[]) => rests.map(({ caption }) => caption?.stage)
 const say = ({ claims }: SeenRest) => claims.map(formatClaim).join(' ')

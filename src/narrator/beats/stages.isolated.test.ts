@@ -31,7 +31,7 @@ import { type SeenRest, Stepper } from '../testing/stepper.ts'
 stubAnimationFrames()
 
 const PRESSES = byTestSize({ quick: 25, full: 70 })
-const RANDOM_RUNS = byTestSize({ full: 12, long: 300 })
+const RANDOM_RUNS = byTestSize({ full: 5, long: 300 })
 const SEEDS = range((FUZZ_SEED - 1) * RANDOM_RUNS, FUZZ_SEED * RANDOM_RUNS)
 /**
  * In run 62, a server that has lost its disk learns its term from an acceptance. In run 170, the rests differ between

@@ -220,7 +220,7 @@ async function checkAction(stepper: Stepper, random: RandomSequence): Promise<vo
   if (before.moment.phase === 'new') expect(after.claims, where).toEqual(before.claims)
 }
 
-const RUN_COUNT = byTestSize({ quick: 2, full: 30, long: 400 })
+const RUN_COUNT = byTestSize({ quick: 2, full: 8, long: 400 })
 
 test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))(
   'at the rests and at random moments of run %i, an action meets what was on screen',

@@ -140,7 +140,7 @@ describe('split, write on both sides and heal', () => {
     'loses the minority’s write and keeps the other, with %i servers',
     { tags: 'sized' },
     async (servers) => {
-      const numRuns = byTestSize({ quick: 0, full: 10, long: 30 })
+      const numRuns = byTestSize({ quick: 0, full: 4, long: 30 })
       const fastest = { seed: FRESH_SCENARIO.seed, pausesMs: [0, 0, 0, 0], isMinorityFirst: true }
       for (const story of [fastest, ...(await fc.sample(stories, { seed: FUZZ_SEED + servers, numRuns }))]) {
         const session = await open({ servers, seed: story.seed })
@@ -188,7 +188,7 @@ describe('split, write on both sides and heal', () => {
     expectThreeConflicts({ servers: 3 }, 0))
 
   test.for([3, 5, 9])('works three times with %i servers', { tags: 'slow' }, async (servers) => {
-    for (const seed of [1, 2])
+    for (const seed of byTestSize({ full: [1], long: [1, 2] }))
       for (const pauseMs of [0, 15, 300]) await expectThreeConflicts({ servers, seed }, pauseMs)
   })
 

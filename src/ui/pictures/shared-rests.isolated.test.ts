@@ -1,9 +1,12 @@
+// @module-tag long/rests
+
 // A link must open on what its sender saw: the same sentences, and the same pictures.
 
 import { range } from 'd3-array'
 import { expect, onTestFinished, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { millis, serverId } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { decodeBookmark, encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO, moveView, type Scenario } from '#core/scenario/scenario.ts'
@@ -27,14 +30,13 @@ stubAnimationFrames()
 /** Endless elections have no last rest. */
 const MAX_RESTS = 100
 
-async function open(scenario: Scenario, selected?: number): Promise<Stepper> {
-  const stepper = await Stepper.open(scenario, selected)
+async function open(scenario: Scenario): Promise<Stepper> {
+  const stepper = await Stepper.open(scenario)
   onTestFinished(() => stepper.run.close())
   return stepper
 }
 
-const openAtStart = (scenario: Scenario, selected?: number) =>
-  open({ ...scenario, steps: [], view: FRESH_SCENARIO.view }, selected)
+const openAtStart = (scenario: Scenario) => open({ ...scenario, steps: [], view: FRESH_SCENARIO.view })
 
 /** Returns what a paused run shows. */
 async function see(stepper: Stepper) {
@@ -55,17 +57,18 @@ async function expectSameThroughLink(sender: Stepper, recipient: Stepper): Promi
   return link.scenario
 }
 
-async function shareEachRest(scenario: Scenario, selected?: number, skipped = 0): Promise<Scenario[]> {
-  const [sender, recipient] = [await openAtStart(scenario, selected), await open(FRESH_SCENARIO)]
+/** Shares the first of every `stride` rests, after the first `skipped`. */
+async function shareRests(scenario: Scenario, { skipped = 0, stride = 1 }): Promise<Scenario[]> {
+  const [sender, recipient] = [await openAtStart(scenario), await open(FRESH_SCENARIO)]
   const shared: Scenario[] = []
   await sender.press(1, skipped)
-  while (shared.length < MAX_RESTS && (await sender.press(1, 1)).length > 0)
-    shared.push(await expectSameThroughLink(sender, recipient))
+  for (let i = 0; i < MAX_RESTS && (await sender.press(1, 1)).length > 0; i++)
+    if (i % stride === 0) shared.push(await expectSameThroughLink(sender, recipient))
   return shared
 }
 
 test('each stage of a repair opens as it was shared, under a title that names the situation', async () => {
-  const shared = await shareEachRest(await loadReportedRun('for-slides'), undefined, 35)
+  const shared = await shareRests(await loadReportedRun('for-slides'), { skipped: 35 })
   expect(shared.map(({ view }) => view.stage)).toEqual(expect.arrayContaining(['request', 'delete', 'stuck']))
   expect(shared.at(-1)?.name).toBe('Writes on both sides of a partition')
 })
@@ -188,9 +191,9 @@ test('a stage that Auto speed told in version 1.6, and that only stepping tells 
 })
 
 test.for(SCENARIO_LIBRARY)(
-  'every rest of $id opens as it was shared',
+  'the rests of $id open as they were shared',
   { tags: 'slow' },
   async ({ scenario }) => {
-    expect(await shareEachRest(scenario)).not.toEqual([])
+    expect(await shareRests(scenario, { stride: byTestSize({ full: 5, long: 1 }) })).not.toEqual([])
   },
 )

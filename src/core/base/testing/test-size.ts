@@ -33,6 +33,13 @@ export function splitByTestSize<T>(cases: readonly T[], stride: number): readonl
   })
 }
 
+/**
+ * Samples a table whose cases repeat one check: the full size gets the first of every `stride` cases, and the long one
+ * gets all. Tag the test as `slow`, and its file with a long part.
+ */
+export const sampleByTestSize = <T>(cases: readonly T[], stride: number): readonly T[] =>
+  byTestSize({ full: cases.filter((_, i) => i % stride === 0), long: cases })
+
 /** The seed for random inputs. It is 1, except in `npm run test:long -- --seed N`. */
 export const FUZZ_SEED: number = inject('fuzzSeed')
 

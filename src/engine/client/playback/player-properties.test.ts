@@ -177,7 +177,7 @@ const parseMoves = (text: string): Move[] =>
 
 /** @param examples Inputs that reach situations which random ones rarely do. They are tried first. */
 function check<Values>(property: fc.Property<Values>, ...examples: Values[]): Promise<void> {
-  const numRuns = examples.length + byTestSize({ quick: 12, full: 100, long: 1000 })
+  const numRuns = examples.length + byTestSize({ quick: 12, full: 35, long: 1000 })
   return fc.assert(property, { numRuns, seed: FUZZ_SEED, examples })
 }
 

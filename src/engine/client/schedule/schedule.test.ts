@@ -61,7 +61,7 @@ test('the schedules of random runs are sound', { tags: 'slow' }, async () => {
   })
   await fc.assert(isSound, {
     seed: FUZZ_SEED,
-    numRuns: byTestSize({ full: 100, long: 1000 }),
+    numRuns: byTestSize({ full: 40, long: 1000 }),
     endOnFailure: true,
   })
 })

@@ -674,7 +674,7 @@ test('no sequence of edits, pastes, added runs, undos and reloads loses anything
   }
   await fc.assert(fc.property(fc.array(anyAction, { minLength: 1, maxLength: 15, size: 'max' }), check), {
     seed: FUZZ_SEED,
-    numRuns: byTestSize({ full: 50, long: 1500 }),
+    numRuns: byTestSize({ full: 25, long: 1500 }),
   })
 })
 

@@ -10,7 +10,7 @@ import { BLANK_LESSON } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { micros } from '#core/base/ids.ts'
-import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, sampleByTestSize } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -31,14 +31,16 @@ import { listSlides, makeRunSlides } from './run-slides.ts'
 stubAnimationFrames()
 
 const PRESSES = 70
-const RANDOM_RUNS = byTestSize({ full: 6, long: 150 })
+const RANDOM_RUNS = byTestSize({ full: 2, long: 150 })
 const SEEDS = range((FUZZ_SEED - 1) * RANDOM_RUNS, FUZZ_SEED * RANDOM_RUNS)
 
 describe('stepping, replays and slides show the same stages', () => {
   test('of a repair that follows a catch-up', async () => {
     await checkStory(await loadReportedRun('catch-up-first'), ['commit', 'delete', 'copy'])
   })
-  test.for(ALL_LIBRARY_IDS)('in %s', { tags: 'slow' }, (id) => checkStory(libraryRun(id).scenario))
+  test.for(sampleByTestSize(ALL_LIBRARY_IDS, 3))('in %s', { tags: 'slow' }, (id) =>
+    checkStory(libraryRun(id).scenario),
+  )
   test.for(SEEDS)('with the faults of seed %i', { tags: 'slow' }, (seed) =>
     checkStory(dropInvalidActs({ ...FRESH_SCENARIO, ...createRandomRun(seed) })),
   )

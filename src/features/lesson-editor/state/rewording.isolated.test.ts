@@ -1,3 +1,5 @@
+// @module-tag long/editor
+
 // An edit changes only what was edited: each step of each ready lecture is reworded in turn.
 
 import { assert, describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -6,7 +8,7 @@ import { includeSteps } from '#content/lessons/include.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import { formatLesson } from '#content/lessons/markdown/format-lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
-import { splitByTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { Run } from '#engine/client/run/run.ts'
 import {
   runStubbedAnimationFrames,
@@ -69,7 +71,9 @@ describe.for(READY_LECTURES)('$id', (lecture) => {
   const copy = { ...lecture, steps: includeSteps(lecture) }
   const steps = lecture.steps.map(({ id }, index) => ({ id, index }))
 
-  test.for(splitByTestSize(steps, 30))('rewording $id', { tags: 'sized' }, async ({ index }) => {
+  test.for(
+    splitByTestSize(byTestSize({ full: steps.filter(({ index }) => index % 3 === 0), long: steps }), 10),
+  )('rewording $id', { tags: 'sized' }, async ({ index }) => {
     const reworded = updateStep({ lesson: copy, index }, NEW_WORDS).lesson
     // Version 1.0 saved an edited step as a copy, with its run.
     const { origin: _, ...own } = reworded.steps[index] as LessonStep

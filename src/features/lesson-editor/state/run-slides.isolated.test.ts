@@ -788,7 +788,7 @@ const randomScenes = fc
 test('after random presses, a lesson tells every change in order and ends at rest', {
   tags: 'slow',
 }, async () => {
-  const numRuns = byTestSize({ full: 200, long: 3000 })
+  const numRuns = byTestSize({ full: 40, long: 3000 })
   for (const scene of await fc.sample(randomScenes, { seed: FUZZ_SEED, numRuns }))
     await checkAgainstStates(scene)
 })

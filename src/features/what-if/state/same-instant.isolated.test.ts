@@ -1,3 +1,5 @@
+// @module-tag long/stepping
+
 // Drives a comparison with random controls, while its workers answer late. At every pause, each side must show what its
 // run shows alone at that instant.
 
@@ -189,7 +191,7 @@ test.for<[string, () => [Scenario, Scenario]]>([
     })
     await fc.assert(property, {
       seed: FUZZ_SEED,
-      numRuns: byTestSize({ quick: 2, full: 20 }),
+      numRuns: byTestSize({ quick: 2, full: 7, long: 40 }),
       endOnFailure: true,
     })
   },

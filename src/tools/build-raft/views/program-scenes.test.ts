@@ -1,5 +1,8 @@
+// @module-tag long/build-raft
+
 import { expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { playMoments } from '#engine/client/schedule/testing/play-moments.ts'
 import { buildLogsScene } from '#ui/pictures/logs/scene/logs-scene.ts'
 import { buildRingScene } from '#ui/pictures/ring/scene/ring-scene.ts'
@@ -34,7 +37,7 @@ class Raft extends Base {
   }
 }`
 
-const SEEDS = Array.from({ length: 10 }, (_, i) => i + 1)
+const SEEDS = Array.from({ length: byTestSize({ full: 5, long: 10 }) }, (_, i) => i + 1)
 
 test.for(SEEDS)(
   'the picture can draw states that Raft never reaches (seed %i)',

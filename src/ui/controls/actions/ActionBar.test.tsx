@@ -166,7 +166,7 @@ const RANDOM_SEQUENCES = await fc.sample(
     }),
     changes: fc.record({ seed: fc.nat(), servers: fc.constantFrom(3, 5) }, { noNullPrototype: true }),
   }),
-  { seed: FUZZ_SEED, numRuns: byTestSize({ full: 4, long: 10 }) },
+  { seed: FUZZ_SEED, numRuns: byTestSize({ full: 2, long: 10 }) },
 )
 
 describe('between interventions, every action stays in its place', () => {

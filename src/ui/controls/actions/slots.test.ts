@@ -1,3 +1,5 @@
+// @module-tag long/completeness
+
 // Presses every sequence of the action bar's buttons, and checks what the bar then holds. The slots' widths are fixed
 // by its style sheet, which a browser test measures.
 
@@ -16,7 +18,6 @@ import { buildRingScene } from '../../pictures/ring/scene/ring-scene.ts'
 import { formatLabels, formatWaitingLabels } from './button-labels.ts'
 import { orderBySide } from './send-order.ts'
 
-const MAX_PRESSES = byTestSize({ quick: 2, full: 4 })
 /** The space for a label on a phone that is 390 px wide, in ems: in half a slot, and in the narrowest whole one. */
 const PHONE_LABEL_EM = { half: 4.7, whole: 5.7 } as const
 const MAX_LINES = 3
@@ -113,16 +114,21 @@ async function press(scenario: Scenario, button: BarButton, pauseMs: number): Pr
   return { ...edited, view }
 }
 
-const clusters = byTestSize({
-  quick: [[5, 1]],
-  full: [3, 5, 9].flatMap((servers) => [1, 700].map((pauseMs) => [servers, pauseMs])),
+const CASES = byTestSize({
+  quick: [[5, 2, 1]],
+  full: [
+    [3, 4, 1],
+    [5, 3, 700],
+    [9, 2, 700],
+  ],
+  long: [3, 5, 9].flatMap((servers) => [1, 700].map((pauseMs) => [servers, 4, pauseMs])),
 })
 
-test.for(clusters)(
-  'among %i servers, with %i ms after each press, every button has its slot, fits and acts',
+test.for(CASES)(
+  'among %i servers, after up to %i presses %i ms apart, every button has its slot, fits and acts',
   { tags: 'sized' },
-  async ([servers = 0, pauseMs = 0]) => {
+  async ([servers = 0, presses = 0, pauseMs = 0]) => {
     const start = { ...FRESH_SCENARIO, servers, view: { ...FRESH_SCENARIO.view, at: millis(400) } }
-    expect(await checkFrom(start, MAX_PRESSES, pauseMs)).toBeGreaterThan(3 ** MAX_PRESSES)
+    expect(await checkFrom(start, presses, pauseMs)).toBeGreaterThan(3 ** presses)
   },
 )

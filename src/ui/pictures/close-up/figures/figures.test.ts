@@ -1,8 +1,10 @@
+// @module-tag long/rests
+
 import { cross, range } from 'd3-array'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { cursorAt } from '#analysis/story/cursor.ts'
 import { millis, serverId } from '#core/base/ids.ts'
-import { splitByTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { FigureId } from '#core/scenario/step.ts'
 import {
@@ -372,7 +374,10 @@ describe('Figure 11', () => {
 test('every figure can draw random and edited runs in motion, also in a tiny box', { tags: 'slow' }, () => {
   const runs = [
     JOINT_CHANGE,
-    ...[1, 2, 3].flatMap((seed) => [createRandomScenario(seed), createEditedScenario(seed)]),
+    ...byTestSize({ full: [1], long: [1, 2, 3] }).flatMap((seed) => [
+      createRandomScenario(seed),
+      createEditedScenario(seed),
+    ]),
   ]
   const isBroken = (value: unknown): boolean =>
     typeof value === 'number'

@@ -35,9 +35,9 @@ import { estimateLogLength } from './options.ts'
 import type { EntryShape, Shape } from './shapes.ts'
 import { layOutSnapshotFace } from './snapshot-face.ts'
 
-const SEEDS = range(byTestSize({ full: 30, long: 150 })).map((i) => 1000 * FUZZ_SEED + i)
-const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ full: 15, long: 60 }))
-const CLUSTERS = range(byTestSize({ full: 4, long: 60 })).map((i) => ({
+const SEEDS = range(byTestSize({ full: 15, long: 150 })).map((i) => 1000 * FUZZ_SEED + i)
+const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ full: 8, long: 60 }))
+const CLUSTERS = byTestSize({ full: [3], long: range(60) }).map((i) => ({
   seed: 2000 * FUZZ_SEED + i,
   servers: 3 + 2 * (i % 4),
 }))

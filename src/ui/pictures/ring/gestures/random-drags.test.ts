@@ -1,9 +1,11 @@
 // @module-tag slow
+// @module-tag long/verdicts
 
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { ALL_MOVES } from '#analysis/goals/controls.ts'
 import { isServer, micros, millis } from '#core/base/ids.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { createPlaybackMoment, type PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
@@ -121,9 +123,11 @@ test('no circle or underline edits a ready slide', () => {
   expect(measureEdits(contexts, { mode: 'presenting', isTouch: false })).toBe(0)
 })
 
+const SEEDS = range(1, 1 + byTestSize({ full: 100, long: 200 }))
+
 test('a stroke loses exactly the messages that it marks, and none crosses it', () => {
   let dropCount = 0
-  for (const seed of range(1, 201)) {
+  for (const seed of SEEDS) {
     const { context, random, playOn } = stopRandomRun(seed, SLIDE)
     const [through, direction] = [
       lerpPoint(pickPoint(context, random), pickPoint(context, random), 0.5),
@@ -153,7 +157,7 @@ test('a stroke loses exactly the messages that it marks, and none crosses it', (
 
 test('a timer without a warning keeps its time, and one that “will” be reset does not', () => {
   const counts = { kept: 0, reset: 0 }
-  for (const seed of range(1, 201)) {
+  for (const seed of SEEDS) {
     const { context, random, playOn } = stopRandomRun(seed, SLIDE)
     const { id } = random.pick(context.frame.servers)
     if (findTimerHandle(context, id) === null) continue

@@ -113,7 +113,7 @@ test('nor does one on a phone while members join and leave', { tags: 'slow' }, a
 
 test.for([3, 5, 9])('nor does one in random runs of %i servers', { tags: 'slow' }, (servers) => {
   const options = { stepMs: byTestSize({ full: 930, long: 430 }), until: millis(900) }
-  for (let seed = servers; seed < servers + byTestSize({ full: 2, long: 40 }); seed++)
+  for (let seed = servers; seed < servers + byTestSize({ full: 1, long: 40 }); seed++)
     expectNoDefects(playMoments(createRandomScenario(seed, servers), options), `seed ${seed}`)
 })
 
