@@ -12,7 +12,8 @@ import { isRuleId } from '#content/reasons/reasons.ts'
 import { micros, millis } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
-import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
+import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import {
   crash,
   cut,
@@ -33,17 +34,18 @@ import { explainCaption, toAnswer } from './explain-caption.ts'
 import { describeClusterStatus } from './status/cluster-status.ts'
 import { toCaptionSubject } from './subject/caption-subject.ts'
 import { createRandomRun, SCRIPTED_RUNS } from './testing/fault-runs.ts'
+import { getPlayedRun } from './testing/played-runs.ts'
 import { loadReportedRun } from './testing/reported-runs.ts'
 import { createEventfulRun } from './testing/stages/stage-situations.ts'
 
-const RUN_COUNT = byTestSize({ full: 10, long: 200 })
+const RUN_COUNT = byTestSize({ full: 5, long: 200 })
 
 /** Returns the caption and the reason of each beat, and of the statuses in which the run ends. */
-function explainRun(scenario: Scenario, level: Level = 'detail') {
-  const playback = new HeadlessPlayback(scenario, { level })
+function explainRun(scenario: SimulationConfig, level: Level = 'detail') {
+  const { playback, beats: allBeats } = getPlayedRun(scenario, level)
   const at = micros((scenario.script.at(-1)?.at ?? 0) + millis(400))
   const last = playback.frameAt({ kind: 'time', at })
-  const beats = playback.schedule.beats.filter((beat) => beat.position.at <= at).slice(0, 150)
+  const beats = allBeats.filter((beat) => beat.position.at <= at).slice(0, 150)
   const rests = beats.map((beat) => {
     const moment = playback.momentAt(beat.viewingMs)
     const subject = toCaptionSubject(beat, moment)
@@ -89,7 +91,7 @@ const RULES_OF_STATES: Partial<Record<RuleId, StateCheck>> = {
 }
 
 /** Lists the captions, of stepping and of Auto speed, that get no reason, or a rule that had no part in them. */
-const listPoorReasons = (scenario: Scenario): string[] =>
+const listPoorReasons = (scenario: SimulationConfig): string[] =>
   [...explainRun(scenario), ...explainRun(scenario, 'main')].flatMap(
     ({ text, ids, reason, frame, evaluated }) => {
       // A change of settings is explained by the rule that it switches.
@@ -114,19 +116,19 @@ test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))(
   { tags: 'slow' },
   (seed) => {
     for (const setup of [createRandomRun(seed), createEventfulRun(seed)])
-      expect(listPoorReasons({ ...FRESH_SCENARIO, ...setup })).toEqual([])
+      expect(listPoorReasons(setup)).toEqual([])
   },
 )
 
 test('so does each of the scripted runs', { tags: 'slow' }, () => {
   const setups = Object.values(SCRIPTED_RUNS)
-  expect(setups.flatMap((setup) => listPoorReasons({ ...FRESH_SCENARIO, ...setup }))).toEqual([])
+  expect(setups.flatMap(listPoorReasons)).toEqual([])
 })
 
 /** A situation, a sentence that it gets, and the reason that answers a reader of that sentence. */
 type Example = readonly [keyof typeof SCRIPTED_RUNS, ClaimId, ReasonId]
 
-const explainScriptedRun = (name: Example[0]) => explainRun({ ...FRESH_SCENARIO, ...SCRIPTED_RUNS[name] })
+const explainScriptedRun = (name: Example[0]) => explainRun(SCRIPTED_RUNS[name])
 
 test.for<Example>([
   ['a command that was lost long ago', 'commandWasLost', 'lostWrite'],

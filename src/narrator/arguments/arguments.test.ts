@@ -26,10 +26,11 @@ import {
   transfer,
 } from '#core/simulation/testing/short-scripts.ts'
 import { PROGRAM, TRACE } from '#engine/client/run/capabilities.ts'
-import { HeadlessPlayback, playTo } from '#engine/client/schedule/testing/play-moments.ts'
+import { playTo } from '#engine/client/schedule/testing/play-moments.ts'
 import { explainCaption } from '../explain-caption.ts'
 import { listFalseParts, listSoundStates } from '../testing/argument-oracles.ts'
 import { createRandomRun, SCRIPTED_RUNS } from '../testing/fault-runs.ts'
+import { getPlayedRun } from '../testing/played-runs.ts'
 import { RARE_CAPTION_SCENARIOS } from '../testing/rare-caption-scenarios.ts'
 import { loadReportedRun } from '../testing/reported-runs.ts'
 import { createEventfulRun } from '../testing/stages/stage-situations.ts'
@@ -44,9 +45,8 @@ function explainRun(setup: SimulationConfig) {
   const until = micros((scenario.script.at(-1)?.at ?? 0) + millis(500))
   const states = listSoundStates(scenario, until + millis(1000))
   return (['detail', 'main'] as const).flatMap((level) => {
-    const playback = new HeadlessPlayback(scenario, { level })
-    playback.frameAt({ kind: 'time', at: until })
-    const beats = playback.schedule.beats.filter(({ position }) => position.at <= until).slice(0, MAX_BEATS)
+    const { playback, beats: allBeats } = getPlayedRun(setup, level)
+    const beats = allBeats.filter(({ position }) => position.at <= until).slice(0, MAX_BEATS)
     const moments = beats.flatMap(({ viewingMs, endMs }) =>
       [viewingMs, endMs - 1, endMs].map((ms) => playback.momentAt(ms)),
     )

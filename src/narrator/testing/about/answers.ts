@@ -3,13 +3,12 @@
 import type { AboutClaimId } from '#content/narration/facts/about-claims.ts'
 import { type Claim, type ClaimValues, formatClaim } from '#content/narration/facts/claim.ts'
 import { logIndex, micros, millis } from '#core/base/ids.ts'
-import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import type { WhySubject } from '#core/scenario/why-subject.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { explainSubject, type SubjectAnswer } from '../../about/explain-subject.ts'
+import { getPlayedRun } from '../played-runs.ts'
 import { searchFutures } from './futures.ts'
 import { ABOUT_ORACLES, Evidence } from './oracles.ts'
 import { RecordedRun, type State } from './recorded-run.ts'
@@ -69,12 +68,8 @@ export const isTrue = ({ id, values, evidence }: CheckedClaim): boolean =>
  */
 export function checkRun(setup: SimulationConfig, { maxRests = 60, searches = false } = {}) {
   const until = micros((setup.script.at(-1)?.at ?? 0) + millis(400))
-  const playback = new HeadlessPlayback(
-    { ...FRESH_SCENARIO, ...setup },
-    { level: 'detail', window: { first: 'head', columns: 40 } },
-  )
-  playback.frameAt({ kind: 'time', at: until })
-  const beats = playback.schedule.beats.filter(({ rest }) => rest.at <= until)
+  const { playback, beats: allBeats } = getPlayedRun(setup, 'detail')
+  const beats = allBeats.filter(({ rest }) => rest.at <= until)
   const rests = beats.filter((_, i) => i % Math.ceil(beats.length / maxRests) === 0).map(({ rest }) => rest)
   const run = new RecordedRun(setup, rests.at(-1)?.at ?? 0)
   const problems = new Map<string, string>()

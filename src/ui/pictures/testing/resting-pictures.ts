@@ -7,7 +7,6 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { micros, millis } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import { type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
@@ -16,6 +15,7 @@ import { toSeekPosition } from '#engine/client/schedule/frame-position.ts'
 import { findStageRest } from '#engine/client/schedule/stage-rests.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
+import { getPlayedRun } from '#narrator/testing/played-runs.ts'
 import {
   getOutcomeSubject,
   getStepSubject,
@@ -73,14 +73,9 @@ export function listRestingPictures(steps: readonly LessonStep[]): RestingPictur
 
 /** Yields the first `count` pictures at which the step buttons rest in a scenario, each with its caption's subject. */
 export function* stepToRests(scenario: Scenario, count: number) {
-  const playback = new HeadlessPlayback(scenario, {
-    window: { first: 'head', columns: 64 },
-    level: 'detail',
-  })
+  const { playback, beats } = getPlayedRun(scenario, 'detail')
   const { records, schedule } = playback
-  const until = micros(Math.max(0, ...scenario.script.map(({ at }) => at)) + millis(600))
-  playback.frameAt({ kind: 'time', at: until })
-  for (const { rest } of schedule.beats.slice(0, count)) {
+  for (const { rest } of beats.slice(0, count)) {
     const frame = playback.frameAt(toSeekPosition(rest))
     const viewingMs = schedule.viewingTimeOf(rest)
     const moment = createPlaybackMoment({
