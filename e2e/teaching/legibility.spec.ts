@@ -69,8 +69,11 @@ const SCREENS = [
   { width: 1920, height: 1080, minPx: 30, titlePx: 63 },
 ]
 
-for (const [i, language] of ['en', 'zh-CN'].entries())
-  for (const { minPx, titlePx, ...viewport } of sampleCases(SCREENS, (screen) => screen === SCREENS[i]))
+for (const language of ['en', 'zh-CN'])
+  for (const { minPx, titlePx, ...viewport } of sampleCases(
+    SCREENS,
+    ({ width }) => width === 1280 || language === 'en',
+  ))
     test(
       `all that present mode opens is whole and legible at ${viewport.width} px in ${language}`,
       ALSO_LONG,

@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Claim } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
-import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, FUZZ_SEED, pairByTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { BarButton } from '#services/commands/bar-buttons.ts'
@@ -40,26 +40,26 @@ const hasBurstOfCommands = ({ samples }: Viewing): boolean =>
     claims.some(({ id }) => id === 'commandsSucceeded' || id === 'commandsWereAppended'),
   )
 
-describe.each(SERVER_COUNTS)(
-  'with %i servers, the captions tell every change, explain the ending and can be read',
-  (servers) => {
-    for (const [i, [name, timing]] of Object.entries(TIMINGS).entries())
-      test(`moments of the presses: ${name}`, { tags: 'slow' }, async () => {
-        const failures: string[] = []
-        const hurried: string[][] = []
-        const sequences = await listSequences({ servers, timing, seed: FUZZ_SEED + i, breadth: BREADTH })
-        for (const sequence of sequences.filter(isSampled)) {
-          const viewing = await watchSequence(sequence)
-          if (!hasBurstOfCommands(viewing)) hurried.push(listHurriedCaptions(viewing.samples))
-          const omissions = listOmissions(viewing).map(formatOmission)
-          if (omissions.length > 0) failures.push(`${formatSequence(sequence)} omits ${omissions.join(', ')}`)
-        }
-        expect(failures).toEqual([])
-        const allowance = HURRIED_CAPTIONS.perTest + HURRIED_CAPTIONS.perViewing * hurried.length
-        expect(hurried.flat().length, hurried.flat().join('\n')).toBeLessThanOrEqual(allowance)
-      })
-  },
-)
+describe('the captions tell every change, explain the ending and can be read', () => {
+  for (const [[i, [name, timing]], servers] of pairByTestSize(
+    [...Object.entries(TIMINGS).entries()],
+    SERVER_COUNTS,
+  ))
+    test(`with ${servers} servers, and these moments of the presses: ${name}`, { tags: 'slow' }, async () => {
+      const failures: string[] = []
+      const hurried: string[][] = []
+      const sequences = await listSequences({ servers, timing, seed: FUZZ_SEED + i, breadth: BREADTH })
+      for (const sequence of sequences.filter(isSampled)) {
+        const viewing = await watchSequence(sequence)
+        if (!hasBurstOfCommands(viewing)) hurried.push(listHurriedCaptions(viewing.samples))
+        const omissions = listOmissions(viewing).map(formatOmission)
+        if (omissions.length > 0) failures.push(`${formatSequence(sequence)} omits ${omissions.join(', ')}`)
+      }
+      expect(failures).toEqual([])
+      const allowance = HURRIED_CAPTIONS.perTest + HURRIED_CAPTIONS.perViewing * hurried.length
+      expect(hurried.flat().length, hurried.flat().join('\n')).toBeLessThanOrEqual(allowance)
+    })
+})
 
 const SEND = { kind: 'send' } as const
 const CRASH = { kind: 'crashLeader' } as const

@@ -8,7 +8,7 @@ import { currentLeader } from '#analysis/queries/cluster.ts'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { serverId } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
-import { byTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, pairByTestSize } from '#core/base/testing/test-size.ts'
 import { decodeScenarioLink } from '#core/scenario/link.ts'
 import { MAX_READING_MS } from '#engine/client/schedule/reading-time.ts'
 import { addIntervention, undoEdit } from '#services/actions/edit.ts'
@@ -20,13 +20,8 @@ const FIRST_CLICK_MS = 14_000
 const STEP_MS = 100
 const RHYTHMS_MS = [100, 200, 300, 500, 700, 1000, 1500, 2000, 3000, 5000]
 
-/** Pairs the variants of a test with rhythms. At the full size, they take turns, so that each rhythm is tried once. */
 const pairWithRhythms = <Variant>(variants: readonly Variant[]) =>
-  byTestSize({
-    quick: cross(variants, [100, 1000]),
-    full: RHYTHMS_MS.map((gapMs, i) => [variants[i % variants.length] as Variant, gapMs] as const),
-    long: cross(variants, RHYTHMS_MS),
-  })
+  byTestSize({ quick: cross([100, 1000], variants), full: pairByTestSize(RHYTHMS_MS, variants) })
 
 const countClicks = (gapMs: number) => byTestSize({ quick: gapMs < 500 ? 40 : 12, full: 40 })
 
@@ -62,7 +57,7 @@ async function clickSteadily({ habit, gapMs, count, servers = 5 }: Clicking, aft
   return seen
 }
 
-const SEND_CASES = pairWithRhythms(byTestSize({ quick: [5], full: [3, 5, 9] })).map(([servers, gapMs]) => ({
+const SEND_CASES = pairWithRhythms(byTestSize({ quick: [5], full: [3, 5, 9] })).map(([gapMs, servers]) => ({
   servers,
   gapMs,
   count: countClicks(gapMs),
@@ -151,7 +146,7 @@ test.for([0, 1000, 2500, 4000])(
   },
 )
 
-const HABIT_CASES = pairWithRhythms(Object.keys(HABITS) as Clicking['habit'][]).map(([habit, gapMs]) => ({
+const HABIT_CASES = pairWithRhythms(Object.keys(HABITS) as Clicking['habit'][]).map(([gapMs, habit]) => ({
   habit,
   gapMs,
   count: countClicks(gapMs),

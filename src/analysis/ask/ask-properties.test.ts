@@ -47,7 +47,7 @@ interface Moment {
   readonly state: WorldState
 }
 
-const RUNS = byTestSize({ full: 60, long: 900 })
+const RUNS = byTestSize({ full: 30, long: 900 })
 const PLANS = [oneWayCutFuzzPlans, oneWayCutAndBugFuzzPlans, anyBugFuzzPlans, editFuzzPlans, unsafeFuzzPlans]
 
 test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))(

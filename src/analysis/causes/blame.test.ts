@@ -72,7 +72,7 @@ test('names only the bug in a run that is too long to replay', { tags: 'slow' },
 describe('a counterexample blames the latest breach that it needs, and has a step for it', {
   tags: 'slow',
 }, () => {
-  const seeds = byTestSize({ full: [1], long: [1, 2, 3, 4, 5] })
+  const seeds = byTestSize({ full: [1, 2], long: [1, 2, 3, 4, 5] })
   const tries = byTestSize({ full: 300, long: 5000 })
   // Without sessions, no breach is needed: a repeated write is allowed.
   const bugs = BUGS.filter(({ harm, key }) => ['safety', 'invariant'].includes(harm) && key !== 'sessions')

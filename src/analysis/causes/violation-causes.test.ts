@@ -187,7 +187,7 @@ test('does not blame a harmless data loss or edit that follows the bug', () => {
 })
 
 test('in random runs, every violation of a guarantee has a cause', { tags: 'slow' }, async () => {
-  const numRuns = 150
+  const numRuns = byTestSize({ full: 60, long: 150 })
   const found = (await fc.sample(fc.oneof(unsafeFuzzPlans, bugFuzzPlans), { seed: 1, numRuns })).flatMap(
     (plan) => {
       const { setup, world } = runFuzzPlan({ ...plan, before: 0 }, { mayBreak: true })

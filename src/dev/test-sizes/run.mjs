@@ -1,4 +1,4 @@
-// Runs the unit tests of one size, by starting Vitest with a tag filter:
+// Runs the tests of one size, by starting Vitest with a tag filter, and Playwright for one long part:
 //   run.mjs quick [ARG…]             every test that is not tagged `slow`
 //   run.mjs watch [ARG…]             the quick tests that uncommitted changes affect, and again after each save
 //   run.mjs full [ARG…]              the `slow` tests, and the `sized` ones with more or other inputs

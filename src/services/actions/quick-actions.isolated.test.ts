@@ -188,7 +188,7 @@ describe('split, write on both sides and heal', () => {
     expectThreeConflicts({ servers: 3 }, 0))
 
   test.for([3, 5, 9])('works three times with %i servers', { tags: 'slow' }, async (servers) => {
-    for (const seed of byTestSize({ full: [1], long: [1, 2] }))
+    for (const seed of [1, 2])
       for (const pauseMs of [0, 15, 300]) await expectThreeConflicts({ servers, seed }, pauseMs)
   })
 

@@ -53,7 +53,7 @@ const RUNS: readonly NamedRun[] = [
     full: ALL_LIBRARY_IDS,
   }).map(libraryRun),
   // In run 146, the ring is so crowded that a card has to lie on a reply's track.
-  ...byTestSize({ quick: [146], full: range(20), long: range(300) }).map((seed) => ({
+  ...byTestSize({ quick: [146], full: range(10), long: range(300) }).map((seed) => ({
     name: `random run ${seed}`,
     scenario: { ...FRESH_SCENARIO, ...createRandomRun(seed) },
   })),

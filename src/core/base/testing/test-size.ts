@@ -40,6 +40,19 @@ export function splitByTestSize<T>(cases: readonly T[], stride: number): readonl
 export const sampleByTestSize = <T>(cases: readonly T[], stride: number): readonly T[] =>
   byTestSize({ full: cases.filter((_, i) => i % stride === 0), long: cases })
 
+/**
+ * Pairs the rows of a matrix with its columns. The long size gets every pair. At the full size the columns take turns,
+ * so that each row is tried once. Tag the test as for `sampleByTestSize`.
+ */
+export const pairByTestSize = <Row, Column>(
+  rows: readonly Row[],
+  columns: readonly Column[],
+): [Row, Column][] =>
+  byTestSize({
+    full: rows.map((row, i): [Row, Column] => [row, columns[i % columns.length] as Column]),
+    long: rows.flatMap((row) => columns.map((column): [Row, Column] => [row, column])),
+  })
+
 /** The seed for random inputs. It is 1, except in `npm run test:long -- --seed N`. */
 export const FUZZ_SEED: number = inject('fuzzSeed')
 

@@ -117,9 +117,9 @@ async function press(scenario: Scenario, button: BarButton, pauseMs: number): Pr
 const CASES = byTestSize({
   quick: [[5, 2, 1]],
   full: [
-    [3, 4, 1],
-    [5, 3, 700],
-    [9, 2, 700],
+    [3, 3, 700],
+    [5, 4, 1],
+    [9, 3, 700],
   ],
   long: [3, 5, 9].flatMap((servers) => [1, 700].map((pauseMs) => [servers, 4, pauseMs])),
 })

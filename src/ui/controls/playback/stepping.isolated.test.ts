@@ -370,7 +370,7 @@ test('elections that Auto speed summarizes are told one step at a time', async (
 
 describe('stepping reaches every group for which Auto speed holds, and every violation', () => {
   const PRESSES = byTestSize({ quick: 20, full: 60 })
-  const RANDOM_RUNS = byTestSize({ quick: 0, full: 20, long: 300 })
+  const RANDOM_RUNS = byTestSize({ quick: 0, full: 8, long: 300 })
   const EVERY_NTH_SCENARIO = byTestSize({ quick: 20, full: 1 })
   const library = SCENARIO_LIBRARY.filter((_, i) => i % EVERY_NTH_SCENARIO === 0)
   const seeds = range((FUZZ_SEED - 1) * RANDOM_RUNS, FUZZ_SEED * RANDOM_RUNS)

@@ -9,6 +9,7 @@ import { SOLUTION_PROGRAM as SOLUTION } from './programs.ts'
 import { TESTS_BY_STAGE } from './stage-tests.ts'
 import { edit, LEGAL_CHOICES, writeProgramWith } from './testing/legal-choices.ts'
 import { PLANTED_BUGS } from './testing/planted-bugs.ts'
+import { playSampledRuns } from './testing/sample-runs.ts'
 import { writeProgramUpTo } from './testing/staged-program.ts'
 
 const check = (source: string) => checkStages(source, (runTest) => runTest())
@@ -45,7 +46,7 @@ const CORRECT_PROGRAMS = [
 ] as const
 
 test.for(CORRECT_PROGRAMS)('%s passes every stage', { tags: 'slow' }, async ([, write]) => {
-  expect(await check(write())).toMatchObject({ passed: true, stage: 8, runs: { random: 120 } })
+  expect(await checkStages(write(), playSampledRuns)).toMatchObject({ passed: true, stage: 8 })
 })
 
 test('a pass counts the runs up to its stage', { tags: 'slow' }, async () => {

@@ -6,12 +6,13 @@ import { checkStages } from './check-program.ts'
 import { failsStage } from './testing/fails-stage.ts'
 import { edit, LEGAL_CHOICES, writeProgramWith } from './testing/legal-choices.ts'
 import { PLANTED_BUGS } from './testing/planted-bugs.ts'
+import { playSampledRuns } from './testing/sample-runs.ts'
 import { OWN_TERM_CHECK } from './testing/staged-program.ts'
 
 const CHOICES = byTestSize({ full: LEGAL_CHOICES.slice(6, 7), long: LEGAL_CHOICES })
 
 test.for(CHOICES)('a correct program with %j passes every stage', { tags: 'slow' }, async (choices) => {
-  const verdict = await checkStages(writeProgramWith(choices), (runTest) => runTest())
+  const verdict = await checkStages(writeProgramWith(choices), playSampledRuns)
   expect(verdict).toMatchObject({ passed: true, finding: null })
 })
 

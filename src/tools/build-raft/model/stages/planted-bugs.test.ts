@@ -1,7 +1,7 @@
 // @module-tag long/build-raft
 
 import { expect, test } from 'vitest'
-import { byTestSize, sampleByTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize } from '#core/base/testing/test-size.ts'
 import { BUGGY_PROGRAMS } from './programs.ts'
 import { failsStage } from './testing/fails-stage.ts'
 import { edit, LEGAL_CHOICES, writeProgramWith } from './testing/legal-choices.ts'
@@ -23,7 +23,7 @@ test.for(byTestSize({ full: sample(199, 997), long: CASES }))(
   },
 )
 
-test.for(sampleByTestSize([5, 64, 256], 2))(
+test.for([5, 64, 256])(
   'a leader that backs up on every rejection does not hide a follower that commits too far, with batches of %i',
   { tags: 'slow' },
   async (batch) => {

@@ -1,6 +1,8 @@
+// @module-tag long/logs
+
 import { describe, expect, test } from 'vitest'
 import { millis } from '#core/base/ids.ts'
-import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
+import { byTestSize, pairByTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { buildScenario } from '#core/scenario/build-scenario.ts'
 import { initialDiskState } from '#core/simulation/model/script-builders.ts'
 import type { Telling } from '#engine/client/schedule/telling.ts'
@@ -17,8 +19,6 @@ import { buildLogsScene, createLogsSceneBuilder, type LogsScene, listShapeGroups
 import type { LogsSceneOptions } from './options.ts'
 
 const UNITS: readonly Telling['unit'][] = ['stage', 'event']
-const withEachPacing = <Case>(cases: readonly Case[]) =>
-  UNITS.flatMap((unit) => cases.map((one) => ({ ...one, unit })))
 
 describe('between two frames, no entry jumps or vanishes', () => {
   /** In CSS pixels at 40 frames per second. It is less than a column, but allows for a quick scroll. */
@@ -34,36 +34,34 @@ describe('between two frames, no entry jumps or vanishes', () => {
     'long-absent-snapshot',
   ]
   const cases = [
-    ...ids.map((name) => ({ name, plan: 'no plan', options: {} })),
-    { name: 'minority-leader', plan: 'a plan that it outgrows', options: { plannedLength: 1 } },
-    { name: 'long-absent', plan: 'a plan that it outgrows', options: { plannedLength: 3 } },
+    ...pairByTestSize(ids, UNITS).map(([name, unit]) => ({ name, unit, plan: 'no plan', options: {} })),
+    ...UNITS.flatMap((unit) => [
+      { name: 'minority-leader', unit, plan: 'a plan that it outgrows', options: { plannedLength: 1 } },
+      { name: 'long-absent', unit, plan: 'a plan that it outgrows', options: { plannedLength: 3 } },
+    ]),
   ]
-  test.for(withEachPacing(cases))(
-    '$name with $plan, $unit',
-    { tags: 'slow' },
-    ({ name: id, options, unit }) => {
-      const run = libraryRun(id)
-      const problems: string[] = []
-      let before: ReturnType<typeof locateEntries> = new Map()
-      for (const moment of playRun(run, 25, unit)) {
-        const scene = buildRunScene(run, moment, options)
-        const after = locateEntries(scene)
-        for (const [name, { box, index, server, opacity }] of before) {
-          const next = after.get(name)?.box
-          const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
-          const isAtEdge = index <= scene.columns.firstVisibleIndex || index >= scene.columns.lastVisibleIndex
-          if (
-            next === undefined
-              ? opacity > 0.2 && !isCompacted && !isAtEdge
-              : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
-          )
-            problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.eventCount}`)
-        }
-        before = after
+  test.for(cases)('$name with $plan, $unit', { tags: 'slow' }, ({ name: id, options, unit }) => {
+    const run = libraryRun(id)
+    const problems: string[] = []
+    let before: ReturnType<typeof locateEntries> = new Map()
+    for (const moment of playRun(run, 25, unit)) {
+      const scene = buildRunScene(run, moment, options)
+      const after = locateEntries(scene)
+      for (const [name, { box, index, server, opacity }] of before) {
+        const next = after.get(name)?.box
+        const isCompacted = index <= (scene.rows[server - 1]?.server.snapshot?.lastCompactedIndex ?? 0)
+        const isAtEdge = index <= scene.columns.firstVisibleIndex || index >= scene.columns.lastVisibleIndex
+        if (
+          next === undefined
+            ? opacity > 0.2 && !isCompacted && !isAtEdge
+            : Math.hypot(next.x - box.x, next.y - box.y) > MAX_STEP
+        )
+          problems.push(`${name} ${next ? 'jumps' : 'vanishes'} at event ${moment.frame.eventCount}`)
       }
-      expect(problems.slice(0, 5)).toEqual([])
-    },
-  )
+      before = after
+    }
+    expect(problems.slice(0, 5)).toEqual([])
+  })
 })
 
 /** Finds each server's entries, whether they are in its log or have been erased from it. */

@@ -37,14 +37,14 @@ import { layOutSnapshotFace } from './snapshot-face.ts'
 
 const SEEDS = range(byTestSize({ full: 15, long: 150 })).map((i) => 1000 * FUZZ_SEED + i)
 const EDIT_SEEDS = SEEDS.slice(0, byTestSize({ full: 8, long: 60 }))
-const CLUSTERS = byTestSize({ full: [3], long: range(60) }).map((i) => ({
+const CLUSTERS = byTestSize({ full: [1, 3], long: range(60) }).map((i) => ({
   seed: 2000 * FUZZ_SEED + i,
   servers: 3 + 2 * (i % 4),
 }))
 const BROKEN_RUNS = DEMONSTRATION_RUNS.filter(({ key }) => key in REPLICATION_BUG_TEXT)
 const STEP_MS = byTestSize({ full: 475, long: 175 })
 /** The layout is checked in every pane, which takes much longer, and so only once in this many steps. */
-const STEPS_PER_LAYOUT = byTestSize({ quick: 24, full: 4 })
+const STEPS_PER_LAYOUT = byTestSize({ quick: 24, full: 12, long: 4 })
 
 const entryShapes = (shapes: readonly Shape[], look: EntryShape['look']) =>
   shapes.filter((shape): shape is EntryShape => shape.kind === 'entry' && shape.look === look)

@@ -86,11 +86,13 @@ function findTarget({ scene: { layout, messages }, frame }: GestureContext, at: 
   return server ? { kind: 'server', server: server.id } : flight && { kind: 'message', message: flight.id }
 }
 
-/** Returns the share of 100 paths in each context that edit the run. */
+const PATH_COUNT = byTestSize({ full: 30, long: 100 })
+
+/** Returns the share of the random paths in each context that edit the run. */
 function measureEdits(contexts: readonly GestureContext[], pointer: Pick<Press, 'mode' | 'isTouch'>): number {
   const random = new Random(1)
   const edits = contexts.flatMap((context) =>
-    range(100).filter(() => {
+    range(PATH_COUNT).filter(() => {
       const path = pickPath(context, random)
       const [at] = path
       const grip = findGrip(context, {
@@ -103,7 +105,7 @@ function measureEdits(contexts: readonly GestureContext[], pointer: Pick<Press, 
       return grip && interpretDrag(context, grip, path)?.interventions.length
     }),
   )
-  return edits.length / (100 * contexts.length)
+  return edits.length / (PATH_COUNT * contexts.length)
 }
 
 test('no swipe edits a run, although a mouse on the same paths often does', () => {

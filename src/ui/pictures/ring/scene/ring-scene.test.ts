@@ -380,7 +380,7 @@ test('in random runs, they agree too', { tags: 'slow' }, () => {
   )
 })
 
-const EDIT_SEEDS = Array.from({ length: byTestSize({ full: 15, long: 400 }) }, (_, i) => i + 1)
+const EDIT_SEEDS = Array.from({ length: byTestSize({ full: 8, long: 400 }) }, (_, i) => i + 1)
 
 test.for(EDIT_SEEDS)('after random edits with seed %i, they agree too', { tags: 'slow' }, (seed) => {
   expect.hasAssertions()
