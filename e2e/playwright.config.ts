@@ -31,7 +31,7 @@ export default defineConfig({
     baseURL: URL_BASE,
     // Tracing slows a test down, so only a retry is traced. test.yml uploads the traces from `outputDir`.
     trace: 'on-first-retry',
-    // Every test uses a fresh profile, so saving the app would only waste time.
+    // Every test starts with empty storage, so saving the app would only waste time.
     serviceWorkers: 'block',
     launchOptions: {
       executablePath,

@@ -18,8 +18,19 @@ export interface BorrowedPage {
   giveBack(): Promise<void>
 }
 
-/** The events whose listeners change what a page does, or slow it down. Others may outlive their test. */
-const PAGE_EVENTS = ['console', 'dialog', 'filechooser', 'request', 'response']
+/** The events to which a test may leave a listener. Playwright itself listens for `close` and `crash`. */
+const PAGE_EVENTS = [
+  'console',
+  'dialog',
+  'download',
+  'filechooser',
+  'load',
+  'pageerror',
+  'popup',
+  'request',
+  'requestfailed',
+  'response',
+]
 
 /** The pages of one Playwright worker that are not in use. */
 export class PagePool {

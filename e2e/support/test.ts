@@ -80,7 +80,8 @@ export const test = base.extend<Fixtures & Options, WorkerFixtures>({
     })
     const errors = loans.flatMap(({ stopCollecting }) => stopCollecting())
     // After a failure, the page may hang, and Playwright starts a new worker anyway.
-    if (testInfo.status === 'passed') for (const { borrowed } of loans) await borrowed.giveBack()
+    if (testInfo.status === testInfo.expectedStatus)
+      for (const { borrowed } of loans) await borrowed.giveBack()
     expect(errors.filter((error) => expectedErrors?.test(error) !== true)).toEqual([])
   },
   page: async ({ newIsolatedPage }, use) => use(await newIsolatedPage()),
