@@ -27,7 +27,7 @@ const ISOLATED_TESTS = ['src/**/*.isolated.test.ts', 'src/**/*.test.tsx']
  * isolated tests need fresh copies instead, and watch mode would not notice a change to them.
  */
 const NATIVE_MODULES = process.argv.includes('run')
-  ? [/\/src\/(core|analysis|content|engine|narrator)\/(?!.*(testing\/|\.test\.)).*\.ts$/]
+  ? [/\/src\/(core|analysis|content|engine|narrator)\/(?!.*(\/src\/|testing\/|\.test\.)).*\.ts$/]
   : []
 const testSize =
   (['full', 'long'] as const).find((size) => size === process.env['WHITEWATER_SIZE']) ?? 'quick'

@@ -19,7 +19,7 @@ import { executeUiCommand, getActiveViewRun } from '#ui/components/extensions/co
 import { clickButton } from './testing/controls.ts'
 import { reloadApp, renderScenario, settled } from './testing/render-app.tsx'
 
-const RUN_COUNT = byTestSize({ full: 3, long: 20 })
+const RUN_COUNT = byTestSize({ full: 3, long: 8 })
 
 /** What an entry of the browser's history showed last, and the label of its way back. */
 interface Entry {

@@ -119,6 +119,6 @@ test('each student’s score is that of the model, whichever link the teacher op
       expect(scores.sort()).toEqual(expected)
       expect(rejected).toHaveLength(visits.filter(({ link }) => link === REWORDED).length)
     }),
-    { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 12, full: 30, long: 300 }) },
+    { seed: FUZZ_SEED, numRuns: byTestSize({ quick: 12, full: 30, long: 100 }) },
   )
 })

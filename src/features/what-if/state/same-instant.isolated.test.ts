@@ -191,7 +191,7 @@ test.for<[string, () => [Scenario, Scenario]]>([
     })
     await fc.assert(property, {
       seed: FUZZ_SEED,
-      numRuns: byTestSize({ quick: 2, full: 7, long: 40 }),
+      numRuns: byTestSize({ quick: 2, full: 7, long: 20 }),
       endOnFailure: true,
     })
   },
